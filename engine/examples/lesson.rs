@@ -1,7 +1,7 @@
 //! `cargo xtask lesson check FILE…`: reads lessons, plays them, and says what is wrong or not true.
 
 use engine::{
-    base::text,
+    base::pasted,
     client::value::node,
     lesson::{Lesson, play, read},
 };
@@ -12,9 +12,12 @@ fn main() -> ExitCode {
     for path in std::env::args().skip(1) {
         let found = match fs::read(&path) {
             Err(error) => vec![error.to_string()],
-            Ok(bytes) => match read::read(&path, &text::decode(&bytes)) {
+            Ok(bytes) => match read::read(&path, &pasted::decode(&bytes)) {
                 Err(mistake) => vec![mistake.to_string()],
-                Ok(lesson) => [play::untrue(&lesson), unknown(&lesson)].concat(),
+                Ok(lesson) => {
+                    let untrue = play::untrue(&lesson).into_iter().map(|text| text.to_string());
+                    untrue.chain(unknown(&lesson)).collect()
+                }
             },
         };
         well &= found.is_empty();

@@ -62,6 +62,7 @@
 //! gives the same bytes, natively and in WebAssembly.
 
 pub mod backend;
+#[macro_use]
 pub mod base;
 pub mod bolt;
 pub mod check;

@@ -37,7 +37,7 @@ fn all(folder: &Path) -> Result<usize, String> {
         fs::read_to_string(sources.join(path)).map_err(|error| format!("{path}: {error}"))
     };
     let chinese =
-        text("web/src/text/zh.txt")? + "=== phrases\n" + &text("web/src/text/zh-engine.txt")?;
+        text("web/src/text/zh.txt")? + "=== phrases\n" + &text("web/src/text/zh-phrases.txt")?;
     let mut count = 0;
     for (short, code) in LANGUAGES {
         let words = match short {

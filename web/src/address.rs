@@ -2,7 +2,7 @@
 //! this module undoes that.
 
 use crate::dom;
-use engine::base::text::plain;
+use engine::base::pasted::plain;
 
 /// Returns the fragment of the page's own address, without `#`.
 pub fn fragment() -> String {

@@ -55,7 +55,7 @@ struct Member {
 #[derive(Serialize)]
 struct Violation {
     moment: u32,
-    property: &'static str,
+    property: String,
     proof: String,
 }
 
@@ -141,8 +141,8 @@ fn state(lab: &Lab) -> LabState {
         violations: broken
             .map(|violation| Violation {
                 moment: violation.moment,
-                property: violation.property.name(),
-                proof: violation.proof.clone(),
+                property: violation.property.name().to_string(),
+                proof: violation.proof.to_string(),
             })
             .collect(),
     }

@@ -22,13 +22,12 @@ fn has_room(bytes: u64) -> bool {
 /// Returns an error for the terminal if a command would copy more than there's room for.
 pub fn refuse(command: &Command, world: &World) -> Option<Output> {
     let bytes = copied_by(command, world);
-    (bytes > 0 && !has_room(bytes)).then(|| Output {
-        text: format!(
-            "Error: this takes {} MB, and the page's memory is nearly full. Save the disk that you need with `export \
-             n1`, then reload the page",
+    (bytes > 0 && !has_room(bytes)).then(|| {
+        Output::failed(engine::text!(
+            "this takes {} MB, and the page's memory is nearly full. Save the disk that you need with `export n1`, then \
+             reload the page",
             bytes >> 20
-        ),
-        ..Output::default()
+        ))
     })
 }
 

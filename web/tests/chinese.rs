@@ -1,13 +1,83 @@
-//! The engine's own messages are translated into Chinese. `provoke.txt` has lines that cause as many of them as possible.
+//! Everything that the engine says is translated into Chinese. One test compares the phrases in the source with the translations.
+//! Another runs the lines of `provoke.txt`, to find sentences that were written without `text!`.
 
-use engine::{client::Stream, script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    base::{Text, ToText},
+    client::Stream,
+    raft::core::Role,
+    script::{help, run_line, state_output::role},
+    sim::Scenario,
+    timeline::Timeline,
+};
+use std::{collections::BTreeSet, fs, path::Path};
 use web::text::Words;
 
 const WORDS: &str = concat!(
     include_str!("../src/text/zh.txt"),
     "=== phrases\n",
-    include_str!("../src/text/zh-engine.txt")
+    include_str!("../src/text/zh-phrases.txt")
 );
+
+#[test]
+fn every_phrase_has_a_translation_with_the_same_gaps() {
+    let mut phrases = BTreeSet::new();
+    for folder in ["src", "../engine/src"] {
+        collect_phrases(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut phrases);
+    }
+    // the phrases that stand in tables
+    let usages = help::entries().map(|entry| entry.usage).filter(|usage| usage.contains(" or "));
+    let roles = [Role::Follower, Role::PreCandidate, Role::Candidate, Role::Leader].map(role);
+    phrases.extend(help::entries().map(|e| e.text).chain(usages).chain(roles).map(String::from));
+
+    let lines = include_str!("../src/text/zh-phrases.txt").lines();
+    let entries = lines.clone().zip(lines.skip(1));
+    let mut wrong = Vec::new();
+    for (phrase, chinese) in entries.filter_map(|(at, next)| Some((at, next.strip_prefix("= ")?))) {
+        let values = ["Ⓐ", "Ⓑ", "Ⓒ", "Ⓓ", "Ⓔ", "Ⓕ", "Ⓖ", "Ⓗ"];
+        let values = &values[..phrase.matches("{}").count()];
+        let gaps: Vec<&dyn ToText> = values.iter().map(|value| value as _).collect();
+        let filled = Text::phrase(chinese, &gaps);
+        if !phrases.remove(phrase) {
+            wrong.push(format!("not used, or translated twice: {phrase}"));
+        } else if chinese.matches('{').count() != values.len()
+            || !values.iter().all(|value| filled.contains(value))
+        {
+            wrong.push(format!("has other gaps: {phrase}"));
+        }
+    }
+    let has_words = |phrase: &&String| phrase.matches(char::is_alphabetic).count() > 1;
+    wrong.extend(phrases.iter().filter(has_words).map(|phrase| format!("missing: {phrase}")));
+    assert!(wrong.is_empty(), "correct web/src/text/zh-phrases.txt:\n{}", wrong.join("\n"));
+}
+
+/// Finds the phrases of all `text!` and `texts!` in a folder, apart from comments and tests.
+fn collect_phrases(path: &Path, phrases: &mut BTreeSet<String>) {
+    if let Ok(folder) = fs::read_dir(path) {
+        return folder.flatten().for_each(|entry| collect_phrases(&entry.path(), phrases));
+    }
+    let source = fs::read_to_string(path).unwrap_or_default();
+    let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().lines();
+    let code = code.map(str::trim).filter(|line| !line.starts_with("//"));
+    let code = code.collect::<Vec<_>>().join("\n").replace("\\\n", "");
+    for (opening, most) in [("text!(", 1), ("texts![", usize::MAX)] {
+        for mut rest in code.split(opening).skip(1).map(str::chars) {
+            phrases.extend(std::iter::from_fn(|| literal(&mut rest)).take(most));
+        }
+    }
+}
+
+/// Reads the next string literal of a list.
+fn literal(code: &mut std::str::Chars) -> Option<String> {
+    code.find(|c| !c.is_whitespace() && *c != ',').filter(|c| *c == '"')?;
+    let mut text = String::new();
+    loop {
+        match code.next()? {
+            '"' => return Some(text),
+            '\\' => text.push(code.next()?),
+            other => text.push(other),
+        }
+    }
+}
 
 /// This many English words in a row are a sentence, and not names or values.
 const A_SENTENCE: usize = 4;
@@ -20,17 +90,16 @@ fn the_engine_speaks_chinese() {
     for line in include_str!("provoke.txt").lines() {
         for line in line.split("; ") {
             let output = run_line(&mut timeline, line);
-            let own: String = match &output.printed {
-                None => output.to_string(),
+            let own: Text = match &output.printed {
+                None => output.to_text(),
                 Some(printed) => {
                     let own = printed.parts.iter().filter(|(stream, _)| *stream == Stream::Lab);
-                    own.map(|(_, text)| text.as_str()).collect()
+                    own.map(|(_, text)| text.clone()).collect()
                 }
             };
-            for text in own.lines() {
-                let other = words.engine(text);
+            for (text, other) in own.lines().zip(words.engine(&own).lines()) {
                 said += usize::from(other != text);
-                if is_english(&other) && !ETCDS.iter().any(|known| other.contains(known)) {
+                if is_english(other) && !ETCDS.iter().any(|known| other.contains(known)) {
                     english.push(format!("{line}\n  {text}\n  {other}"));
                 }
             }

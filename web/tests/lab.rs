@@ -32,7 +32,7 @@ fn printed(line: &str, speed: usize) -> Vec<String> {
         assert!(room < 1e8, "an answer comes in a day of the room");
     }
     let new = lab.said.lines().iter().filter(|line| Some(line.id) > before);
-    new.map(|line| line.text.clone()).collect()
+    new.map(|line| line.text.to_string()).collect()
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn each_answer_stands_under_its_own_command() {
     assert_eq!(lab.owed().len(), 3);
     play_to_the_answers(&mut lab);
     let new = lab.said.lines().iter().filter(|line| Some(line.id) > before);
-    let texts: Vec<&str> = new.map(|line| line.text.as_str()).collect();
+    let texts: Vec<&str> = new.map(|line| &*line.text).collect();
     let at = |text: &str| texts.iter().position(|line| line.starts_with(text));
     for command in ["put a", "get b"] {
         let next = at(command).map(|at| texts[at + 1]);
@@ -97,7 +97,7 @@ fn said_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
     let shown = new.map(|line| match &line.kind {
         LineKind::Hint(hint) => format!("{hint:?}"),
         LineKind::Instead => format!("instead: {}", line.text),
-        _ => line.text.clone(),
+        _ => line.text.to_string(),
     });
     shown.collect()
 }
@@ -200,7 +200,7 @@ fn a_watch_in_one_terminal_hears_what_another_writes_and_ends_with_its_terminal(
     let beside = *lab.terminals.last().expect("there is the first at least");
     assert_ne!(beside, FIRST);
     let texts = |lab: &Lab, terminal| -> Vec<String> {
-        lab.said.lines_of(terminal).map(|line| line.text.clone()).collect()
+        lab.said.lines_of(terminal).map(|line| line.text.to_string()).collect()
     };
     lab.type_line(beside, "watch a");
     lab.type_line(FIRST, "run 200ms");

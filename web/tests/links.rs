@@ -2,7 +2,7 @@
 //! and gets the same members, keys and values, even if a corrected engine does some things at other moments.
 
 use engine::{
-    base::{Json, Sink, Time, text},
+    base::{Json, Sink, Time, pasted},
     mvcc::read::{KeyRange, RangeOptions},
     script::{
         open::{Opening, write},
@@ -78,7 +78,7 @@ fn keys_of(timeline: &Timeline) -> String {
     let every_key = KeyRange::new(b"\0", b"\0");
     let found = newest.read().range(every_key, RangeOptions::default(), &mut Sink::off());
     let lines = found.expect("it is now").kvs.into_iter().flat_map(|kv| [kv.key, kv.value]);
-    lines.map(|line| text::decode(&line)).collect::<Vec<_>>().join("\n")
+    lines.map(|line| pasted::decode(&line)).collect::<Vec<_>>().join("\n")
 }
 
 /// Prints runs of this version for a file of its own in `kept/`: `cargo test -p web new_runs -- --ignored --nocapture`.

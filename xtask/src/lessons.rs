@@ -42,7 +42,7 @@ fn words(release: bool) -> Outcome<Vec<(String, String)>> {
         let path = folder.join(name);
         fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))
     };
-    let text = read("zh.txt")? + "=== phrases\n" + &read("zh-engine.txt")?;
+    let text = read("zh.txt")? + "=== phrases\n" + &read("zh-phrases.txt")?;
     let mut words = vec![("zh".into(), text)];
     if release {
         let printed = example("words")?.output().map_err(|e| format!("the English words: {e}"))?;

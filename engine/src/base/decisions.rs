@@ -7,8 +7,6 @@
 //! holds a `raft::trace::Election`. They go into a [`Sink`](super::Sink), which only creates them if they're wanted. They aren't
 //! part of the state.
 
-use std::fmt;
-
 /// Declares an enum of decisions, in one of two forms.
 ///
 /// The decisions of one subject can be any enum. The macro adds `variant`, which returns the name of a variant, and `VARIANTS`,
@@ -18,10 +16,11 @@ use std::fmt;
 /// decisions! { pub enum Election { Started { id: NodeId }, VoteCast(Ballot) } }
 /// ```
 ///
-/// If each variant ends with `= ("…")`, that's its sentence (`Display`). The sentence can use the fields by their names.
+/// If each variant ends with `= …`, that's its sentence, which can use the fields by their names. Write it with `text!`, so that
+/// the page can translate it. A line of etcd's log stays in English, so write that with `format!`.
 ///
 /// ```text
-/// decisions! { pub enum Read { Held { index: u64 } = ("the read waits for {index}") } }
+/// decisions! { pub enum Read { Held { index: u64 } = text!("the read waits for {}", index) } }
 /// ```
 ///
 /// Several subjects in one enum are marked by `of`. The names and sentences are those of the subjects, and each subject has a
@@ -37,7 +36,7 @@ macro_rules! decisions {
             $(
                 $(#[$of_variant:meta])*
                 $variant:ident $({ $( $(#[$of_field:meta])* $field:ident: $type:ty ),* $(,)? })?
-                    = $said:tt
+                    = $said:expr
             ),* $(,)?
         }
     ) => {
@@ -51,16 +50,15 @@ macro_rules! decisions {
             }
         }
 
-        impl std::fmt::Display for $name {
+        impl $crate::base::ToText for $name {
             #[allow(unused_variables, reason = "a sentence need not have all values in it")]
-            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+            fn to_text(&self) -> $crate::base::Text {
                 match self {
-                    $( $name::$variant $({ $($field),* })? => {
-                        $crate::base::decisions::said!(f, $said)
-                    } )*
+                    $( $name::$variant $({ $($field),* })? => $said.into() ),*
                 }
             }
         }
+        display_in_english!($name);
     };
     (
         $(#[$attribute:meta])*
@@ -114,13 +112,14 @@ macro_rules! decisions {
             }
         }
 
-        impl std::fmt::Display for $name {
-            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        impl $crate::base::ToText for $name {
+            fn to_text(&self) -> $crate::base::Text {
                 match self {
-                    $( $name::$variant(inside) => std::fmt::Display::fmt(inside, f) ),*
+                    $( $name::$variant(inside) => $crate::base::ToText::to_text(inside) ),*
                 }
             }
         }
+        display_in_english!($name);
 
         $(
             impl From<$inside> for $name {
@@ -132,21 +131,7 @@ macro_rules! decisions {
     };
 }
 
-/// Writes the sentence of a decision, with the arguments of `write!` or with a function.
-macro_rules! said {
-    ($f:ident, ($($text:tt)*)) => { write!($f, $($text)*) };
-    ($f:ident, { $($write:tt)* }) => { $crate::base::decisions::by($f, $($write)*) };
-}
-
-/// Lets a function write a sentence.
-pub fn by(
-    f: &mut fmt::Formatter<'_>,
-    write: impl FnOnce(&mut fmt::Formatter<'_>) -> fmt::Result,
-) -> fmt::Result {
-    write(f)
-}
-
-pub(crate) use {decisions, said};
+pub(crate) use decisions;
 
 /// Joins lists at compile time. `N` is their total length.
 pub const fn joined<const N: usize>(lists: &[&[&'static str]]) -> [&'static str; N] {
@@ -189,12 +174,12 @@ mod tests {
 
     decisions! {
         #[derive(PartialEq, Debug)]
-        enum Other { SteppedDown { term: u8 } = ("stepped down in term {term}") }
+        enum Other { SteppedDown { term: u8 } = text!("stepped down in term {}", term) }
     }
 
     decisions! {
         #[derive(PartialEq, Debug)]
-        enum Third { Wrote = ("wrote") }
+        enum Third { Wrote = "wrote" }
     }
 
     decisions! {

@@ -1,8 +1,8 @@
 //! The plain values that every other folder uses.
 //!
 //! `types` has the units. `wire` is protobuf's encoding, `message` declares messages, and `json` reads and writes a little JSON.
-//! `quote` and `base64` write bytes as text, and `text` reads text that other programs have changed. `url` checks addresses, and
-//! `date` writes virtual time as in logs.
+//! `quote` and `base64` write bytes as text, and `pasted` reads text that other programs have changed. `url` checks addresses, and
+//! `date` writes virtual time as in logs. `text` holds what the lab says, in a form that the page can translate.
 //!
 //! `sum` has the checksums, `sha1` and `sha256` the hashes, `rng` the labelled random streams, and `digest` the fingerprint of a
 //! whole world. `disk` has the operations on a disk, as data, and `release` what differs between releases of etcd.
@@ -10,6 +10,10 @@
 //! `shared_vec` and `cow_tree` are a list and an ordered map whose clones share what they have in common. `small` and `order` are
 //! for code in which the size of the page counts more than speed. `decisions` gives the enums of decisions their names, and a
 //! `sink` collects the decisions.
+
+// first, because the other modules use its macros
+#[macro_use]
+pub mod text;
 
 pub mod base64;
 pub mod cow_tree;
@@ -21,6 +25,7 @@ pub mod json;
 pub mod message;
 mod message_fields;
 pub mod order;
+pub mod pasted;
 pub mod quote;
 pub mod release;
 pub mod rng;
@@ -30,7 +35,6 @@ pub mod shared_vec;
 pub mod sink;
 pub mod small;
 pub mod sum;
-pub mod text;
 pub mod types;
 pub mod url;
 pub mod wire;
@@ -45,6 +49,7 @@ pub use release::{Release, V3_5_16};
 pub use rng::Rng;
 pub use shared_vec::SharedVec;
 pub use sink::Sink;
+pub use text::{Text, ToText};
 pub use types::{
     Bytes, ClientId, EPOCH, Index, MachineId, NONE, NOWHERE, Name, Names, NodeId, Peer, RequestId,
     Term, Time, name_list,

@@ -1,90 +1,311 @@
-//! Turns the bytes of a file into text, even if editors, mails or chats have changed them.
+//! What the lab says, as a value that the page can show in any language.
+//!
+//! `text!("{} leads in term {}", member, term)` keeps the phrase and its values apart. A [`Text`] reads as English wherever a
+//! `&str` is expected. Another language looks up the phrase, never the finished sentence, so keys and values that a visitor typed
+//! are never translated. What etcd and etcdctl print is a plain string, and becomes a text that's the same in every language.
 
-/// Decodes UTF-8, UTF-16 (Notepad's "Unicode"), or else Windows-1252, which older programs write.
-pub fn decode(bytes: &[u8]) -> String {
-    let units = |bytes: &[u8], from: fn([u8; 2]) -> u16| -> String {
-        let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| from([pair[0], pair[1]])).collect();
-        String::from_utf16_lossy(&units)
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => units(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => units(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] => decode(rest),
-        _ => match std::str::from_utf8(bytes) {
-            Ok(text) => text.to_string(),
-            Err(_) => bytes.iter().map(|byte| windows(*byte)).collect(),
-        },
+use super::{MachineId, Name, Peer, Time};
+use std::hash::{Hash, Hasher};
+use std::{borrow::Borrow, fmt, ops};
+
+/// A text in English, with the phrases and values that it was made of.
+#[derive(Clone, Default)]
+pub struct Text {
+    english: String,
+    /// `None` if the text is the same in every language.
+    source: Option<Box<Source>>,
+}
+
+#[derive(Clone)]
+enum Source {
+    Phrase(&'static str, Vec<Text>),
+    Joined(Vec<Text>),
+    Table(Vec<Vec<Text>>),
+}
+
+/// Makes a [`Text`] from a phrase and a value for each of its `{}`. A test asks for the phrase in `web/src/text/zh-phrases.txt`.
+#[macro_export]
+macro_rules! text {
+    ($phrase:literal $(, $value:expr)* $(,)?) => {{
+        const VALUES: usize = <[&str]>::len(&[$(stringify!($value)),*]);
+        const { assert!($crate::base::text::has_gaps($phrase, VALUES), "write one {{}} for each value") };
+        $crate::base::Text::phrase($phrase, &[$(&$value),*])
+    }};
+}
+
+/// Makes a list of phrases without values, such as the headings of a table.
+#[macro_export]
+macro_rules! texts {
+    ($($phrase:literal),* $(,)?) => { $crate::base::Text::phrases(&[$($phrase),*]) };
+}
+
+/// Returns true if a phrase has this many `{}`, and no other gap.
+pub const fn has_gaps(phrase: &str, count: usize) -> bool {
+    let (mut rest, mut gaps) = (phrase.as_bytes(), 0);
+    loop {
+        rest = match rest {
+            [] => return gaps == count,
+            [b'{', b'}', rest @ ..] => {
+                gaps += 1;
+                rest
+            }
+            [b'{', ..] => return false,
+            [_, rest @ ..] => rest,
+        };
     }
 }
 
-fn windows(byte: u8) -> char {
-    match byte {
-        0x80..=0x9f => WINDOWS.chars().nth(usize::from(byte - 0x80)).unwrap_or_default(),
-        _ => char::from(byte),
+impl Text {
+    /// Fills the gaps of a phrase. Use [`text!`] unless the phrase comes from a table.
+    pub fn phrase(phrase: &'static str, values: &[&dyn ToText]) -> Text {
+        Text::made_of(Source::Phrase(phrase, values.iter().map(|value| value.to_text()).collect()))
+    }
+
+    /// Returns a text for each phrase. Use [`texts!`].
+    pub fn phrases(phrases: &[&'static str]) -> Vec<Text> {
+        phrases.iter().map(|phrase| Text::phrase(phrase, &[])).collect()
+    }
+
+    /// Joins texts, with `between` between them.
+    pub fn join(texts: Vec<Text>, between: &str) -> Text {
+        let mut parts = Vec::new();
+        for text in texts {
+            if !parts.is_empty() {
+                parts.push(between.into());
+            }
+            parts.push(text);
+        }
+        Text::made_of(Source::Joined(parts))
+    }
+
+    /// Lays out rows in columns, each as wide as the language needs.
+    pub fn table(rows: Vec<Vec<Text>>) -> Text {
+        Text::made_of(Source::Table(rows))
+    }
+
+    fn made_of(source: Source) -> Text {
+        let english = source.write(&|phrase| phrase, &|text| text.english.clone());
+        Text { english, source: Some(Box::new(source)) }
+    }
+
+    /// Returns the text in another language. In a translated phrase, `{}` is the next value and `{2}` is the second.
+    pub fn translate(&self, translation: &dyn Fn(&'static str) -> &'static str) -> String {
+        let Some(source) = &self.source else { return self.english.clone() };
+        let mut text = source.write(translation, &|text| text.translate(translation));
+        // the source still has the line ends that `trim_line_end` removed
+        let ends = |text: &str| text.len() - text.trim_end_matches('\n').len();
+        text.truncate(text.len() - ends(&text).saturating_sub(ends(&self.english)));
+        text
+    }
+
+    /// Returns the values in the text if it was made of this phrase.
+    pub fn values_of(&self, wanted: &str) -> Option<&[Text]> {
+        let Source::Phrase(phrase, values) = self.source.as_deref()? else { return None };
+        (*phrase == wanted).then_some(values)
+    }
+
+    /// Removes one line end from the end of the text.
+    pub fn trim_line_end(mut self) -> Text {
+        if self.english.ends_with('\n') {
+            self.english.pop();
+        }
+        self
     }
 }
 
-/// The characters in which Windows-1252 differs from Latin-1. Unused ones are spaces here.
-const WINDOWS: &str = "€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ";
-
-/// Removes what can't be seen: invisible characters and terminal colours. Special spaces become plain ones, and lines end with
-/// `\n`.
-pub fn plain(text: &str) -> String {
-    let invisible = ['\u{feff}', '\u{200b}', '\u{2060}', '\u{ad}', '\0'];
-    let text = uncoloured(&text.replace("\r\n", "\n").replace('\r', "\n"));
-    let signs = text.chars().filter(|sign| !invisible.contains(sign));
-    signs.map(|sign| if SPACES.contains(&sign) { ' ' } else { sign }).collect()
-}
-
-/// Removes the colours of a terminal, such as `ESC[32m`.
-fn uncoloured(text: &str) -> String {
-    let mut parts = text.split("\u{1b}[");
-    let first = parts.next().unwrap_or_default().to_string();
-    let is_colour = |sign: char| sign.is_ascii_digit() || sign == ';';
-    parts.fold(first, |all, part| {
-        let rest = part.trim_start_matches(is_colour);
-        all + rest.strip_prefix('m').unwrap_or(rest)
-    })
-}
-
-const SPACES: [char; 5] = ['\u{a0}', '\u{2007}', '\u{2009}', '\u{202f}', '\u{3000}'];
-
-/// Replaces the curly quotes and long dashes that Word and chats insert by the characters that people type.
-pub fn typed(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for sign in text.chars() {
-        match sign {
-            '“' | '”' | '„' => out.push('"'),
-            '‘' | '’' => out.push('\''),
-            '—' => out.push_str("--"),
-            '–' => out.push('-'),
-            '\t' => out.push(' '),
-            sign => out.push(sign),
+impl Source {
+    fn write(
+        &self,
+        translation: &dyn Fn(&'static str) -> &'static str,
+        write: &dyn Fn(&Text) -> String,
+    ) -> String {
+        let all = |texts: &Vec<Text>| texts.iter().map(write).collect::<Vec<_>>();
+        match self {
+            Source::Phrase(phrase, values) => fill(translation(phrase), &all(values)),
+            Source::Joined(parts) => all(parts).concat(),
+            Source::Table(rows) => lay_out(&rows.iter().map(all).collect::<Vec<_>>()),
         }
     }
+}
+
+fn fill(phrase: &str, values: &[String]) -> String {
+    let mut pieces = phrase.split('{');
+    let mut out = pieces.next().unwrap_or_default().to_string();
+    for (next, piece) in pieces.enumerate() {
+        let (number, rest) = piece.split_once('}').unwrap_or(("", piece));
+        let at = number.parse().map_or(next, |number: usize| number.wrapping_sub(1));
+        out.extend([values.get(at).map_or("", String::as_str), rest]);
+    }
     out
+}
+
+fn lay_out(rows: &[Vec<String>]) -> String {
+    // the last cell of a short row may extend under the headings to its right
+    let column = |at: usize| {
+        rows.iter().filter(move |row| row.len() > at + 1).map(move |row| width(&row[at]))
+    };
+    let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..columns).map(|at| column(at).max().unwrap_or(0)).collect();
+    let mut out = String::new();
+    for row in rows {
+        let mut line = String::new();
+        for (cell, wanted) in row.iter().zip(&widths) {
+            line.extend([cell.as_str(), &" ".repeat(wanted.saturating_sub(width(cell)) + 2)]);
+        }
+        out.extend([line.trim_end(), "\n"]);
+    }
+    out
+}
+
+/// Returns the width of a text in a monospaced font. East Asian characters take two columns.
+pub fn width(text: &str) -> usize {
+    let of_char = |c: char| match u32::from(c) {
+        0x1100..=0x115f | 0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff => 2,
+        0xfe30..=0xfe6f | 0xff00..=0xff60 | 0xffe0..=0xffe6 | 0x1f300..=0x1faff => 2,
+        _ => 1,
+    };
+    text.chars().map(of_char).sum()
+}
+
+/// A value that can stand in a phrase.
+pub trait ToText {
+    fn to_text(&self) -> Text;
+}
+
+impl ToText for Text {
+    fn to_text(&self) -> Text {
+        self.clone()
+    }
+}
+
+impl<T: ToText + ?Sized> ToText for &T {
+    fn to_text(&self) -> Text {
+        T::to_text(self)
+    }
+}
+
+/// Implements [`ToText`] for types that are displayed the same in every language.
+macro_rules! same_in_every_language {
+    ($($type:ty),*) => { $(
+        impl $crate::base::ToText for $type {
+            fn to_text(&self) -> $crate::base::Text {
+                self.to_string().into()
+            }
+        }
+    )* };
+}
+same_in_every_language!(str, String, char, u8, u32, u64, usize, i64, MachineId, Name, Peer, Time);
+
+/// Implements `Display` for a type that has a [`Text`].
+macro_rules! display_in_english {
+    ($type:ty) => {
+        impl std::fmt::Display for $type {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.pad(&$crate::base::ToText::to_text(self))
+            }
+        }
+    };
+}
+display_in_english!(Text);
+
+impl From<String> for Text {
+    fn from(english: String) -> Text {
+        Text { english, source: None }
+    }
+}
+
+impl From<&str> for Text {
+    fn from(english: &str) -> Text {
+        english.to_string().into()
+    }
+}
+
+impl ops::Deref for Text {
+    type Target = str;
+    fn deref(&self) -> &str {
+        &self.english
+    }
+}
+
+impl<T: Into<Text>> ops::Add<T> for Text {
+    type Output = Text;
+    fn add(self, next: T) -> Text {
+        Text::made_of(Source::Joined(vec![self, next.into()]))
+    }
+}
+
+impl FromIterator<Text> for Text {
+    fn from_iter<I: IntoIterator<Item = Text>>(texts: I) -> Text {
+        Text::made_of(Source::Joined(texts.into_iter().collect()))
+    }
+}
+
+/// Texts are compared and hashed by their English, so a digest doesn't depend on how a text was put together.
+impl<T: AsRef<str> + ?Sized> PartialEq<T> for Text {
+    fn eq(&self, other: &T) -> bool {
+        self.english == other.as_ref()
+    }
+}
+
+impl Eq for Text {}
+
+impl AsRef<str> for Text {
+    fn as_ref(&self) -> &str {
+        self
+    }
+}
+
+impl Borrow<str> for Text {
+    fn borrow(&self) -> &str {
+        self
+    }
+}
+
+impl Hash for Text {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.english.hash(state);
+    }
+}
+
+impl fmt::Debug for Text {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.english.fmt(f)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn every_way_to_save_a_text_gives_the_text() {
-        let text = "Schlüssel – 键\n";
-        let units = |to: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(to).collect::<Vec<u8>>();
-        assert_eq!(decode(text.as_bytes()), text);
-        assert_eq!(decode(&[b"\xef\xbb\xbf", text.as_bytes()].concat()), text);
-        assert_eq!(decode(&[&b"\xff\xfe"[..], &units(u16::to_le_bytes)].concat()), text);
-        assert_eq!(decode(&[&b"\xfe\xff"[..], &units(u16::to_be_bytes)].concat()), text);
-        assert_eq!(decode(b"Schl\xfcssel \x96 \x80 5 \x93so\x94 \x9f"), "Schlüssel – € 5 “so” Ÿ");
-        assert_eq!(WINDOWS.chars().count(), 32);
+    fn chinese(text: &Text) -> String {
+        text.translate(&|phrase| match phrase {
+            "{} leads in term {}" => "任期 {2} 的 Leader 是 {1}",
+            "Error: {}" => "错误：{}",
+            "role" => "角色名称",
+            other => other,
+        })
     }
 
     #[test]
-    fn what_nobody_sees_is_gone() {
-        assert_eq!(plain("put\u{a0}a\u{200b} 1\r\n\u{feff}x\u{ad}y\rz"), "put a 1\nxy\nz");
-        assert_eq!(plain("\u{1b}[1;32m## A\u{1b}[0m\n\u{1b}[mb\0"), "## A\nb");
-        assert_eq!(typed("put “a b” —prefix\t‘c’"), "put \"a b\" --prefix 'c'");
+    fn phrases_are_translated_and_values_stay() {
+        let text = text!("Error: {}", text!("{} leads in term {}", "role {}", 2u64)) + "\n";
+        assert_eq!(text, "Error: role {} leads in term 2\n");
+        assert_eq!(chinese(&text), "错误：任期 2 的 Leader 是 role {}\n");
+        assert_eq!(chinese(&text.trim_line_end()), "错误：任期 2 的 Leader 是 role {}");
+    }
+
+    #[test]
+    fn columns_are_as_wide_as_the_language_needs() {
+        let rows =
+            vec![texts!["role", "term"], vec!["n1".into(), "2".into()], vec!["n2 is down".into()]];
+        let table = Text::table(rows);
+        assert_eq!(table, "role  term\nn1    2\nn2 is down\n");
+        assert_eq!(chinese(&table), "角色名称  term\nn1        2\nn2 is down\n");
+    }
+
+    #[test]
+    fn a_phrase_needs_one_plain_gap_for_each_value() {
+        assert!(has_gaps("{} of {}", 2));
+        assert!(!has_gaps("{} of {}", 1) && !has_gaps("{member}", 1) && !has_gaps("{member}", 0));
     }
 }

@@ -75,6 +75,7 @@ impl fmt::Display for WireError {
         }
     }
 }
+same_in_every_language!(WireError);
 
 /// Returns Go's name of a protobuf field: `RangeEnd` for `range_end`.
 fn go_name(field: &str) -> String {

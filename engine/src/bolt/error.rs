@@ -1,6 +1,6 @@
 //! The errors of a database file. If bbolt has a text for an error, it's the same here.
 
-use std::fmt;
+use crate::base::{Text, ToText};
 
 /// Why a file can't be read. Pages are identified by their number.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -52,59 +52,56 @@ pub enum MetaError {
     PageSize,
 }
 
-impl fmt::Display for MetaError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            MetaError::Invalid => "invalid database",
-            MetaError::Version => "version mismatch",
-            MetaError::Checksum => "checksum error",
-            MetaError::PageSize => "page size out of range",
-        })
-    }
-}
-
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl ToText for MetaError {
+    fn to_text(&self) -> Text {
         match self {
-            Error::TooShort { len } => write!(f, "file size too small: {len} bytes"),
-            Error::NoMeta(error) => error.fmt(f),
-            Error::Truncated { pages, len } => {
-                write!(f, "file ends after {len} bytes and should have {pages} pages")
-            }
-            Error::NoSuchPage { page } => write!(f, "page {page}: out of bounds"),
-            Error::PageTwice { page } => write!(f, "page {page}: multiple references"),
-            Error::PageId { page, found } => {
-                write!(f, "page {page} self identifies as {found}")
-            }
-            Error::PageKind { page, flags } => {
-                write!(f, "page {page}: invalid type: unknown<{flags:02x}>")
-            }
-            Error::OutOfPage { page } => write!(f, "page {page}: an element ends outside the page"),
-            Error::EmptyBranch { page } => write!(f, "page {page}: a branch without elements"),
-            Error::KeyOrder { page } => write!(f, "page {page}: keys are not in order"),
-            Error::EmptyKey { page } => write!(f, "page {page}: key required"),
-            Error::NoBucket { page } => {
-                write!(f, "page {page}: a bucket is missing, or isn't allowed there")
-            }
-            Error::TooDeep { page } => write!(f, "page {page}: the tree is too deep"),
-            Error::FreeInUse { page } => write!(f, "page {page}: reachable freed"),
-            Error::NoFreelist { page, flags } => {
-                let kind = match flags {
-                    1 => "branch",
-                    2 => "leaf",
-                    4 => "meta",
-                    _ => {
-                        return write!(
-                            f,
-                            "invalid freelist page: {page}, page type is unknown<{flags:02x}>"
-                        );
-                    }
-                };
-                write!(f, "invalid freelist page: {page}, page type is {kind}")
-            }
-            Error::FreeList { page } => write!(f, "page {page}: this isn't a freelist"),
+            MetaError::Invalid => "invalid database".into(),
+            MetaError::Version => "version mismatch".into(),
+            MetaError::Checksum => "checksum error".into(),
+            MetaError::PageSize => text!("page size out of range"),
         }
     }
 }
+display_in_english!(MetaError);
+
+impl ToText for Error {
+    fn to_text(&self) -> Text {
+        match self {
+            Error::TooShort { len } => text!("file size too small: {} bytes", len),
+            Error::NoMeta(error) => error.to_text(),
+            Error::Truncated { pages, len } => {
+                text!("file ends after {} bytes and should have {} pages", len, pages)
+            }
+            Error::NoSuchPage { page } => text!("page {}: out of bounds", page),
+            Error::PageTwice { page } => text!("page {}: multiple references", page),
+            Error::PageId { page, found } => {
+                text!("page {} self identifies as {}", page, found)
+            }
+            Error::PageKind { page, flags } => {
+                text!("page {}: invalid type: unknown<{}>", page, format!("{flags:02x}"))
+            }
+            Error::OutOfPage { page } => text!("page {}: an element ends outside the page", page),
+            Error::EmptyBranch { page } => text!("page {}: a branch without elements", page),
+            Error::KeyOrder { page } => text!("page {}: keys are not in order", page),
+            Error::EmptyKey { page } => text!("page {}: key required", page),
+            Error::NoBucket { page } => {
+                text!("page {}: a bucket is missing, or isn't allowed there", page)
+            }
+            Error::TooDeep { page } => text!("page {}: the tree is too deep", page),
+            Error::FreeInUse { page } => text!("page {}: reachable freed", page),
+            Error::NoFreelist { page, flags } => {
+                let kind = match flags {
+                    1 => "branch".into(),
+                    2 => "leaf".into(),
+                    4 => "meta".into(),
+                    _ => format!("unknown<{flags:02x}>"),
+                };
+                format!("invalid freelist page: {page}, page type is {kind}").into()
+            }
+            Error::FreeList { page } => text!("page {}: this isn't a freelist", page),
+        }
+    }
+}
+display_in_english!(Error);
 
 impl std::error::Error for Error {}

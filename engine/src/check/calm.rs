@@ -289,13 +289,18 @@ impl Calm {
         if let Some((uncalled, u)) = by_this.next_back() {
             let (id, by) = (at.machine.id, at.world.name(u.by));
             broken(found, Property::LeaderDisturbed, || {
-                format!(
-                    "{id} had led term {} since {}, and a quorum ({}) was following it closely; {by} still asked for \
-                     votes in term {uncalled} at {}, and term {term} deposed {id}",
+                text!(
+                    "{} had led term {} since {}, and a quorum ({}) was following it closely; {} still asked for \
+                     votes in term {} at {}, and term {} deposed {}",
+                    id,
                     lead.term,
                     lead.since,
                     names(at.world, u.quorum.iter().copied()),
-                    u.asked
+                    by,
+                    uncalled,
+                    u.asked,
+                    term,
+                    id
                 )
             });
         }
@@ -346,13 +351,16 @@ impl Lead {
         let all = voters.ids();
         let others = all.ids().iter().copied().filter(|other| *other != id && heard(*other));
         broken(found, Property::LeaderOfNobody, || {
-            format!(
-                "{} still leads term {} of {voters} at {}, but in the {window} before that it heard from {}. That's no \
-                 quorum, and two election timeouts are {timeouts}",
+            text!(
+                "{} still leads term {} of {} at {}, but in the {} before that it heard from {}. That's no \
+                 quorum, and two election timeouts are {}",
                 machine.id,
                 self.term,
+                voters,
                 moment.at,
+                window,
                 names(world, others),
+                timeouts
             )
         });
     }

@@ -6,13 +6,13 @@
 //! This observer reads the disks, not the processes. The proof names a wiped disk if it had the entry, and if the entry would
 //! still be safe without the wipes.
 
-use super::forgotten::{Forgotten, WIPED};
+use super::forgotten::Forgotten;
 use super::group::{Group, is_quorum};
 use super::kept::Kept;
 use super::logs::Logs;
-use super::{Found, Property, broken};
+use super::{Found, Property, broken, clauses};
 use crate::base::small::SmallMap;
-use crate::base::{Index, MachineId, NodeId};
+use crate::base::{Index, MachineId, NodeId, Text};
 use crate::sim::{ClientId, Event, Moment, PacketKind, Peer, RequestId, World};
 
 /// What disks keep and what clients were told.
@@ -26,8 +26,10 @@ pub struct Durable {
     /// The entry that made this revision.
     promised: Index,
     /// The client that was told, and by which request.
-    teller: String,
+    teller: Text,
     broken: bool,
+    /// True if the entry would still be safe had no disk been wiped.
+    pub blames_a_wipe: bool,
 }
 
 impl Durable {
@@ -73,24 +75,34 @@ impl Durable {
         self.broken = true;
         let wiped = |id| forgotten.had(id, |kept| kept.holds(index, term, logs));
         let is_why = !is_quorum(voters, |id| !holds(id) && wiped(id).is_none());
+        self.blames_a_wipe = is_why;
         let all = voters.ids();
         let of = |id: &NodeId| {
             let instead = match disk(*id) {
-                _ if holds(*id) => "has it".into(),
+                _ if holds(*id) => text!("has it"),
                 Some(kept) => kept.instead(index),
-                None => "has no disk".into(),
+                None => text!("has no disk"),
             };
             let wiped = wiped(*id).filter(|_| is_why && !holds(*id));
-            let wiped = wiped.map(|at| format!(", and had it until it {WIPED} {at}"));
-            format!("{} {instead}{}", world.name(*id), wiped.unwrap_or_default())
+            match wiped {
+                Some(at) => text!(
+                    "{} {}, and had it until it was wiped at moment {}",
+                    world.name(*id),
+                    instead,
+                    at
+                ),
+                None => text!("{} {}", world.name(*id), instead),
+            }
         };
-        let disks: Vec<String> = all.ids().iter().map(of).collect();
+        let disks = clauses(all.ids().iter().map(of).collect());
         broken(found, Property::AcknowledgedMeansDurable, || {
-            format!(
-                "{} got an answer with revision {}, which is entry {index} of term {term}; among the voters, {}",
+            text!(
+                "{} got an answer with revision {}, which is entry {} of term {}; among the voters, {}",
                 self.teller,
                 self.promised_revision,
-                disks.join("; ")
+                index,
+                term,
+                disks
             )
         });
     }
@@ -116,7 +128,7 @@ impl Durable {
         if let Some(index) = made {
             self.promised_revision = header.revision;
             self.promised = index;
-            self.teller = format!("request {id} of c{client}");
+            self.teller = text!("request {} of c{}", id, client);
         }
     }
 }

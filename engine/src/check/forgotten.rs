@@ -7,11 +7,10 @@
 
 use super::kept::Kept;
 use super::logs::Logs;
-use crate::base::{NodeId, Term};
+use crate::base::{NodeId, Term, Text};
 use crate::raft::log::EntryId;
 use crate::server::EtcdServer;
 use crate::sim::{Machine, MomentId, World};
-use std::fmt::Write as _;
 
 /// The disks that were lost although their members weren't removed.
 #[derive(Clone, Debug, Default)]
@@ -42,7 +41,7 @@ struct Broken {
     /// The broken promise matters if one of these terms had this leader, or any leader if `leader` is `None`.
     terms: (Term, Term),
     leader: Option<NodeId>,
-    text: String,
+    text: Text,
 }
 
 impl Forgotten {
@@ -60,10 +59,15 @@ impl Forgotten {
         let now = Actions { term: raft.term, vote: raft.vote, lead: raft.lead };
         for lost in self.lost.iter_mut().filter(|lost| lost.kept.member == server.id()) {
             let before = std::mem::replace(&mut lost.now, now);
-            let told = |did: String, had: String| {
+            let told = |did: Text, had: Text| {
                 let (member, wiped) = (world.name(server.id()), lost.moment);
-                format!(
-                    "{member} {did} at moment {moment}, but its disk, which {WIPED} {wiped}, {had}"
+                text!(
+                    "{} {} at moment {}, but its disk, which was wiped at moment {}, {}",
+                    member,
+                    did,
+                    moment,
+                    wiped,
+                    had
                 )
             };
             let Actions { term, vote, lead } = now;
@@ -71,14 +75,14 @@ impl Forgotten {
                 && (term, vote) != (before.term, before.vote)
                 && let Some(had) = against(world, &lost.kept, term, vote)
             {
-                let did = format!("voted for {} in term {term}", world.name(vote));
+                let did = text!("voted for {} in term {}", world.name(vote), term);
                 let text = told(did, had);
                 self.broken.push(Broken { terms: (term, term), leader: Some(vote), text });
             }
             let promised = lost.kept.state.term;
             if lead != 0 && term < promised && (term, lead) != (before.term, before.lead) {
-                let did = format!("followed {}, the leader of term {term},", world.name(lead));
-                let text = told(did, format!("had promised term {promised}"));
+                let did = text!("followed {}, the leader of term {},", world.name(lead), term);
+                let text = told(did, text!("had promised term {}", promised));
                 self.broken.push(Broken { terms: (term + 1, promised), leader: None, text });
             }
         }
@@ -91,38 +95,37 @@ impl Forgotten {
     }
 
     /// Lists the broken promises that led to a leader, as the end of a proof.
-    pub fn mattered(&self, logs: &Logs) -> String {
-        let mut text = String::new();
-        for broken in &self.broken {
-            let (first, last) = broken.terms;
-            let led = |term| match broken.leader {
+    pub fn mattered(&self, logs: &Logs) -> Vec<Text> {
+        let led_to_leader = |broken: &&Broken| {
+            (broken.terms.0..=broken.terms.1).any(|term| match broken.leader {
                 Some(id) => logs.led(term, id),
                 None => logs.leader_of(term).is_some(),
-            };
-            if (first..=last).any(led) {
-                let _ = write!(text, "; {}", broken.text);
-            }
-        }
-        text
+            })
+        };
+        self.broken.iter().filter(led_to_leader).map(|broken| broken.text.clone()).collect()
     }
 }
 
 /// Returns what on a lost disk forbids this vote.
-fn against(world: &World, kept: &Kept, term: Term, vote: NodeId) -> Option<String> {
+fn against(world: &World, kept: &Kept, term: Term, vote: NodeId) -> Option<Text> {
     let promised = kept.state;
     if term < promised.term {
-        return Some(format!("had promised term {}", promised.term));
+        return Some(text!("had promised term {}", promised.term));
     }
     if term == promised.term && promised.vote != 0 && promised.vote != vote {
-        return Some(format!("had its vote for {} in that term", world.name(promised.vote)));
+        return Some(text!("had its vote for {} in that term", world.name(promised.vote)));
     }
     let candidate = world.machine(world.machine_of(vote)?)?.server.as_ref()?;
     let (had, theirs) = (kept.last_id(), campaigned_with(candidate, term));
     (had.term, had.index).gt(&(theirs.term, theirs.index)).then(|| {
         let name = world.name(vote);
-        format!(
-            "had entry {} of term {}, and the log of {name} ended with {} of term {}",
-            had.index, had.term, theirs.index, theirs.term
+        text!(
+            "had entry {} of term {}, and the log of {} ended with {} of term {}",
+            had.index,
+            had.term,
+            name,
+            theirs.index,
+            theirs.term
         )
     })
 }
@@ -137,6 +140,3 @@ fn campaigned_with(candidate: &EtcdServer, term: Term) -> EntryId {
     }
     last
 }
-
-/// Only the proof of a promise that a lost disk has broken contains these words.
-pub const WIPED: &str = "was wiped at moment";

@@ -1,7 +1,7 @@
 //! What a disk keeps. It's read from the durable bytes, the same way a restart would read them.
 
 use super::logs::Logs;
-use crate::base::{Index, NodeId, SharedVec, Term};
+use crate::base::{Index, NodeId, SharedVec, Term, Text};
 use crate::raft::codec;
 use crate::raft::log::EntryId;
 use crate::raft::message::HardState;
@@ -43,10 +43,10 @@ impl Kept {
     }
 
     /// What this disk has in place of an entry.
-    pub fn instead(&self, index: Index) -> String {
+    pub fn instead(&self, index: Index) -> Text {
         match self.term(index) {
-            Some(term) => format!("has an entry of term {term} there"),
-            None => format!("ends at entry {}", self.last()),
+            Some(term) => text!("has an entry of term {} there", term),
+            None => text!("ends at entry {}", self.last()),
         }
     }
 

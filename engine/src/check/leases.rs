@@ -59,9 +59,12 @@ impl Leases {
             if clock < until && (whose == machine.id || !self.drifted) {
                 let left = until.since(clock);
                 broken(found, Property::Lease, || {
-                    format!(
-                        "{} ends lease {id:016x}, although {whose} had promised it another {left}",
-                        machine.id
+                    text!(
+                        "{} ends lease {}, although {} had promised it another {}",
+                        machine.id,
+                        format!("{id:016x}"),
+                        whose,
+                        left
                     )
                 });
             }
@@ -106,7 +109,12 @@ impl Leases {
         self.leader = Some(Leader { member, incarnation, looked: clock, late });
         if let Some((id, since)) = late.filter(|(_, since)| clock.since(*since) > PATIENCE) {
             broken(found, Property::Lease, || {
-                format!("{member} hasn't ended lease {id:016x}, which expired at {since}")
+                text!(
+                    "{} hasn't ended lease {}, which expired at {}",
+                    member,
+                    format!("{id:016x}"),
+                    since
+                )
             });
         }
     }

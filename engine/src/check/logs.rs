@@ -111,12 +111,7 @@ impl Logs {
         }
         if same_leader && keep < before {
             broken(found, Property::LeaderAppendOnly, || {
-                format!(
-                    "{} leads term {} and dropped entry {}",
-                    machine.id,
-                    server.term(),
-                    keep + 1
-                )
+                text!("{} leads term {} and dropped entry {}", machine.id, server.term(), keep + 1)
             });
         }
         seen.chain.truncate(self.place(keep + 1));
@@ -143,8 +138,10 @@ impl Logs {
         let term = server.raft().raft.raft_log.term(gone).ok();
         if self.before + seen.chain.len() as Index != gone || have != term {
             broken(found, Property::StateMachineSafety, || {
-                format!(
-                    "{id} has a snapshot at entry {gone} that doesn't match what any member applied"
+                text!(
+                    "{} has a snapshot at entry {} that doesn't match what any member applied",
+                    id,
+                    gone
                 )
             });
         }
@@ -163,7 +160,7 @@ impl Logs {
         if first != server.id() {
             self.rivals.push((term, server.id()));
             broken(found, Property::ElectionSafety, || {
-                format!("{at} and {id} both lead in term {term}")
+                text!("{} and {} both lead in term {}", at, id, term)
             });
         }
         // All members share one history, so a leader with the last entry of an earlier term has all entries before it. An entry
@@ -176,7 +173,12 @@ impl Logs {
         if seen.chain.get(place - 1).map(|entry| entry.0) != must {
             let index = self.before + place as Index;
             broken(found, Property::LeaderCompleteness, || {
-                format!("{id} leads term {term} without entry {index}, which was already committed")
+                text!(
+                    "{} leads term {} without entry {}, which was already committed",
+                    id,
+                    term,
+                    index
+                )
             });
         }
     }
@@ -204,9 +206,13 @@ impl Logs {
                 }
                 Some(had) if had.term != term || had.fingerprint != print => {
                     broken(found, Property::StateMachineSafety, || {
-                        format!(
-                            "{} applied an entry of term {} at index {index}; {} applied a different one, of term {term}",
-                            had.first, had.term, machine.id
+                        text!(
+                            "{} applied an entry of term {} at index {}; {} applied a different one, of term {}",
+                            had.first,
+                            had.term,
+                            index,
+                            machine.id,
+                            term
                         )
                     });
                 }
@@ -237,8 +243,11 @@ impl Logs {
             if let Some((place, false)) = last {
                 let at = self.before + place as Index;
                 broken(found, Property::LogMatching, || {
-                    format!(
-                        "{id} and {other} have an entry of the same term at {at}, but their logs differ up to there"
+                    text!(
+                        "{} and {} have an entry of the same term at {}, but their logs differ up to there",
+                        id,
+                        other,
+                        at
                     )
                 });
             }

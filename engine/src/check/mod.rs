@@ -35,17 +35,16 @@ pub mod states;
 pub mod watches;
 pub mod work;
 
-use crate::base::{Index, MachineId, NodeId, Time};
+use crate::base::{Index, MachineId, NodeId, Text, Time, ToText};
 use crate::sim::{Event, Moment, MomentId, Peer, World};
 use calm::{Calm, MemberView};
 use durable::Durable;
-use forgotten::{Forgotten, WIPED};
+use forgotten::Forgotten;
 use group::Group;
 use leases::Leases;
 use logs::Logs;
 use once::Once;
 use reads::Reads;
-use std::fmt;
 use watches::Watches;
 use work::Work;
 
@@ -91,21 +90,21 @@ impl Property {
     }
 
     /// The property's usual name.
-    pub const fn name(self) -> &'static str {
+    pub fn name(self) -> Text {
         match self {
-            Property::ElectionSafety => "election safety",
-            Property::LeaderAppendOnly => "leader append-only",
-            Property::LogMatching => "log matching",
-            Property::LeaderCompleteness => "leader completeness",
-            Property::StateMachineSafety => "state machine safety",
-            Property::AcknowledgedMeansDurable => "acknowledged means durable",
-            Property::StaleRead => "linearizable reads",
-            Property::CarriedOutOnce => "carried out at most once",
-            Property::Watch => "watches hear everything",
-            Property::Lease => "leases keep their time",
-            Property::LockedWork => "work under a lock is kept",
-            Property::LeaderDisturbed => "undisturbed leadership",
-            Property::LeaderOfNobody => "leadership of a quorum",
+            Property::ElectionSafety => text!("election safety"),
+            Property::LeaderAppendOnly => text!("leader append-only"),
+            Property::LogMatching => text!("log matching"),
+            Property::LeaderCompleteness => text!("leader completeness"),
+            Property::StateMachineSafety => text!("state machine safety"),
+            Property::AcknowledgedMeansDurable => text!("acknowledged means durable"),
+            Property::StaleRead => text!("linearizable reads"),
+            Property::CarriedOutOnce => text!("carried out at most once"),
+            Property::Watch => text!("watches hear everything"),
+            Property::Lease => text!("leases keep their time"),
+            Property::LockedWork => text!("work under a lock is kept"),
+            Property::LeaderDisturbed => text!("undisturbed leadership"),
+            Property::LeaderOfNobody => text!("leadership of a quorum"),
         }
     }
 }
@@ -116,22 +115,18 @@ pub struct Violation {
     pub moment: MomentId,
     pub at: Time,
     pub property: Property,
-    pub proof: String,
+    pub proof: Text,
+    /// True if the proof names a wiped disk as the reason.
+    pub names_a_wipe: bool,
 }
 
-impl Violation {
-    /// Returns true if the proof names a lost disk as the reason.
-    pub fn names_a_wipe(&self) -> bool {
-        self.proof.contains(WIPED)
+impl ToText for Violation {
+    fn to_text(&self) -> Text {
+        let Violation { moment, at, property, proof, .. } = self;
+        text!("broken promise at moment {} ({}): {}. {}", moment, at, property.name(), proof)
     }
 }
-
-impl fmt::Display for Violation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Violation { moment, at, property, proof } = self;
-        write!(f, "broken promise at moment {moment} ({at}): {}. {proof}", property.name())
-    }
-}
+display_in_english!(Violation);
 
 /// All observers together.
 #[derive(Clone, Debug, Default)]
@@ -231,23 +226,32 @@ impl Checks {
             }
             _ => {}
         }
-        let violation = |(property, mut proof): (Property, String)| {
+        let violation = |(property, proof): (Property, Text)| {
+            let mut reasons = vec![proof];
             if property.rests_on_disks() {
-                proof += &self.forgotten.mattered(&self.logs);
+                reasons.extend(self.forgotten.mattered(&self.logs));
             }
-            Violation { moment: id, at: moment.at, property, proof }
+            let is_lost = property == Property::AcknowledgedMeansDurable;
+            let names_a_wipe = reasons.len() > 1 || is_lost && self.durable.blames_a_wipe;
+            let proof = clauses(reasons);
+            Violation { moment: id, at: moment.at, property, proof, names_a_wipe }
         };
         found.into_iter().map(violation).collect()
     }
 }
 
+/// Joins the parts of a proof.
+fn clauses(parts: Vec<Text>) -> Text {
+    parts.into_iter().reduce(|all, part| text!("{}; {}", all, part)).unwrap_or_default()
+}
+
 /// Broken promises, each with its proof.
-type Found = Vec<(Property, String)>;
+type Found = Vec<(Property, Text)>;
 
 /// Records a broken promise. The proof is only written when there is one.
 #[cold]
 #[inline(never)]
-fn broken(found: &mut Found, property: Property, proof: impl FnOnce() -> String) {
+fn broken(found: &mut Found, property: Property, proof: impl FnOnce() -> Text) {
     found.push((property, proof()));
 }
 

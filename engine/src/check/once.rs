@@ -77,7 +77,12 @@ impl Once {
         let Some(first) = self.writes.insert(id, index) else { return };
         if !self.copies || self.own.contains(&id) {
             broken(found, Property::CarriedOutOnce, || {
-                format!("entries {first} and {index} are the same write, request {id:x}")
+                text!(
+                    "entries {} and {} are the same write, request {}",
+                    first,
+                    index,
+                    format!("{id:x}")
+                )
             });
         }
     }
@@ -97,9 +102,14 @@ impl Once {
         let made = revision.saturating_sub(before.revision);
         if made > entries as i64 {
             broken(found, Property::CarriedOutOnce, || {
-                format!(
-                    "{id} applied {entries} entries up to {carried_out}, but made {made} revisions of them, up to \
-                     {revision}"
+                text!(
+                    "{} applied {} entries up to {}, but made {} revisions of them, up to \
+                     {}",
+                    id,
+                    entries,
+                    carried_out,
+                    made,
+                    revision
                 )
             });
         }

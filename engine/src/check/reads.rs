@@ -8,7 +8,7 @@
 use super::{Found, Property, broken};
 use crate::base::order::gather;
 use crate::base::small::SmallMap;
-use crate::base::{Bytes, CowTree, Name, Time};
+use crate::base::{Bytes, CowTree, Name, Text, Time};
 use crate::mvcc::KeyValue;
 use crate::server::{RangeRequest, Request, Response};
 use crate::sim::{ClientId, Event, Moment, Outstanding, Peer, RequestId, World};
@@ -178,9 +178,9 @@ impl ReadAnswer {
 }
 
 impl Floor {
-    fn text(&self) -> String {
+    fn text(&self) -> Text {
         let Floor { revision, who, request, at, .. } = self;
-        format!("request {request} of c{who} had already got revision {revision} at {at}")
+        text!("request {} of c{} had already got revision {} at {}", request, who, revision, at)
     }
 }
 
@@ -191,15 +191,18 @@ fn stale(
     kvs: &[KeyValue],
     told: ReadAnswer,
     member: Name,
-) -> Option<String> {
+) -> Option<Text> {
     let ReadAnswer { who, request, revision, .. } = told;
-    let begin = format!(
-        "{member} answered request {request} of c{who}, a linearizable read of {} that began at {},",
-        text(&read.key),
+    let begin = text!(
+        "{} answered request {} of c{}, a linearizable read of {} that began at {},",
+        member,
+        request,
+        who,
+        quoted(&read.key),
         open.since
     );
     if let Some(floor) = open.revision.as_ref().filter(|floor| floor.revision > revision) {
-        return Some(format!("{begin} at revision {revision}; {}", floor.text()));
+        return Some(text!("{} at revision {}; {}", begin, revision, floor.text()));
     }
     if read.revision != 0 {
         return None;
@@ -209,7 +212,13 @@ fn stale(
             // The key may have been deleted since, but only at a later revision than this one.
             let written = matches!(floor.state, KeyState::Written { .. });
             return (written && revision == floor.revision && shows_all(read)).then(|| {
-                format!("{begin} at revision {revision} without {}; {}", text(key), floor.text())
+                text!(
+                    "{} at revision {} without {}; {}",
+                    begin,
+                    revision,
+                    quoted(key),
+                    floor.text()
+                )
             });
         };
         let shown = kv.mod_revision;
@@ -221,8 +230,8 @@ fn stale(
             KeyState::Written { .. } => false,
         };
         (shown < floor.revision || other).then(|| {
-            let key = text(key);
-            format!("{begin} with {key} of revision {shown}; {}", floor.text())
+            let key = quoted(key);
+            text!("{} with {} of revision {}; {}", begin, key, shown, floor.text())
         })
     })
 }
@@ -254,7 +263,7 @@ fn shows_all(read: &RangeRequest) -> bool {
 }
 
 /// Formats a key, short enough for a sentence.
-fn text(key: &Bytes) -> String {
+fn quoted(key: &Bytes) -> String {
     let text: String = String::from_utf8_lossy(key).chars().take(KEY_CHARS).collect();
     format!("{text:?}")
 }

@@ -54,7 +54,7 @@ impl States {
         let (had, first) = *self.seen.entry(index).or_insert((print, id));
         if had != print {
             broken(found, Property::StateMachineSafety, || {
-                format!("after entry {index}, {id} doesn't have the same keys that {first} had")
+                text!("after entry {}, {} doesn't have the same keys that {} had", index, id, first)
             });
         }
         while self.seen.len() > STATES_MAX {
@@ -68,9 +68,14 @@ impl States {
         let (had, first) = *self.revisions.get_or_insert_with(index, || (revision, id));
         if had != revision {
             broken(found, Property::StateMachineSafety, || {
-                format!(
-                    "after entry {index}, {id} is at revision {revision}, and {first} was at {had}: compare \
-                     `endpoint hashkv --cluster`"
+                text!(
+                    "after entry {}, {} is at revision {}, and {} was at {}: compare \
+                     `endpoint hashkv --cluster`",
+                    index,
+                    id,
+                    revision,
+                    first,
+                    had
                 )
             });
         }
@@ -86,9 +91,11 @@ impl States {
         let (had, first) = *self.compactions.get_or_insert_with(span, || (last.hash, id));
         if had != last.hash {
             broken(found, Property::StateMachineSafety, || {
-                format!(
-                    "compacted at revision {}, {id} doesn't have the same keys that {first} had",
-                    span.1
+                text!(
+                    "compacted at revision {}, {} doesn't have the same keys that {} had",
+                    span.1,
+                    id,
+                    first
                 )
             });
         }

@@ -6,7 +6,7 @@
 
 use super::{Found, Property, broken};
 use crate::base::small::SmallMap;
-use crate::base::{Bytes, CowTree};
+use crate::base::{Bytes, CowTree, Text};
 use crate::client::watching;
 use crate::mvcc::{EventKind, watchable::ALL};
 use crate::server::{EtcdServer, Request, Response, WatchCreateRequest, WatchResponse};
@@ -98,7 +98,7 @@ impl Watches {
             for response in waiting.stream.arrived() {
                 let Response::Watch(response) = response else { continue };
                 if let Err(why) = stream.hear(&self.changes, response) {
-                    broken(found, Property::Watch, || format!("a watch of c{client} {why}"));
+                    broken(found, Property::Watch, || text!("a watch of c{} {}", client, why));
                 }
             }
         }
@@ -131,7 +131,7 @@ impl Stream {
         self.last = now.iter().map(|one| one.number).max().unwrap_or(0).max(self.last);
     }
 
-    fn hear(&mut self, changes: &Changes, response: &WatchResponse) -> Result<(), String> {
+    fn hear(&mut self, changes: &Changes, response: &WatchResponse) -> Result<(), Text> {
         let revision = response.header.revision;
         if response.created {
             let Some(at) = self.watches.iter().position(|watch| watch.watch_id.is_none()) else {
@@ -172,7 +172,7 @@ type Changes = CowTree<i64, Vec<(Bytes, EventKind)>>;
 
 impl ObservedWatch {
     /// Checks events that have arrived. They're always whole revisions.
-    fn hear(&mut self, changes: &Changes) -> Result<(), String> {
+    fn hear(&mut self, changes: &Changes) -> Result<(), Text> {
         let events = std::mem::take(&mut self.parts);
         let (Some(heard), Some(last)) = (self.heard, events.last().map(|(last, ..)| *last)) else {
             return Ok(());
@@ -180,12 +180,15 @@ impl ObservedWatch {
         let began = self.began.take();
         let is_early = |at: i64| at <= heard && Some(at) != began;
         if let Some((early, key, _)) = events.iter().find(|(revision, ..)| is_early(*revision)) {
-            return Err(format!(
-                "had received everything up to revision {heard}, but then got {key:?} from revision {early}"
+            return Err(text!(
+                "had received everything up to revision {}, but then got {} from revision {}",
+                heard,
+                format!("{key:?}"),
+                early
             ));
         }
         if !events.is_sorted_by_key(|(revision, ..)| *revision) {
-            return Err("got a later revision before an earlier one".into());
+            return Err(text!("got a later revision before an earlier one"));
         }
         if last <= heard {
             return Ok(());
@@ -197,9 +200,10 @@ impl ObservedWatch {
             let got: Vec<_> = got.map(|(_, key, kind)| (key.clone(), *kind)).collect();
             let wanted: Vec<_> = keys.iter().filter(|(k, kind)| self.wants(k, *kind)).collect();
             if !got.iter().eq(wanted.iter().copied()) {
-                return Err(format!(
-                    "should have got {} from revision {revision}, but got {}",
+                return Err(text!(
+                    "should have got {} from revision {}, but got {}",
                     names(wanted.into_iter()),
+                    revision,
                     names(got.iter())
                 ));
             }
@@ -208,14 +212,17 @@ impl ObservedWatch {
     }
 
     /// Checks the member's claim that the watch has received everything up to a revision.
-    fn is_told(&mut self, changes: &Changes, revision: i64) -> Result<(), String> {
+    fn is_told(&mut self, changes: &Changes, revision: i64) -> Result<(), Text> {
         let Some(heard) = self.heard.filter(|heard| *heard < revision) else { return Ok(()) };
         (self.heard, self.began) = (Some(revision), None);
         let behind = heard + 1;
         for (at, keys) in known(changes, &behind, &revision) {
             if let Some((key, _)) = keys.iter().find(|(key, kind)| self.wants(key, *kind)) {
-                return Err(format!(
-                    "was told that it had everything up to revision {revision}, but it never got {key:?} from revision {at}"
+                return Err(text!(
+                    "was told that it had everything up to revision {}, but it never got {} from revision {}",
+                    revision,
+                    format!("{key:?}"),
+                    at
                 ));
             }
         }
@@ -243,10 +250,10 @@ fn known<'a>(
     changes.range(Bound::Included(first), Bound::Included(last))
 }
 
-fn names<'a>(keys: impl Iterator<Item = &'a (Bytes, EventKind)>) -> String {
+fn names<'a>(keys: impl Iterator<Item = &'a (Bytes, EventKind)>) -> Text {
     let names: Vec<String> =
         keys.map(|(key, kind)| format!("{} {key:?}", kind.name().to_ascii_lowercase())).collect();
-    if names.is_empty() { "nothing".into() } else { names.join(", ") }
+    if names.is_empty() { text!("nothing") } else { names.join(", ").into() }
 }
 
 /// How many revisions are remembered. A watch that's further behind isn't judged by older ones.

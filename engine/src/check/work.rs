@@ -30,14 +30,17 @@ impl Work {
                 let unread = all.range(written.read + 1..written.revision).next_back();
                 if let Some((revision, (other, lost))) = unread {
                     broken(found, Property::LockedWork, || {
-                        format!(
-                            "c{by} read the count of {} at revision {}, then wrote {} at revision {} and overwrote the \
-                             {} that c{other} had written at revision {revision}",
+                        text!(
+                            "c{} read the count of {} at revision {}, then wrote {} at revision {} and overwrote the \
+                             {} that c{} had written at revision {}",
+                            by,
                             written.lock,
                             written.read,
                             written.number,
                             written.revision,
-                            lost.number
+                            lost.number,
+                            other,
+                            revision
                         )
                     });
                 }

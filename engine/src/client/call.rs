@@ -294,10 +294,10 @@ fn no_command(args: &[Vec<u8>]) -> Result<(), ArgError> {
 
 /// Returns the error for a command that etcdctl has but this client doesn't.
 fn absent(spec: &Spec, at: usize) -> ArgError {
-    let message = format!("{} isn't available here yet", spec.name);
+    let message = text!("{} isn't available here yet", spec.name);
     let here = COMMANDS.iter().filter(|spec| spec.kind == CommandKind::Here && spec.name != "help");
     let here: Vec<&str> = here.map(|spec| spec.name).collect();
-    let remedy = format!("the etcdctl commands so far are {}", here.join(", "));
+    let remedy = text!("the etcdctl commands so far are {}", here.join(", "));
     ArgError::new(at, EXIT_ERROR, message).remedy(remedy).styled(ErrorStyle::ByTheLab)
 }
 
@@ -306,7 +306,7 @@ fn newer(spec: &Spec, error: ArgError) -> ArgError {
     let mut flags = NEWER.iter().filter(|(command, _)| ["", spec.name].contains(command));
     let is_meant = |flag: &&str| error.message == format!("unknown flag: --{flag}");
     match flags.any(|(_, flags)| flags.iter().any(is_meant)) {
-        true => error.remedy("etcdctl only has it from 3.6 on, and this is 3.5.16"),
+        true => error.remedy(text!("etcdctl only has it from 3.6 on, and this is 3.5.16")),
         false => error,
     }
 }
@@ -324,7 +324,8 @@ fn resolved(words: &Words) -> Result<(), ArgError> {
     };
     let (secure, plain) = (failed("etcd-client-ssl"), failed("etcd-client"));
     let message = format!("dns lookup errors: {secure} and {plain}");
-    Err(ArgError::new(at, EXIT_ERROR, message).remedy("there's no DNS here: use --endpoints=n1"))
+    Err(ArgError::new(at, EXIT_ERROR, message)
+        .remedy(text!("there's no DNS here: use --endpoints=n1")))
 }
 
 /// Builds the call from a command's name and the words after it.
@@ -398,7 +399,7 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
 fn plain(command: &str, words: &Words) -> Result<Request, ArgError> {
     let takes = check_count(command, words)?;
     let texts: Vec<&[u8]> = words.words.iter().take(takes).map(|(_, word)| &word[..]).collect();
-    let absent = || ArgError::new(0, EXIT_ERROR, format!("{command} isn't available here yet"));
+    let absent = || ArgError::new(0, EXIT_ERROR, text!("{} isn't available here yet", command));
     Request::of_command(command, &texts).ok_or_else(absent)
 }
 
@@ -422,8 +423,10 @@ fn of_file(task: FileTask) -> Call {
 fn defrag(words: &Words) -> Result<Call, ArgError> {
     if let Some((_, at)) = words.text("data-dir").filter(|(dir, _)| !dir.is_empty()) {
         let error =
-            ArgError::new(at, EXIT_ERROR, "there's no data directory next to this terminal");
-        return Err(error.remedy("a running member rewrites its own database: use --endpoints=n1"));
+            ArgError::new(at, EXIT_ERROR, text!("there's no data directory next to this terminal"));
+        return Err(
+            error.remedy(text!("a running member rewrites its own database: use --endpoints=n1"))
+        );
     }
     Ok(Call::new(Request::Defragment(DefragmentRequest {})))
 }
@@ -436,7 +439,7 @@ fn show(words: &Words) -> Result<Show, ArgError> {
         None => Format::Simple,
         Some((name, at)) => *Format::ALL.iter().find(|f| f.name() == name).ok_or_else(|| {
             let error = ArgError::new(at, EXIT_BAD_FEATURE, "unsupported output format");
-            error.remedy(format!("write one of {}", FORMATS.join(", ")))
+            error.remedy(text!("write one of {}", FORMATS.join(", ")))
         })?,
     };
     let (hex, value_only) = (words.on("hex"), words.on("print-value-only"));

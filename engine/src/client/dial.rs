@@ -5,7 +5,7 @@
 
 use super::Call;
 use super::value::{Wrong, node};
-use crate::base::{MachineId, NOWHERE};
+use crate::base::{MachineId, NOWHERE, Text};
 use crate::server::client_url;
 
 /// Returns the machines that `--endpoints` leads to, with [`NOWHERE`] for endpoints that no member serves. If `each`
@@ -50,10 +50,10 @@ impl Call {
 
     /// Returns the lab's note that an address on your machine is forwarded to a member, if the call uses that
     /// address.
-    pub(super) fn forwarded(&self) -> Option<String> {
+    pub(super) fn forwarded(&self) -> Option<Text> {
         let own =
             self.named.iter().find(|name| is_own(name)).filter(|_| self.typed_at.is_none())?;
-        Some(format!("{} on your machine is forwarded to {FORWARDED}\n", authority(own)))
+        Some(text!("{} on your machine is forwarded to {}", authority(own), FORWARDED) + "\n")
     }
 }
 

@@ -8,6 +8,7 @@ use super::go_int::{IntError, parse_int, parse_uint};
 use super::printed::Stream;
 use super::usage::usage;
 use super::value::{Wrong, patience};
+use crate::base::Text;
 use crate::base::quote::{go, lossy};
 
 /// A flag that a command knows.
@@ -55,9 +56,9 @@ pub struct ArgError {
     /// The index of the word. The number of words means "at the end".
     pub at: usize,
     /// The text after `Error: `.
-    pub message: String,
+    pub message: Text,
     /// Advice on how to fix the error; may be empty.
-    pub remedy: String,
+    pub remedy: Text,
     /// etcdctl's exit code.
     pub code: u8,
     /// How etcdctl prints the error.
@@ -81,11 +82,11 @@ pub enum ErrorStyle {
 
 impl ArgError {
     /// Creates an error for word `at` that makes etcdctl exit with `code`.
-    pub fn new(at: usize, code: u8, message: impl Into<String>) -> ArgError {
+    pub fn new(at: usize, code: u8, message: impl Into<Text>) -> ArgError {
         ArgError {
             at,
             message: message.into(),
-            remedy: String::new(),
+            remedy: Text::default(),
             code,
             told: ErrorStyle::Plainly,
             before: String::new(),
@@ -133,7 +134,7 @@ impl ArgError {
     }
 
     /// Adds advice.
-    pub fn remedy(mut self, remedy: impl Into<String>) -> ArgError {
+    pub fn remedy(mut self, remedy: impl Into<Text>) -> ArgError {
         self.remedy = remedy.into();
         self
     }
@@ -278,7 +279,7 @@ fn switched(text: &str) -> Result<bool, Wrong> {
         "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(false),
         _ => {
             let why = format!("strconv.ParseBool: parsing {}: invalid syntax", go(text.as_bytes()));
-            Err((why, "write true or false".into()))
+            Err((why.into(), text!("write true or false")))
         }
     }
 }
@@ -286,7 +287,7 @@ fn switched(text: &str) -> Result<bool, Wrong> {
 fn whole(text: &str) -> Result<i64, Wrong> {
     parse_int(text, 0).map_err(|error| {
         let why = format!("strconv.ParseInt: parsing {}: {}", go(text.as_bytes()), error.text());
-        (why, "write a whole number".into())
+        (why.into(), text!("write a whole number"))
     })
 }
 
@@ -294,7 +295,7 @@ fn count(text: &str) -> Result<i64, Wrong> {
     let number = parse_uint(text, 0).and_then(|n| i64::try_from(n).map_err(|_| IntError::Range));
     number.map_err(|error| {
         let why = format!("strconv.ParseUint: parsing {}: {}", go(text.as_bytes()), error.text());
-        (why, "write 0 or a positive whole number".into())
+        (why.into(), text!("write 0 or a positive whole number"))
     })
 }
 
@@ -335,7 +336,9 @@ fn long(word: &[u8], at: usize, known: &[Flag]) -> Result<(Flag, Option<Vec<u8>>
         None => {
             let near = super::near::nearest(&name, known.iter().map(|f| f.name));
             let error = ArgError::new(at, 1, format!("unknown flag: --{name}"));
-            Err(error.remedy(near.map(|n| format!("did you mean --{n}?")).unwrap_or_default()))
+            Err(error.remedy(
+                near.map(|n| super::near::did_you_mean(&format!("--{n}"))).unwrap_or_default(),
+            ))
         }
     }
 }
@@ -348,7 +351,8 @@ fn short(letters: &[u8], at: usize, known: &[Flag]) -> Result<(Flag, Vec<u8>), A
         Some(flag) => Ok((*flag, letters[letter.len_utf8()..].to_vec())),
         None => {
             let message = format!("unknown shorthand flag: '{letter}' in -{text}");
-            Err(ArgError::new(at, 1, message).remedy("write -- before a word that starts with -"))
+            Err(ArgError::new(at, 1, message)
+                .remedy(text!("write -- before a word that starts with -")))
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE};
 use super::flags::{ArgError, ORDERS, TARGETS, Words};
 use super::go_int::parse_int;
+use super::near::did_you_mean;
 use crate::base::{Bytes, quote};
 use crate::server::{DeleteRangeRequest, PutRequest, RangeRequest};
 
@@ -29,9 +30,9 @@ pub(super) fn put(words: &Words, input: Option<&[u8]>) -> Result<PutRequest, Arg
             };
             return Err(error.remedy(match typed.split_once('=') {
                 Some((key, value)) if is_plain(key) && is_plain(value) => {
-                    format!("did you mean put {key} {value}?")
+                    did_you_mean(&format!("put {key} {value}"))
                 }
-                _ => "write put KEY VALUE, or put KEY <<< VALUE".into(),
+                _ => text!("write put KEY VALUE, or put KEY <<< VALUE"),
             }));
         }
     };
@@ -69,7 +70,7 @@ pub(super) fn get(words: &Words) -> Result<RangeRequest, ArgError> {
         Some((text, at)) if text != "l" && text != "s" => {
             let message = format!("unknown consistency flag {}", quote::go(text.as_bytes()));
             let error = ArgError::new(at, EXIT_BAD_FEATURE, message);
-            return Err(error.remedy("write l for linearizable or s for serializable"));
+            return Err(error.remedy(text!("write l for linearizable or s for serializable")));
         }
         Some((text, _)) => text == "s",
         None => false,
@@ -139,9 +140,8 @@ pub(super) fn without_key(words: &Words, message: &str) -> ArgError {
     let all = |flag: &&str| words.on(flag);
     let flag = ["prefix", "from-key"].into_iter().find(all);
     match flag.and_then(|flag| Some((flag, words.value(flag)?.1))) {
-        Some((flag, at)) => {
-            ArgError::new(at, EXIT_BAD_ARGS, message).remedy(format!("did you mean --{flag} \"\"?"))
-        }
+        Some((flag, at)) => ArgError::new(at, EXIT_BAD_ARGS, message)
+            .remedy(did_you_mean(&format!("--{flag} \"\""))),
         None => ArgError::new(words.len, EXIT_BAD_ARGS, message),
     }
 }
@@ -161,7 +161,7 @@ fn sort(words: &Words) -> Result<(i32, i32), ArgError> {
         match among.iter().position(|name| *name == text.to_ascii_lowercase()) {
             Some(i) => Ok(Some(i as i32)),
             None => Err(ArgError::new(at, EXIT_BAD_FEATURE, format!("bad sort {what} {text}"))
-                .remedy(format!("write one of {}", among.join(", ")))),
+                .remedy(text!("write one of {}", among.join(", ")))),
         }
     };
     let order = place("order", ORDERS, "order")?.map_or(0, |i| i + 1);

@@ -7,9 +7,9 @@
 use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR};
 use super::flags::{ArgError, Words};
 use super::value::{hex_id, node};
-use crate::base::NodeId;
 use crate::base::quote::lossy;
 use crate::base::url::addresses;
+use crate::base::{NodeId, Text};
 use crate::server::{MemberAddRequest, MemberUpdateRequest, machine_of_peer_url, peer_url};
 
 /// Parses `member add NAME`. Returns the request and the name.
@@ -17,7 +17,7 @@ pub(super) fn add(words: &Words) -> Result<(MemberAddRequest, String), ArgError>
     let name = match words.words.as_slice() {
         [] => {
             let error = ArgError::new(words.len, EXIT_BAD_ARGS, "member name not provided");
-            return Err(error.remedy("write member add n4"));
+            return Err(error.remedy(text!("write member add n4")));
         }
         [(_, name)] => lossy(name),
         [_, (at, _), ..] => {
@@ -32,13 +32,13 @@ pub(super) fn add(words: &Words) -> Result<(MemberAddRequest, String), ArgError>
         Some((text, at)) => {
             let urls: Vec<String> = text.split(',').map(str::to_string).collect();
             addresses(&urls).map_err(|message| {
-                let remedy = "n4 listens on http://127.0.0.1:23804";
+                let remedy = text!("n4 listens on http://127.0.0.1:23804");
                 ArgError::new(at, EXIT_ERROR, message).remedy(remedy)
             })?;
             urls
         }
         None => {
-            let urls = listens(&name).map(|url| format!("write --peer-urls={url}"));
+            let urls = listens(&name).map(|url| text!("write --peer-urls={}", url));
             let remedy = urls.unwrap_or("write --peer-urls=http://127.0.0.1:23804 for n4".into());
             return Err(no_urls(words.len).remedy(remedy));
         }
@@ -55,7 +55,7 @@ pub(super) fn update(words: &Words) -> Result<MemberUpdateRequest, ArgError> {
     };
     let peer_urls: Vec<String> = text.split(',').map(str::to_string).collect();
     addresses(&peer_urls).map_err(|message| {
-        ArgError::new(at, EXIT_ERROR, message).remedy("n4 listens on http://127.0.0.1:23804")
+        ArgError::new(at, EXIT_ERROR, message).remedy(text!("n4 listens on http://127.0.0.1:23804"))
     })?;
     Ok(MemberUpdateRequest { id, peer_urls })
 }
@@ -82,12 +82,12 @@ pub(super) fn id(words: &Words) -> Result<NodeId, ArgError> {
         other => {
             let at = other.get(1).map_or(words.len, |(at, _)| *at);
             let error = ArgError::new(at, EXIT_BAD_ARGS, "member ID is not provided");
-            return Err(error.remedy(ONE_ID));
+            return Err(error.remedy(one_id()));
         }
     };
     hex_id(&word).map_err(|wrong| {
         let message = format!("bad member ID arg ({wrong}), expecting ID in Hex");
-        ArgError::new(at, EXIT_BAD_ARGS, message).remedy(ONE_ID)
+        ArgError::new(at, EXIT_BAD_ARGS, message).remedy(one_id())
     })
 }
 
@@ -95,13 +95,15 @@ pub(super) fn id(words: &Words) -> Result<NodeId, ArgError> {
 pub(super) fn target(words: &Words) -> Result<NodeId, ArgError> {
     match words.words.as_slice() {
         [(at, word)] => hex_id(&lossy(word))
-            .map_err(|wrong| ArgError::new(*at, EXIT_BAD_ARGS, wrong).remedy(ONE_ID)),
+            .map_err(|wrong| ArgError::new(*at, EXIT_BAD_ARGS, wrong).remedy(one_id())),
         other => {
             let at = other.get(1).map_or(words.len, |(at, _)| *at);
             let error = ArgError::new(at, EXIT_BAD_ARGS, "move-leader command needs 1 argument");
-            Err(error.remedy(ONE_ID))
+            Err(error.remedy(one_id()))
         }
     }
 }
 
-const ONE_ID: &str = "write one ID, as member list shows it";
+fn one_id() -> Text {
+    text!("write one ID, as member list shows it")
+}

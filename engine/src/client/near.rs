@@ -1,11 +1,23 @@
 //! Finds the word that is closest to a mistyped one, for "did you mean".
 
+use crate::base::Text;
+
 /// Returns the word that needs the fewest changed letters, if these are few enough for a typo.
 pub fn nearest<'a>(word: &str, among: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let word: String = word.chars().take(LONGEST).collect();
     let most = (word.chars().count() / 3).max(1);
     let scored = among.into_iter().map(|w| (score(&word, w), w));
     scored.min_by_key(|(d, _)| *d).filter(|(d, _)| *d <= most).map(|(_, w)| w)
+}
+
+/// Returns the remedy that suggests what was probably meant.
+pub fn did_you_mean(words: &str) -> Text {
+    text!("did you mean {}?", words)
+}
+
+/// Returns the suggestion in a remedy that [`did_you_mean`] has made.
+pub fn meant(remedy: &Text) -> Option<&str> {
+    remedy.values_of("did you mean {}?")?.first().map(|words| &**words)
 }
 
 /// Returns how far two words are apart. The beginning of a word counts as close to the whole word.

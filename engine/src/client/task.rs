@@ -153,7 +153,7 @@ pub(super) fn lease(words: &Words, missing: &str) -> Result<LeaseId, ArgError> {
     parse_int(&lossy(id), 16).map_err(|error| {
         let why = format!("strconv.ParseInt: parsing {}: {}", go(id), error.text());
         let message = format!("bad lease ID arg ({why}), expecting ID in Hex");
-        ArgError::new(*at, EXIT_BAD_ARGS, message).remedy("lease list shows all leases")
+        ArgError::new(*at, EXIT_BAD_ARGS, message).remedy(text!("lease list shows all leases"))
     })
 }
 
@@ -165,7 +165,7 @@ pub(super) fn ttl(words: &Words) -> Result<i64, ArgError> {
     parse_int(&lossy(ttl), 10).map_err(|error| {
         let why = format!("strconv.ParseInt: parsing {}: {}", go(ttl), error.text());
         ArgError::new(*at, EXIT_BAD_ARGS, format!("bad TTL ({why})"))
-            .remedy("write a whole number of seconds")
+            .remedy(text!("write a whole number of seconds"))
     })
 }
 
@@ -176,7 +176,7 @@ pub(super) fn compaction(words: &Words) -> Result<CompactionRequest, ArgError> {
     };
     let number = parse_int(&lossy(revision), 10).map_err(|error| {
         let why = format!("strconv.ParseInt: parsing {}: {}", go(revision), error.text());
-        ArgError::new(*at, EXIT_ERROR, why).remedy("write a revision")
+        ArgError::new(*at, EXIT_ERROR, why).remedy(text!("write a revision"))
     })?;
     Ok(CompactionRequest { revision: number, physical: words.on("physical") })
 }

@@ -45,8 +45,10 @@ impl Lines<'_> {
     /// Returns the next line of the current part; `None` at the end of the part.
     fn next(&mut self) -> Result<Option<String>, Wrong> {
         let Some(end) = self.rest.iter().position(|byte| *byte == b'\n') else {
-            let remedy = "a transaction has three parts, each followed by an empty line: comparisons, then, else. For \
-                example txn <<<$'mod(\"a\") = \"2\"\\n\\nput a 2\\n\\nget a\\n'";
+            let remedy = text!(
+                "a transaction has three parts, each followed by an empty line: comparisons, then, else. For \
+                example txn <<<$'mod(\"a\") = \"2\"\\n\\nput a 2\\n\\nget a\\n'"
+            );
             return Err(invalid(self.at, "EOF".into()).remedy(remedy));
         };
         let line = lossy(&self.rest[..end]).trim().to_string();
@@ -63,7 +65,7 @@ fn invalid(at: usize, message: String) -> Wrong {
 fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
     let Some((target, rest)) = line.split_once('(') else {
         let error = invalid(at, format!("malformed comparison: {line}"));
-        return Err(error.remedy("write the comparisons first, then an empty line"));
+        return Err(error.remedy(text!("write the comparisons first, then an empty line")));
     };
     let (key, sign, value) = scan(rest);
     let (Some(key), Some(sign), Some(value)) = (&key, &sign, &value) else {
@@ -71,7 +73,9 @@ fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
         let sign = sign.clone().unwrap_or_default();
         let got = format!("got {target}({}) {sign} {}", part(&key), part(&value));
         let message = format!("malformed comparison: {line}; {got}");
-        return Err(invalid(at, message).remedy("write a comparison such as mod(\"key\") = \"3\""));
+        return Err(
+            invalid(at, message).remedy(text!("write a comparison such as mod(\"key\") = \"3\""))
+        );
     };
     let known = match target {
         "ver" | "version" => "version",
@@ -80,11 +84,11 @@ fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
         "val" | "value" => "value",
         "lease" => {
             let error = ArgError::new(at, EXIT_PANIC, "panic: bad value");
-            return Err(error.remedy("etcdctl 3.5 can't compare leases: it crashes"));
+            return Err(error.remedy(text!("etcdctl 3.5 can't compare leases: it crashes")));
         }
         _ => {
             let message = format!("malformed comparison: {line} (unknown target {target})");
-            return Err(invalid(at, message).remedy(format!("write one of {}", TARGETS.join(", "))));
+            return Err(invalid(at, message).remedy(text!("write one of {}", TARGETS.join(", "))));
         }
     };
     let operand = match known {
@@ -101,7 +105,7 @@ fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
     };
     let Some(result) = SIGNS.iter().position(|known| known == sign) else {
         return Err(ArgError::new(at, EXIT_PANIC, "panic: Unknown result op")
-            .remedy(format!("write one of {}", SIGNS.join(", "))));
+            .remedy(text!("write one of {}", SIGNS.join(", "))));
     };
     let target = TARGETS.iter().position(|target| *target == known).unwrap_or(0);
     Ok(Compare {
@@ -163,7 +167,7 @@ fn operation(line: &str, at: usize) -> Result<RequestOp, Wrong> {
     let wrong = || invalid(at, format!("invalid txn request: {line}"));
     let verb = lossy(&args[0]);
     let Some(spec) = spec(&verb).filter(|_| ["put", "get", "del"].contains(&verb.as_str())) else {
-        return Err(wrong().remedy("a transaction can put, get and del"));
+        return Err(wrong().remedy(text!("a transaction can put, get and del")));
     };
     let words = Words::parse(&args[1..], &spec.own())
         .map_err(|error| wrong().remedy(error.message).before(cobra_usage(spec)))?;
@@ -218,7 +222,8 @@ pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, Wrong> {
                     end => format!("[:{end}] with length {length}"),
                 };
                 let message = format!("panic: runtime error: slice bounds out of range {bounds}");
-                ArgError::new(at, EXIT_PANIC, message).remedy("use double quotes in a transaction")
+                ArgError::new(at, EXIT_PANIC, message)
+                    .remedy(text!("use double quotes in a transaction"))
             })
         }
         [b'"', ..] => {

@@ -1,18 +1,17 @@
 //! Values in commands, such as durations and members. Each error is a message and a remedy.
 
-use crate::base::{MachineId, NodeId, Time, quote};
+use super::near::did_you_mean;
+use crate::base::{MachineId, NodeId, Text, Time, quote};
 
 /// A message and a remedy.
-pub type Wrong = (String, String);
+pub type Wrong = (Text, Text);
 
 /// Parses a duration such as `500ms`, `1.5s`, `20us` or `1m30s`. The syntax is that of Go's `time.ParseDuration`, but
 /// the result must be whole microseconds.
 pub fn span(text: &str) -> Result<Time, Wrong> {
-    let fault = |why: &str| {
-        let quoted = quote::go(text.as_bytes());
-        (format!("time: {why} {quoted}"), "write a time such as 500ms, 1.5s or 20us".into())
-    };
-    let wrong = || fault("invalid duration");
+    let quoted = || quote::go(text.as_bytes());
+    let fault = |why: Text| (why, text!("write a time such as 500ms, 1.5s or 20us"));
+    let wrong = || fault(text!("time: invalid duration {}", quoted()));
     if text == "0" {
         return Ok(Time(0));
     }
@@ -31,12 +30,12 @@ pub fn span(text: &str) -> Result<Time, Wrong> {
             "s" => 1_000_000,
             "m" => 60_000_000,
             "h" => 3_600_000_000,
-            "" => return Err(fault("missing unit in duration")),
+            "" => return Err(fault(text!("time: missing unit in duration {}", quoted()))),
             // Go accepts nanoseconds, but nothing here is shorter than a microsecond
             "ns" => return Err(wrong()),
             unknown => {
                 let unit = quote::go(unknown.as_bytes());
-                return Err(fault(&format!("unknown unit {unit} in duration")));
+                return Err(fault(text!("time: unknown unit {} in duration {}", unit, quoted())));
             }
         };
         rest = &rest[unit..];
@@ -79,10 +78,10 @@ pub fn node(text: &str) -> Result<MachineId, Wrong> {
         return Ok(MachineId(id));
     }
     let remedy = match text.trim_start_matches(|c: char| c.is_ascii_alphabetic()).parse::<u64>() {
-        Ok(id) if id > 0 => format!("did you mean n{id}?"),
-        _ => "members are n1, n2, n3, …".into(),
+        Ok(id) if id > 0 => did_you_mean(&format!("n{id}")),
+        _ => text!("members are n1, n2, n3, …"),
     };
-    Err((format!("there's no member called {}", quote::go(text.as_bytes())), remedy))
+    Err((text!("there's no member called {}", quote::go(text.as_bytes())), remedy))
 }
 
 /// Parses a member's ID in hexadecimal. The error is Go's.

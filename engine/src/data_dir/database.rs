@@ -4,7 +4,7 @@ use crate::base::order::{gather, sort_by_key};
 use crate::base::small::SmallMap;
 use crate::{
     backend::{Backend, Bucket, schema, split_sum},
-    base::{Bytes, Index, Json, Term, Time, wire::Fields},
+    base::{Bytes, Index, Json, Term, Text, Time, ToText, wire::Fields},
     bolt,
     lease::{LeaseId, Lessor, LessorConfig},
     mvcc::{KeyValue, Revision, Store},
@@ -97,22 +97,22 @@ impl Database {
     ///
     /// # Errors
     /// A description of the damage, with its page.
-    pub fn read(file: &[u8]) -> Result<Database, String> {
+    pub fn read(file: &[u8]) -> Result<Database, Text> {
         let (db, sums) = split_sum(file);
         let sum = sums.map(|(there, ours)| there == ours);
         let pages = bolt::read(db).map_err(|error| match error {
-            bolt::Error::NoMeta(error) => format!("page 0: {error}"),
-            error => error.to_string(),
+            bolt::Error::NoMeta(error) => text!("page 0: {}", error),
+            error => error.to_text(),
         })?;
         let (page_size, count, in_use) = (pages.page_size, pages.pages, pages.in_use);
         let backend = Backend::from_file(pages);
         let compacted = schema::finished_compact(&backend);
-        let store = Store::restore(backend).map_err(|error| error.to_string())?;
+        let store = Store::restore(backend).map_err(|error| error.to_text())?;
         let (backend, revision) = (store.backend(), store.revision());
         let (kept, old, keys) = keys(&store);
         let config = LessorConfig::default();
         let lessor = Lessor::recover(config, backend, store.leased_keys(), Time(0));
-        let lessor = lessor.map_err(|error| error.to_string())?;
+        let lessor = lessor.map_err(|error| error.to_text())?;
         let lease = |lease: &crate::lease::Lease| LeaseLine {
             id: lease.id,
             ttl: lease.ttl,

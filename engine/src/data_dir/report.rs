@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     base::V3_5_16,
-    base::{Index, Term},
+    base::{Index, Term, Text},
     server::ClusterVersion,
     snap,
 };
@@ -19,7 +19,7 @@ pub struct Report {
     /// Each file with its size in bytes.
     pub files: Vec<(String, u64)>,
     /// `None` if there is no database, and an error if it can't be read.
-    pub database: Option<Result<Database, String>>,
+    pub database: Option<Result<Database, Text>>,
     /// `None` if there is no write-ahead log.
     pub log: Option<Log>,
     pub snapshots: Vec<SnapshotLine>,
@@ -32,7 +32,7 @@ pub struct Report {
 pub struct SnapshotLine {
     pub name: String,
     /// The term and the index of the last entry in the snapshot, or an error with the offset of the damage.
-    pub at: Result<(Term, Index), String>,
+    pub at: Result<(Term, Index), Text>,
 }
 
 impl Report {
@@ -68,6 +68,6 @@ fn snapshot(path: &str, bytes: &[u8]) -> Option<SnapshotLine> {
     let name = path.strip_prefix(snap::DIR)?;
     snap::parse_name(name)?;
     let at = snap::locate(bytes).map(|found| (found.metadata.term, found.metadata.index));
-    let at = at.map_err(|(byte, error)| format!("byte {byte}: {error}"));
+    let at = at.map_err(|(byte, error)| text!("byte {}: {}", byte, error.to_string()));
     Some(SnapshotLine { name: name.into(), at })
 }

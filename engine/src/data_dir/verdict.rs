@@ -2,7 +2,7 @@
 //! `server/etcdserver/bootstrap.go` and `server.go`. The result is that of a start in the lab, but nothing is started.
 
 use super::{database::Database, gather::Files};
-use crate::base::{Index, NodeId};
+use crate::base::{Index, NodeId, Text};
 use crate::raft::ConfChangeType;
 use crate::raft::message::{Entry, Snapshot};
 use crate::server::EntryData;
@@ -18,15 +18,15 @@ pub enum Start {
         dropped: u64,
     },
     /// The process exits with this message.
-    Refused(String),
+    Refused(Text),
 }
 
 /// Returns the verdict on files with a log.
-pub fn start(files: &Files, database: Option<&Result<Database, String>>) -> Start {
+pub fn start(files: &Files, database: Option<&Result<Database, Text>>) -> Start {
     judge(files, database).unwrap_or_else(Start::Refused)
 }
 
-fn judge(files: &Files, database: Option<&Result<Database, String>>) -> Result<Start, String> {
+fn judge(files: &Files, database: Option<&Result<Database, Text>>) -> Result<Start, Text> {
     let known = wal::discover(files).map_err(|error| error.to_string())?;
     let places: Vec<_> = known.iter().map(|snapshot| (snapshot.term, snapshot.index)).collect();
     let newest = snap::load_newest_available(files, &places, &mut Vec::new()).snapshot;
@@ -49,12 +49,12 @@ fn judge(files: &Files, database: Option<&Result<Database, String>>) -> Result<S
 /// Checks that the database has everything up to the snapshot. Without a snapshot, the log builds a new database.
 fn check_database(
     files: &Files,
-    database: Option<&Result<Database, String>>,
+    database: Option<&Result<Database, Text>>,
     newest: Option<&Snapshot>,
-) -> Result<(), String> {
+) -> Result<(), Text> {
     let index: Index = newest.map_or(0, |snapshot| snapshot.metadata.index);
     let has_all = match database.filter(|_| files.get(snap::DB).is_some_and(|db| !db.is_empty())) {
-        Some(Err(why)) => return Err(format!("failed to open database: {why}")),
+        Some(Err(why)) => return Err(Text::from("failed to open database: ") + why.clone()),
         Some(Ok(database)) => index <= database.consistent.0,
         None => false,
     };
@@ -62,7 +62,7 @@ fn check_database(
         return Ok(());
     }
     let why = format!("failed to find database snapshot file ({})", snap::Error::NoDbSnapshot);
-    Err(format!("failed to recover v3 backend from snapshot: {why}"))
+    Err(format!("failed to recover v3 backend from snapshot: {why}").into())
 }
 
 /// Checks the entries as the process would when it applies them.
@@ -70,7 +70,7 @@ fn check_entries<'a>(
     me: NodeId,
     newest: Option<&Snapshot>,
     committed: impl Iterator<Item = &'a Entry>,
-) -> Result<(), String> {
+) -> Result<(), Text> {
     let is_in = |snapshot: &Snapshot| {
         let state = &snapshot.metadata.conf_state;
         state.voters.contains(&me) || state.learners.contains(&me)

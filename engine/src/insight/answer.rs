@@ -12,7 +12,7 @@ use super::{
 };
 use crate::base::order;
 use crate::{
-    base::{Index, MachineId, Name, NodeId},
+    base::{Index, MachineId, Name, NodeId, Text},
     lease::LeaseId,
     raft::quorum::Joint,
     server::{EtcdServer, Request},
@@ -36,7 +36,7 @@ pub enum Question {
     Lease(LeaseId),
     /// Why did the last transaction take its "else" branch? Has what was compared, and what was found. It's about the past:
     /// see [`txn`](super::txn).
-    Txn { compare: String, found: String },
+    Txn { compare: String, found: Text },
 }
 
 /// The answer to a question.

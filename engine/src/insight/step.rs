@@ -2,7 +2,10 @@
 
 use super::voters::{Half, counted};
 use crate::{
-    base::{Bytes, Index, MachineId, NOWHERE, Name, Peer, Term, Time, decisions::kebab, name_list},
+    base::{
+        Bytes, Index, MachineId, NOWHERE, Name, Peer, Term, Text, Time, ToText, decisions::kebab,
+        name_list,
+    },
     lease::LeaseId,
     server::RpcError,
     sim::{ClientId, Loss, MomentId, Trace},
@@ -23,7 +26,7 @@ pub struct PathStep {
 /// What happened: a row for each kind, with a title and the values that were compared.
 macro_rules! steps {
     ($(
-        $(#[$about:meta])* $kind:ident { $($field:ident: $type:ty),* } = $title:tt, $detail:tt;
+        $(#[$about:meta])* $kind:ident { $($field:ident: $type:ty),* } = $title:expr, $detail:expr;
     )*) => {
         #[derive(Clone, PartialEq, Debug)]
         pub enum StepKind { $( $(#[$about])* $kind { $($field: $type),* } ),* }
@@ -31,141 +34,135 @@ macro_rules! steps {
         #[allow(unused_variables, reason = "a text need not have all values in it")]
         impl StepKind {
             /// The step in a few words.
-            pub fn title(&self) -> String {
-                match self { $( StepKind::$kind { $($field),* } => text!($title) ),* }
+            pub fn title(&self) -> Text {
+                match self { $( StepKind::$kind { $($field),* } => $title.into() ),* }
             }
 
             /// The values that were compared, or other details.
-            pub fn detail(&self) -> String {
-                match self { $( StepKind::$kind { $($field),* } => text!($detail) ),* }
+            pub fn detail(&self) -> Text {
+                match self { $( StepKind::$kind { $($field),* } => $detail.into() ),* }
             }
         }
     };
 }
 
-/// Takes the arguments of `format!`, or an expression.
-macro_rules! text {
-    (($($text:tt)*)) => { format!($($text)*) };
-    ({ $text:expr }) => { $text };
-}
-
 steps! {
     Arrived { client: ClientId, member: MachineId } =
-        ("c{client} -> {member}"), ("the request arrives");
+        format!("c{client} -> {member}"), text!("the request arrives");
     Queued { member: MachineId, behind: u64 } =
-        ("it waits at {member} for the next round"), ("{behind} in the current round");
+        text!("it waits at {} for the next round", member), text!("{} in the current round", behind);
     Asked { member: MachineId, context: u64, reads: u64 } =
-        ("{member} asks for the index to read at"),
-        ("context {}, reads that share it: {reads}", end(*context));
+        text!("{} asks for the index to read at", member),
+        text!("context {}, reads that share it: {}", end(*context), reads);
     NoLeader { member: MachineId, term: Term } =
-        ("{member} doesn't know a leader in term {term}"),
-        ("the question is dropped, and sent again later");
-    AskedAgain { member: MachineId } = ("{member} asks again"), ("there's no answer within 500ms");
+        text!("{} doesn't know a leader in term {}", member, term),
+        text!("the question is dropped, and sent again later");
+    AskedAgain { member: MachineId } = text!("{} asks again", member), text!("there's no answer within 500ms");
     Forwarded { member: MachineId, leader: MachineId, context: u64 } =
-        ("MsgReadIndex -> {leader}"), ("context {}, from {member}", end(*context));
+        format!("MsgReadIndex -> {leader}"), text!("context {}, from {}", end(*context), member);
     /// The leader hasn't committed an entry in its term yet.
     Held { leader: MachineId, committed: Index, term: Term, current: Term } =
-        ("{leader} holds it back"),
-        ("term {term} of its last commit {committed} < its own term {current}");
+        text!("{} holds it back", leader),
+        text!("term {} of its last commit {} < its own term {}", term, committed, current);
     Noted { leader: MachineId, index: Index, number: u64 } =
-        ("{leader} notes its commit index and asks whether it still leads"),
-        ("index {index}, its heartbeats carry context {number}");
+        text!("{} notes its commit index and asks whether it still leads", leader),
+        text!("index {}, its heartbeats carry context {}", index, number);
     Acknowledged { from: Name, number: u64, halves: Vec<Half> } =
-        ("{from} answers the heartbeat"), ("context >= {number}, answered: {}", counted(halves));
+        text!("{} answers the heartbeat", from), text!("context >= {}, answered: {}", number, counted(halves));
     /// A heartbeat, or the answer to one.
-    Lost { from: Peer, to: Peer, why: Loss } = ("{from} -> {to} is lost"), ("{why}");
+    Lost { from: Peer, to: Peer, why: Loss } = text!("{} -> {} is lost", from, to), why.to_text();
     Confirmed { leader: MachineId, index: Index, acks: Vec<Name> } =
-        ("a quorum still follows {leader}"), ("index {index}, {}", name_list(acks));
+        text!("a quorum still follows {}", leader), format!("index {index}, {}", name_list(acks));
     Trusted { leader: MachineId, index: Index } =
-        ("{leader} answers without asking the others"), ("index {index}");
+        text!("{} answers without asking the others", leader), text!("index {}", index);
     Answered { member: MachineId, index: Index } =
-        ("MsgReadIndexResp -> {member}"), ("index {index}");
+        format!("MsgReadIndexResp -> {member}"), text!("index {}", index);
     /// The member knows its read index.
     Known { member: MachineId, index: Index, applied: Index } =
-        { match applied < index {
-            true => format!("{member} must catch up first"),
-            false => format!("{member} can answer"),
-        } },
-        { compared(*applied, *index) };
+        match applied < index {
+            true => text!("{} must catch up first", member),
+            false => text!("{} can answer", member),
+        },
+        compared(*applied, *index);
     Served { member: MachineId, index: Index, applied: Index } =
-        ("{member} reads its store"), { compared(*applied, *index) };
+        text!("{} reads its store", member), compared(*applied, *index);
     Replied { client: ClientId, member: MachineId } =
-        ("{member} -> c{client}"), ("the answer arrives");
-    LeaderChanged { member: MachineId } = ("{member} gives up the round"), ("the leader changed");
+        format!("{member} -> c{client}"), text!("the answer arrives");
+    LeaderChanged { member: MachineId } = text!("{} gives up the round", member), text!("the leader changed");
     Refused { client: ClientId, member: MachineId } =
-        ("{member} refuses c{client}"), ("the connection is refused or broken");
+        text!("{} refuses c{}", member, client), text!("the connection is refused or broken");
     Waits { member: MachineId } =
-        ("{member} waits for a leader"), ("it can't continue without one");
+        text!("{} waits for a leader", member), text!("it can't continue without one");
     Proposed { member: MachineId } =
-        ("{member} proposes the read"), ("through the log, like a write");
-    Appended { leader: MachineId, index: Index } = ("{leader} appends it"), ("as entry {index}");
+        text!("{} proposes the read", member), text!("through the log, like a write");
+    Appended { leader: MachineId, index: Index } = text!("{} appends it", leader), text!("as entry {}", index);
     /// `has`: the members that have the entry on disk, as far as the leader knows.
     Committed { leader: MachineId, index: Index, has: Vec<Name> } =
-        ("a quorum has it on disk"),
-        ("entry {index} is committed by {leader}: {} have it", name_list(has));
+        text!("a quorum has it on disk"),
+        text!("entry {} is committed by {}: {} have it", index, leader, name_list(has));
     PassedOn { member: MachineId, leader: MachineId } =
-        ("{member} -> {leader}"), ("the read is forwarded to the leader");
+        format!("{member} -> {leader}"), text!("the read is forwarded to the leader");
     HandedBack { member: MachineId, leader: MachineId } =
-        ("{leader} -> {member}"), ("the leader's answer comes back");
+        format!("{leader} -> {member}"), text!("the leader's answer comes back");
     Connected { client: ClientId, member: MachineId } =
-        ("c{client} is connected to {member}"), ("the request goes to the member that answers first");
+        text!("c{} is connected to {}", client, member), text!("the request goes to the member that answers first");
     Retried { client: ClientId } =
-        ("c{client} tries its next endpoint"), ("a read may be sent again");
-    GaveUp { client: ClientId } = ("c{client} gives up"), ("context deadline exceeded");
+        text!("c{} tries its next endpoint", client), text!("a read may be sent again");
+    GaveUp { client: ClientId } = text!("c{} gives up", client), "context deadline exceeded";
     /// The member checks a write, including its size.
-    Checked { member: MachineId, bytes: u64 } = ("{member} checks it"), ("{bytes} bytes");
+    Checked { member: MachineId, bytes: u64 } = text!("{} checks it", member), text!("{} bytes", bytes);
     /// The member refuses the request, or can't carry it out.
-    Denied { member: MachineId, error: RpcError } = ("{member} refuses"), ("{error}");
+    Denied { member: MachineId, error: RpcError } = text!("{} refuses", member), error.to_text();
     /// The request ID connects the entry with the client that waits for it.
     Handed { member: MachineId, request_id: u64 } =
-        ("{member} hands it to raft"),
-        ("as request {}, and waits for its result", end(*request_id));
+        text!("{} hands it to raft", member),
+        text!("as request {}, and waits for its result", end(*request_id));
     PassedToLeader { member: MachineId, leader: MachineId } =
-        ("MsgProp -> {leader}"), ("from {member}, which isn't the leader");
+        format!("MsgProp -> {leader}"), text!("from {}, which isn't the leader", member);
     Synced { member: MachineId, index: Index, bytes: u64 } =
-        ("{member} has it on disk"), ("entry {index}, {bytes} bytes");
+        text!("{} has it on disk", member), text!("entry {}, {} bytes", index, bytes);
     Sent { leader: MachineId, to: MachineId, index: Index } =
-        ("MsgApp -> {to}"), ("entry {index}");
+        format!("MsgApp -> {to}"), text!("entry {}", index);
     Matched { leader: MachineId, from: MachineId, index: Index } =
-        ("MsgAppResp -> {leader}"), ("{from} has entry {index} on disk");
+        format!("MsgAppResp -> {leader}"), text!("{} has entry {} on disk", from, index);
     Learned { member: MachineId, index: Index } =
-        ("{member} learns that it is committed"), ("entry {index}");
+        text!("{} learns that it is committed", member), text!("entry {}", index);
     Dropped { member: MachineId, index: Index } =
-        ("{member} drops it"), ("entry {index} is a different one now");
+        text!("{} drops it", member), text!("entry {} is a different one now", index);
     Applied { member: MachineId, index: Index, revision: i64 } =
-        ("{member} applies it"), ("entry {index}, now at revision {revision}");
+        text!("{} applies it", member), text!("entry {}, now at revision {}", index, revision);
     /// A transaction took its `then` or its `else` branch.
     Decided { member: MachineId, compares: u64, held: bool } =
-        { if *held { "the comparisons are true" } else { "a comparison is false" }.into() },
-        { match held {
-            true => format!("all {compares}, so the `then` branch runs"),
-            false => "so the `else` branch runs".into(),
-        } };
+        if *held { text!("the comparisons are true") } else { text!("a comparison is false") },
+        match held {
+            true => text!("all {}, so the `then` branch runs", compares),
+            false => text!("so the `else` branch runs"),
+        };
     Stored { member: MachineId, key: Bytes, deleted: bool, revision: i64, others: u64 } =
-        ("{member} has a new revision"), { stored(key, *deleted, *revision, *others) };
+        text!("{} has a new revision", member), stored(key, *deleted, *revision, *others);
     /// The member reads old revisions for watchers that started in the past.
     CaughtUp { member: MachineId, watchers: u64, revision: i64 } =
-        ("{member} reads old revisions for its watchers"),
-        ("{watchers} have caught up with revision {revision}");
+        text!("{} reads old revisions for its watchers", member),
+        text!("{} have caught up with revision {}", watchers, revision);
     Told { member: MachineId, client: Peer, watch_id: i64, events: u64, revision: i64 } =
-        ("a watcher of {client} gets events"),
-        ("watch {watch_id}: {events} event(s), revision {revision}");
+        text!("a watcher of {} gets events", client),
+        text!("watch {}: {} event(s), revision {}", watch_id, events, revision);
     Heard { client: ClientId, member: MachineId } =
-        ("{member} -> c{client}"), ("the events arrive");
+        format!("{member} -> c{client}"), text!("the events arrive");
     /// A lease expired because no client kept it alive.
     Expired { leader: MachineId, lease: LeaseId, since: Time } =
-        ("{leader} finds an expired lease"), ("{lease:016x}, since {since}");
+        text!("{} finds an expired lease", leader), text!("{}, since {}", format!("{lease:016x}"), since);
     Granted { member: MachineId, lease: LeaseId, ttl: i64 } =
-        ("{member} has a new lease"), ("{lease:016x}, for {ttl}s");
+        text!("{} has a new lease", member), text!("{}, for {}s", format!("{lease:016x}"), ttl);
     Revoked { member: MachineId, lease: LeaseId, keys: u64 } =
-        ("{member} ends the lease"), ("{lease:016x}, with {keys} key(s)");
+        text!("{} ends the lease", member), text!("{}, with {} key(s)", format!("{lease:016x}"), keys);
     /// A decision on the way to the answer.
     Link { trace: Box<Trace> } =
-        { match trace.member {
+        match trace.member {
             NOWHERE => decision(trace),
             member => format!("{member}: {}", decision(trace)),
-        } },
-        ("{trace}");
+        },
+        trace.to_text();
 }
 
 /// Formats the name of a decision, such as `became-leader`.
@@ -173,14 +170,14 @@ fn decision(trace: &Trace) -> String {
     kebab(trace.what.variant()).collect()
 }
 
-fn compared(applied: Index, index: Index) -> String {
-    format!("applied {applied} {} index {index}", if applied < index { "<" } else { ">=" })
+fn compared(applied: Index, index: Index) -> Text {
+    text!("applied {} {} index {}", applied, if applied < index { "<" } else { ">=" }, index)
 }
 
-fn stored(key: &[u8], deleted: bool, revision: i64, others: u64) -> String {
-    let what = if deleted { "a tombstone of " } else { "" };
-    let more = if others > 0 { format!(" and {others} more") } else { String::new() };
-    format!("{what}{} at {revision}{more}", short(key))
+fn stored(key: &[u8], deleted: bool, revision: i64, others: u64) -> Text {
+    let row = text!("{} at {}", short(key), revision);
+    let row = if deleted { text!("a tombstone of {}", row) } else { row };
+    if others > 0 { text!("{} and {} more", row, others) } else { row }
 }
 
 /// Formats a key, and cuts it if it's long.

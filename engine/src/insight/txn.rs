@@ -2,6 +2,7 @@
 //! not from the present world.
 
 use super::answer::Question;
+use crate::base::Text;
 use crate::server::{self, trace::Apply};
 use crate::sim::{Moment, What};
 
@@ -11,7 +12,7 @@ pub enum TxnBranch {
     /// It did its "then" after this many comparisons.
     Then { compares: u64 },
     /// It did its "else" because a comparison didn't hold: what was compared, and what was found.
-    Else { compare: String, found: String },
+    Else { compare: String, found: Text },
 }
 
 /// Returns the branches of the last transaction in these moments, followed by those of its nested transactions.

@@ -1,5 +1,6 @@
 //! Counts voters: they are one group that needs a majority, or two groups in a joint configuration.
 
+use crate::base::Text;
 use crate::{base::NodeId, raft::quorum::Joint};
 
 /// One group of voters that needs a majority. `have` of its `of` members are there.
@@ -22,9 +23,9 @@ impl Half {
 }
 
 /// Formats the counts: `2 of 3`, or `2 of 3 and 1 of 3` while the configuration is joint.
-pub fn counted(halves: &[Half]) -> String {
-    let half = |half: &Half| format!("{} of {}", half.have, half.of);
-    halves.iter().map(half).collect::<Vec<_>>().join(" and ")
+pub fn counted(halves: &[Half]) -> Text {
+    let each = halves.iter().map(|half| text!("{} of {}", half.have, half.of));
+    each.reduce(|one, other| text!("{} and {}", one, other)).unwrap_or_default()
 }
 
 /// Counts the members of each half for which `has` is true. Learners never count.

@@ -258,6 +258,7 @@ impl fmt::Display for BadRow {
         self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
     }
 }
+same_in_every_language!(BadRow);
 
 /// The maximum TTL in seconds (etcd `MaxLeaseTTL`).
 pub const MAX_TTL: i64 = 9_000_000_000;

@@ -2,7 +2,7 @@
 
 use super::Lesson;
 use super::read::{Mistake, mistake, parts};
-use crate::base::text::plain;
+use crate::base::pasted::plain;
 use crate::script::{Command, parse};
 
 /// Returns true if a text is a lesson, even if a program or a person has put something before the head.
@@ -32,19 +32,26 @@ pub(super) fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
         let found =
             lines.iter().enumerate().find_map(|(at, line)| Some((at + 1, field_of(line, name)?)));
         found.ok_or_else(|| {
-            let remedy = format!("write {name}: … in the head");
-            mistake(lines.len() + 1, &format!("{name} is missing"), &remedy)
+            let remedy = text!("write {}: … in the head", name);
+            mistake(lines.len() + 1, text!("{} is missing", name), remedy)
         })
     };
     let (_, title) = field("title")?;
     let (at, minutes) = field("minutes")?;
-    let minutes =
-        minutes.parse().map_err(|_| mistake(at, "this isn't a number", "write minutes: 6"))?;
+    let minutes = minutes
+        .parse()
+        .map_err(|_| mistake(at, text!("this isn't a number"), text!("write minutes: 6")))?;
     let (at, cluster) = field("cluster")?;
     let cluster = match parse(&format!("cluster {cluster}")) {
         Ok(Some(Command::Cluster(scenario))) => scenario,
-        Ok(_) => return Err(mistake(at, "this isn't a cluster", "write cluster: 3 --seed=7")),
-        Err(error) => return Err(mistake(at, &error.message, &error.remedy)),
+        Ok(_) => {
+            return Err(mistake(
+                at,
+                text!("this isn't a cluster"),
+                text!("write cluster: 3 --seed=7"),
+            ));
+        }
+        Err(error) => return Err(mistake(at, error.message, error.remedy)),
     };
     let apart = field("apart").is_ok_and(|(_, said)| said == "yes");
     let answers = field("answers").map_or(Vec::new(), |(_, said)| parts(said));
@@ -56,6 +63,8 @@ pub(super) fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
 pub(super) fn shuffle(head: &[&str]) -> Result<Option<u64>, Mistake> {
     let found = head.iter().zip(1..).find_map(|(line, at)| Some((at, field_of(line, "shuffle")?)));
     let Some((at, said)) = found else { return Ok(None) };
-    let seed = said.parse().map_err(|_| mistake(at, "this isn't a number", "write shuffle: 4"))?;
+    let seed = said
+        .parse()
+        .map_err(|_| mistake(at, text!("this isn't a number"), text!("write shuffle: 4")))?;
     Ok(Some(seed))
 }

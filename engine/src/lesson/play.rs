@@ -1,6 +1,7 @@
 //! Plays a lesson: builds the cluster as it is at a step, and checks whether the lesson's statements are true.
 
 use super::{Demo, Lesson, Piece, Predict, Step};
+use crate::base::Text;
 use crate::script::{self, Clause, Command, help};
 use crate::sim::MomentId;
 use crate::timeline::Timeline;
@@ -39,7 +40,7 @@ pub fn run(timeline: &mut Timeline, line: &str) {
 }
 
 /// Runs a line like `run`, and returns an error of the lab itself, such as `crash n7` in a cluster of three.
-fn tried(timeline: &mut Timeline, line: &str) -> Option<String> {
+fn tried(timeline: &mut Timeline, line: &str) -> Option<Text> {
     let Ok(Some(command)) = script::parse_in(timeline.world(), line) else { return None };
     if timeline.is_full() {
         return None;
@@ -55,7 +56,7 @@ fn tried(timeline: &mut Timeline, line: &str) -> Option<String> {
     timeline.spend(before.saturating_sub(timeline.cursor()));
     look(timeline);
     let own = output.printed.is_none() && !output.ok && output.violations.is_empty();
-    own.then(|| format!("`{line}` fails: {}", output.text))
+    own.then(|| text!("`{}` fails: {}", line, output.text))
 }
 
 /// Returns true if a clause holds. Once the room for moments is used up, no clause does.
@@ -80,7 +81,7 @@ impl Step {
 }
 
 /// Returns the lesson's untrue statements. An empty list means that the lesson can be published.
-pub fn untrue(lesson: &Lesson) -> Vec<String> {
+pub fn untrue(lesson: &Lesson) -> Vec<Text> {
     let begun = || Timeline::new(lesson.cluster.clone());
     let (mut found, mut spent) = (Vec::new(), 0);
     let mut timeline = begun().with_room(MOMENTS_MAX);
@@ -92,13 +93,13 @@ pub fn untrue(lesson: &Lesson) -> Vec<String> {
         let left = timeline.room_left();
         let wrong = step.untrue(&mut timeline);
         if timeline.is_full() {
-            found.push(format!(
+            found.push(text!(
                 "“{}”: this is too much for one lesson: let less time pass, or split it in two",
                 step.title
             ));
             break;
         }
-        found.extend(wrong.into_iter().map(|what| format!("“{}”: {what}", step.title)));
+        found.extend(wrong.into_iter().map(|what| text!("“{}”: {}", step.title, what)));
         spent += left - timeline.room_left();
     }
     found
@@ -106,12 +107,12 @@ pub fn untrue(lesson: &Lesson) -> Vec<String> {
 
 impl Step {
     /// Returns the untrue statements of one step. Afterwards the whole step has been played.
-    fn untrue(&self, timeline: &mut Timeline) -> Vec<String> {
-        let mut found: Vec<String> =
+    fn untrue(&self, timeline: &mut Timeline) -> Vec<Text> {
+        let mut found: Vec<Text> =
             self.lab.iter().filter_map(|line| tried(timeline, line)).collect();
         let since = timeline.cursor();
         let expected = self.expect.iter().filter(|clause| !holds(timeline, clause, 0));
-        found.extend(expected.map(|clause| format!("`{clause}` isn't true")));
+        found.extend(expected.map(|clause| text!("`{}` isn't true", clause)));
         if let Some(predict) = &self.predict {
             found.extend(predict.then.iter().filter_map(|line| tried(timeline, line)));
             found.extend(predict.untrue(timeline, since));
@@ -123,11 +124,11 @@ impl Step {
                 goal.marks.iter().all(|(clause, _)| holds(timeline, clause, since))
             };
             if reached(timeline) {
-                found.push("its goal is already reached at the start".into());
+                found.push(text!("its goal is already reached at the start"));
             }
             if goal.wrong.is_empty() && !goal.solution.is_empty() {
-                let remedy = "write wrong: and what a student may try first";
-                found.push(format!("its goal may be too easy to reach by chance; {remedy}"));
+                let remedy = text!("write wrong: and what a student may try first");
+                found.push(text!("its goal may be too easy to reach by chance; {}", remedy));
             }
             for lines in &goal.wrong {
                 if timeline.is_full() {
@@ -137,14 +138,14 @@ impl Step {
                 found.extend(lines.iter().filter_map(|line| tried(&mut other, line)));
                 if reached(&mut other) {
                     let lines = lines.join("; ");
-                    found.push(format!("`{lines}` reaches its goal, but is listed as wrong"));
+                    found.push(text!("`{}` reaches its goal, but is listed as wrong", lines));
                 }
                 timeline.spend(timeline.room_left() - other.room_left() + timeline.cursor());
             }
             found.extend(goal.solution.iter().filter_map(|line| tried(timeline, line)));
             // a copy for an exam has no solution
             if !goal.solution.is_empty() && !reached(timeline) {
-                found.push("its solution doesn't reach its goal".into());
+                found.push(text!("its solution doesn't reach its goal"));
             }
         }
         found
@@ -154,7 +155,7 @@ impl Step {
 impl Step {
     /// Returns the commands in the running text that can't be typed as they stand. Those of a paragraph run one after the other,
     /// on a copy of the cluster.
-    fn untrue_commands(&self, timeline: &mut Timeline) -> Vec<String> {
+    fn untrue_commands(&self, timeline: &mut Timeline) -> Vec<Text> {
         let mut found = Vec::new();
         for paragraph in self.paragraphs() {
             let codes = paragraph.iter().filter_map(|piece| match piece {
@@ -165,8 +166,8 @@ impl Step {
             for line in codes.flat_map(|text| script::commands(text)) {
                 let line = line.unwrap_or_default();
                 if let Err(error) = script::parse_in(timeline.world(), line) {
-                    let remedy = "if it isn't a command, write it in quotes";
-                    found.push(format!("`{line}` can't be typed: {}; {remedy}", error.message));
+                    let remedy = text!("if it isn't a command, write it in quotes");
+                    found.push(text!("`{}` can't be typed: {}; {}", line, error.message, remedy));
                     continue;
                 }
                 found.extend(tried(other.get_or_insert_with(|| timeline.clone()), line));
@@ -189,18 +190,18 @@ fn is_typed(text: &str) -> bool {
 
 impl Predict {
     /// Checks that exactly the answer marked as right has come true.
-    fn untrue(&self, timeline: &mut Timeline, since: MomentId) -> Vec<String> {
+    fn untrue(&self, timeline: &mut Timeline, since: MomentId) -> Vec<Text> {
         let wrong = self.choices.iter().filter_map(|choice| {
             let text: String = choice.text.iter().map(Piece::text).collect();
             match (holds(timeline, &choice.clause, since), choice.right) {
-                (true, false) => Some(format!("“{text}” comes true but has no +")),
-                (false, true) => Some(format!("“{text}” has a + but doesn't come true")),
+                (true, false) => Some(text!("“{}” comes true but has no +", text)),
+                (false, true) => Some(text!("“{}” has a + but doesn't come true", text)),
                 (true, true) | (false, false) => None,
             }
         });
-        let mut found: Vec<String> = wrong.collect();
+        let mut found: Vec<Text> = wrong.collect();
         if self.choices.iter().filter(|choice| choice.right).count() != 1 {
-            found.push("exactly one answer needs a +".into());
+            found.push(text!("exactly one answer needs a +"));
         }
         found
     }

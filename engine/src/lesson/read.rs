@@ -44,11 +44,10 @@
 
 use super::head::{head, is_rule, shuffle};
 use super::{Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step};
-use crate::base::Rng;
-use crate::base::text::{plain, typed};
-use crate::client::value::node;
+use crate::base::pasted::{plain, typed};
+use crate::base::{Rng, Text, ToText};
+use crate::client::value::{Wrong, node};
 use crate::script::{Clause, Command, commands, parse};
-use std::fmt;
 
 /// The longest text that can be read, in bytes.
 pub const BYTES_MAX: usize = 256 << 10;
@@ -67,15 +66,16 @@ pub const PANELS: [&str; 12] = [
 pub struct Mistake {
     /// The line number, from 1.
     pub line: usize,
-    pub what: String,
-    pub remedy: String,
+    pub what: Text,
+    pub remedy: Text,
 }
 
-impl fmt::Display for Mistake {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: {}; {}", self.line, self.what, self.remedy)
+impl ToText for Mistake {
+    fn to_text(&self) -> Text {
+        text!("line {}: {}", self.line, text!("{}; {}", self.what, self.remedy))
     }
 }
+display_in_english!(Mistake);
 
 /// Reads the lesson `name` from its text.
 ///
@@ -83,22 +83,26 @@ impl fmt::Display for Mistake {
 /// The first [`Mistake`].
 pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
     if text.len() > BYTES_MAX {
-        return Err(mistake(1, "the text is too long", "a lesson can have at most 256 KB"));
+        return Err(mistake(
+            1,
+            text!("the text is too long"),
+            text!("a lesson can have at most 256 KB"),
+        ));
     }
     let text = plain(text);
     let lines: Vec<&str> = text.lines().map(str::trim_end).collect();
     let mut rules = (0..lines.len()).filter(|at| is_rule(lines[*at]));
     let (Some(_), Some(end)) = (rules.next(), rules.next()) else {
-        let remedy = "start with ---, title: …, minutes: …, cluster: …, ---";
-        return Err(mistake(1, "the lesson has no head", remedy));
+        let remedy = text!("start with ---, title: …, minutes: …, cluster: …, ---");
+        return Err(mistake(1, text!("the lesson has no head"), remedy));
     };
     let mut lesson = head(name, &lines[..end])?;
     let mut list = List::None;
     for (at, line) in lines.iter().enumerate().skip(end + 1) {
         if let Some(title) = line.strip_prefix("## ") {
             if lesson.steps.len() == STEPS_MAX {
-                let what = format!("this is already step {}", STEPS_MAX + 1);
-                return Err(mistake(at + 1, &what, "split the lesson in two"));
+                let what = text!("this is already step {}", STEPS_MAX + 1);
+                return Err(mistake(at + 1, what, text!("split the lesson in two")));
             }
             lesson.steps.push(Step { title: title.to_string(), ..Step::default() });
             list = List::None;
@@ -108,12 +112,18 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
             continue;
         }
         let step = lesson.steps.last_mut().ok_or_else(|| {
-            mistake(at + 1, "this line is before the first step", "write ## and a heading first")
+            mistake(
+                at + 1,
+                text!("this line is before the first step"),
+                text!("write ## and a heading first"),
+            )
         })?;
         let read = step.line(line, &mut list);
         read.map_err(|(what, remedy)| match lines.get(at + 1).is_some_and(|next| goes_on(next)) {
-            true => mistake(at + 1, &what, "if the next line belongs to it, put both on one line"),
-            false => mistake(at + 1, &what, &remedy),
+            true => {
+                mistake(at + 1, what, text!("if the next line belongs to it, put both on one line"))
+            }
+            false => mistake(at + 1, what, remedy),
         })?;
     }
     if let Some(seed) = shuffle(&lines[..end])? {
@@ -123,7 +133,11 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
         }
     }
     if lesson.steps.is_empty() {
-        return Err(mistake(lines.len(), "the lesson has no steps", "write ## and a heading"));
+        return Err(mistake(
+            lines.len(),
+            text!("the lesson has no steps"),
+            text!("write ## and a heading"),
+        ));
     }
     Ok(lesson)
 }
@@ -134,8 +148,8 @@ fn goes_on(line: &str) -> bool {
     !line.is_empty() && !is_field && !line.starts_with(['#', '-', '+', '*', '•'])
 }
 
-pub(super) fn mistake(line: usize, what: &str, remedy: &str) -> Mistake {
-    Mistake { line, what: what.to_string(), remedy: remedy.to_string() }
+pub(super) fn mistake(line: usize, what: Text, remedy: Text) -> Mistake {
+    Mistake { line, what, remedy }
 }
 
 /// Splits a text at each `|`.
@@ -150,8 +164,6 @@ enum List {
     Choices,
     Marks,
 }
-
-type Wrong = (String, String);
 
 impl Step {
     fn line(&mut self, line: &str, list: &mut List) -> Result<(), Wrong> {
@@ -177,7 +189,7 @@ impl Step {
             texts.push(paragraph(line)?);
             return Ok(());
         };
-        let goal = || ("there's no goal yet".to_string(), "write goal: … above it".to_string());
+        let goal = || (text!("there's no goal yet"), text!("write goal: … above it"));
         match name {
             "lab" => self.lab.extend(checked(rest)?),
             "term" => self.term = Some(rest.to_string()),
@@ -186,8 +198,8 @@ impl Step {
             "show" => self.show = Some(shown(rest)?),
             "demo" => {
                 let (caption, lab) = rest.split_once(" :: ").ok_or((
-                    "a demo has two parts".to_string(),
-                    "write demo: what it shows :: cluster 3; run until leader".to_string(),
+                    text!("a demo has two parts"),
+                    text!("write demo: what it shows :: cluster 3; run until leader"),
                 ))?;
                 self.demo = Some(Demo { caption: paragraph(caption)?, lab: checked(lab)? });
             }
@@ -200,7 +212,7 @@ impl Step {
             "then" => {
                 let predict = self.predict.as_mut();
                 let predict = predict
-                    .ok_or(("there's no question yet".into(), "write predict: … above it".into()));
+                    .ok_or((text!("there's no question yet"), text!("write predict: … above it")));
                 predict?.then.extend(checked(rest)?);
             }
             "goal" => {
@@ -219,7 +231,7 @@ impl Step {
         let full = |count: usize| match count < ITEMS_MAX {
             true => Ok(()),
             false => {
-                Err((format!("this list already has {ITEMS_MAX} lines"), "leave some out".into()))
+                Err((text!("this list already has {} lines", ITEMS_MAX), text!("leave some out")))
             }
         };
         match (list, parts.as_slice(), &mut self.predict, &mut self.goal) {
@@ -235,15 +247,17 @@ impl Step {
                 Ok(())
             }
             (List::Choices, ..) => Err((
-                "an answer has three parts".into(),
-                "write - CLAUSE :: the answer :: your explanation, and + instead of - for the right one".into(),
+                text!("an answer has three parts"),
+                text!(
+                    "write - CLAUSE :: the answer :: your explanation, and + instead of - for the right one"
+                ),
             )),
             (List::Marks, ..) => {
-                Err(("a mark has two parts".into(), "write - CLAUSE :: the text".into()))
+                Err((text!("a mark has two parts"), text!("write - CLAUSE :: the text")))
             }
             (List::None, ..) => Err((
-                "a list can only follow predict: or goal:".into(),
-                "write it as a sentence".into(),
+                text!("a list can only follow predict: or goal:"),
+                text!("write it as a sentence"),
             )),
         }
     }
@@ -270,13 +284,14 @@ const FIELDS: [&str; 14] = [
 fn real_life(text: &str) -> Result<RealLife, Wrong> {
     let parts: Vec<&str> = text.split(" :: ").map(str::trim).collect();
     let &[symptom, command, fix, link] = parts.as_slice() else {
-        let remedy = "write real life: the symptom :: the first command :: the fix :: https://…";
-        return Err((format!("this has {} of 4 parts", parts.len()), remedy.into()));
+        let remedy =
+            text!("write real life: the symptom :: the first command :: the fix :: https://…");
+        return Err((text!("this has {} of 4 parts", parts.len()), remedy));
     };
     // a lesson may come from a stranger, so it can't link to just any page
     if !link.starts_with("https://etcd.io/") || link.contains(char::is_whitespace) {
-        let what = "the last part isn't an address in etcd's documentation";
-        return Err((what.into(), "write https://etcd.io/docs/…".into()));
+        let what = text!("the last part isn't an address in etcd's documentation");
+        return Err((what, text!("write https://etcd.io/docs/…")));
     }
     let [symptom, command, fix] = [paragraph(symptom)?, paragraph(command)?, paragraph(fix)?];
     Ok(RealLife { symptom, command, fix, link: link.into() })
@@ -304,7 +319,7 @@ fn clause(text: &str) -> Result<Clause, Wrong> {
     let text = as_typed(text);
     match parse(&format!("expect {text}")) {
         Ok(Some(Command::Expect(clause))) => Ok(clause),
-        Ok(_) => Err(("this isn't a clause".into(), "write one that `expect` accepts".into())),
+        Ok(_) => Err((text!("this isn't a clause"), text!("write one that `expect` accepts"))),
         Err(error) => Err((error.message, error.remedy)),
     }
 }
@@ -315,8 +330,8 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
     let name = line[..end].trim().to_ascii_lowercase();
     match FIELDS.iter().find(|known| **known == name) {
         Some(known) => Err((
-            format!("this looks like {known}:"),
-            format!("write {known}: and a space after it"),
+            text!("this looks like {}:", known),
+            text!("write {}: and a space after it", known),
         )),
         None => Ok(()),
     }
@@ -327,8 +342,8 @@ fn shown(text: &str) -> Result<(String, Option<crate::base::MachineId>), Wrong> 
     let panel = words.next().unwrap_or_default();
     if !PANELS.contains(&panel) {
         return Err((
-            format!("there's no panel called {panel}"),
-            format!("write {}", PANELS.join(", ")),
+            text!("there's no panel called {}", panel),
+            text!("write {}", PANELS.join(", ")),
         ));
     }
     Ok((panel.to_string(), words.next().map(node).transpose()?))
@@ -348,7 +363,7 @@ fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
         let inside = &rest[at + open.len()..];
         let end = inside
             .find(close)
-            .ok_or_else(|| (format!("{open} isn't closed"), format!("write {close} after it")))?;
+            .ok_or_else(|| (text!("{} isn't closed", open), text!("write {} after it", close)))?;
         if at > 0 {
             pieces.push(Piece::Plain(rest[..at].to_string()));
         }

@@ -8,9 +8,8 @@ use super::compaction::Compactions;
 use super::{KeyValue, Revision, Store, Trace, TreeIndex};
 use crate::{
     backend::{Backend, Bucket, schema},
-    base::{Sink, wire::WireError},
+    base::{Sink, Text, ToText, wire::WireError},
 };
-use std::fmt;
 
 /// A row that etcd never writes.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -27,23 +26,24 @@ pub enum RestoreError {
     Compacted(i64),
 }
 
-impl fmt::Display for RestoreError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl ToText for RestoreError {
+    fn to_text(&self) -> Text {
         match self {
-            RestoreError::RowKey(key) => write!(f, "row {key:?} isn't a revision"),
-            RestoreError::Row { revision, error } => write!(f, "row {revision}: {error}"),
+            RestoreError::RowKey(key) => text!("row {} isn't a revision", format!("{key:?}")),
+            RestoreError::Row { revision, error } => text!("row {}: {}", revision, error),
             RestoreError::Order { revision } => {
-                write!(f, "row {revision} is older than a row before it")
+                text!("row {} is older than a row before it", revision)
             }
             RestoreError::Numbers { revision } => {
-                write!(f, "row {revision} has an impossible revision or version")
+                text!("row {} has an impossible revision or version", revision)
             }
             RestoreError::Compacted(at) => {
-                write!(f, "compacted at revision {at}, which is impossible")
+                text!("compacted at revision {}, which is impossible", at)
             }
         }
     }
 }
+display_in_english!(RestoreError);
 
 impl std::error::Error for RestoreError {}
 

@@ -38,6 +38,7 @@ impl fmt::Display for Revision {
         write!(f, "{}.{}", self.main, self.sub)
     }
 }
+same_in_every_language!(Revision);
 
 /// Revisions in ascending order. All clones share the full chunks, so a key that was written a hundred thousand times isn't
 /// copied as a whole into every keyframe.

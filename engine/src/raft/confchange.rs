@@ -10,8 +10,7 @@ use super::{
     progress::Progress,
     tracker::{GroupConfig, ProgressMap, ProgressTracker},
 };
-use crate::base::{Index, NONE, NodeId};
-use std::fmt;
+use crate::base::{Index, NONE, NodeId, Text, ToText};
 
 /// Computes the next configuration.
 pub struct Changer<'a> {
@@ -207,17 +206,20 @@ fn position(progress: &ProgressMap, id: NodeId) -> Option<usize> {
     progress.iter().position(|(member, _)| *member == id)
 }
 
-impl fmt::Display for ConfChangeError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            ConfChangeError::AlreadyJoint => "config is already joint",
-            ConfChangeError::ZeroVoterJoint => "can't make a zero-voter config joint",
-            ConfChangeError::NotJoint => "can't leave a non-joint config",
-            ConfChangeError::SimpleInJoint => "can't apply simple config change in joint config",
-            ConfChangeError::MoreThanOneVoter => {
-                "more than one voter changed without entering joint config"
+impl ToText for ConfChangeError {
+    fn to_text(&self) -> Text {
+        match self {
+            ConfChangeError::AlreadyJoint => text!("config is already joint"),
+            ConfChangeError::ZeroVoterJoint => text!("can't make a zero-voter config joint"),
+            ConfChangeError::NotJoint => text!("can't leave a non-joint config"),
+            ConfChangeError::SimpleInJoint => {
+                text!("can't apply simple config change in joint config")
             }
-            ConfChangeError::RemovedAllVoters => "removed all voters",
-        })
+            ConfChangeError::MoreThanOneVoter => {
+                text!("more than one voter changed without entering joint config")
+            }
+            ConfChangeError::RemovedAllVoters => text!("removed all voters"),
+        }
     }
 }
+display_in_english!(ConfChangeError);

@@ -30,6 +30,7 @@ impl fmt::Display for EntryId {
         write!(f, "{}@{}", self.index, self.term)
     }
 }
+same_in_every_language!(EntryId);
 
 /// The whole log of one member.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

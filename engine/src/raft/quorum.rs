@@ -198,6 +198,7 @@ impl fmt::Display for Joint {
         if self.is_joint() { write!(f, "&&{}", self.outgoing) } else { Ok(()) }
     }
 }
+same_in_every_language!(Joint);
 
 impl fmt::Display for VoteResult {
     /// `VoteWon`

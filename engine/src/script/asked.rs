@@ -67,8 +67,9 @@ impl Args<'_> {
         self.take("--for=3.4", |text| match text {
             "--for=3.4" => Ok(true),
             _ => {
-                let message = format!("a data directory can't be exported with {text:?}");
-                Err((message, "write --for=3.4 for etcd 3.4, and nothing for etcd 3.5".into()))
+                let message =
+                    text!("a data directory can't be exported with {}", format!("{text:?}"));
+                Err((message, text!("write --for=3.4 for etcd 3.4, and nothing for etcd 3.5")))
             }
         })
     }
@@ -78,10 +79,9 @@ impl Args<'_> {
         if self.is_done() {
             return Ok(Which::Newest);
         }
-        self.take("CLIENT or MOMENT", |text| {
+        self.take(text!("CLIENT or MOMENT"), |text| {
             let remedy = || {
-                "write path, path c1, path events, path lease, or the moment when the request began"
-                    .to_string()
+                text!("write path, path c1, path events, path lease, or the moment when the request began")
             };
             match text {
                 "events" => return Ok(Which::Events),
@@ -90,7 +90,7 @@ impl Args<'_> {
             }
             if text.bytes().all(|b| b.is_ascii_digit()) {
                 let moment = text.parse().map(Which::SentAt);
-                return moment.map_err(|_| (format!("there's no moment {text}"), remedy()));
+                return moment.map_err(|_| (text!("there's no moment {}", text), remedy()));
             }
             client(text).map(Which::Of).map_err(|(message, _)| (message, remedy()))
         })

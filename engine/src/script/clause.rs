@@ -99,7 +99,7 @@ fn named<T: Copy>(all: &[(&str, T)], name: &str) -> Result<T, Wrong> {
     let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
     let found = all.iter().find(|(known, _)| *known == name).map(|(_, value)| *value);
     found.ok_or_else(|| {
-        (format!("{name} isn't one of the choices"), format!("write {}", names.join(", ")))
+        (text!("{} isn't one of the choices", name), text!("write {}", names.join(", ")))
     })
 }
 
@@ -196,7 +196,7 @@ impl Clause {
                 let on = match on {
                     [] => Ok(Vec::new()),
                     ["on", _, ..] => (4..words.len()).map(member).collect(),
-                    _ => Err((3, ("on and members are missing".into(), "write on n1 n2".into()))),
+                    _ => Err((3, (text!("on and members are missing"), text!("write on n1 n2")))),
                 };
                 Clause::Figure {
                     figure: named(&FIGURES, figure).map_err(|wrong| (0, wrong))?,
@@ -206,9 +206,10 @@ impl Clause {
                 }
             }
             _ => {
-                let remedy =
-                    "examples: leader n3; commit >= 7 on n1; key a = 1 at n2; answer failed; split";
-                return Err((0, ("this isn't a clause that can be checked".into(), remedy.into())));
+                let remedy = text!(
+                    "examples: leader n3; commit >= 7 on n1; key a = 1 at n2; answer failed; split"
+                );
+                return Err((0, (text!("this isn't a clause that can be checked"), remedy.into())));
             }
         };
         Ok(clause)
@@ -272,6 +273,7 @@ impl fmt::Display for Clause {
         }
     }
 }
+same_in_every_language!(Clause);
 
 #[cfg(test)]
 mod tests {

@@ -1,11 +1,12 @@
 //! A mistake in a line: where it is, what is wrong, and what to do about it.
 
 use super::parse::parse;
-use crate::base::NONE;
+use crate::base::{NONE, Text, ToText, text::width};
+use crate::client::near::meant;
 use crate::client::value::node;
 use crate::client::{Printed, Stream};
 use crate::sim::World;
-use std::{error::Error, fmt, ops::Range};
+use std::{error::Error, ops::Range};
 
 /// The error for a line that isn't a valid command. `Display` shows the line with a caret under the mistake.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -14,9 +15,9 @@ pub struct ParseError {
     /// The position of the mistake in the line, in bytes. If something is missing at the end of the line, the range
     /// is empty.
     pub span: Range<usize>,
-    pub message: String,
+    pub message: Text,
     /// What to do about the mistake; may be empty.
-    pub remedy: String,
+    pub remedy: Text,
     /// The exit code of the program that would have run.
     pub code: u8,
     /// What etcdctl or bash would print, if the mistake is one that they find themselves.
@@ -28,8 +29,8 @@ impl ParseError {
     pub fn new(
         line: &str,
         span: Range<usize>,
-        message: impl Into<String>,
-        remedy: impl Into<String>,
+        message: impl Into<Text>,
+        remedy: impl Into<Text>,
     ) -> ParseError {
         let (message, remedy) = (message.into(), remedy.into());
         ParseError { line: line.into(), span, message, remedy, code: 1, written: Vec::new() }
@@ -53,15 +54,16 @@ impl ParseError {
         let Some(machine) = node(word).ok().filter(|_| taken) else { return self };
         match world.id_at(machine) {
             NONE => self,
-            id => ParseError { remedy: format!("{machine} is {id:x}"), ..self },
+            id => ParseError { remedy: text!("{} is {}", machine, format!("{id:x}")), ..self },
         }
     }
 
     /// Returns what etcdctl or bash would print, followed by the remedy; empty if they wouldn't find the mistake.
-    pub fn parts(&self) -> Vec<(Stream, String)> {
-        let mut parts = self.written.clone();
+    pub fn parts(&self) -> Vec<(Stream, Text)> {
+        let written = self.written.iter().map(|(stream, text)| (*stream, text.to_text()));
+        let mut parts: Vec<_> = written.collect();
         if !parts.is_empty() && !self.remedy.is_empty() {
-            parts.push((Stream::Lab, format!("{}\n", self.remedy)));
+            parts.push((Stream::Lab, self.remedy.clone() + "\n"));
         }
         parts
     }
@@ -70,7 +72,7 @@ impl ParseError {
     pub fn printed(&self) -> Option<Printed> {
         let mut parts = self.parts();
         let first = parts.iter().position(|(stream, _)| *stream == Stream::Err)?;
-        parts.insert(first, (Stream::Lab, self.mark()));
+        parts.insert(first, (Stream::Lab, self.mark().into()));
         Some(Printed { parts, code: self.code })
     }
 
@@ -80,13 +82,13 @@ impl ParseError {
         let marked = self.line.get(self.span.clone()).unwrap_or_default();
         let line: String =
             self.line.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-        let (indent, carets) = (" ".repeat(columns(before)), "^".repeat(columns(marked).max(1)));
+        let (indent, carets) = (" ".repeat(width(before)), "^".repeat(width(marked).max(1)));
         format!("{line}\n{indent}{carets}\n")
     }
 
     /// Returns the whole line as it was probably meant, if the remedy suggests a correction.
     pub fn instead(&self) -> Option<String> {
-        let meant = self.remedy.strip_prefix("did you mean ")?.strip_suffix('?')?;
+        let meant = meant(&self.remedy)?;
         let marked = self.line.get(self.span.clone())?;
         let Range { start, end } = self.span;
         let (start, end) = match (marked.find('='), meant.starts_with("--")) {
@@ -106,33 +108,20 @@ impl ParseError {
     }
 
     /// Returns the message and the remedy, without the line.
-    pub fn explain(&self) -> String {
-        if self.remedy.is_empty() {
-            format!("Error: {}", self.message)
-        } else {
-            format!("Error: {}\n{}", self.message, self.remedy)
-        }
+    pub fn explain(&self) -> Text {
+        let error = text!("Error: {}", self.message);
+        if self.remedy.is_empty() { error } else { error + "\n" + self.remedy.clone() }
     }
 }
 
-impl fmt::Display for ParseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.mark(), self.explain())
+impl ToText for ParseError {
+    fn to_text(&self) -> Text {
+        Text::from(self.mark()) + self.explain()
     }
 }
+display_in_english!(ParseError);
 
 impl Error for ParseError {}
-
-/// Returns the width of a text in a monospaced font. East Asian characters take two columns.
-fn columns(text: &str) -> usize {
-    text.chars()
-        .map(|c| match u32::from(c) {
-            0x1100..=0x115f | 0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff => 2,
-            0xfe30..=0xfe6f | 0xff00..=0xff60 | 0xffe0..=0xffe6 | 0x1f300..=0x1faff => 2,
-            _ => 1,
-        })
-        .sum()
-}
 
 #[cfg(test)]
 mod tests {

@@ -4,7 +4,7 @@ use super::command::Goal;
 use crate::base::decisions::kebab;
 use crate::base::quote::go;
 use crate::base::{Index, MachineId};
-use crate::client::near::nearest;
+use crate::client::near::{did_you_mean, nearest};
 use crate::client::value::Wrong;
 use crate::server;
 use crate::sim::{Moment, Peer, Trace, What, World};
@@ -18,10 +18,10 @@ pub fn known(name: &str) -> Result<(), Wrong> {
     let names = decisions();
     let all = Goal::NAMED.iter().map(|(name, _)| *name).chain(names.iter().map(String::as_str));
     let remedy = match nearest(name, all) {
-        Some(near) => format!("did you mean {near}?"),
-        None => "write leader, idle, commit, or a decision such as became-leader".into(),
+        Some(near) => did_you_mean(&near),
+        None => text!("write leader, idle, commit, or a decision such as became-leader"),
     };
-    Err((format!("there's no event called {}", go(name.as_bytes())), remedy))
+    Err((text!("there's no event called {}", go(name.as_bytes())), remedy))
 }
 
 /// Returns the goal that waits for a decision with this name.

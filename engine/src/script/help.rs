@@ -1,9 +1,9 @@
-//! The help texts, with one entry for each command. The page finds translations by the command's name. A test tries
-//! every example.
+//! The help texts, with one entry for each command. A test tries every example.
 
 use super::help_etcdctl::ETCDCTL;
 use super::member_action::MemberAction;
 use super::verbs::LAB;
+use crate::base::Text;
 
 /// The help text of a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,8 +33,9 @@ impl Group {
         [Group::Etcdctl, Group::Faults, Group::Network, Group::Time, Group::Look];
 
     /// Returns the group's title.
-    pub fn title(self) -> &'static str {
-        ["etcdctl", "Cluster and faults", "Network", "Time", "Look"][self as usize]
+    pub fn title(self) -> Text {
+        texts!["etcdctl", "Cluster and faults", "Network", "Time", "Look"]
+            .swap_remove(self as usize)
     }
 }
 
@@ -51,26 +52,31 @@ pub fn entry(name: &str) -> Option<&'static Entry> {
 }
 
 /// Returns what `help` prints.
-pub fn overview() -> String {
+pub fn overview() -> Text {
     let width = entries().map(|e| e.name.len()).max().unwrap_or(0);
-    let mut out = String::new();
-    for group in Group::ALL {
-        out += &format!("{}\n", group.title());
-        for e in entries().filter(|e| e.group == group) {
-            out += &format!("  {:width$}  {}\n", e.name, e.text);
-        }
-    }
-    out + SYNTAX
+    let line = |e: &Entry| Text::from(format!("{:width$}  ", e.name)) + Text::phrase(e.text, &[]);
+    let groups = Group::ALL.into_iter().map(|group| {
+        [vec![group.title()], entries().filter(|e| e.group == group).map(line).collect()].concat()
+    });
+    let syntax = texts![
+        "How to type commands",
+        "Quotes and comments work as in bash: '…', \"…\", $'\\x02', \\ and #. Put ; or a new line between commands.",
+        "Write c2: before a command to run it as client c2.",
+        "You can shorten an etcdctl command if no other command starts the same way."
+    ];
+    groups.chain([syntax]).map(|lines| Text::join(lines, "\n  ") + "\n").collect()
 }
 
-/// The syntax of a line.
-const SYNTAX: &str = "How to type commands\n  Quotes and comments work as in bash: '…', \"…\", $'\\x02', \\ and #. Put \
-    ; or a new line between commands.\n  Write c2: before a command to run it as client c2.\n  You can shorten an \
-    etcdctl command if no other command starts the same way.\n";
-
 /// Returns the lab's part of what `help put` prints.
-pub fn details(e: &Entry) -> String {
-    let mut out = format!("{}\nusage: {} {}", e.text, e.name, e.usage);
-    out.truncate(out.trim_end().len());
-    out + &format!("\nexample: {}\n", e.example)
+pub fn details(e: &Entry) -> Text {
+    Text::join(vec![Text::phrase(e.text, &[]), usage(e), text!("example: {}", e.example)], "\n")
+        + "\n"
+}
+
+/// Returns the line that shows a command's arguments.
+pub fn usage(e: &Entry) -> Text {
+    match e.usage {
+        "" => text!("usage: {}", e.name),
+        usage => text!("usage: {} {}", e.name, Text::phrase(usage, &[])),
+    }
 }

@@ -28,7 +28,7 @@ pub(super) fn usage(words: &[String]) -> Output {
     let (spec, _) = find(&bytes);
     let mut printed = Printed::default();
     if spec.kind == CommandKind::Later {
-        return Output::failed(format!("{} isn't available here yet", spec.name));
+        return Output::failed(text!("{} isn't available here yet", spec.name));
     }
     if !spec.name.is_empty() || words.is_empty() {
         printed.put(Stream::Out, usage::usage(spec.name));

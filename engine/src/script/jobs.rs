@@ -7,6 +7,7 @@ use super::parse::Args;
 use super::print;
 use super::run::Waiting;
 use super::value::{client, number};
+use crate::base::{Text, ToText};
 use crate::client::Printed;
 use crate::sim::client::OUTCOMES_KEPT;
 use crate::sim::trace::Client::LoadEnded;
@@ -37,35 +38,40 @@ impl Args<'_> {
 
 /// Returns the running commands of all clients or of one, each with its output below. After them come the last loads
 /// that have ended, each with its result.
-pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> String {
+pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
     let is_asked_for = |client: ClientId| of.is_none_or(|of| client == of);
     let clients = timeline.world().clients().filter(|client| is_asked_for(client.id));
     let all = clients
         .flat_map(|client| client.commands().map(move |(n, running)| (client.id, n, running)));
     let going = all.filter_map(|(client, number, running)| {
         let (line, text) = match (running.call(), running.as_load().zip(running.load())) {
-            (Some(call), _) => (print::call(call), running.printed()?.text()),
+            (Some(call), _) => (print::call(call), running.printed()?.shown()),
             (None, Some((load, (sent, all)))) => {
-                (line_of(*load), format!("{sent} of {all} requests sent\n"))
+                (line_of(*load), text!("{} of {} requests sent", sent, all) + "\n")
             }
             (None, None) => return None,
         };
-        Some(format!("[c{client} {number}] {line}\n{text}"))
+        Some(Text::from(format!("[c{client} {number}] {line}\n")) + text)
     });
     let past = &timeline.moments()[..=timeline.cursor() as usize];
     let ended = past.iter().rev().flat_map(|moment| {
         moment.traces.iter().filter_map(move |trace| match &trace.what {
             What::Client(LoadEnded { client, result }) if is_asked_for(*client) => {
                 let line = line_of(result.load);
-                Some(format!("[c{client}, over at {}] {line}\n{result}\n", moment.at))
+                Some(
+                    text!("[c{}, over at {}] {}", client, moment.at, line)
+                        + "\n"
+                        + result.to_text()
+                        + "\n",
+                )
             }
             _ => None,
         })
     });
-    let mut ended: Vec<String> = ended.take(OUTCOMES_KEPT).collect();
+    let mut ended: Vec<Text> = ended.take(OUTCOMES_KEPT).collect();
     ended.reverse();
-    let shown: String = going.chain(ended).collect();
-    if shown.is_empty() { "nothing is running".into() } else { shown }
+    let shown: Text = going.chain(ended).collect();
+    if shown.is_empty() { text!("nothing is running") } else { shown }
 }
 
 fn line_of(load: Load) -> String {

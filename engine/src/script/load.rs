@@ -7,7 +7,7 @@ use super::value::{bounded, number};
 use crate::base::Time;
 use crate::base::quote::{go, lossy};
 use crate::client::flags::{Flag, Takes, Words, flag};
-use crate::client::near::nearest;
+use crate::client::near::{did_you_mean, nearest};
 use crate::client::value::{Wrong, go_duration};
 use crate::sim::{ClientId, Load, LoadKind};
 use std::fmt;
@@ -26,7 +26,7 @@ impl Args<'_> {
         let words = Words::parse(&self.rest(), LOAD).map_err(|error| self.arg_error(error))?;
         let [(rate_at, rate), (kind_at, kind)] = match words.words.as_slice() {
             [] => return Err(self.missing("RATE")),
-            [_] => return Err(self.missing("put, get or mix")),
+            [_] => return Err(self.missing(text!("put, get or mix"))),
             [rate, kind] => [rate, kind],
             [_, _, (at, _), ..] => return Err(self.too_many(self.at + at)),
         };
@@ -51,8 +51,8 @@ fn per_second(text: &str) -> Result<u32, Wrong> {
     let digits = text.strip_suffix("/s").unwrap_or(text);
     let rate = digits.parse::<u32>().ok().filter(|rate| *rate > 0);
     rate.ok_or_else(|| {
-        let message = format!("{} isn't a rate", go(text.as_bytes()));
-        (message, "write a number of requests per second, such as 50/s".into())
+        let message = text!("{} isn't a rate", go(text.as_bytes()));
+        (message, text!("write a number of requests per second, such as 50/s"))
     })
 }
 
@@ -61,17 +61,17 @@ fn kind_of(text: &str) -> Result<LoadKind, Wrong> {
     found.map(|(_, kind)| kind).ok_or_else(|| {
         let names = LoadKind::NAMED.map(|(name, _)| name);
         let remedy = match nearest(text, names) {
-            Some(near) => format!("did you mean {near}?"),
-            None => "write put, get or mix".into(),
+            Some(near) => did_you_mean(&near),
+            None => text!("write put, get or mix"),
         };
-        (format!("there's no load called {}", go(text.as_bytes())), remedy)
+        (text!("there's no load called {}", go(text.as_bytes())), remedy)
     })
 }
 
 fn counted(text: &str) -> Result<u32, Wrong> {
     match u32::try_from(number(text)?) {
         Ok(count) if count > 0 => Ok(count),
-        _ => Err((format!("the count can't be {text}"), "write a count such as 10".into())),
+        _ => Err((text!("the count can't be {}", text), text!("write a count such as 10"))),
     }
 }
 

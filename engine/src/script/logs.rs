@@ -1,8 +1,8 @@
 //! `journal n1 --level=warn`: prints what a member would have logged up to now.
 
 use super::quoted::quote;
-use crate::base::MachineId;
 use crate::base::quote::lossy;
+use crate::base::{MachineId, Text};
 use crate::client::flags::{Flag, Takes, Words, flag};
 use crate::client::{ArgError, value::node};
 use crate::insight::journal::form::Form;
@@ -50,14 +50,14 @@ pub(super) fn parse(args: &[Vec<u8>]) -> Result<Logs, ArgError> {
     }
     logs.filter.text = positional.next().map(|(_, word)| lossy(word)).unwrap_or_default();
     if let Some((at, _)) = positional.next() {
-        let error = ArgError::new(*at, 1, "there's one word too many");
-        return Err(error.remedy("put quotes around text that has spaces"));
+        let error = ArgError::new(*at, 1, text!("there's one word too many"));
+        return Err(error.remedy(text!("put quotes around text that has spaces")));
     }
     if let Some((name, at)) = words.text("level") {
         let known = Level::ALL.into_iter().find(|level| level.name() == name);
         logs.filter.level = known.ok_or_else(|| {
-            let error = ArgError::new(at, 1, format!("{name} isn't a log level"));
-            error.remedy(format!("write one of {}", LEVELS.join(", ")))
+            let error = ArgError::new(at, 1, text!("{} isn't a log level", name));
+            error.remedy(text!("write one of {}", LEVELS.join(", ")))
         })?;
     }
     if words.on("json") {
@@ -67,8 +67,8 @@ pub(super) fn parse(args: &[Vec<u8>]) -> Result<Logs, ArgError> {
         logs.last = match count.as_str() {
             "all" => None,
             count => Some(count.parse().ok().filter(|count| *count > 0).ok_or_else(|| {
-                let error = ArgError::new(at, 1, format!("{count} isn't a number of lines"));
-                error.remedy("write 1 or more, or all")
+                let error = ArgError::new(at, 1, text!("{} isn't a number of lines", count));
+                error.remedy(text!("write 1 or more, or all"))
             })?),
         };
     }
@@ -108,13 +108,12 @@ impl fmt::Display for Logs {
 }
 
 /// Returns the lines up to the playhead, with the newest last.
-pub(super) fn logs(timeline: &Timeline, asked: &Logs) -> Result<String, String> {
+pub(super) fn logs(timeline: &Timeline, asked: &Logs) -> Result<Text, Text> {
     let world = timeline.world();
     if let Some(id) = asked.filter.member
         && world.machine(id).is_none()
     {
-        let have = world.members();
-        return Err(format!("there's no member {id}: this cluster has n1 to n{have}"));
+        return Err(super::why::no_member(world, id));
     }
     let count = asked.last.map_or(usize::MAX, |last| last as usize);
     let found = newest(
@@ -125,13 +124,14 @@ pub(super) fn logs(timeline: &Timeline, asked: &Logs) -> Result<String, String> 
         (count.saturating_add(1), usize::MAX),
     );
     let first = found.lines.len().saturating_sub(count);
-    let mut out: Vec<String> = Vec::new();
-    if first > 0 {
-        out.push(format!("# the last {count}; --last=N shows more"));
-    }
-    out.extend(found.lines[first..].iter().map(|line| match asked.filter.member {
+    let lines = found.lines[first..].iter().map(|line| match asked.filter.member {
         Some(_) => line.text(asked.form),
         None => format!("{}\t{}", line.member, line.text(asked.form)),
-    }));
-    Ok(out.join("\n"))
+    });
+    let lines = Text::from(lines.collect::<Vec<_>>().join("\n"));
+    Ok(if first > 0 {
+        text!("# the last {}; --last=N shows more", count) + "\n" + lines
+    } else {
+        lines
+    })
 }

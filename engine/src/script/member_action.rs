@@ -5,8 +5,8 @@ use super::error::ParseError;
 use super::goal;
 use super::parse::{Args, MEMBER};
 use super::value::{client, number, peer};
-use crate::base::MachineId;
 use crate::base::quote::{go, lossy};
+use crate::base::{MachineId, Text};
 use crate::client::Call;
 use crate::client::flags::{Flag, Takes, Words, flag};
 use crate::client::value::{Wrong, node};
@@ -134,10 +134,10 @@ impl Args<'_> {
         let words = Words::parse(&self.rest(), WIPE).map_err(|error| self.arg_error(error))?;
         let state = match words.text("state") {
             Some((text, at)) => ClusterState::named(&text).ok_or_else(|| {
-                let message = format!("there's no cluster state called {}", go(text.as_bytes()));
+                let message = text!("there's no cluster state called {}", go(text.as_bytes()));
                 self.wrong_at(
                     at,
-                    (message, "write new or existing, as with --initial-cluster-state".into()),
+                    (message, text!("write new or existing, as with --initial-cluster-state")),
                 )
             })?,
             None => ClusterState::Existing,
@@ -184,8 +184,8 @@ impl Args<'_> {
         let verb = self.text().to_string();
         Ok(match self.call(client)? {
             Command::Call { call, .. } if call.task.is_some() => {
-                let message = format!("{verb} makes more than one request");
-                let remedy = format!("run it as a command of the client: c{client}: {verb} …");
+                let message = text!("{} makes more than one request", verb);
+                let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
                 return Err(ParseError::new(self.line, self.whole(), message, remedy));
             }
             Command::Call { call, .. } => {
@@ -210,8 +210,8 @@ impl Args<'_> {
             if seen.contains(&member) {
                 self.at -= 1;
                 return Err(self.wrong((
-                    format!("{member} appears twice"),
-                    "a member can only be in one group".into(),
+                    text!("{} appears twice", member),
+                    text!("a member can only be in one group"),
                 )));
             }
             seen.push(member);
@@ -219,7 +219,7 @@ impl Args<'_> {
         }
         if groups.iter().any(|group| group.is_empty()) {
             let (message, remedy) =
-                ("one group has no members", "write partition n1 n2 | n3 n4 n5");
+                (text!("one group has no members"), text!("write partition n1 n2 | n3 n4 n5"));
             return Err(ParseError::new(self.line, self.whole(), message, remedy));
         }
         Ok(groups)
@@ -241,8 +241,8 @@ impl Args<'_> {
         let clients = matches!((from, to), (Peer::Client(_), Peer::Client(_)));
         if from == to || clients {
             self.at -= 1;
-            let message = "there's no such link";
-            let remedy = "a link connects two members, or a client and a member";
+            let message = text!("there's no such link");
+            let remedy = text!("a link connects two members, or a client and a member");
             return Err(self.wrong((message.into(), remedy.into())));
         }
         Ok(Command::Link { action, from, to, both: !one_way })
@@ -259,7 +259,7 @@ impl Args<'_> {
 
 /// Returns the actions that `crash leader` or `restart all` stands for in this world, or an error if there is no such
 /// member.
-pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Action>, String> {
+pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Action>, Text> {
     let members: Vec<MachineId> = match who {
         Who::Leader => goal::leader(world).or(world.leader()).into_iter().collect(),
         Who::All => {
@@ -270,8 +270,8 @@ pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Acti
         }
     };
     match (who, members.is_empty()) {
-        (Who::Leader, true) => Err("there's no leader right now: `why no-leader`".into()),
-        (Who::All, true) => Err(format!("there's no member to {} right now", action.name())),
+        (Who::Leader, true) => Err(text!("there's no leader right now: `why no-leader`")),
+        (Who::All, true) => Err(text!("there's no member to {} right now", action.name())),
         _ => Ok(members.into_iter().map(|member| again(world, action, member)).collect()),
     }
 }

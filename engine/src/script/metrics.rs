@@ -2,22 +2,21 @@
 //! the member's state are included. The requests and durations that a real member counts since its start are left
 //! out.
 
-use crate::base::order;
+use crate::base::{Text, order};
 use crate::server::{EtcdServer, Gauges};
 use crate::sim::Machine;
 
 /// Returns one line for each metric, sorted by name, or an error if the member is down.
-pub fn metrics(machine: &Machine) -> Result<String, String> {
+pub fn metrics(machine: &Machine) -> Result<Text, Text> {
     let Some(server) = &machine.server else {
-        return Err(format!("{0} is down, so nothing answers at its /metrics", machine.id));
+        return Err(text!("{} is down, so nothing answers at its /metrics", machine.id));
     };
     let gauges = Gauges::read(server);
     let mut lines = [store(&gauges), raft(server, &gauges)].concat();
     order::sort(&mut lines);
-    lines.push(
-        "# counters that start with the process are left out, such as etcd_mvcc_put_total".into(),
-    );
-    Ok(lines.join("\n"))
+    let note =
+        text!("# counters that start with the process are left out, such as etcd_mvcc_put_total");
+    Ok(Text::from(lines.join("\n") + "\n") + note)
 }
 
 fn line(name: &str, value: impl std::fmt::Display) -> String {

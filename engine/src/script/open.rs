@@ -6,7 +6,7 @@
 
 use super::print;
 use super::share::{RunSummary, ShareError, Shared, brief, from_text, to_text};
-use crate::base::Time;
+use crate::base::{Text, Time, ToText};
 use crate::sim::{ActionError, MomentId};
 use crate::timeline::{Act, Timeline};
 
@@ -42,7 +42,7 @@ pub struct Drift {
     pub is_elsewhere: bool,
     /// Actions that were left out because they no longer fit. For example, a packet doesn't exist, or a member is
     /// down already.
-    pub skipped: Vec<String>,
+    pub skipped: Vec<Text>,
     /// The recorded summary and the current one, if they differ.
     pub seen: Option<(RunSummary, RunSummary)>,
 }
@@ -86,10 +86,10 @@ impl Opening {
                 Some(act) if is_due => self.act(act)?,
                 None if self.is_over() => return Ok(true),
                 _ if self.timeline.next_at().is_none() => {
-                    return Err(self.misfit("nothing more happens there".into()));
+                    return Err(self.misfit(text!("nothing more happens there")));
                 }
                 _ if self.timeline.head() >= self.most() => {
-                    return Err(self.misfit("the cluster was in another state at that time".into()));
+                    return Err(self.misfit(text!("the cluster was in another state at that time")));
                 }
                 _ => _ = self.timeline.step(),
             }
@@ -111,11 +111,11 @@ impl Opening {
         match self.timeline.act(action.clone()) {
             Ok(acted) => self.same = (moment, acted.moment),
             Err(error @ ActionError::RecordIsFull { .. }) => {
-                return Err(self.misfit(error.to_string()));
+                return Err(self.misfit(error.to_text()));
             }
             Err(error) => {
                 let line = brief(&print::action(&action));
-                self.drift.skipped.push(format!("{line}: {error}"));
+                self.drift.skipped.push(text!("{}: {}", line, error));
             }
         }
         self.done += 1;
@@ -168,12 +168,12 @@ impl Opening {
         (self.timeline.head(), self.shared.head.max(self.timeline.head()))
     }
 
-    fn misfit(&self, message: String) -> ShareError {
+    fn misfit(&self, message: Text) -> ShareError {
         ShareError {
             // the lines with the version and the cluster come first
             line: self.done + 3,
             message,
-            remedy: "the text was changed, or written by another version of this page".into(),
+            remedy: text!("the text was changed, or written by another version of this page"),
         }
     }
 }

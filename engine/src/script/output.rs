@@ -1,15 +1,15 @@
 //! The result of a command: its text, whether it succeeded and, for etcdctl, which stream each part went to.
 
 use super::ParseError;
+use crate::base::{Text, ToText};
 use crate::check::Violation;
 use crate::client::{Printed, Stream};
-use std::fmt;
 
 /// The result of a command.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Output {
     /// The command's output, without a line end at the end.
-    pub text: String,
+    pub text: Text,
     /// False if the command failed, or if a promise was broken while it was running.
     pub ok: bool,
     /// The promises that were broken while the command was running.
@@ -19,20 +19,17 @@ pub struct Output {
 }
 
 impl Output {
-    pub(super) fn new(text: impl Into<String>, ok: bool) -> Output {
-        let mut text = text.into();
-        if text.ends_with('\n') {
-            text.pop();
-        }
-        Output { text, ok, violations: Vec::new(), printed: None }
+    pub(super) fn new(text: impl Into<Text>, ok: bool) -> Output {
+        Output { text: text.into().trim_line_end(), ok, violations: Vec::new(), printed: None }
     }
 
-    pub(super) fn ok(text: impl Into<String>) -> Output {
+    pub(super) fn ok(text: impl Into<Text>) -> Output {
         Output::new(text, true)
     }
 
-    pub(super) fn failed(message: impl fmt::Display) -> Output {
-        Output::new(format!("Error: {message}"), false)
+    /// Creates the result of a command that failed.
+    pub fn failed(message: impl ToText) -> Output {
+        Output::new(text!("Error: {}", message), false)
     }
 
     /// Creates the result of an etcdctl command from its output.
@@ -44,7 +41,7 @@ impl Output {
     pub fn mistake(mistake: &ParseError) -> Output {
         match mistake.printed() {
             Some(printed) => Output::from_printed(printed),
-            None => Output::new(mistake.to_string(), false),
+            None => Output::new(mistake.to_text(), false),
         }
     }
 
@@ -60,23 +57,23 @@ impl Output {
             _ => Some(self.by_stream().and(next.by_stream())),
         };
         let texts = [self.text, next.text];
-        let texts: Vec<String> = texts.into_iter().filter(|text| !text.is_empty()).collect();
+        let texts: Vec<Text> = texts.into_iter().filter(|text| !text.is_empty()).collect();
         let violations = [self.violations, next.violations].concat();
-        Output { text: texts.join("\n"), ok: self.ok && next.ok, violations, printed }
+        Output { text: Text::join(texts, "\n"), ok: self.ok && next.ok, violations, printed }
     }
 
     fn by_stream(&self) -> Printed {
         self.printed.clone().unwrap_or_else(|| {
             let mut printed = Printed { code: self.exit(), ..Printed::default() };
             if !self.text.is_empty() {
-                printed.put(Stream::Lab, format!("{}\n", self.text));
+                printed.put(Stream::Lab, self.text.clone() + "\n");
             }
             printed
         })
     }
 
     /// Returns one line for each broken promise, with the first violation and the number of others.
-    pub fn broken(&self) -> Vec<String> {
+    pub fn broken(&self) -> Vec<Text> {
         let mut first: Vec<(&Violation, usize)> = Vec::new();
         for violation in &self.violations {
             match first.iter_mut().find(|(known, _)| known.property == violation.property) {
@@ -85,8 +82,8 @@ impl Output {
             }
         }
         let line = |(violation, more): (&Violation, usize)| match more {
-            0 => format!("Error: {violation}"),
-            more => format!("Error: {violation}, and {more} more like it"),
+            0 => text!("Error: {}", violation),
+            more => text!("Error: {}, and {} more like it", violation, more),
         };
         first.into_iter().map(line).collect()
     }
@@ -96,17 +93,14 @@ impl Output {
     }
 }
 
-/// Writes the text, then a line for each broken promise.
-impl fmt::Display for Output {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text)?;
-        for (at, line) in self.broken().iter().enumerate() {
-            let before = if at == 0 && self.text.is_empty() { "" } else { "\n" };
-            write!(f, "{before}{line}")?;
-        }
-        Ok(())
+/// The text, then a line for each broken promise.
+impl ToText for Output {
+    fn to_text(&self) -> Text {
+        let text = Some(self.text.clone()).filter(|text| !text.is_empty());
+        Text::join(text.into_iter().chain(self.broken()).collect(), "\n")
     }
 }
+display_in_english!(Output);
 
 #[cfg(test)]
 mod tests {

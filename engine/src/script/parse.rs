@@ -11,12 +11,12 @@ use super::scenario;
 use super::token::{Token, pieces};
 use super::value::{self, bounded, client, number};
 use super::verbs::{self, Argument};
-use crate::base::Time;
 use crate::base::quote::{go, lossy};
+use crate::base::{Text, Time};
 use crate::client::commands::is_command;
 use crate::client::exit::EXIT_ERROR;
 use crate::client::flags::{ErrorStyle, Flag, Takes, Words, flag};
-use crate::client::near::nearest;
+use crate::client::near::{did_you_mean, nearest};
 use crate::client::value::{Wrong, node};
 use crate::client::{ArgError, Call, Invocation};
 use crate::raft::ConfChangeTransition;
@@ -54,16 +54,16 @@ pub fn parse(line: &str) -> Result<Option<Command>, ParseError> {
     let mut pieces = pieces(line).into_iter();
     let Some(first) = pieces.next().transpose()? else { return Ok(None) };
     if let Some(second) = pieces.next().transpose()? {
-        let message = "there's more than one command here";
-        return Err(ParseError::new(line, second.span, message, "run them one at a time"));
+        let message = text!("there's more than one command here");
+        return Err(ParseError::new(line, second.span, message, text!("run them one at a time")));
     }
     Args { line, tokens: first.tokens, at: 0 }.command().map(Some)
 }
 
 fn too_long(line: &str) -> ParseError {
     let message =
-        format!("a line can have at most {LINE_MAX} bytes, and this one has {}", line.len());
-    ParseError::new("", 0..0, message, "use a shorter line")
+        text!("a line can have at most {} bytes, and this one has {}", LINE_MAX, line.len());
+    ParseError::new("", 0..0, message, text!("use a shorter line"))
 }
 
 /// The longest line, in bytes. etcd's limit for a request is 1.5 MiB, and escapes turn one byte into four.
@@ -228,17 +228,17 @@ impl Args<'_> {
     fn unknown(&self, name: &str) -> ParseError {
         let near = || nearest(name, help::entries().map(|e| e.name)).map(str::to_string);
         let remedy = match (name, self.meant(name).or_else(near)) {
-            ("undo" | "back", _) => "go back in time with seek, and continue from there".into(),
+            ("undo" | "back", _) => text!("go back in time with seek, and continue from there"),
             ("exit" | "quit" | "logout", _) => {
-                "there's nothing to leave, because this isn't a shell".into()
+                text!("there's nothing to leave, because this isn't a shell")
             }
-            (_, Some(near)) => format!("did you mean {near}?"),
-            (_, None) => "help lists all commands".into(),
+            (_, Some(near)) => did_you_mean(&near),
+            (_, None) => text!("help lists all commands"),
         };
         let message = format!("unknown command {} for \"etcdctl\"", go(name.as_bytes()));
         let error = ArgError::new(0, EXIT_ERROR, message).styled(ErrorStyle::WithSuggestions);
         let span = self.tokens[self.at - 1].span.clone();
-        let mistake = ParseError::new(self.line, span, error.message.as_str(), remedy);
+        let mistake = ParseError::new(self.line, span, error.message.clone(), remedy);
         mistake.written(error.code, error.written())
     }
 
@@ -310,19 +310,19 @@ impl Args<'_> {
         }
         self.take("MOMENTS", |text| match number(text)? {
             n @ 1..=STEPS_MAX => Ok(n as u32),
-            n => Err((format!("can't step {n} moments"), format!("write 1 to {STEPS_MAX}"))),
+            n => Err((text!("can't step {} moments", n), text!("write 1 to {}", STEPS_MAX))),
         })
     }
 
     fn seek(&mut self) -> Result<Command, ParseError> {
-        self.take("MOMENT or TIME", |text| {
+        self.take(text!("MOMENT or TIME"), |text| {
             if text.bytes().all(|b| b.is_ascii_digit()) {
                 let moment = number(text)?.try_into();
-                let too_big = |_| (format!("there's no moment {text}"), String::new());
+                let too_big = |_| (text!("there's no moment {}", text), Text::default());
                 return moment.map(Command::SeekMoment).map_err(too_big);
             }
             crate::client::value::span(text).map(Command::SeekTime).map_err(|(message, _)| {
-                (message, "write the number of a moment, or a time such as 1200ms".into())
+                (message, text!("write the number of a moment, or a time such as 1200ms"))
             })
         })
     }
@@ -338,8 +338,8 @@ impl Args<'_> {
             return Ok((min, max));
         }
         self.at -= 1;
-        let message = format!("{max} is shorter than {min}");
-        Err(self.wrong((message, "write the shortest time first, then the longest".into())))
+        let message = text!("{} is shorter than {}", max, min);
+        Err(self.wrong((message, text!("write the shortest time first, then the longest"))))
     }
 
     /// Returns true if no words are left.
@@ -360,7 +360,7 @@ impl Args<'_> {
     /// Reads the next word as a value.
     pub(super) fn take<T>(
         &mut self,
-        what: &str,
+        what: impl Into<Text>,
         read: impl Fn(&str) -> Result<T, Wrong>,
     ) -> Result<T, ParseError> {
         if self.at >= self.tokens.len() {
@@ -376,13 +376,13 @@ impl Args<'_> {
         self.take(argument.name, argument.read)
     }
 
-    pub(super) fn missing(&self, what: &str) -> ParseError {
+    pub(super) fn missing(&self, what: impl Into<Text>) -> ParseError {
         let end = self.tokens.last().map_or(0, |token| token.span.end);
         let after = (end + 1).min(self.line.len());
         let after = if self.line.is_char_boundary(after) { after } else { end };
         let name = self.tokens.first().map(|token| lossy(&token.bytes)).unwrap_or_default();
-        let remedy = help::entry(&name).map(|e| format!("usage: {} {}", e.name, e.usage));
-        let message = format!("{what} is missing");
+        let remedy = help::entry(&name).map(help::usage);
+        let message = text!("{} is missing", what.into());
         ParseError::new(self.line, after..after, message, remedy.unwrap_or_default())
     }
 
@@ -408,8 +408,13 @@ impl Args<'_> {
     pub(super) fn too_many(&self, at: usize) -> ParseError {
         let span = self.tokens.get(at).map_or(self.whole(), |token| token.span.clone());
         let name = self.tokens.first().map(|token| lossy(&token.bytes)).unwrap_or_default();
-        let remedy = help::entry(&name).map(|e| format!("usage: {} {}", e.name, e.usage));
-        ParseError::new(self.line, span, "there's one word too many", remedy.unwrap_or_default())
+        let remedy = help::entry(&name).map(help::usage);
+        ParseError::new(
+            self.line,
+            span,
+            text!("there's one word too many"),
+            remedy.unwrap_or_default(),
+        )
     }
 
     pub(super) fn end(&self) -> Result<(), ParseError> {

@@ -119,6 +119,7 @@ impl fmt::Display for Goal {
         }
     }
 }
+same_in_every_language!(Goal);
 
 fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match action {

@@ -11,7 +11,7 @@ use super::command::{Command, Goal};
 use super::member_action::{self, MemberAction};
 pub use super::output::Output;
 use super::{dump, goal, help_output, jobs, logs, metrics, parse, path, state_output, why};
-use crate::base::{MachineId, NOWHERE, Time};
+use crate::base::{MachineId, NOWHERE, Text, Time, ToText};
 use crate::client::{Printed, Stream};
 use crate::server;
 use crate::sim::{Action, ClientId, Moment, RequestId, Trace, What, trace};
@@ -83,13 +83,14 @@ pub fn run(timeline: &mut Timeline, command: &Command) -> Output {
         Started::Waiting(waiting) if waiting.goes_on => stand(timeline, &waiting),
         Started::Waiting(waiting) => loop {
             if let Some(full) = timeline.full() {
-                break Output::failed(full.to_string());
+                break Output::failed(full);
             }
             if timeline.now() >= until {
                 let Waiting { client, command, .. } = waiting;
                 let _ = timeline.act(Action::Cancel { client, command: Some(command) });
-                break Output::failed(format!(
-                    "there was no answer within {ANSWER_MAX}, so the lab stopped the command: etcdctl would wait forever"
+                break Output::failed(text!(
+                    "there was no answer within {}, so the lab stopped the command: etcdctl would wait forever",
+                    ANSWER_MAX
                 ));
             }
             if waiting.ended_in(timeline.step())
@@ -158,7 +159,7 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
         }
         Command::SeekMoment(id) if *id > timeline.head() => {
             let head = timeline.head();
-            Output::failed(format!("there's no moment {id} yet: the last one is {head}"))
+            Output::failed(text!("there's no moment {} yet: the last one is {}", id, head))
         }
         Command::SeekMoment(id) => {
             timeline.seek(*id);
@@ -172,7 +173,7 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
         }
         Command::Metrics(member) => on_machine(timeline, *member, metrics::metrics),
         Command::Wal { member, dump } => on_machine(timeline, *member, |machine| {
-            Ok(if *dump { dump::dump(machine) } else { state_output::wal(machine) })
+            Ok(if *dump { dump::dump(machine).into() } else { state_output::wal(machine) })
         }),
         Command::Logs(asked) => looked(logs::logs(timeline, asked)),
         Command::Why(asked) => looked(why::why(timeline, asked)),
@@ -188,7 +189,7 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
 fn seek_time(timeline: &mut Timeline, at: Time) -> Output {
     let end = timeline.moments().last().map_or(Time(0), |moment| moment.at);
     if at > end.max(timeline.now()) {
-        return Output::failed(format!("{at} isn't recorded yet: the last moment is at {end}"));
+        return Output::failed(text!("{} isn't recorded yet: the last moment is at {}", at, end));
     }
     timeline.seek_time(at);
     Output::ok(place(timeline))
@@ -196,9 +197,9 @@ fn seek_time(timeline: &mut Timeline, at: Time) -> Output {
 
 fn expect(timeline: &Timeline, clause: &Clause) -> Output {
     if clause.holds(timeline, 0) {
-        Output::ok(format!("{clause}: so it is"))
+        Output::ok(text!("{}: so it is", clause))
     } else {
-        Output::failed(format!("{clause}: so it isn't"))
+        Output::failed(text!("{}: so it isn't", clause))
     }
 }
 
@@ -211,7 +212,7 @@ pub fn finish(timeline: &Timeline, waiting: &Waiting) -> Option<Output> {
     let known = client.is_some_and(|client| client.is_running(waiting.command));
     // the command is neither running nor has it just ended: the timeline went back to before its start, or it ended
     // long ago
-    (!known).then(|| Output::failed("this command isn't part of the history any more"))
+    (!known).then(|| Output::failed(text!("this command isn't part of the history any more")))
 }
 
 /// Returns true if the command has ended and [`finish`] would return what it printed.
@@ -248,8 +249,10 @@ fn shown(printed: &Printed, ignored: &[(&str, Vec<u8>)]) -> Output {
     let mut printed = printed.clone();
     if !ignored.is_empty() {
         let flags: Vec<String> = ignored.iter().map(|(flag, _)| format!("--{flag}")).collect();
-        let note = "# these flags do nothing in the lab:";
-        printed.put(Stream::Lab, format!("{note} {}\n", flags.join(", ")));
+        printed.put(
+            Stream::Lab,
+            text!("# these flags do nothing in the lab: {}", flags.join(", ")) + "\n",
+        );
     }
     Output::from_printed(printed)
 }
@@ -265,11 +268,11 @@ fn act(timeline: &mut Timeline, actions: Vec<Action>) -> Output {
             Err(error) => return Output::failed(error),
         }
     }
-    Output::ok(lines.join("\n"))
+    Output::ok(Text::join(lines, "\n"))
 }
 
 /// Returns the events that are worth a line when a process starts or ends.
-fn process_notes(moment: &Moment) -> impl Iterator<Item = String> + '_ {
+fn process_notes(moment: &Moment) -> impl Iterator<Item = Text> + '_ {
     let worth = |trace: &&Trace| {
         use server::Trace::{Boot, Snapshot};
         use server::trace::Snapshot::{SnapshotBroken, SnapshotLoaded, SnapshotOrphan};
@@ -287,7 +290,7 @@ fn process_notes(moment: &Moment) -> impl Iterator<Item = String> + '_ {
         use crate::sim::trace::Machine::{CrashLost, Died};
         restarted || matches!(trace.what, What::Machine(Died(_) | CrashLost { .. }))
     };
-    moment.traces.iter().filter(worth).map(|trace| format!("{}: {trace}", trace.member))
+    moment.traces.iter().filter(worth).map(by_member)
 }
 
 /// Runs a command that lets time pass. When a promise is broken for the first time, the command stops, and the output
@@ -311,7 +314,7 @@ fn pass(timeline: &mut Timeline, watch: &PromiseWatch, until: Time) -> Output {
         }
     }
     if let Some(full) = timeline.full() {
-        return Output::failed(full.to_string());
+        return Output::failed(full);
     }
     timeline.advance(until);
     Output::ok("")
@@ -320,7 +323,7 @@ fn pass(timeline: &mut Timeline, watch: &PromiseWatch, until: Time) -> Output {
 fn step(timeline: &mut Timeline, watch: &PromiseWatch, moments: u32) -> Output {
     for _ in 0..moments {
         if let Some(full) = timeline.full() {
-            return Output::failed(full.to_string());
+            return Output::failed(full);
         }
         timeline.step();
         if timeline.is_newly_broken_since(watch) {
@@ -341,18 +344,14 @@ fn run_until(timeline: &mut Timeline, watch: &PromiseWatch, goal: &Goal, limit: 
             return Output::ok(reached(timeline, goal));
         }
         if let Some(full) = timeline.full() {
-            return Output::failed(full.to_string());
+            return Output::failed(full);
         }
         let Some(moment) = timeline.step_until(until) else {
             timeline.advance(until);
-            return Output::failed(format!("{goal} didn't happen within {limit}"));
+            return Output::failed(text!("{} didn't happen within {}", goal, limit));
         };
         if let Some(trace) = goal.found_in(moment) {
-            let by = match trace.member {
-                NOWHERE => String::new(),
-                member => format!("{member}: "),
-            };
-            return Output::ok(format!("{}: {by}{trace}", moment.at));
+            return Output::ok(text!("{}: {}", moment.at, by_member(trace)));
         }
         if timeline.is_newly_broken_since(watch) {
             return Output::ok("");
@@ -360,44 +359,50 @@ fn run_until(timeline: &mut Timeline, watch: &PromiseWatch, goal: &Goal, limit: 
     }
 }
 
-fn reached(timeline: &Timeline, goal: &Goal) -> String {
+/// Returns a decision with the name of the member that made it.
+fn by_member(trace: &Trace) -> Text {
+    match trace.member {
+        NOWHERE => trace.to_text(),
+        member => text!("{}: {}", member, trace),
+    }
+}
+
+fn reached(timeline: &Timeline, goal: &Goal) -> Text {
     let (now, world) = (timeline.now(), timeline.world());
     let leader = goal::leader(world).and_then(|id| Some((id, world.machine(id)?.server.as_ref()?)));
     match (goal, leader) {
         (Goal::Leader, Some((id, leader))) => {
-            format!("{now}: {id} leads in term {}", leader.term())
+            text!("{}: {} leads in term {}", now, id, leader.term())
         }
-        (Goal::Commit, _) => format!("{now}: committed up to {}", goal::highest_commit(world)),
-        _ => format!("{now}: {goal}"),
+        (Goal::Commit, _) => text!("{}: committed up to {}", now, goal::highest_commit(world)),
+        (Goal::Idle, _) => text!("{}: idle", now),
+        _ => format!("{now}: {goal}").into(),
     }
 }
 
 /// Says when time will stop while you're watching it pass.
-fn stops(clause: Option<&Clause>) -> String {
-    clause.map_or("time doesn't stop by itself".into(), |clause| {
-        format!("time stops as soon as this is true: {clause}")
+fn stops(clause: Option<&Clause>) -> Text {
+    clause.map_or(text!("time doesn't stop by itself"), |clause| {
+        text!("time stops as soon as this is true: {}", clause)
     })
 }
 
-fn place(timeline: &Timeline) -> String {
-    format!("moment {} of {}, {}", timeline.cursor(), timeline.head(), timeline.now())
+fn place(timeline: &Timeline) -> Text {
+    text!("moment {} of {}, {}", timeline.cursor(), timeline.head(), timeline.now())
 }
 
-fn looked(found: Result<String, String>) -> Output {
+fn looked(found: Result<Text, Text>) -> Output {
     found.map_or_else(Output::failed, Output::ok)
 }
 
 fn on_machine(
     timeline: &Timeline,
     member: MachineId,
-    look: impl Fn(&crate::sim::Machine) -> Result<String, String>,
+    look: impl Fn(&crate::sim::Machine) -> Result<Text, Text>,
 ) -> Output {
     match timeline.world().machine(member).map(look) {
         Some(found) => looked(found),
-        None => {
-            let have = timeline.world().members();
-            Output::failed(format!("there's no member {member}: this cluster has n1 to n{have}"))
-        }
+        None => Output::failed(why::no_member(timeline.world(), member)),
     }
 }
 

@@ -112,8 +112,8 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
     }
     if scenario.reads == ReadMode::Lease && !scenario.rules.check_quorum {
         let at = words.text("reads").map_or(words.len, |(_, at)| at);
-        let message = "lease reads need check-quorum";
-        return Err(ArgError::new(at, 1, message).remedy("leave out one of the two flags"));
+        let message = text!("lease reads need check-quorum");
+        return Err(ArgError::new(at, 1, message).remedy(text!("leave out one of the two flags")));
     }
     Ok(scenario)
 }
@@ -186,8 +186,8 @@ pub fn words(scenario: &Scenario) -> String {
 fn segment_bytes(text: &str) -> Result<u64, Wrong> {
     let bytes = at_least_one(text)?;
     if bytes > SEGMENT_BYTES {
-        let message = format!("a segment can have at most {SEGMENT_BYTES} bytes");
-        return Err((message, "write a size such as --segment-size-bytes=64000".into()));
+        let message = text!("a segment can have at most {} bytes", SEGMENT_BYTES);
+        return Err((message, text!("write a size such as --segment-size-bytes=64000")));
     }
     Ok(bytes)
 }
@@ -208,26 +208,27 @@ fn by_revision(text: &str) -> Result<AutoCompaction, Wrong> {
 /// Parses a read mode, such as `lease`.
 pub(super) fn read_mode(text: &str) -> Result<ReadMode, Wrong> {
     ReadMode::named(text).ok_or_else(|| {
-        let message = format!("there's no read mode called {}", go(text.as_bytes()));
-        (message, format!("write one of {}", READS.join(", ")))
+        let message = text!("there's no read mode called {}", go(text.as_bytes()));
+        (message, text!("write one of {}", READS.join(", ")))
     })
 }
 
 fn members(words: &Words) -> Result<u64, ArgError> {
-    let remedy = format!("write 1 to {}, as in cluster 5", Scenario::MEMBERS_MAX);
+    let remedy = text!("write 1 to {}, as in cluster 5", Scenario::MEMBERS_MAX);
     let Some((at, text)) = words.words.first() else {
-        return Err(ArgError::new(words.len, 1, "the number of members is missing").remedy(remedy));
+        return Err(
+            ArgError::new(words.len, 1, text!("the number of members is missing")).remedy(remedy)
+        );
     };
     if let Some((at, _)) = words.words.get(1) {
-        return Err(
-            ArgError::new(*at, 1, "there's one word too many").remedy("write cluster 5 --seed=7")
-        );
+        return Err(ArgError::new(*at, 1, text!("there's one word too many"))
+            .remedy(text!("write cluster 5 --seed=7")));
     }
     let text = lossy(text);
     match number(&text) {
         Ok(n) if (1..=Scenario::MEMBERS_MAX).contains(&n) => Ok(n),
         _ => {
-            let message = format!("a cluster can't have {} members", go(text.as_bytes()));
+            let message = text!("a cluster can't have {} members", go(text.as_bytes()));
             Err(ArgError::new(*at, 1, message).remedy(remedy))
         }
     }
@@ -251,15 +252,15 @@ fn range(text: &str) -> Result<(Time, Time), Wrong> {
         return Ok((min, max));
     }
     Err((
-        format!("{max} is shorter than {min}"),
-        "write the shortest time first: 14ms..22ms".into(),
+        text!("{} is shorter than {}", max, min),
+        text!("write the shortest time first: 14ms..22ms"),
     ))
 }
 
 fn beat(text: &str) -> Result<Time, Wrong> {
     match bounded(text)? {
         beat if beat >= Time::from_ms(1) => Ok(beat),
-        beat => Err((format!("{beat} is too short for a heartbeat"), "write at least 1ms".into())),
+        beat => Err((text!("{} is too short for a heartbeat", beat), text!("write at least 1ms"))),
     }
 }
 
@@ -267,15 +268,15 @@ fn ticks(text: &str) -> Result<u64, Wrong> {
     match number(text)? {
         ticks @ 2..=1000 => Ok(ticks),
         ticks => Err((
-            format!("an election timeout can't be {ticks} ticks"),
-            "it must be longer than one heartbeat: write 2 to 1000 (etcd's default is 10)".into(),
+            text!("an election timeout can't be {} ticks", ticks),
+            text!("it must be longer than one heartbeat: write 2 to 1000 (etcd's default is 10)"),
         )),
     }
 }
 
 fn snapshot_count(text: &str) -> Result<u64, Wrong> {
     match entries(text)? {
-        0 => Err(("etcd can't take a snapshot every 0 entries".into(), "write at least 1".into())),
+        0 => Err((text!("etcd can't take a snapshot every 0 entries"), text!("write at least 1"))),
         count => Ok(count),
     }
 }
@@ -283,7 +284,7 @@ fn snapshot_count(text: &str) -> Result<u64, Wrong> {
 fn at_least_one(text: &str) -> Result<u64, Wrong> {
     match number(text)? {
         n if (1..=ENTRIES_MAX).contains(&n) => Ok(n),
-        n => Err((format!("{n} is out of range"), format!("write 1 to {ENTRIES_MAX}"))),
+        n => Err((text!("{} is out of range", n), text!("write 1 to {}", ENTRIES_MAX))),
     }
 }
 
@@ -292,7 +293,7 @@ fn entries(text: &str) -> Result<u64, Wrong> {
     match number(text)? {
         entries if entries <= ENTRIES_MAX => Ok(entries),
         entries => {
-            Err((format!("{entries} entries are too many"), format!("write at most {ENTRIES_MAX}")))
+            Err((text!("{} entries are too many", entries), text!("write at most {}", ENTRIES_MAX)))
         }
     }
 }

@@ -49,8 +49,13 @@ impl Args<'_> {
         self.at += 1;
         let verb = self.text();
         if verb != "etcdctl" && !is_command(&verb) {
-            let message = format!("the machine of {machine} only has etcdctl");
-            return Err(ParseError::new(self.line, self.whole(), message, "leave out the member"));
+            let message = text!("the machine of {} only has etcdctl", machine);
+            return Err(ParseError::new(
+                self.line,
+                self.whole(),
+                message,
+                text!("leave out the member"),
+            ));
         }
         let mut command = self.call(TERMINAL)?;
         if let Command::Call { call, .. } = &mut command {
@@ -74,7 +79,7 @@ impl Args<'_> {
             long == Some(true) || (flag == "write-out" && word.starts_with("-w"))
         };
         if self.tokens.iter().any(given) {
-            let remedy = format!("leave out ETCDCTL_{name} or --{flag}");
+            let remedy = text!("leave out ETCDCTL_{} or --{}", name, flag);
             let error = ParseError::new(self.line, token.span.clone(), CONFLICT, remedy);
             let line = conflict(&format!("ETCDCTL_{name}"));
             return Err(error.written(1, vec![(Stream::Err, line)]));
@@ -110,7 +115,7 @@ impl Args<'_> {
             ),
             _ => (1, format!("unsupported API version: {}", lossy(value))),
         };
-        let remedy = "write ETCDCTL_API=3, or leave it out";
+        let remedy = text!("write ETCDCTL_API=3, or leave it out");
         let error = ParseError::new(self.line, token.span.clone(), message.as_str(), remedy);
         Err(error.written(code, vec![(Stream::Err, message + "\n")]))
     }

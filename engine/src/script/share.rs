@@ -25,14 +25,14 @@
 //! into it. The CRC shows which version is the original. Apart from that, the reader trusts nothing: see the limits
 //! below.
 
-use std::{error::Error, fmt};
+use std::error::Error;
 
 use super::command::Command;
 use super::parse::parse;
 use super::print;
 pub use super::seen::RunSummary;
-use crate::base::text::{plain, typed};
-use crate::base::{Time, sum::crc32c};
+use crate::base::pasted::{plain, typed};
+use crate::base::{Text, Time, ToText, sum::crc32c};
 use crate::client::value::node;
 use crate::sim::{MomentId, Scenario};
 use crate::timeline::{Act, MOMENTS_MAX};
@@ -58,8 +58,8 @@ pub struct Shared {
 pub struct ShareError {
     /// The line number, from 1; 0 means the whole text.
     pub line: usize,
-    pub message: String,
-    pub remedy: String,
+    pub message: Text,
+    pub remedy: Text,
 }
 
 /// The version of the format that is written.
@@ -71,14 +71,13 @@ const OLDEST: u64 = 3;
 /// shorter.
 pub const BYTES_MAX: usize = 64 << 20;
 
-impl fmt::Display for ShareError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.line > 0 {
-            write!(f, "line {}: ", self.line)?;
-        }
-        write!(f, "{}; {}", self.message, self.remedy)
+impl ToText for ShareError {
+    fn to_text(&self) -> Text {
+        let text = text!("{}; {}", self.message, self.remedy);
+        if self.line > 0 { text!("line {}: {}", self.line, text) } else { text }
     }
 }
+display_in_english!(ShareError);
 
 impl Error for ShareError {}
 
@@ -114,8 +113,8 @@ pub fn is_one(text: &str) -> bool {
 /// Reads a share text. It may come from anyone.
 pub fn from_text(text: &str) -> Result<Shared, ShareError> {
     if text.len() > BYTES_MAX {
-        let message = format!("the text has {} bytes, and the limit is {BYTES_MAX}", text.len());
-        return Err(error(0, message, "open a shorter one"));
+        let message = text!("the text has {} bytes, and the limit is {}", text.len(), BYTES_MAX);
+        return Err(error(0, message, text!("open a shorter one")));
     }
     let exact = read(text);
     if exact.is_ok() {
@@ -174,8 +173,8 @@ fn begins(line: &str) -> Option<usize> {
 /// The beginning of the first line.
 const TITLE: &str = "etcdscope ";
 
-fn error(line: usize, message: impl Into<String>, remedy: impl Into<String>) -> ShareError {
-    ShareError { line, message: message.into(), remedy: remedy.into() }
+fn error(line: usize, message: Text, remedy: Text) -> ShareError {
+    ShareError { line, message, remedy }
 }
 
 struct Reader<'a> {
@@ -197,8 +196,8 @@ impl<'a> Reader<'a> {
             let last = self.lines.last().map_or(1, |(number, _)| *number);
             return Err(error(
                 last,
-                "the text was cut off here",
-                "copy all of it, including its last line `end`",
+                text!("the text was cut off here"),
+                text!("copy all of it, including its last line `end`"),
             ));
         };
         self.at += 1;
@@ -208,8 +207,8 @@ impl<'a> Reader<'a> {
 
     fn version(&mut self) -> Result<(), ShareError> {
         let no_share = |line| {
-            let remedy = format!("the first line would be `etcdscope {VERSION}`");
-            error(line, "this text wasn't shared from here", remedy)
+            let remedy = text!("the first line would be `etcdscope {}`", VERSION);
+            error(line, text!("this text wasn't shared from here"), remedy)
         };
         if self.lines.is_empty() {
             return Err(no_share(1));
@@ -221,14 +220,22 @@ impl<'a> Reader<'a> {
                 Ok(())
             }
             Some(Ok(newer)) if newer > VERSION => {
-                let message = format!("this page can't read format {newer}, only up to {VERSION}");
-                Err(error(number, message, "reload the page to get its newest version"))
+                let message =
+                    text!("this page can't read format {}, only up to {}", newer, VERSION);
+                Err(error(number, message, text!("reload the page to get its newest version")))
             }
             Some(Ok(older)) if older > 0 => {
-                let message = format!(
-                    "format {older} is too old for this page, which reads {OLDEST} to {VERSION}"
+                let message = text!(
+                    "format {} is too old for this page, which reads {} to {}",
+                    older,
+                    OLDEST,
+                    VERSION
                 );
-                Err(error(number, message, "open it with the version of the page that wrote it"))
+                Err(error(
+                    number,
+                    message,
+                    text!("open it with the version of the page that wrote it"),
+                ))
             }
             _ => Err(no_share(number)),
         }
@@ -240,8 +247,8 @@ impl<'a> Reader<'a> {
             Command::Cluster(scenario) => Ok(scenario),
             _ => Err(error(
                 number,
-                "the cluster is missing here",
-                "write a line such as `cluster 5`",
+                text!("the cluster is missing here"),
+                text!("write a line such as `cluster 5`"),
             )),
         }
     }
@@ -249,10 +256,11 @@ impl<'a> Reader<'a> {
     fn command(&self, number: usize, line: &str) -> Result<Command, ShareError> {
         match parse(line) {
             Ok(Some(command)) => Ok(command),
-            Ok(None) => Err(error(number, "there's no command", "write one")),
+            Ok(None) => Err(error(number, text!("there's no command"), text!("write one"))),
             Err(mistake) => {
-                let remedy = if mistake.remedy.is_empty() { "correct it" } else { &mistake.remedy };
-                Err(error(number, format!("{} in `{}`", mistake.message, brief(line)), remedy))
+                let remedy =
+                    if mistake.remedy.is_empty() { text!("correct it") } else { mistake.remedy };
+                Err(error(number, text!("{} in `{}`", mistake.message, brief(line)), remedy))
             }
         }
     }
@@ -263,25 +271,25 @@ impl<'a> Reader<'a> {
         let mut next = || words.next().unwrap_or_default();
         let (moment, at, line) = (next(), next(), next());
         let (Ok(moment), Ok(at)) = (moment.parse(), at.parse::<u64>().map(Time)) else {
-            let remedy = "write `@MOMENT MICROSECONDS COMMAND`";
-            return Err(error(number, "this isn't an action", remedy));
+            let remedy = text!("write `@MOMENT MICROSECONDS COMMAND`");
+            return Err(error(number, text!("this isn't an action"), remedy));
         };
         check_moment(number, moment)?;
         let (last, since) = before.map_or((0, Time(0)), |act| (act.moment, act.at));
         if moment <= last || at < since {
-            let message = "this action comes before the one above it";
-            return Err(error(number, message, "put actions in the order of their moments"));
+            let message = text!("this action comes before the one above it");
+            return Err(error(number, message, text!("put actions in the order of their moments")));
         }
         let mut actions = self.command(number, line)?.actions();
         match (actions.pop(), actions.is_empty()) {
             (Some(action), true) => Ok(Act { moment, at, action }),
             (Some(_), false) => {
-                let message = format!("`{}` is two actions", brief(line));
-                Err(error(number, message, "write one for each direction, with ->"))
+                let message = text!("`{}` is two actions", brief(line));
+                Err(error(number, message, text!("write one for each direction, with ->")))
             }
             (None, _) => {
-                let message = format!("`{}` doesn't change the cluster", brief(line));
-                Err(error(number, message, "leave the line out"))
+                let message = text!("`{}` doesn't change the cluster", brief(line));
+                Err(error(number, message, text!("leave the line out")))
             }
         }
     }
@@ -291,8 +299,8 @@ impl<'a> Reader<'a> {
     fn position(&mut self, last: Option<&Act>) -> Result<Position, ShareError> {
         let (number, line) = self.take()?;
         let Some(place) = line.strip_prefix("seek ") else {
-            let message = format!("`{}` is neither an action nor `seek`", brief(line));
-            return Err(error(number, message, "write `seek MOMENT`"));
+            let message = text!("`{}` is neither an action nor `seek`", brief(line));
+            return Err(error(number, message, text!("write `seek MOMENT`")));
         };
         let moment = |text: &str| -> Option<(MomentId, Option<Time>)> {
             match text.split_once(' ').filter(|_| self.version > OLDEST) {
@@ -305,14 +313,14 @@ impl<'a> Reader<'a> {
             None => (moment(place), Some(None)),
         };
         let (Some((cursor, seen_at)), Some(head)) = (cursor, head) else {
-            return Err(error(number, "this isn't a moment", "write `seek MOMENT`"));
+            return Err(error(number, text!("this isn't a moment"), text!("write `seek MOMENT`")));
         };
         let least = last.map_or(0, |act| act.moment).max(cursor);
         let (head, ended_at) = head.unwrap_or((least, seen_at));
         check_moment(number, head.max(cursor))?;
         if head < least {
-            let message = "the position is outside the recording";
-            return Err(error(number, message, "write `seek MOMENT of LAST`"));
+            let message = text!("the position is outside the recording");
+            return Err(error(number, message, text!("write `seek MOMENT of LAST`")));
         }
         Ok((cursor, head, seen_at.zip(ended_at)))
     }
@@ -332,7 +340,8 @@ impl<'a> Reader<'a> {
                 .map(|(members, data)| RunSummary { members, leader: node(leader).ok(), data }),
             _ => None,
         };
-        let wrong = || error(number, "this isn't a summary of the run", "leave the line out");
+        let wrong =
+            || error(number, text!("this isn't a summary of the run"), text!("leave the line out"));
         seen.map(Some).ok_or_else(wrong)
     }
 
@@ -342,12 +351,13 @@ impl<'a> Reader<'a> {
         let mut words = line.split_whitespace();
         let (end, said, sum) = (words.next(), words.next(), words.next());
         if end != Some("end") || said.and_then(|n| n.parse::<usize>().ok()) != Some(count) {
-            let message = format!("`{}` doesn't end a text of {count} actions", brief(line));
-            return Err(error(number, message, "lines are missing; copy all of it"));
+            let message = text!("`{}` doesn't end a text of {} actions", brief(line), count);
+            return Err(error(number, message, text!("lines are missing; copy all of it")));
         }
         if sum.is_some_and(|sum| u32::from_str_radix(sum, 16) != Ok(expected)) {
-            let remedy = "copy it again, or leave out the last word if you changed it yourself";
-            return Err(error(number, "the text has changed since it was shared", remedy));
+            let remedy =
+                text!("copy it again, or leave out the last word if you changed it yourself");
+            return Err(error(number, text!("the text has changed since it was shared"), remedy));
         }
         Ok(())
     }
@@ -359,8 +369,8 @@ fn check_moment(line: usize, moment: MomentId) -> Result<(), ShareError> {
     if moment <= MOMENTS_MAX {
         return Ok(());
     }
-    let message = format!("moment {moment} is too late; at most {MOMENTS_MAX} can be replayed");
-    Err(error(line, message, "open a shorter one"))
+    let message = text!("moment {} is too late; at most {} can be replayed", moment, MOMENTS_MAX);
+    Err(error(line, message, text!("open a shorter one")))
 }
 
 /// Returns the beginning of a line.

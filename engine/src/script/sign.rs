@@ -1,6 +1,7 @@
 //! The parts of a shell's syntax that this language doesn't have, with an error message for each. Also has the
 //! escapes of `$'…'`, after bash's `ansicstr`.
 
+use crate::base::Text;
 use std::ops::Range;
 
 use super::error::ParseError;
@@ -70,68 +71,71 @@ impl Refused {
     }
 
     /// Returns the message, and what to write instead.
-    fn says(self, marked: &str) -> (String, String) {
-        let quoted = format!("write '{marked}' if you mean the text");
+    fn says(self, marked: &str) -> (Text, Text) {
+        let quoted = text!("write '{}' if you mean the text", marked);
         let (message, remedy) = match self {
             Refused::Pipe => (
-                "you can't pipe an answer into another program here",
-                format!("leave out {marked} and everything after it, or {quoted}"),
+                text!("you can't pipe an answer into another program here"),
+                text!("leave out {} and everything after it, or {}", marked, quoted),
             ),
             Refused::Condition => (
-                "one command can't depend on another here",
-                format!("write ; to run one after the other, or {quoted}"),
+                text!("one command can't depend on another here"),
+                text!("write ; to run one after the other, or {}", quoted),
             ),
             Refused::Background => (
-                "you can't run a command in the background here",
-                format!("write ; to run one after the other, or {quoted}"),
+                text!("you can't run a command in the background here"),
+                text!("write ; to run one after the other, or {}", quoted),
             ),
             Refused::File => (
-                "there are no files here to write to",
-                format!("leave out {marked} and everything after it, or {quoted}"),
+                text!("there are no files here to write to"),
+                text!("leave out {} and everything after it, or {}", marked, quoted),
             ),
             Refused::Input => (
-                "there are no files here to read from",
-                format!("write <<< and the text itself, or {quoted}"),
+                text!("there are no files here to read from"),
+                text!("write <<< and the text itself, or {}", quoted),
             ),
             Refused::Endless => (
-                "the text after << has no last line",
-                "end it with a line that has only the word after <<".into(),
+                text!("the text after << has no last line"),
+                text!("end it with a line that has only the word after <<"),
             ),
             Refused::Group => (
-                "you can't group commands here",
-                format!("write them one after the other with ; in between, or {quoted}"),
+                text!("you can't group commands here"),
+                text!("write them one after the other with ; in between, or {}", quoted),
             ),
-            Refused::Variable => {
-                ("there are no variables here", format!("write the value itself, or {quoted}"))
-            }
+            Refused::Variable => (
+                text!("there are no variables here"),
+                text!("write the value itself, or {}", quoted),
+            ),
             Refused::Substitution => (
-                "you can't put one command inside another here",
-                "write what it would print, or put the text in '…'".to_string(),
+                text!("you can't put one command inside another here"),
+                text!("write what it would print, or put the text in '…'"),
             ),
             Refused::Braces => (
-                "braces don't turn into several words here",
-                format!("write the words one by one, or {quoted}"),
+                text!("braces don't turn into several words here"),
+                text!("write the words one by one, or {}", quoted),
             ),
             Refused::Dash => {
-                ("this is a long dash and not --", format!("write -- instead, or {quoted}"))
+                (text!("this is a long dash and not --"), text!("write -- instead, or {}", quoted))
             }
-            Refused::Home => ("there's no home directory here", quoted),
+            Refused::Home => (text!("there's no home directory here"), quoted),
             Refused::Empty => (
-                "there's nothing before this ;",
-                "leave it out, or write ';' if you mean the text".to_string(),
+                text!("there's nothing before this ;"),
+                text!("leave it out, or write ';' if you mean the text"),
             ),
             Refused::Unclosed(quote) => {
-                let remedy = format!(
-                    "close it with another {quote}, or write \\{quote} for the character itself"
+                let remedy = text!(
+                    "close it with another {}, or write \\{} for the character itself",
+                    quote,
+                    quote
                 );
-                return (format!("the quote {quote} isn't closed"), remedy);
+                return (text!("the quote {} isn't closed", quote), remedy);
             }
             Refused::Backslash => (
-                "there's nothing after the last backslash",
-                "write what comes next, or write '\\'".to_string(),
+                text!("there's nothing after the last backslash"),
+                text!("write what comes next, or write '\\'"),
             ),
         };
-        (message.to_string(), remedy)
+        (message, remedy)
     }
 }
 

@@ -189,7 +189,7 @@ impl Run {
         self.moment += 1;
         match self.checks.observe(&self.world, self.moment, moment).first() {
             Some(violation) => {
-                self.forgot = violation.names_a_wipe();
+                self.forgot = violation.names_a_wipe;
                 Err(violation.to_string())
             }
             None => Ok(()),

@@ -1,7 +1,7 @@
 //! What `status`, `log` and `wal` print.
 
 use super::print;
-use crate::base::NodeId;
+use crate::base::{NodeId, Text, ToText};
 use crate::client::Call;
 use crate::data_dir::{Files, for_3_4};
 use crate::raft::core::Role;
@@ -14,32 +14,33 @@ use crate::wal::record::Decoded;
 use crate::wal::{self, RecordView, inspect};
 
 /// Returns one line for each member.
-pub fn status(world: &World) -> String {
-    let head = ["", "role", "term", "vote", "leader", "commit", "applied", "last", "revision"];
+pub fn status(world: &World) -> Text {
+    let head =
+        texts!["", "role", "term", "vote", "leader", "commit", "applied", "last", "revision"];
     let rows = world.machines().map(|machine| match &machine.server {
         Some(server) => member(world, machine, server),
         None => {
-            let why = machine.died.as_ref().map(|why| format!("crashed: {why}"));
-            vec![machine.id.to_string(), why.unwrap_or("crashed".into())]
+            let why = machine.died.as_ref().map(|why| text!("crashed: {}", why));
+            vec![machine.id.to_text(), why.unwrap_or(text!("crashed"))]
         }
     });
-    table(&head, rows)
+    table(head, rows)
 }
 
-fn member(world: &World, machine: &Machine, server: &EtcdServer) -> Vec<String> {
+fn member(world: &World, machine: &Machine, server: &EtcdServer) -> Vec<Text> {
     let status = server.raft().status();
-    let name = |id: NodeId| if id == 0 { "-".into() } else { world.name(id).to_string() };
+    let role = Text::phrase(role(status.soft_state.role), &[]);
+    let name = |id: NodeId| if id == 0 { "-".into() } else { world.name(id).to_text() };
     vec![
-        machine.id.to_string(),
-        role(status.soft_state.role).to_string()
-            + if machine.is_paused() { " (paused)" } else { "" },
-        status.hard_state.term.to_string(),
+        machine.id.to_text(),
+        if machine.is_paused() { text!("{} (paused)", role) } else { role },
+        status.hard_state.term.to_text(),
         name(status.hard_state.vote),
         name(server.leader().unwrap_or(0)),
-        status.hard_state.commit.to_string(),
-        server.applied().to_string(),
-        server.raft().raft.raft_log.last_index().to_string(),
-        server.store().revision().to_string(),
+        status.hard_state.commit.to_text(),
+        server.applied().to_text(),
+        server.raft().raft.raft_log.last_index().to_text(),
+        server.store().revision().to_text(),
     ]
 }
 
@@ -54,9 +55,14 @@ pub fn role(role: Role) -> &'static str {
 }
 
 /// Returns one line for each entry, or an error if there is no log to read.
-pub fn log(machine: &Machine) -> Result<String, String> {
+pub fn log(machine: &Machine) -> Result<Text, Text> {
     let Some(server) = &machine.server else {
-        return Err(format!("{0} is down: `restart {0}`, or look at `wal {0}`", machine.id));
+        return Err(text!(
+            "{} is down: `restart {}`, or look at `wal {}`",
+            machine.id,
+            machine.id,
+            machine.id
+        ));
     };
     let log = &server.raft().raft.raft_log;
     let mut entries = Vec::new();
@@ -67,32 +73,32 @@ pub fn log(machine: &Machine) -> Result<String, String> {
         let state = state(server, log, entry);
         let opens_term = std::mem::replace(&mut before, entry.term) != entry.term;
         let what = match is_empty(entry) && !opens_term {
-            true => "empty: replaces a change that was refused".into(),
+            true => text!("empty: replaces a change that was refused"),
             false => describe(entry),
         };
-        vec![entry.index.to_string(), entry.term.to_string(), state.into(), what]
+        vec![entry.index.to_text(), entry.term.to_text(), state, what]
     });
-    Ok(table(&["index", "term", "state", "entry"], compacted(log).into_iter().chain(rows)))
+    Ok(table(texts!["index", "term", "state", "entry"], compacted(log).into_iter().chain(rows)))
 }
 
 /// Returns the line for the entries that a snapshot has replaced.
-fn compacted(log: &RaftLog) -> Option<Vec<String>> {
+fn compacted(log: &RaftLog) -> Option<Vec<Text>> {
     let gone = log.first_index() - 1;
-    let term = log.term(gone).unwrap_or(0).to_string();
-    let first = if gone == 1 { String::new() } else { "1..".to_string() };
-    let why = "no longer in memory: a snapshot replaces them".into();
-    (gone > 0).then(|| vec![format!("{first}{gone}"), term, "compacted".into(), why])
+    let term = log.term(gone).unwrap_or(0).to_text();
+    let first = if gone == 1 { "" } else { "1.." };
+    let why = text!("no longer in memory: a snapshot replaces them");
+    (gone > 0).then(|| vec![format!("{first}{gone}").into(), term, text!("compacted"), why])
 }
 
-fn state(server: &EtcdServer, log: &RaftLog, entry: &Entry) -> &'static str {
+fn state(server: &EtcdServer, log: &RaftLog, entry: &Entry) -> Text {
     if entry.index <= server.applied() {
-        "applied"
+        text!("applied")
     } else if entry.index <= log.committed {
-        "committed"
+        text!("committed")
     } else if entry.index <= server.stable_index() {
-        "on disk"
+        text!("on disk")
     } else {
-        "in memory"
+        text!("in memory")
     }
 }
 
@@ -101,34 +107,34 @@ fn is_empty(entry: &Entry) -> bool {
 }
 
 /// Describes an entry, as a command if possible.
-pub fn describe(entry: &Entry) -> String {
+pub fn describe(entry: &Entry) -> Text {
     match EntryData::decode(entry) {
-        Ok(EntryData::Empty) => "empty: a new leader's first".into(),
-        Ok(EntryData::Request(internal)) => print::call(&Call::new(internal.request)),
+        Ok(EntryData::Empty) => text!("empty: a new leader's first"),
+        Ok(EntryData::Request(internal)) => print::call(&Call::new(internal.request)).into(),
         Ok(EntryData::V2(request)) => match request.put {
-            V2Put::Attributes(attributes) => format!("publish {}", attributes.name),
-            V2Put::Version(version) => format!("cluster version {version}"),
-            V2Put::Other => "a request of etcd 2, or about a downgrade: no key changes".into(),
+            V2Put::Attributes(attributes) => text!("publish {}", attributes.name),
+            V2Put::Version(version) => text!("cluster version {}", version.to_string()),
+            V2Put::Other => text!("a request of etcd 2, or about a downgrade: no key changes"),
         },
         Ok(EntryData::ConfChange(change)) => {
-            format!("{:?} {:x}", change.change_type, change.node_id)
+            format!("{:?} {:x}", change.change_type, change.node_id).into()
         }
         Ok(EntryData::ConfChangeV2(change)) => conf_change(&change),
-        Err(error) => error.to_string(),
+        Err(error) => error.to_string().into(),
     }
 }
 
 /// Describes a change of several members, in the words of `propose-conf-change`.
-fn conf_change(change: &ConfChangeV2) -> String {
+fn conf_change(change: &ConfChangeV2) -> Text {
     if change.leave_joint() {
-        return "leave the joint configuration".into();
+        return text!("leave the joint configuration");
     }
-    let single = |c: &ConfChangeSingle| format!(" {}{:x}", print::sign(c.change_type), c.node_id);
-    let changes: String = change.changes.iter().map(single).collect();
+    let single = |c: &ConfChangeSingle| format!("{}{:x}", print::sign(c.change_type), c.node_id);
+    let changes = change.changes.iter().map(single).collect::<Vec<_>>().join(" ");
     match change.enter_joint() {
-        None => format!("change{changes}"),
-        Some(true) => format!("enter joint:{changes}, leave by itself"),
-        Some(false) => format!("enter joint:{changes}"),
+        None => text!("change {}", changes),
+        Some(true) => text!("enter joint: {}, leave by itself", changes),
+        Some(false) => text!("enter joint: {}", changes),
     }
 }
 
@@ -136,99 +142,92 @@ fn conf_change(change: &ConfChangeV2) -> String {
 ///
 /// # Errors
 /// A file is damaged, so it can't be written for an older server.
-pub fn data_dir(machine: &Machine, older: bool) -> Result<Files, String> {
+pub fn data_dir(machine: &Machine, older: bool) -> Result<Files, Text> {
     let files = machine.data_dir();
     match older {
-        true => for_3_4(&files).map_err(|error| error.to_string()),
+        true => for_3_4(&files).map_err(|error| error.to_string().into()),
         false => Ok(files),
     }
 }
 
 /// Returns one line for each file in a member's data directory, with the file's name in the archive.
-pub fn files(machine: &Machine, older: bool) -> Result<String, String> {
+pub fn files(machine: &Machine, older: bool) -> Result<Text, Text> {
     let id = machine.id;
     let files = data_dir(machine, older)?;
     let rows = files
         .iter()
-        .map(|(path, bytes)| vec![format!("{id}.etcd/{path}"), bytes.len().to_string()]);
+        .map(|(path, bytes)| vec![format!("{id}.etcd/{path}").into(), bytes.len().to_text()]);
     let rows: Vec<_> = rows.collect();
     match rows.is_empty() {
-        true => Err(format!("the disk of {id} is empty")),
-        false => Ok(table(&["file", "bytes"], rows.into_iter())),
+        true => Err(text!("the disk of {} is empty", id)),
+        false => Ok(table(texts!["file", "bytes"], rows.into_iter())),
     }
 }
 
 /// Returns one line for each record of each segment, and shows which records a crash would lose. Files that are
 /// prepared for later segments come last.
-pub fn wal(machine: &Machine) -> String {
+pub fn wal(machine: &Machine) -> Text {
     let segments: Vec<&str> =
         machine.disk.paths("").filter(|path| path.ends_with(".wal")).collect();
     if segments.is_empty() {
-        return format!("{} has no write-ahead log\n", machine.id);
+        return text!("{} has no write-ahead log", machine.id) + "\n";
     }
     let ahead = machine.disk.paths(wal::DIR).filter(|path| path.ends_with(".tmp"));
     let ahead = ahead.map(|path| {
         let len = machine.disk.len(path);
-        format!("{path}: allocated for the next segment, {len} bytes\n")
+        text!("{}: allocated for the next segment, {} bytes", path, len) + "\n"
     });
     segments.into_iter().map(|path| segment(&machine.disk, path)).chain(ahead).collect()
 }
 
-fn segment(disk: &Disk, path: &str) -> String {
+fn segment(disk: &Disk, path: &str) -> Text {
     let (written, synced, len) = (disk.written(path), disk.durable(path), disk.len(path));
     let bytes = disk.read(path);
-    let mut out = format!("{path}: {written} bytes, {synced} synced");
-    if len > written {
-        out += &format!(", {len} allocated");
-    }
-    out.push('\n');
+    let head = match len > written {
+        true => text!("{}: {} bytes, {} synced, {} allocated", path, written, synced, len),
+        false => text!("{}: {} bytes, {} synced", path, written, synced),
+    };
     let rows = inspect(&bytes).into_iter().map(|record| {
-        let lost = if record.offset + record.len > synced { "not synced" } else { "synced" };
+        let lost =
+            if record.offset + record.len > synced { text!("not synced") } else { text!("synced") };
         let (kind, text) = decoded(&record);
-        vec![record.offset.to_string(), kind.into(), lost.into(), text]
+        vec![record.offset.to_text(), kind, lost, text]
     });
-    out += &table(&["offset", "record", "disk", "content"], rows);
-    out
+    head + "\n" + table(texts!["offset", "record", "disk", "content"], rows)
 }
 
-fn decoded(record: &RecordView) -> (&'static str, String) {
+fn decoded(record: &RecordView) -> (Text, Text) {
     match &record.decoded {
-        Ok(Decoded::Metadata(data)) => {
-            ("metadata", format!("member {:x} of cluster {:x}", data.node_id, data.cluster_id))
-        }
+        Ok(Decoded::Metadata(data)) => (
+            text!("metadata"),
+            text!(
+                "member {} of cluster {}",
+                format!("{:x}", data.node_id),
+                format!("{:x}", data.cluster_id)
+            ),
+        ),
         Ok(Decoded::Entry(entry)) => {
-            ("entry", format!("{}/{} {}", entry.term, entry.index, describe(entry)))
+            (text!("entry"), text!("{}/{} {}", entry.term, entry.index, describe(entry)))
         }
-        Ok(Decoded::State(state)) => {
-            ("state", format!("term {} vote {:x} commit {}", state.term, state.vote, state.commit))
-        }
-        Ok(Decoded::Crc(crc)) => ("crc", format!("{crc:08x}")),
+        Ok(Decoded::State(state)) => (
+            text!("state"),
+            text!(
+                "term {} vote {} commit {}",
+                state.term,
+                format!("{:x}", state.vote),
+                state.commit
+            ),
+        ),
+        Ok(Decoded::Crc(crc)) => ("crc".into(), format!("{crc:08x}").into()),
         Ok(Decoded::Snapshot(mark)) => {
-            ("snapshot", format!("term {} index {}", mark.term, mark.index))
+            (text!("snapshot"), text!("term {} index {}", mark.term, mark.index))
         }
-        Ok(Decoded::Unknown(number)) => ("unknown", format!("type {number}")),
-        Err(error) => ("damaged", error.to_string()),
+        Ok(Decoded::Unknown(number)) => (text!("unknown"), text!("type {}", number)),
+        Err(error) => (text!("damaged"), error.to_string().into()),
     }
 }
 
 /// Formats rows under their headings. Each column is as wide as it needs to be.
-pub(super) fn table(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
-    let head: Vec<String> = head.iter().map(|word| word.to_string()).collect();
-    let rows: Vec<Vec<String>> = std::iter::once(head).chain(rows).collect();
-    let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..columns)
-        .map(|at| {
-            // the last cell of a short row may extend under the headings to its right
-            let cells = rows.iter().filter(|row| row.len() > at + 1).filter_map(|row| row.get(at));
-            cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
-        })
-        .collect();
-    let mut out = String::new();
-    for row in rows {
-        let cells = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}"));
-        let line = cells.collect::<Vec<_>>().join("  ");
-        out += line.trim_end();
-        out.push('\n');
-    }
-    out
+pub(super) fn table(head: Vec<Text>, rows: impl Iterator<Item = Vec<Text>>) -> Text {
+    Text::table(std::iter::once(head).chain(rows).collect())
 }

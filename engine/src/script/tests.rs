@@ -25,7 +25,7 @@ fn ok(line: &str) -> Command {
 
 fn mistake(line: &str) -> (String, String) {
     let error = parse(line).expect_err(line);
-    (line[error.span.clone()].to_string(), error.explain())
+    (line[error.span.clone()].to_string(), error.explain().to_string())
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::base::quote::go;
 use crate::base::{MachineId, Time};
-use crate::client::near::nearest;
+use crate::client::near::{did_you_mean, nearest};
 use crate::client::value::{Wrong, node, numbered, scaled, span};
 use crate::raft::{ConfChangeTransition, ConfChangeType};
 use crate::sim::{CLOCK_RATES, ClientId, DiskFile, Failpoint, Peer, Rule};
@@ -10,8 +10,8 @@ use crate::sim::{CLOCK_RATES, ClientId, DiskFile, Failpoint, Peer, Rule};
 /// `c1`
 pub fn client(text: &str) -> Result<ClientId, Wrong> {
     numbered(text, 'c').ok_or_else(|| {
-        let message = format!("there's no client called {}", go(text.as_bytes()));
-        (message, "clients are c1, c2, …".into())
+        let message = text!("there's no client called {}", go(text.as_bytes()));
+        (message, text!("clients are c1, c2, …"))
     })
 }
 
@@ -28,7 +28,7 @@ pub fn per_mille(text: &str) -> Result<u32, Wrong> {
     let number = text.strip_suffix('%').or((text == "0").then_some(text));
     number.and_then(|n| scaled(n, 10)).filter(|n| *n <= 1000).map(|n| n as u32).ok_or_else(|| {
         let quoted = go(text.as_bytes());
-        (format!("{quoted} isn't a percentage"), "write 0% to 100%, such as 10% or 2.5%".into())
+        (text!("{} isn't a percentage", quoted), text!("write 0% to 100%, such as 10% or 2.5%"))
     })
 }
 
@@ -38,10 +38,10 @@ pub fn rate(text: &str) -> Result<u32, Wrong> {
     let rate = if text == "0" { Some(0) } else { rate };
     rate.filter(|rate| *rate == 0 || CLOCK_RATES.contains(rate)).ok_or_else(|| {
         let quoted = go(text.as_bytes());
-        let message = format!("a clock can't run at {quoted}");
+        let message = text!("a clock can't run at {}", quoted);
         (
             message,
-            "write 50% to 200% of the normal speed, such as 90%, or 0 to stop the clock".into(),
+            text!("write 50% to 200% of the normal speed, such as 90%, or 0 to stop the clock"),
         )
     })
 }
@@ -51,10 +51,10 @@ pub fn rule(text: &str) -> Result<Rule, Wrong> {
     Rule::named(text).ok_or_else(|| {
         let names = Rule::ALL.map(Rule::name);
         let remedy = match nearest(text, names) {
-            Some(near) => format!("did you mean {near}?"),
-            None => format!("the rules are {}", names.join(", ")),
+            Some(near) => did_you_mean(&near),
+            None => text!("the rules are {}", names.join(", ")),
         };
-        (format!("there's no rule called {}", go(text.as_bytes())), remedy)
+        (text!("there's no rule called {}", go(text.as_bytes())), remedy)
     })
 }
 
@@ -66,10 +66,10 @@ pub fn failpoint(text: &str) -> Result<Option<Failpoint>, Wrong> {
     Failpoint::named(text).map(Some).ok_or_else(|| {
         let names = Failpoint::NAMED.map(|(name, _)| name);
         let remedy = match nearest(text, names) {
-            Some(near) => format!("did you mean {near}?"),
-            None => format!("write off, or one of {}", names.join(", ")),
+            Some(near) => did_you_mean(&near),
+            None => text!("write off, or one of {}", names.join(", ")),
         };
-        (format!("there's no failpoint called {}", go(text.as_bytes())), remedy)
+        (text!("there's no failpoint called {}", go(text.as_bytes())), remedy)
     })
 }
 
@@ -78,7 +78,7 @@ pub fn is_full(text: &str) -> Result<bool, Wrong> {
     match text {
         "full" => Ok(true),
         "free" => Ok(false),
-        _ => Err((format!("a disk can't be {}", go(text.as_bytes())), "write full or free".into())),
+        _ => Err((text!("a disk can't be {}", go(text.as_bytes())), text!("write full or free"))),
     }
 }
 
@@ -86,24 +86,24 @@ pub fn is_full(text: &str) -> Result<bool, Wrong> {
 pub fn disk_file(text: &str) -> Result<DiskFile, Wrong> {
     let known = DiskFile::NAMED.iter().find(|(name, _)| *name == text).map(|(_, file)| *file);
     known.ok_or_else(|| {
-        let message = format!("a member has no file called {}", go(text.as_bytes()));
-        (message, "write wal, snap or db".into())
+        let message = text!("a member has no file called {}", go(text.as_bytes()));
+        (message, text!("write wal, snap or db"))
     })
 }
 
 /// Parses the member that `why` asks about. Any other word isn't a question, so it's an error.
 pub fn asked_member(text: &str) -> Result<MachineId, Wrong> {
     node(text).map_err(|_| {
-        let message = format!("`why` can't answer {}", go(text.as_bytes()));
-        (message, "try why no-leader, why n1 not-leader, why entry 5 or why read".into())
+        let message = text!("`why` can't answer {}", go(text.as_bytes()));
+        (message, text!("try why no-leader, why n1 not-leader, why entry 5 or why read"))
     })
 }
 
 /// `not-leader`
 pub fn not_leader(text: &str) -> Result<(), Wrong> {
     (text == "not-leader").then_some(()).ok_or_else(|| {
-        let message = format!("you can't ask {} about a member", go(text.as_bytes()));
-        (message, "write not-leader".into())
+        let message = text!("you can't ask {} about a member", go(text.as_bytes()));
+        (message, text!("write not-leader"))
     })
 }
 
@@ -116,8 +116,8 @@ pub fn change(text: &str) -> Result<(ConfChangeType, MachineId), Wrong> {
     ];
     let found = kinds.into_iter().find_map(|(sign, kind)| Some((kind, numbered(text, sign)?)));
     found.filter(|(_, id)| *id < 1000).map(|(kind, id)| (kind, MachineId(id))).ok_or_else(|| {
-        let message = format!("{} isn't a configuration change", go(text.as_bytes()));
-        (message, "write v4 for a voter, l5 for a learner, r2 for a removal".into())
+        let message = text!("{} isn't a configuration change", go(text.as_bytes()));
+        (message, text!("write v4 for a voter, l5 for a learner, r2 for a removal"))
     })
 }
 
@@ -131,8 +131,8 @@ pub fn transition(text: &str) -> Result<ConfChangeTransition, Wrong> {
         "implicit" => Ok(ConfChangeTransition::JointImplicit),
         "explicit" => Ok(ConfChangeTransition::JointExplicit),
         _ => {
-            let message = format!("{} isn't a transition", go(text.as_bytes()));
-            Err((message, format!("write one of {}", TRANSITIONS.join(", "))))
+            let message = text!("{} isn't a transition", go(text.as_bytes()));
+            Err((message, text!("write one of {}", TRANSITIONS.join(", "))))
         }
     }
 }
@@ -142,10 +142,9 @@ pub fn on_off(text: &str) -> Result<bool, Wrong> {
     match text {
         "on" => Ok(true),
         "off" => Ok(false),
-        _ => Err((
-            format!("{} is neither on nor off", go(text.as_bytes())),
-            "write on or off".into(),
-        )),
+        _ => {
+            Err((text!("{} is neither on nor off", go(text.as_bytes())), text!("write on or off")))
+        }
     }
 }
 
@@ -153,7 +152,7 @@ pub fn on_off(text: &str) -> Result<bool, Wrong> {
 pub fn number(text: &str) -> Result<u64, Wrong> {
     text.parse().map_err(|_| {
         let quoted = go(text.as_bytes());
-        (format!("{quoted} isn't a whole number"), "write a whole number such as 7".into())
+        (text!("{} isn't a whole number", quoted), text!("write a whole number such as 7"))
     })
 }
 
@@ -163,7 +162,7 @@ pub fn bounded(text: &str) -> Result<Time, Wrong> {
     if time <= LONGEST {
         return Ok(time);
     }
-    Err((format!("{text} is longer than 1h"), "write at most 1h, then repeat the command".into()))
+    Err((text!("{} is longer than 1h", text), text!("write at most 1h, then repeat the command")))
 }
 
 /// The longest duration that a command takes, so that no command runs forever.

@@ -128,7 +128,7 @@ const RULE: Argument<Rule> = Argument {
     offer: |_| Rule::ALL.map(|rule| rule.name().to_string()).to_vec(),
 };
 const ON_OFF: Argument<bool> = Argument {
-    name: "on or off",
+    name: "on|off",
     read: on_off,
     write: |on| if on { "on" } else { "off" }.to_string(),
     offer: |_| ["off", "on"].map(String::from).to_vec(),

@@ -32,7 +32,7 @@ impl Args<'_> {
     pub(super) fn run(&mut self) -> Result<Command, ParseError> {
         if self.text() != "until" {
             self.split();
-            let span = self.take("TIME or until", bounded)?;
+            let span = self.take(text!("TIME or until"), bounded)?;
             self.end()?;
             return Ok(Command::Run(span));
         }

@@ -51,9 +51,9 @@ impl Args<'_> {
     fn ttl(&self, words: &Words) -> Result<i64, ParseError> {
         match (words.int("ttl"), words.text("ttl")) {
             (Some(..=0), Some((text, at))) => {
-                let message = format!("a lease can't last {text} s");
+                let message = text!("a lease can't last {} s", text);
                 Err(self
-                    .wrong_at(at, (message, "write a time in seconds, such as --ttl=10".into())))
+                    .wrong_at(at, (message, text!("write a time in seconds, such as --ttl=10"))))
             }
             (ttl, _) => Ok(ttl.unwrap_or(LOCK_TTL)),
         }

@@ -4,7 +4,7 @@ use super::token::{DiskToken, TimerToken};
 use super::trace::Trace;
 use super::{Failpoint, ReadMode, Request, Response, RpcError, Rule};
 use crate::base::small::{SmallMap, SmallSet};
-use crate::base::{Bytes, DiskOp, NodeId, Peer, RequestId, Sink, Time};
+use crate::base::{Bytes, DiskOp, NodeId, Peer, RequestId, Sink, Text, Time, ToText};
 use crate::mvcc::Revision;
 use crate::raft::message::Message;
 use crate::raft::{ConfChangeV2, RaftError, StorageError};
@@ -152,26 +152,25 @@ pub enum Fatal {
     Start(String),
 }
 
-impl fmt::Display for Fatal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl ToText for Fatal {
+    fn to_text(&self) -> Text {
         match self {
             Fatal::Wal(reason)
             | Fatal::Raft(reason)
             | Fatal::Backend(reason)
-            | Fatal::Start(reason) => f.write_str(reason),
+            | Fatal::Start(reason) => reason.as_str().into(),
             Fatal::BadEntry { index, reason } => {
-                write!(f, "entry {index} can't be applied: {reason}")
+                text!("entry {} can't be applied: {}", index, reason)
             }
             Fatal::RowLost { revision, .. } => {
-                write!(f, "range failed to find revision pair {revision}")
+                format!("range failed to find revision pair {revision}").into()
             }
-            Fatal::Disk { what, error } => write!(f, "{what}: {error}"),
-            Fatal::Removed => {
-                f.write_str("the member has been permanently removed from the cluster")
-            }
+            Fatal::Disk { what, error } => format!("{what}: {error}").into(),
+            Fatal::Removed => "the member has been permanently removed from the cluster".into(),
         }
     }
 }
+display_in_english!(Fatal);
 
 /// The reason why a disk didn't write.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -15,7 +15,7 @@ use super::trace;
 use super::{RpcError, apply};
 use crate::base::message::messages;
 use crate::base::message::{Field, Given, Item, Message, ReadField, WriteField};
-use crate::base::{Bytes, Sink, quote};
+use crate::base::{Bytes, Sink, Text, quote};
 use crate::mvcc::{KeyRange, KeyValue, RangeOptions, ReadTxn, WriteTxn};
 use std::cmp::Ordering;
 use std::fmt;
@@ -414,14 +414,14 @@ impl Compare {
     }
 
     /// Describes the property of a key that this comparison looks at.
-    pub fn found(&self, kv: &KeyValue) -> String {
+    pub fn found(&self, kv: &KeyValue) -> Text {
         match self.target {
-            VERSION => format!("its version is {}", kv.version),
-            CREATE => format!("its create revision is {}", kv.create_revision),
-            MOD => format!("its mod revision is {}", kv.mod_revision),
-            LEASE => format!("its lease is {:x}", kv.lease),
-            _ if kv.version == 0 => "there's no such key".into(),
-            _ => format!("its value is {}", quote::go(&kv.value)),
+            VERSION => text!("its version is {}", kv.version),
+            CREATE => text!("its create revision is {}", kv.create_revision),
+            MOD => text!("its mod revision is {}", kv.mod_revision),
+            LEASE => text!("its lease is {}", format!("{:x}", kv.lease)),
+            _ if kv.version == 0 => text!("there's no such key"),
+            _ => text!("its value is {}", quote::go(&kv.value)),
         }
     }
 
@@ -453,6 +453,7 @@ impl fmt::Display for Compare {
         write!(f, "{target}({}) {sign} \"{operand}\"", quote::go(&self.key))
     }
 }
+same_in_every_language!(Compare);
 
 const VERSION: i32 = 0;
 const CREATE: i32 = 1;

@@ -12,11 +12,10 @@ use super::queue::Due;
 use super::trace;
 use super::world::World;
 use crate::base::small::SmallMap;
-use crate::base::{Bytes, MachineId, Rng, Time};
+use crate::base::{Bytes, MachineId, Rng, Text, Time, ToText};
 use crate::client::value::go_duration;
 use crate::client::{Printed, Stream, Via};
 use crate::server::{PutRequest, RangeRequest, Request};
-use std::fmt;
 
 /// The settings of a load: what it sends, how often, from how many clients, and for how long.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -134,25 +133,27 @@ impl LoadResult {
     }
 }
 
-impl fmt::Display for LoadResult {
+impl ToText for LoadResult {
     /// Writes how many requests were answered, their latency, and why others failed, on separate lines.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn to_text(&self) -> Text {
         let (all, answered, kind) = (self.load.requests(), self.answered(), self.load.kind.name());
         let span = go_duration(self.load.span);
-        write!(f, "{all} {kind} in {span}: {answered} answered")?;
-        let failed: u64 = self.failed.values().sum();
-        if failed > 0 {
-            write!(f, ", {failed} failed")?;
+        let mut lines = vec![match self.failed.values().sum::<u64>() {
+            0 => text!("{} {} in {}: {} answered", all, kind, span, answered),
+            failed => {
+                text!("{} {} in {}: {} answered, {} failed", all, kind, span, answered, failed)
+            }
+        }];
+        let times =
+            [50, 90, 99, 100].map(|of_hundred| self.percentile(of_hundred).map(go_duration));
+        if let [Some(p50), Some(p90), Some(p99), Some(max)] = times {
+            lines.push(text!("latency p50 {}, p90 {}, p99 {}, max {}", p50, p90, p99, max));
         }
-        let times = [("p50", 50), ("p90", 90), ("p99", 99), ("max", 100)];
-        for (at, (name, of_hundred)) in times.into_iter().enumerate() {
-            let Some(time) = self.percentile(of_hundred) else { break };
-            let sign = if at == 0 { "\nlatency" } else { "," };
-            write!(f, "{sign} {name} {}", go_duration(time))?;
-        }
-        self.failed.iter().try_for_each(|(error, count)| write!(f, "\n{count} x {error}"))
+        lines.extend(self.failed.iter().map(|(error, count)| format!("{count} x {error}").into()));
+        Text::join(lines, "\n")
     }
 }
+display_in_english!(LoadResult);
 
 impl Generator {
     pub(super) fn new(load: Load, rng: Rng, begun: Time, endpoints: Vec<MachineId>) -> Generator {
@@ -219,7 +220,7 @@ impl World {
     /// Ends a load after its last request, and keeps the result as its output.
     pub(super) fn end_load(&mut self, client: ClientId, number: RequestId, result: LoadResult) {
         let mut printed = Printed::default();
-        printed.put(Stream::Lab, format!("{result}\n"));
+        printed.put(Stream::Lab, result.to_text() + "\n");
         if let Some(state) = self.client_mut(client) {
             state.end(number, printed);
         }

@@ -42,13 +42,13 @@ decisions! {
     /// Why a packet did not arrive.
     #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
     pub enum Loss {
-        Cut = ("the link is cut"),
-        Chance = ("by chance"),
+        Cut = text!("the link is cut"),
+        Chance = text!("by chance"),
         /// The receiver's process isn't running.
-        Down = ("no process is running there"),
+        Down = text!("no process is running there"),
         /// By an outsider.
-        Dropped = ("it was dropped"),
-        OtherCluster = ("a member of another cluster is running there"),
+        Dropped = text!("it was dropped"),
+        OtherCluster = text!("a member of another cluster is running there"),
     }
 }
 

@@ -5,9 +5,8 @@ use super::client::ClientError;
 use super::ids::{ClientId, MomentId, PacketId, Peer, RequestId};
 use super::load::LoadResult;
 use super::moment::PacketKind;
-use crate::base::{MachineId, NodeId, Time, decisions};
+use crate::base::{MachineId, NodeId, Text, Time, ToText, decisions};
 use crate::server;
-use std::fmt;
 
 /// A decision and where it was taken.
 #[derive(Clone, PartialEq, Debug)]
@@ -37,23 +36,36 @@ decisions! {
     #[derive(Clone, PartialEq, Debug)]
     pub enum Client {
         /// A client has a new request, of its own or for an etcdctl command. The command's ID is that of its first request.
-        RequestBegun { client: ClientId, request: RequestId, command: Option<RequestId> },
+        RequestBegun { client: ClientId, request: RequestId, command: Option<RequestId> } = match command {
+            None => text!("client {} has request {}", client, request),
+            Some(command) => text!("client {} has request {}, for its command {}", client, request, command),
+        },
         /// A client sends its request to this member, for the first time or as its next endpoint.
-        RequestSent { client: ClientId, request: RequestId, member: MachineId },
+        RequestSent { client: ClientId, request: RequestId, member: MachineId } =
+            text!("request {} of client {} is sent to {}", request, client, member),
         /// A client's request is over: it has an answer or an error, or no answer will come.
-        RequestEnded { client: ClientId, request: RequestId, error: Option<ClientError> },
+        RequestEnded { client: ClientId, request: RequestId, error: Option<ClientError> } = match error {
+            None => text!("request {} of client {} is answered", request, client),
+            Some(error) => text!("request {} of client {} has failed: {}", request, client, error.to_string()),
+        },
         /// A command of etcdctl has ended, with this exit code.
-        CommandEnded { client: ClientId, command: RequestId, code: u8 },
+        CommandEnded { client: ClientId, command: RequestId, code: u8 } =
+            text!("command {} of client {} has ended with exit code {}", command, client, code),
         /// All requests of a load are over.
-        LoadEnded { client: ClientId, result: Box<LoadResult> },
+        LoadEnded { client: ClientId, result: Box<LoadResult> } = text!("the load of client {}: {}", client, **result),
         /// A client's connection to an endpoint is open, for this command.
-        Connected { client: ClientId, command: RequestId, member: MachineId },
+        Connected { client: ClientId, command: RequestId, member: MachineId } =
+            text!("client {} is connected to {} for its command {}", client, member, command),
         /// An endpoint refused a client's connection. The client will try again.
-        ConnectionRefused { client: ClientId, command: RequestId, member: MachineId, after: Time },
+        ConnectionRefused { client: ClientId, command: RequestId, member: MachineId, after: Time } =
+            text!("{} refuses the connection of client {} for its command {}; the next attempt is in {}",
+                member, client, command, after),
         /// A client's connection is broken, and the client connects again.
-        Disconnected { client: ClientId, command: RequestId, member: MachineId },
+        Disconnected { client: ClientId, command: RequestId, member: MachineId } =
+            text!("client {} has lost its connection to {} for its command {}", client, member, command),
         /// A client will send its request again.
-        RetryPlanned { client: ClientId, request: RequestId, after: Time },
+        RetryPlanned { client: ClientId, request: RequestId, after: Time } =
+            text!("request {} of client {} is sent again after {}", request, client, after),
     }
 }
 
@@ -63,20 +75,18 @@ decisions! {
     pub enum Network {
         /// An outsider dropped a packet that was sent in the moment `sent`.
         PacketDropped { packet: PacketId, from: Peer, to: Peer, kind: PacketKind, sent: MomentId } =
-            ("packet {packet}, sent at moment {sent}, is dropped"),
+            text!("packet {}, sent at moment {}, is dropped", packet, sent),
         /// A member's transport is connected to a peer.
-        PeerActive { peer: NodeId } = ("peer {peer:x} became active"),
+        PeerActive { peer: NodeId } = format!("peer {peer:x} became active"),
         /// A member's transport has lost its connection to a peer, because the peer's process ended or nothing came for too long.
-        PeerInactive { peer: NodeId, ended: bool } = { |f| {
-            let why = if *ended { "its process ended" } else { "nothing came for 5s" };
-                write!(f, "peer {peer:x} became inactive: {why}")
-        } },
+        PeerInactive { peer: NodeId, ended: bool } =
+            format!("peer {peer:x} became inactive: {}", if *ended { "its process ended" } else { "nothing came for 5s" }),
         /// A member refuses a message because it comes from another cluster.
         ClusterIdMismatch { peer: NodeId, theirs: u64, ours: u64 } =
-            ("request cluster ID mismatch: {peer:x} is of cluster {theirs:x}, this is {ours:x}"),
+            format!("request cluster ID mismatch: {peer:x} is of cluster {theirs:x}, this is {ours:x}"),
         /// A member's message was refused because the member belongs to another cluster.
         IgnoredByPeer { peer: NodeId, theirs: u64, ours: u64 } =
-            ("request sent was ignored by remote peer {peer:x} due to cluster ID mismatch: it is of cluster {theirs:x}"),
+            format!("request sent was ignored by remote peer {peer:x} due to cluster ID mismatch: it is of cluster {theirs:x}"),
     }
 }
 
@@ -107,87 +117,43 @@ decisions! {
     }
 }
 
-impl fmt::Display for Client {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl ToText for Machine {
+    fn to_text(&self) -> Text {
         match self {
-            Client::RequestSent { client, request, member } => {
-                write!(f, "request {request} of client {client} is sent to {member}")
-            }
-            Client::RequestBegun { client, request, command: None } => {
-                write!(f, "client {client} has request {request}")
-            }
-            Client::RequestBegun { client, request, command: Some(command) } => {
-                write!(f, "client {client} has request {request}, for its command {command}")
-            }
-            Client::CommandEnded { client, command, code } => {
-                write!(f, "command {command} of client {client} has ended with exit code {code}")
-            }
-            Client::LoadEnded { client, result } => {
-                write!(f, "the load of client {client}: {result}")
-            }
-            Client::Connected { client, command, member } => {
-                write!(f, "client {client} is connected to {member} for its command {command}")
-            }
-            Client::ConnectionRefused { client, command, member, after } => write!(
-                f,
-                "{member} refuses the connection of client {client} for its command {command}; the next attempt is in \
-                 {after}"
-            ),
-            Client::Disconnected { client, command, member } => {
-                write!(
-                    f,
-                    "client {client} has lost its connection to {member} for its command {command}"
-                )
-            }
-            Client::RequestEnded { client, request, error: None } => {
-                write!(f, "request {request} of client {client} is answered")
-            }
-            Client::RequestEnded { client, request, error: Some(error) } => {
-                write!(f, "request {request} of client {client} has failed: {error}")
-            }
-            Client::RetryPlanned { client, request, after } => {
-                write!(f, "request {request} of client {client} is sent again after {after}")
-            }
-        }
-    }
-}
-
-impl fmt::Display for Machine {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Machine::Died(fatal) => fatal.fmt(f),
+            Machine::Died(fatal) => fatal.to_text(),
             Machine::CrashLost { bytes } => {
-                write!(f, "the process has ended; bytes written but not synced: {bytes}")
+                text!("the process has ended; bytes written but not synced: {}", bytes)
             }
-            Machine::PowerFailed { at } => write!(f, "the power fails at {}", at.name()),
+            Machine::PowerFailed { at } => text!("the power fails at {}", at.name()),
             Machine::BitFlipped { path, offset } => {
-                write!(f, "a bit of {path} has flipped, at {offset}")
+                text!("a bit of {} has flipped, at {}", path, offset)
             }
-            Machine::Paused => f.write_str("the process is paused"),
+            Machine::Paused => text!("the process is paused"),
             Machine::Resumed { owed } => {
-                write!(f, "the process continues; {owed} thing(s) were waiting for it")
+                text!("the process continues; {} thing(s) were waiting for it", owed)
             }
             Machine::ClockSet { per_mille: 0 } => {
-                f.write_str("the clock has stopped: no more ticks")
+                text!("the clock has stopped: no more ticks")
             }
             Machine::ClockSet { per_mille } => {
                 let (whole, tenths) = (per_mille / 10, per_mille % 10);
-                write!(f, "the clock runs at {whole}.{tenths}% of its normal speed")
+                text!("the clock runs at {}.{}% of its normal speed", whole, tenths)
             }
             Machine::DiskRestored { file } => {
-                write!(f, "the disk has a member restored from {file}")
+                text!("the disk has a member restored from {}", file)
             }
-            Machine::DiskReplaced { bytes, state } => write!(
-                f,
-                "the disk is empty now, and {bytes} synced byte(s) are gone; the next start uses --initial-cluster-state={}",
+            Machine::DiskReplaced { bytes, state } => text!(
+                "the disk is empty now, and {} synced byte(s) are gone; the next start uses --initial-cluster-state={}",
+                bytes,
                 state.name()
             ),
         }
     }
 }
 
-impl fmt::Display for Trace {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.what.fmt(f)
+impl ToText for Trace {
+    fn to_text(&self) -> Text {
+        self.what.to_text()
     }
 }
+display_in_english!(Trace);

@@ -63,3 +63,4 @@ impl fmt::Display for Trace {
         }
     }
 }
+same_in_every_language!(Trace);

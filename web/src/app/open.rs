@@ -10,6 +10,7 @@ use crate::{
     panes::Panes,
     present::notice::{Notice, Noticed, Source, Torn},
 };
+use engine::base::ToText;
 use engine::script::open::{Drift, Opening};
 
 impl App {
@@ -40,7 +41,7 @@ impl App {
     pub(super) fn open(&mut self, source: Source, text: &str) {
         match Opening::parse(text) {
             Ok(opening) => self.opening = Some((source, opening)),
-            Err(error) => self.refuse(source, error.to_string()),
+            Err(error) => self.refuse(source, &error),
         }
     }
 
@@ -48,15 +49,16 @@ impl App {
         self.look.notice = Some(Notice { what: Noticed::Torn(why), bad: true });
     }
 
-    pub(super) fn refuse(&mut self, source: Source, why: String) {
-        self.look.notice = Some(Notice { what: Noticed::Refused(source, why), bad: true });
+    pub(super) fn refuse(&mut self, source: Source, why: &dyn ToText) {
+        self.look.notice =
+            Some(Notice { what: Noticed::Refused(source, why.to_text()), bad: true });
     }
 
     /// Replays the next part of a link or file. Returns true while there is more to do.
     pub(super) fn go_on_opening(&mut self) -> bool {
         let Some((source, mut opening)) = self.opening.take() else { return false };
         match opening.replay(OPEN_AT_ONCE) {
-            Err(error) => self.refuse(source, error.to_string()),
+            Err(error) => self.refuse(source, &error),
             Ok(false) => {
                 let (done, all) = opening.progress();
                 let what = Noticed::Opening { source: source.clone(), done, all };

@@ -2,6 +2,7 @@
 
 use crate::present::notice::Refusal;
 use engine::data_dir::Files;
+use engine::text;
 use std::io::{self, Read};
 
 /// A path and the content of its file.
@@ -13,20 +14,20 @@ pub type Named = (String, Vec<u8>);
 /// The archive is damaged, or is compressed in a format that browsers can't unpack.
 pub fn unpack(bytes: &[u8]) -> Result<Option<Vec<Named>>, Refusal> {
     if let Some((_, how)) = OTHERS.iter().find(|(begin, _)| bytes.starts_with(begin)) {
-        return Err(Refusal::Engine(format!("it's packed with {how}: unpack it first")));
+        return Err(Refusal::Engine(text!("it's packed with {}: unpack it first", how)));
     }
     // whatever the tar library reports, an archive that can't be read to its end was truncated
-    let damaged = |_: io::Error| Refusal::Engine(DAMAGED.into());
+    let unreadable = |_: io::Error| damaged();
     if bytes.get(MAGIC_AT..MAGIC_AT + MAGIC.len()) != Some(MAGIC) {
         return Ok(None);
     }
     let mut files = Vec::new();
-    for entry in tar::Archive::new(bytes).entries().map_err(damaged)? {
-        let mut entry = entry.map_err(damaged)?;
+    for entry in tar::Archive::new(bytes).entries().map_err(unreadable)? {
+        let mut entry = entry.map_err(unreadable)?;
         if entry.header().entry_type().is_file() {
             let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
             let mut content = Vec::new();
-            entry.read_to_end(&mut content).map_err(damaged)?;
+            entry.read_to_end(&mut content).map_err(unreadable)?;
             files.push((path.trim_start_matches("./").to_string(), content));
         }
     }
@@ -56,7 +57,9 @@ pub fn pack(folder: &str, files: &Files) -> io::Result<Vec<u8>> {
     archive.into_inner()
 }
 
-pub const DAMAGED: &str = "the archive is damaged or incomplete: copy it again";
+pub fn damaged() -> Refusal {
+    Refusal::Engine(text!("the archive is damaged or incomplete: copy it again"))
+}
 
 /// The formats that browsers can't unpack, by their first bytes.
 const OTHERS: [(&[u8], &str); 5] = [
@@ -85,7 +88,7 @@ mod tests {
         let want: Vec<Named> =
             files.into_iter().map(|(path, bytes)| (format!("n1.etcd/{path}"), bytes)).collect();
         assert_eq!(unpack(&packed), Ok(Some(want)));
-        assert_eq!(unpack(&packed[..packed.len() / 2]), Err(Refusal::Engine(DAMAGED.into())));
+        assert_eq!(unpack(&packed[..packed.len() / 2]), Err(damaged()));
     }
 
     #[test]

@@ -70,7 +70,7 @@ impl Opened {
     pub fn text(&self) -> String {
         let Opened::Found { members, .. } = self else { return String::new() };
         let each = members.iter().map(|DataDir { name, report, .. }| match name.as_str() {
-            "" => print(report),
+            "" => print(report).to_string(),
             name => format!("{name}\n\n{}", print(report)),
         });
         each.collect::<Vec<_>>().join("\n")

@@ -147,7 +147,7 @@ fn one(words: Words, report: &Report) -> Html {
     let snapshots = report.snapshots.iter().map(|line| {
         let (term, index) = match &line.at {
             Ok((term, index)) => (term.to_string(), index.to_string()),
-            Err(why) => (String::new(), why.clone()),
+            Err(why) => (String::new(), words.engine(why)),
         };
         row(&line.name, [term, index])
     });
@@ -156,7 +156,7 @@ fn one(words: Words, report: &Report) -> Html {
             { verdict(words, report) }
             { match &report.database {
                 None => Html::default(),
-                Some(Err(why)) => html! { <p class="bad">{ text.damaged(why) }</p> },
+                Some(Err(why)) => html! { <p class="bad">{ text.damaged(&words.engine(why)) }</p> },
                 Some(Ok(database)) => of_database(words, database),
             } }
             { report.log.as_ref().map(|log| of_log(words, log)) }
@@ -179,7 +179,9 @@ fn verdict(words: Words, report: &Report) -> Html {
         Some(Start::Repaired { offset, dropped }) => {
             html! { <p>{ text.repaired(*dropped, *offset) }</p> }
         }
-        Some(Start::Refused(why)) => html! { <p class="bad">{ text.refuses(why) }</p> },
+        Some(Start::Refused(why)) => {
+            html! { <p class="bad">{ text.refuses(&words.engine(why)) }</p> }
+        }
     };
     let refusal = report.refusal_by_3_5().map(|why| html! { <p>{ text.refused_by_3_5(why) }</p> });
     html! { <>{ start }{ refusal }</> }

@@ -126,7 +126,7 @@ impl Lab {
         let old = self.replace(timeline, playing);
         (self.lent, self.in_lesson) = (true, true);
         for line in lines {
-            self.said.push(LineKind::Echo, line, None);
+            self.said.push(LineKind::Echo, line.as_str(), None);
         }
         old
     }

@@ -7,7 +7,7 @@ use crate::present::{
     scrollback::{Block, FIRST, LINES_MAX, LineKind, Owed, TERMINALS_MAX, TerminalId},
 };
 use engine::{
-    base::{NOWHERE, Time},
+    base::{NOWHERE, Text, Time, ToText},
     client::{Stream, Task},
     insight::path::begun_at,
     script::{
@@ -27,12 +27,12 @@ impl Lab {
         let mut mistake = mistake.clone();
         if instead.is_some() {
             // the remedy becomes a button
-            mistake.remedy.clear();
+            mistake.remedy = Text::default();
         }
         let (kind, text) = match mistake.printed() {
             Some(printed) => {
                 let (parts, exit) = (mistake.parts(), printed.code);
-                (LineKind::Printed { parts, exit }, printed.text())
+                (LineKind::Printed { parts, exit }, printed.shown())
             }
             None => (LineKind::Error, mistake.explain()),
         };
@@ -61,12 +61,12 @@ impl Lab {
 
     pub(super) fn print(&mut self, output: &Output, block: Block) {
         let moment = Some(self.timeline.cursor());
-        let text = output.to_string();
+        let text = output.to_text();
         let kind = match &output.printed {
             Some(printed) if printed.parts.is_empty() && output.ok => LineKind::Output,
             Some(printed) => {
                 let broken = output.broken().into_iter();
-                let broken = broken.map(|line| (Stream::Lab, format!("{line}\n")));
+                let broken = broken.map(|line| (Stream::Lab, line + "\n"));
                 let parts = printed.parts.iter().cloned().chain(broken).collect();
                 LineKind::Printed { parts, exit: printed.code }
             }
@@ -90,7 +90,7 @@ impl Lab {
             let (live, length) = under_way.live.unzip();
             if length != Some(text.len()) && !(text.is_empty() && live.is_none()) {
                 let kind = LineKind::Printed { parts: printed.parts.clone(), exit: 0 };
-                let line = (kind.clone(), text.clone());
+                let line = (kind.clone(), text.to_text());
                 let is_there = live.is_some_and(|id| self.said.change(id, Some(line)));
                 let id = match live.filter(|_| is_there) {
                     Some(id) => id,

@@ -289,7 +289,8 @@ fn own(name: String, text: &str, lab: &mut Lab, look: &mut Look, on: &Callback<M
             look.notice = wrong.map(|wrong| Notice { what: Noticed::Untrue(wrong), bad: true });
         }
         Err(mistake) => {
-            let what = Noticed::Refused(Source::File(name), mistake.to_string());
+            let what =
+                Noticed::Refused(Source::File(name), engine::base::ToText::to_text(&mistake));
             look.notice = Some(Notice { what, bad: true });
         }
     }

@@ -48,7 +48,7 @@ impl EntryContent {
             Ok(EntryData::V2(request)) => match request.put {
                 V2Put::Attributes(attributes) => EntryContent::Publish(attributes.name),
                 V2Put::Version(version) => EntryContent::Version(version.to_string()),
-                V2Put::Other => EntryContent::Unreadable(state_output::describe(entry)),
+                V2Put::Other => EntryContent::Unreadable(state_output::describe(entry).to_string()),
             },
             Ok(EntryData::ConfChange(change)) => EntryContent::Change {
                 through: Through::Simple,

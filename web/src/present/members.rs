@@ -109,7 +109,7 @@ mod tests {
         let answers = lines.lines().map(|line| {
             let line = &script::with_ids(timeline.world(), line);
             let command = script::parse(line).expect(line).expect(line);
-            script::run::run(timeline, &command).text
+            script::run::run(timeline, &command).text.to_string()
         });
         answers.collect()
     }

@@ -1,5 +1,6 @@
 //! Messages from the page itself: about sharing, and about links and files that are opened.
 
+use engine::base::Text;
 use engine::script::open::Drift;
 
 /// A line at the top of the page.
@@ -33,7 +34,7 @@ pub enum Noticed {
     /// The browser doesn't let the page copy this link, so the visitor has to do it.
     ByHand(String),
     /// A claim in a lesson that isn't true.
-    Untrue(String),
+    Untrue(Text),
     /// Words that the page needs couldn't be loaded, such as those of another language.
     NoWords,
     /// Whether text could be copied to the clipboard.
@@ -60,7 +61,7 @@ pub enum Noticed {
         all: u32,
     },
     /// The source can't be opened. The text is the engine's reason.
-    Refused(Source, String),
+    Refused(Source, Text),
     /// A link can't be opened.
     Torn(Torn),
 }
@@ -81,7 +82,7 @@ pub enum Refusal {
     /// The page's memory is nearly full.
     NoRoom,
     /// The engine's own reason.
-    Engine(String),
+    Engine(Text),
 }
 
 /// What is wrong with a link.

@@ -2,7 +2,11 @@
 //! An answer goes into the block of its command, however many commands are running.
 
 use super::news::News;
-use engine::{base::MachineId, client::Stream, script::hint::Hint};
+use engine::{
+    base::{MachineId, Text},
+    client::Stream,
+    script::hint::Hint,
+};
 use std::{ops::Range, rc::Rc};
 
 /// The kind of a line, which decides how the line looks and how it is read out.
@@ -18,7 +22,7 @@ pub enum LineKind {
     /// A refusal.
     Error,
     /// What etcdctl printed, by stream, and its exit code.
-    Printed { parts: Vec<(Stream, String)>, exit: u8 },
+    Printed { parts: Vec<(Stream, Text)>, exit: u8 },
     /// A note from the page itself. The line has no text.
     Note(News),
     /// A hint from the page about something that etcdctl doesn't say. The line has no text either.
@@ -53,7 +57,7 @@ pub struct Line {
     pub block: Block,
     pub kind: LineKind,
     /// The text, without a newline at its end.
-    pub text: String,
+    pub text: Text,
     /// The moment that the line belongs to.
     pub moment: Option<u32>,
     /// The path of the command's request can be shown.
@@ -93,7 +97,7 @@ pub const LINES_MAX: usize = 500;
 
 impl Scrollback {
     /// Adds a line that begins a block in the first terminal.
-    pub fn push(&mut self, kind: LineKind, text: impl Into<String>, moment: Option<u32>) -> Block {
+    pub fn push(&mut self, kind: LineKind, text: impl Into<Text>, moment: Option<u32>) -> Block {
         self.push_in(FIRST, kind, text, moment)
     }
 
@@ -102,7 +106,7 @@ impl Scrollback {
         &mut self,
         terminal: TerminalId,
         kind: LineKind,
-        text: impl Into<String>,
+        text: impl Into<Text>,
         moment: Option<u32>,
     ) -> Block {
         let block = Block { terminal, line: self.next };
@@ -111,12 +115,12 @@ impl Scrollback {
     }
 
     /// Replaces a line, or removes it if `to` is None. Returns false if the line is no longer there.
-    pub fn change(&mut self, id: u64, to: Option<(LineKind, String)>) -> bool {
+    pub fn change(&mut self, id: u64, to: Option<(LineKind, Text)>) -> bool {
         let lines = Rc::make_mut(&mut self.lines);
         let Some(at) = lines.iter().position(|line| line.id == id) else { return false };
         match to {
             Some((kind, text)) => {
-                let text = text.trim_end_matches('\n').to_string();
+                let text = without_line_ends(text);
                 lines[at] = Rc::new(Line { kind, text, ..(*lines[at]).clone() });
             }
             None => drop(lines.remove(at)),
@@ -130,7 +134,7 @@ impl Scrollback {
         &mut self,
         block: Block,
         kind: LineKind,
-        text: impl Into<String>,
+        text: impl Into<Text>,
         moment: Option<u32>,
     ) -> u64 {
         let last = self.lines.iter().rposition(|line| line.block == block);
@@ -139,17 +143,10 @@ impl Scrollback {
         id
     }
 
-    fn insert(
-        &mut self,
-        at: usize,
-        block: Block,
-        kind: LineKind,
-        text: String,
-        moment: Option<u32>,
-    ) {
+    fn insert(&mut self, at: usize, block: Block, kind: LineKind, text: Text, moment: Option<u32>) {
         let id = self.next;
         self.next += 1;
-        let text = text.trim_end_matches('\n').to_string();
+        let text = without_line_ends(text);
         let lines = Rc::make_mut(&mut self.lines);
         lines.insert(
             at,
@@ -229,11 +226,18 @@ impl Scrollback {
         let all = self.lines.iter();
         let mut commands: Vec<&str> = all
             .filter(|line| matches!(line.kind, LineKind::Command { .. } | LineKind::Echo))
-            .map(|line| line.text.as_str())
+            .map(|line| &*line.text)
             .collect();
         commands.dedup();
         commands
     }
+}
+
+fn without_line_ends(mut text: Text) -> Text {
+    while text.ends_with('\n') {
+        text = text.trim_line_end();
+    }
+    text
 }
 
 #[cfg(test)]
@@ -273,7 +277,7 @@ mod tests {
         back.answer(slow, LineKind::Output, "a", None);
         back.answer(quick, LineKind::Error, "too late", None);
         let texts = |back: &Scrollback| -> Vec<String> {
-            back.lines().iter().map(|line| line.text.clone()).collect()
+            back.lines().iter().map(|line| line.text.to_string()).collect()
         };
         assert_eq!(texts(&back), ["get a", "a", "get b", "b", "too late"]);
         back.clear(FIRST);
@@ -290,7 +294,7 @@ mod tests {
         back.push(command(), "put a 1", None);
         back.answer(watch, LineKind::Output, "PUT", None);
         let texts = |back: &Scrollback, terminal| -> Vec<String> {
-            back.lines_of(terminal).map(|line| line.text.clone()).collect()
+            back.lines_of(terminal).map(|line| line.text.to_string()).collect()
         };
         assert_eq!(texts(&back, 1), ["watch a", "PUT"]);
         back.clear(1);

@@ -65,5 +65,5 @@ pub async fn next(reader: &Object, buffer: &ArrayBuffer) -> Result<Option<Uint8A
 /// Returns the browser's own explanation of an error.
 pub fn reason(error: JsValue) -> Refusal {
     let message = error.dyn_ref::<js_sys::Error>().map(|error| String::from(error.message()));
-    Refusal::Engine(message.unwrap_or_default())
+    Refusal::Engine(message.unwrap_or_default().into())
 }

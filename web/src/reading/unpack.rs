@@ -2,7 +2,7 @@
 
 use super::{stream::inflated, zip};
 use crate::{
-    files::archive::{self, DAMAGED, Named},
+    files::archive::{self, Named, damaged},
     present::notice::Refusal,
 };
 
@@ -46,7 +46,6 @@ fn in_folder(archive: &str, path: String) -> String {
 
 /// Returns the files in an archive, or `None` if the file isn't one.
 async fn inside(name: &str, bytes: &[u8], room: u64) -> Result<Option<Vec<Named>>, Refusal> {
-    let damaged = || Refusal::Engine(DAMAGED.into());
     if bytes.starts_with(&GZIP) {
         let unpacked = inflated(bytes, "gzip", room).await.map_err(|_| damaged())?;
         return Ok(Some(vec![(name.trim_end_matches(".gz").into(), unpacked)]));

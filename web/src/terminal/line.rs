@@ -6,7 +6,7 @@ use crate::{
     text::Words,
     ui::icon,
 };
-use engine::{client::Stream, script::hint::Hint};
+use engine::{base::Text, client::Stream, script::hint::Hint};
 use std::{ops::Range, rc::Rc};
 use yew::prelude::*;
 
@@ -55,12 +55,12 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
 
 /// Suggests the command that was probably meant. A click runs it.
 fn instead(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
-    let typed = Msg::Type(line.block.terminal, line.text.clone());
+    let typed = Msg::Type(line.block.terminal, line.text.to_string());
     let onclick = on.reform(move |_| typed.clone());
     html! {
         <div class="line note">
             { words.terminal.did_you_mean }{ " " }
-            <button {onclick}><code translate="no">{ &line.text }</code></button>
+            <button {onclick}><code translate="no">{ &*line.text }</code></button>
         </div>
     }
 }
@@ -72,7 +72,7 @@ fn line_text(
     seek: Option<Html>,
     way: &dyn Fn(&'static str) -> Option<Html>,
 ) -> Html {
-    let text = line.text.as_str();
+    let text = &*line.text;
     match &line.kind {
         LineKind::Command { mistake } => html! {
             <div class="line command">
@@ -90,7 +90,7 @@ fn line_text(
             </div>
         },
         LineKind::Output => {
-            html! { <div class="line output" translate="no">{ printed(&words.engine(text)) }</div> }
+            html! { <div class="line output" translate="no">{ printed(&words.engine(&line.text)) }</div> }
         }
         LineKind::Note(news) => html! {
             <div class="line note">{ crate::timeline::say(words, news) }</div>
@@ -103,20 +103,21 @@ fn line_text(
             streams(words, parts, *exit, way(words.terminal.became))
         }
         LineKind::Error => html! {
-            <div class="line error" translate="no">{ printed(&words.engine(text)) }</div>
+            <div class="line error" translate="no">{ printed(&words.engine(&line.text)) }</div>
         },
     }
 }
 
 /// What etcdctl wrote, with a style for each stream. Its own log is folded. If it failed, the exit code follows, with a link to
 /// the reason.
-fn streams(words: Words, parts: &[(Stream, String)], exit: u8, why: Option<Html>) -> Html {
+fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) -> Html {
     let rows = parts.iter().map(|(stream, text)| {
+        let text = words.engine(text);
         let text = text.trim_end_matches('\n');
         match stream {
             Stream::Out => html! { <div class="stdout">{ without_flags(words, text) }</div> },
             Stream::Err => html! { <div class="stderr">{ printed(text) }</div> },
-            Stream::Lab => html! { <div class="aside">{ printed(&words.engine(text)) }</div> },
+            Stream::Lab => html! { <div class="aside">{ printed(text) }</div> },
             Stream::Log => html! {
                 { folded(words.terminal.client_log, text) }
             },

@@ -26,7 +26,7 @@ impl Words {
 
     /// Says a reason.
     pub fn fact(&self, fact: &Fact) -> String {
-        quoted(&self.engine(&fact.to_string()))
+        quoted(&self.engine(fact))
     }
 
     /// Says what is being waited for.

@@ -12,7 +12,7 @@ pub mod words;
 
 use crate::explain::rule::Rule;
 use en::Groups;
-use engine::base::{MachineId, Name, Time};
+use engine::base::{MachineId, Name, Time, ToText};
 use phrases::Phrases;
 pub use rules::RuleText;
 use std::{
@@ -53,9 +53,9 @@ impl Words {
         Some(Words(Box::leak(Box::new(Language { code, groups, rules, phrases }))))
     }
 
-    /// Translates a text of the engine, as far as this language has phrases for it.
-    pub fn engine(&self, text: &str) -> String {
-        self.0.phrases.say(text)
+    /// Says a text or a value of the engine in this language.
+    pub fn engine(&self, text: &dyn ToText) -> String {
+        self.0.phrases.translate(&text.to_text())
     }
 
     /// Returns a rule's title and what the rule says.

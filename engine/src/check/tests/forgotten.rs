@@ -17,7 +17,9 @@ fn wipe(world: &mut World, checks: &mut Checks, member: MachineId) -> Vec<String
     let mut proofs = Vec::new();
     for action in actions {
         let moment = world.act(world.now(), action).expect("it can be done");
-        proofs.extend(checks.observe(world, 7, &moment).into_iter().map(|broken| broken.proof));
+        proofs.extend(
+            checks.observe(world, 7, &moment).into_iter().map(|broken| broken.proof.to_string()),
+        );
     }
     assert!(world.machine(member).is_some_and(|machine| machine.server.is_some()), "it runs");
     proofs
@@ -30,7 +32,7 @@ fn proof_of_something_else(world: &mut World, checks: &mut Checks, leader: Machi
     let moment = Moment { at: world.now(), cause: 2, event, traces: Box::default() };
     let found = checks.observe(world, 9, &moment);
     let found = found.into_iter().find(|broken| broken.property == Property::LeaderAppendOnly);
-    found.expect("an entry is gone").proof
+    found.expect("an entry is gone").proof.to_string()
 }
 
 #[test]
@@ -82,7 +84,7 @@ fn a_disk_is_named_where_it_would_have_kept_what_was_acknowledged() {
         let event = Event::Act { action: 9, request: None };
         let moment = Moment { at: world.now(), cause: 2, event, traces: Box::default() };
         let found = checks.observe(&world, 9, &moment);
-        proofs.extend(found.into_iter().map(|broken| broken.proof));
+        proofs.extend(found.into_iter().map(|broken| broken.proof.to_string()));
         let [proof] = &proofs[..] else { panic!("{proofs:?}") };
         assert_eq!(proof.contains("wiped at moment"), had_it, "{proof}");
     }

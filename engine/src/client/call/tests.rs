@@ -27,7 +27,7 @@ fn a_flag_that_only_3_6_has_is_unknown_and_called_so() {
     let told = |line: &str| {
         let args: Vec<Vec<u8>> = line.split(' ').map(Vec::from).collect();
         let Err(error) = Call::read(&args, None) else { panic!("3.5.16 has no such flag: {line}") };
-        (error.message, error.remedy.contains("3.6"))
+        (error.message.to_string(), error.remedy.contains("3.6"))
     };
     let unknown = |flag: &str| format!("unknown flag: --{flag}");
     assert_eq!(told("get a --min-mod-rev=2"), (unknown("min-mod-rev"), true));

@@ -24,7 +24,7 @@ use self::session::Session;
 use super::call::{Call, Show};
 use super::printed::{Printed, Stream};
 use super::task::{SESSION_TTL, Task};
-use crate::base::Time;
+use crate::base::{Text, Time};
 use crate::server::{Request, Response, Rules};
 
 /// Names a request or a timer within its program.
@@ -99,7 +99,7 @@ struct Out<'a> {
 }
 
 impl Out<'_> {
-    fn put(&mut self, stream: Stream, text: impl Into<String>) {
+    fn put(&mut self, stream: Stream, text: impl Into<Text>) {
         self.printed.put(stream, text);
     }
 

@@ -35,7 +35,7 @@ impl Service {
             Event::Failed(_) => effects.extend(self.begin_anew()),
             Event::Done if self.leaves => {}
             Event::Done => {
-                out.put(Stream::Lab, format!("{} is gone: its lease has expired\n", self.key()));
+                out.put(Stream::Lab, text!("{} is gone: its lease has expired", self.key()) + "\n");
                 effects.extend(self.begin_anew());
             }
             Event::Other => effects.extend(self.react(heard, out)),
@@ -53,7 +53,7 @@ impl Service {
             }
             Heard::Answer(Tag::Step, _) if self.leaves => out.end(0),
             Heard::Answer(Tag::Step, Ok(_)) => {
-                out.put(Stream::Lab, format!("{} is registered\n", self.key()));
+                out.put(Stream::Lab, text!("{} is registered", self.key()) + "\n");
                 Vec::new()
             }
             Heard::Answer(Tag::Step, Err(_)) => self.begin_anew(),

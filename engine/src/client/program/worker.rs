@@ -71,7 +71,7 @@ impl Worker {
             // the answer to the current write shows whether the write succeeded
             Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {}
             Event::Done => {
-                out.put(Stream::Lab, "my lease has expired, so I've lost my place\n");
+                out.put(Stream::Lab, text!("my lease has expired, so I've lost my place") + "\n");
                 effects.extend(self.begin_anew());
             }
             Event::Kept => {}
@@ -124,7 +124,10 @@ impl Worker {
                 self.found = kv
                     .map_or((0, 0), |kv| (number(&kv.value).unwrap_or_default(), kv.mod_revision));
                 let (there, fence) = (self.found.0, self.mutex.revision());
-                out.put(Stream::Lab, format!("locked at revision {fence}; {there} done so far\n"));
+                out.put(
+                    Stream::Lab,
+                    text!("locked at revision {}; {} done so far", fence, there) + "\n",
+                );
                 self.stage = WorkerStage::Works;
                 vec![ClientEffect::Wake(Tag::Step, self.takes)]
             }
@@ -170,7 +173,10 @@ impl Worker {
             Ok(Response::Txn(done)) => done.succeeded.then_some(done.header.revision),
             Ok(response) => Some(response.header().revision),
             Err(error) => {
-                out.put(Stream::Lab, format!("can't tell whether {number} was written: {error}\n"));
+                out.put(
+                    Stream::Lab,
+                    text!("can't tell whether {} was written: {}", number, error) + "\n",
+                );
                 return self.begin_anew();
             }
         };
@@ -178,10 +184,10 @@ impl Worker {
             Some(revision) => {
                 let (lock, read) = (self.name.clone(), self.found.1);
                 self.written = Some(Written { lock, number, read, revision });
-                out.put(Stream::Lab, format!("{number} is written\n"));
+                out.put(Stream::Lab, text!("{} is written", number) + "\n");
             }
             None => {
-                let message = format!("{number} is refused: the lock isn't mine any more\n");
+                let message = text!("{} is refused: the lock isn't mine any more", number) + "\n";
                 out.put(Stream::Lab, message);
             }
         }

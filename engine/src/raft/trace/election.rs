@@ -3,7 +3,6 @@
 use super::Level;
 use crate::base::{NodeId, Term};
 use crate::raft::{log::EntryId, message::MessageType};
-use std::fmt;
 
 /// Both sides of a vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -32,45 +31,34 @@ lines! {
     pub enum Election {
         /// The member hasn't heard from a leader during its election timeout of `drawn` ticks.
         ElectionTimeout { id: NodeId, lead: NodeId, elapsed: u32, drawn: u32 } = Ours
-            ("{id:x} heard nothing from leader {lead:x} for {elapsed} ticks"),
-        ElectionStarted { id: NodeId, term: Term } = Info ("{id:x} is starting a new election at term {term}"),
-        HupIgnoredByLeader { id: NodeId } = Debug ("{id:x} ignoring MsgHup because already leader"),
-        Unpromotable { id: NodeId } = Warn ("{id:x} is unpromotable and can not campaign"),
+            format!("{id:x} heard nothing from leader {lead:x} for {elapsed} ticks"),
+        ElectionStarted { id: NodeId, term: Term } = Info format!("{id:x} is starting a new election at term {term}"),
+        HupIgnoredByLeader { id: NodeId } = Debug format!("{id:x} ignoring MsgHup because already leader"),
+        Unpromotable { id: NodeId } = Warn format!("{id:x} is unpromotable and can not campaign"),
         /// The member has won the pre-vote, but in the meantime it's no longer allowed to become leader.
-        UnpromotableCampaign { id: NodeId } = Warn ("{id:x} is unpromotable; campaign() should have been called"),
+        UnpromotableCampaign { id: NodeId } = Warn format!("{id:x} is unpromotable; campaign() should have been called"),
         CampaignHeldByConfChange { id: NodeId, term: Term } = Warn
-            ("{id:x} cannot campaign at term {term} since there are still pending configuration changes to apply"),
-        VoteRequested { id: NodeId, last: EntryId, kind: MessageType, to: NodeId, term: Term } = Info { |f| {
+            format!("{id:x} cannot campaign at term {term} since there are still pending configuration changes to apply"),
+        VoteRequested { id: NodeId, last: EntryId, kind: MessageType, to: NodeId, term: Term } = Info {
             let EntryId { term: lt, index } = last;
-            write!(
-                f,
-                "{id:x} [logterm: {lt}, index: {index}] sent {kind} request to {to:x} at term {term}"
-            )
-        } },
-        VoteIgnored { ballot: Ballot, remaining: u32 } = Info { |f| {
-            write_ballot(f, ballot, "ignored", "from")?;
-                write!(f, ": lease is not expired (remaining ticks: {remaining})")
-        } },
-        VoteCast { ballot: Ballot } = Info { |f| write_ballot(f, ballot, "cast", "for") },
-        VoteRejected { ballot: Ballot } = Info { |f| write_ballot(f, ballot, "rejected", "from") },
-        VoteReceived { id: NodeId, kind: MessageType, from: NodeId, term: Term, granted: bool } = Info { |f| {
+            format!("{id:x} [logterm: {lt}, index: {index}] sent {kind} request to {to:x} at term {term}")
+        },
+        VoteIgnored { ballot: Ballot, remaining: u32 } = Info
+            format!("{}: lease is not expired (remaining ticks: {remaining})", vote(ballot, "ignored", "from")),
+        VoteCast { ballot: Ballot } = Info vote(ballot, "cast", "for"),
+        VoteRejected { ballot: Ballot } = Info vote(ballot, "rejected", "from"),
+        VoteReceived { id: NodeId, kind: MessageType, from: NodeId, term: Term, granted: bool } = Info {
             let word = if *granted { "" } else { " rejection" };
-                write!(f, "{id:x} received {kind}{word} from {from:x} at term {term}")
-        } },
+            format!("{id:x} received {kind}{word} from {from:x} at term {term}")
+        },
         VoteTally { id: NodeId, kind: MessageType, granted: u64, rejected: u64 } = Info
-            ("{id:x} has received {granted} {kind} votes and {rejected} vote rejections"),
+            format!("{id:x} has received {granted} {kind} votes and {rejected} vote rejections"),
     }
 }
 
-fn write_ballot(
-    f: &mut fmt::Formatter<'_>,
-    ballot: &Ballot,
-    verb: &str,
-    preposition: &str,
-) -> fmt::Result {
+fn vote(ballot: &Ballot, verb: &str, preposition: &str) -> String {
     let Ballot { id, last, vote, kind, from, theirs, term, .. } = ballot;
-    write!(
-        f,
+    format!(
         "{id:x} [logterm: {}, index: {}, vote: {vote:x}] {verb} {kind} {preposition} {from:x} \
          [logterm: {}, index: {}] at term {term}",
         last.term, last.index, theirs.term, theirs.index

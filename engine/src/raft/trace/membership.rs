@@ -12,15 +12,15 @@ lines! {
     /// One decision of one member, `id`.
     #[derive(Clone, PartialEq, Eq, Debug)]
     pub enum Membership {
-        SwitchedConfig { id: NodeId, config: Box<GroupConfig> } = Info ("{id:x} switched to configuration {config}"),
-        ConfChangeIgnored { id: NodeId, change: Box<ConfChangeV2>, config: Box<GroupConfig>, why: ChangeRefused } = Info { |f| {
+        SwitchedConfig { id: NodeId, config: Box<GroupConfig> } = Info format!("{id:x} switched to configuration {config}"),
+        ConfChangeIgnored { id: NodeId, change: Box<ConfChangeV2>, config: Box<GroupConfig>, why: ChangeRefused } = Info {
             let change = describe::conf_change(change);
-                write!(f, "{id:x} ignoring conf change {change} at config {config}: {why}")
-        } },
+            format!("{id:x} ignoring conf change {change} at config {config}: {why}")
+        },
         LeavingJoint { config: Box<GroupConfig> } = Info
-            ("initiating automatic transition out of joint configuration {config}"),
+            format!("initiating automatic transition out of joint configuration {config}"),
         NotLeavingJoint { config: Box<GroupConfig>, error: RaftError } = Debug
-            ("not initiating automatic transition out of joint configuration {config}: {error}"),
+            format!("not initiating automatic transition out of joint configuration {config}: {error}"),
     }
 }
 

@@ -6,13 +6,13 @@
 //! [`Trace::level`]. A trace never influences the state.
 
 /// Declares decisions like [`decisions!`], with the level at which etcd's raft logs each of them, as in
-/// `= Info ("…")`. `Ours` marks the decisions that etcd doesn't log.
+/// `= Info format!("…")`. `Ours` marks the decisions that etcd doesn't log.
 macro_rules! lines {
     (
         $(#[$attribute:meta])*
         pub enum $name:ident { $(
             $(#[$of_variant:meta])*
-            $variant:ident $({ $($fields:tt)* })? = $level:ident $said:tt
+            $variant:ident $({ $($fields:tt)* })? = $level:ident $said:expr
         ),* $(,)? }
     ) => {
         $crate::base::decisions! {

@@ -8,18 +8,18 @@ lines! {
     /// One decision of one member, `id`.
     #[derive(Clone, PartialEq, Eq, Debug)]
     pub enum Proposal {
-        ProposalWithoutLeader { id: NodeId, term: Term } = Info ("{id:x} no leader at term {term}; dropping proposal"),
+        ProposalWithoutLeader { id: NodeId, term: Term } = Info format!("{id:x} no leader at term {term}; dropping proposal"),
         ForwardingDisabled { id: NodeId, lead: NodeId, term: Term } = Info
-            ("{id:x} not forwarding to leader {lead:x} at term {term}; dropping proposal"),
+            format!("{id:x} not forwarding to leader {lead:x} at term {term}; dropping proposal"),
         /// A follower passes proposals on to the leader.
         ProposalForwarded { id: NodeId, lead: NodeId, count: u64 } = Ours
-            ("{id:x} passed {count} proposals on to leader {lead:x}"),
+            format!("{id:x} passed {count} proposals on to leader {lead:x}"),
         ProposalDuringTransfer { id: NodeId, term: Term, to: NodeId } = Debug
-            ("{id:x} [term {term}] transfer leadership to {to:x} is in progress; dropping proposal"),
+            format!("{id:x} [term {term}] transfer leadership to {to:x} is in progress; dropping proposal"),
         UncommittedTooLarge { id: NodeId } = Warn
-            ("{id:x} appending new entries to log would exceed uncommitted entry size limit; dropping proposal"),
+            format!("{id:x} appending new entries to log would exceed uncommitted entry size limit; dropping proposal"),
         /// A leader appends entries to its own log.
         EntriesAppended { id: NodeId, first: Index, last: Index } = Ours
-            ("{id:x} appended entries [{first}, {last}] to its log"),
+            format!("{id:x} appended entries [{first}, {last}] to its log"),
     }
 }

@@ -9,45 +9,38 @@ lines! {
     /// One decision of one member, `id`.
     #[derive(Clone, PartialEq, Eq, Debug)]
     pub enum Role {
-        NewRaft { id: NodeId, peers: Vec<NodeId>, term: Term, commit: Index, applied: Index, last: EntryId } = Info { |f| {
+        NewRaft { id: NodeId, peers: Vec<NodeId>, term: Term, commit: Index, applied: Index, last: EntryId } = Info {
             let EntryId { term: lt, index } = last;
             let peers: Vec<String> = peers.iter().map(|peer| format!("{peer:x}")).collect();
-                write!(
-                    f,
-                    "newRaft {id:x} [peers: [{}], term: {term}, commit: {commit}, applied: {applied}, lastindex: {index}, lastterm: {lt}]",
-                    peers.join(",")
-                )
-        } },
-        BecameFollower { id: NodeId, term: Term } = Info ("{id:x} became follower at term {term}"),
-        BecamePreCandidate { id: NodeId, term: Term } = Info ("{id:x} became pre-candidate at term {term}"),
-        BecameCandidate { id: NodeId, term: Term } = Info ("{id:x} became candidate at term {term}"),
-        BecameLeader { id: NodeId, term: Term } = Info ("{id:x} became leader at term {term}"),
+            format!("newRaft {id:x} [peers: [{}], term: {term}, commit: {commit}, applied: {applied}, lastindex: {index}, \
+                lastterm: {lt}]", peers.join(","))
+        },
+        BecameFollower { id: NodeId, term: Term } = Info format!("{id:x} became follower at term {term}"),
+        BecamePreCandidate { id: NodeId, term: Term } = Info format!("{id:x} became pre-candidate at term {term}"),
+        BecameCandidate { id: NodeId, term: Term } = Info format!("{id:x} became candidate at term {term}"),
+        BecameLeader { id: NodeId, term: Term } = Info format!("{id:x} became leader at term {term}"),
         HigherTerm { id: NodeId, term: Term, kind: MessageType, from: NodeId, theirs: Term } = Info
-            ("{id:x} [term: {term}] received a {kind} message with higher term from {from:x} [term: {theirs}]"),
+            format!("{id:x} [term: {term}] received a {kind} message with higher term from {from:x} [term: {theirs}]"),
         LowerTerm { id: NodeId, term: Term, kind: MessageType, from: NodeId, theirs: Term } = Info
-            ("{id:x} [term: {term}] ignored a {kind} message with lower term from {from:x} [term: {theirs}]"),
+            format!("{id:x} [term: {term}] ignored a {kind} message with lower term from {from:x} [term: {theirs}]"),
         /// An old leader gets an answer with the current term, which makes it step down.
         OldLeaderAnswered { id: NodeId, term: Term, from: NodeId, theirs: Term } = Ours
-            ("{id:x} [term: {term}] told {from:x} [term: {theirs}] that its term is over"),
+            format!("{id:x} [term: {term}] told {from:x} [term: {theirs}] that its term is over"),
         /// The first message from a new leader has arrived.
-        LeaderFollowed { id: NodeId, lead: NodeId, term: Term } = Ours ("{id:x} follows leader {lead:x} at term {term}"),
+        LeaderFollowed { id: NodeId, lead: NodeId, term: Term } = Ours format!("{id:x} follows leader {lead:x} at term {term}"),
         LeaderForgotten { id: NodeId, lead: NodeId, term: Term } = Info
-            ("{id:x} forgetting leader {lead:x} at term {term}"),
-        ForgetLeaderIgnored = Error ("ignoring MsgForgetLeader due to ReadOnlyLeaseBased"),
+            format!("{id:x} forgetting leader {lead:x} at term {term}"),
+        ForgetLeaderIgnored = Error "ignoring MsgForgetLeader due to ReadOnlyLeaseBased",
         /// A leader checks which members have answered since the last check.
-        QuorumChecked { id: NodeId, active: Vec<(NodeId, bool)> } = Ours { |f| {
+        QuorumChecked { id: NodeId, active: Vec<(NodeId, bool)> } = Ours {
             let heard: Vec<String> = active
                     .iter()
                     .filter(|(_, a)| *a)
                     .map(|(peer, _)| format!("{peer:x}"))
                     .collect();
-                write!(
-                    f,
-                    "{id:x} checked its quorum: heard from [{}] of {}",
-                    heard.join(","),
-                    active.len()
-                )
-        } },
-        SteppedDown { id: NodeId } = Warn ("{id:x} stepped down to follower since quorum is not active"),
+            format!("{id:x} checked its quorum: heard from [{}] of {}", heard.join(","),
+                    active.len())
+        },
+        SteppedDown { id: NodeId } = Warn format!("{id:x} stepped down to follower since quorum is not active"),
     }
 }

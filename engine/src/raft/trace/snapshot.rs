@@ -9,35 +9,34 @@ lines! {
     /// One decision of one member, `id`.
     #[derive(Clone, PartialEq, Eq, Debug)]
     pub enum Snapshot {
-        SnapshotToInactive { to: NodeId } = Debug ("ignore sending snapshot to {to:x} since it is not recently active"),
+        SnapshotToInactive { to: NodeId } = Debug format!("ignore sending snapshot to {to:x} since it is not recently active"),
         SnapshotUnavailable { id: NodeId, to: NodeId } = Debug
-            ("{id:x} failed to send snapshot to {to:x} because snapshot is temporarily unavailable"),
+            format!("{id:x} failed to send snapshot to {to:x} because snapshot is temporarily unavailable"),
         SnapshotSent { id: NodeId, first: Index, commit: Index, snapshot: EntryId, to: NodeId, progress: Box<ProgressBrief> } = Debug
-            ("{id:x} [firstindex: {first}, commit: {commit}] sent snapshot{} to {to:x} [{progress}]", at(snapshot)),
+            format!("{id:x} [firstindex: {first}, commit: {commit}] sent snapshot{} to {to:x} [{progress}]", at(snapshot)),
         ReplicationPaused { id: NodeId, to: NodeId, progress: Box<ProgressBrief> } = Debug
-            ("{id:x} paused sending replication messages to {to:x} [{progress}]"),
+            format!("{id:x} paused sending replication messages to {to:x} [{progress}]"),
         SnapshotNotNeeded { id: NodeId, to: NodeId, progress: Box<ProgressBrief> } = Debug
-            ("{id:x} recovered from needing snapshot, resumed sending replication messages to {to:x} [{progress}]"),
-        SnapshotReported { id: NodeId, to: NodeId, failed: bool, progress: Box<ProgressBrief> } = Debug { |f| {
+            format!("{id:x} recovered from needing snapshot, resumed sending replication messages to {to:x} [{progress}]"),
+        SnapshotReported { id: NodeId, to: NodeId, failed: bool, progress: Box<ProgressBrief> } = Debug {
             let word = if *failed { "failed" } else { "succeeded" };
-                write!(
-                    f,
-                    "{id:x} snapshot {word}, resumed sending replication messages to {to:x} [{progress}]"
-                )
-        } },
-        SnapshotHandled { id: NodeId, commit: Index, snapshot: EntryId, restored: bool } = Info { |f| {
+            format!("{id:x} snapshot {word}, resumed sending replication messages to {to:x} [{progress}]")
+        },
+        SnapshotHandled { id: NodeId, commit: Index, snapshot: EntryId, restored: bool } = Info {
             let word = if *restored { "restored" } else { "ignored" };
-                write!(f, "{id:x} [commit: {commit}] {word} snapshot {}", at(snapshot))
-        } },
-        SnapshotAsLeader { id: NodeId } = Warn ("{id:x} attempted to restore snapshot as leader; should never happen"),
+            format!("{id:x} [commit: {commit}] {word} snapshot {}", at(snapshot))
+        },
+        SnapshotAsLeader { id: NodeId } = Warn format!("{id:x} attempted to restore snapshot as leader; should never happen"),
         SnapshotWithoutUs { id: NodeId, state: ConfState } = Warn
-            ("{id:x} attempted to restore snapshot but it is not in the ConfState {}; should never happen", bare(state)),
+            format!("{id:x} attempted to restore snapshot but it is not in the ConfState {}; should never happen", bare(state)),
         FastForwarded { id: NodeId, commit: Index, last: EntryId, snapshot: EntryId } = Info
-            ("{id:x} [commit: {commit}, lastindex: {}, lastterm: {}] fast-forwarded commit to snapshot {}", last.index, last.term, at(snapshot)),
+            format!("{id:x} [commit: {commit}, lastindex: {}, lastterm: {}] fast-forwarded commit to snapshot {}",
+                last.index, last.term, at(snapshot)),
         RestoreStarted { log: String, snapshot: EntryId } = Info
-            ("log [{log}] starts to restore snapshot {}", at(snapshot)),
+            format!("log [{log}] starts to restore snapshot {}", at(snapshot)),
         Restored { id: NodeId, commit: Index, last: EntryId, snapshot: EntryId } = Info
-            ("{id:x} [commit: {commit}, lastindex: {}, lastterm: {}] restored snapshot {}", last.index, last.term, at(snapshot)),
+            format!("{id:x} [commit: {commit}, lastindex: {}, lastterm: {}] restored snapshot {}",
+                last.index, last.term, at(snapshot)),
     }
 }
 

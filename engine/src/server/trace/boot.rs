@@ -15,16 +15,17 @@ decisions! {
     #[derive(Clone, PartialEq, Debug)]
     pub enum Boot {
         /// The process started for the first time.
-        Booted { members: u64 } = ("starting a new member of a cluster of {members}"),
+        Booted { members: u64 } = text!("starting a new member of a cluster of {}", members),
         /// The process started from its disk. `learner` is true if the snapshot says that the member doesn't vote. The log may
         /// say otherwise, but it hasn't been applied yet.
         Restarted { term: Term, commit: Index, last: Index, learner: bool, from: Option<Recovered> } =
-            ("restarting local member from WAL: term {term}, commit {commit}, last {last}"),
+            text!("restarting local member from WAL: term {}, commit {}, last {}", term, commit, last),
         /// The process started from its disk, and is now the only member. `dropped` entries weren't known to be committed, and
         /// `removed` other members were removed.
         ForcedAlone { term: Term, commit: Index, dropped: u64, removed: u64, from: Option<Recovered> } =
-            ("forcing restart member: term {term}, commit {commit}; {dropped} uncommitted entries are discarded, and {removed} other members removed"),
+            text!("forcing restart member: term {}, commit {}; {} uncommitted entries are discarded, and {} other members \
+                removed", term, commit, dropped, removed),
         /// The process started to join an existing cluster.
-        Joining = ("starting a new member of an existing cluster"),
+        Joining = text!("starting a new member of an existing cluster"),
     }
 }

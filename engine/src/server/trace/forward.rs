@@ -8,21 +8,21 @@ decisions! {
     #[derive(Clone, PartialEq, Debug)]
     pub enum Forward {
         /// A request was forwarded to the leader.
-        Forwarded { request_id: u64, to: NodeId } = ("forwarded request {request_id:x} to leader {to:x}"),
+        Forwarded { request_id: u64, to: NodeId } = format!("forwarded request {request_id:x} to leader {to:x}"),
         /// A request has to be forwarded, but there's no leader.
-        ForwardWaits { request_id: u64 } = ("request {request_id:x} waits: no leader to forward it to"),
+        ForwardWaits { request_id: u64 } = format!("request {request_id:x} waits: no leader to forward it to"),
         /// No answer came within 500 ms, so the request is forwarded again.
         ForwardRetried { request_id: u64, to: NodeId } =
-            ("waiting for the leader's answer took too long, forwarding request {request_id:x} to {to:x} again"),
+            format!("waiting for the leader's answer took too long, forwarding request {request_id:x} to {to:x} again"),
         /// The member that received a forwarded request has answered.
-        ForwardAnswered { request_id: u64, from: NodeId, error: Option<RpcError> } = { |f| match error {
-            None => write!(f, "{from:x} answered the forwarded request {request_id:x}"),
-            Some(error) => write!(f, "{from:x} refused the forwarded request {request_id:x}: {error}"),
-        } },
+        ForwardAnswered { request_id: u64, from: NodeId, error: Option<RpcError> } = match error {
+            None => format!("{from:x} answered the forwarded request {request_id:x}"),
+            Some(error) => format!("{from:x} refused the forwarded request {request_id:x}: {error}"),
+        },
         /// The leader changed while forwarded requests were waiting for its answer.
         ForwardFailedLeaderChanged { requests: u64 } =
-            ("leader changed while {requests} forwarded request(s) waited for its answer"),
+            format!("leader changed while {requests} forwarded request(s) waited for its answer"),
         /// A forwarded request has timed out or was cancelled.
-        ForwardGivenUp { request_id: u64 } = ("forwarded request {request_id:x} timed out"),
+        ForwardGivenUp { request_id: u64 } = format!("forwarded request {request_id:x} timed out"),
     }
 }

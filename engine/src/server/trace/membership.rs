@@ -23,19 +23,21 @@ decisions! {
     pub enum Membership {
         /// A membership change was proposed to raft with this ID.
         ConfChangeProposed { request_id: u64, kind: ConfChangeType, member: NodeId } =
-            ("proposed {kind:?} {member:x} as request {request_id:x}"),
+            format!("proposed {kind:?} {member:x} as request {request_id:x}"),
         /// A change of several members was proposed to raft from outside.
         ConfChangeV2Proposed { change: Box<ConfChangeV2> } =
-            ("proposed a configuration change of {} member(s), {:?}", change.changes.len(), change.transition),
+            format!("proposed a configuration change of {} member(s), {:?}", change.changes.len(), change.transition),
         /// The change was refused because the started members would no longer form a quorum.
         NotEnoughStarted { action: MemberRequest, member: NodeId, started: u64, quorum: u64 } =
-            ("rejecting the change of member {member:x}; started member will be less than quorum: {started} of {quorum}"),
+            format!("rejecting the change of member {member:x}; started member will be less than quorum: {started} of {quorum}"),
         /// The change was refused because this member hasn't been connected to enough others for long enough.
         Unhealthy { action: MemberRequest, member: NodeId, active: u64, needed: u64 } =
-            ("rejecting the change of member {member:x}; local member has not been connected to all peers, reconfigure breaks active quorum: {active} of {needed}"),
+            format!("rejecting the change of member {member:x}; local member has not been connected to all peers, reconfigure \
+                breaks active quorum: {active} of {needed}"),
         /// How much of the leader's log a learner has before its promotion. Nine tenths are enough.
         LearnerMeasured { member: NodeId, matched: Index, leader: Index, ready: bool } =
-            ("learner {member:x} has {matched} of the leader's {leader} entries: {}", if *ready { "ready" } else { "not ready" }),
+            format!("learner {member:x} has {matched} of the leader's {leader} entries: {}",
+                if *ready { "ready" } else { "not ready" }),
         /// A committed membership change was applied. `asked` is true if a client of this member is waiting for it.
         AppliedConfChange {
             index: Index,
@@ -44,37 +46,31 @@ decisions! {
             peer_urls: Vec<String>,
             promoted: bool,
             asked: bool,
-        } = { |f| {
-            write!(f, "applied a configuration change at {index}: member {member:x} ")?;
-                f.write_str(match kind {
-                    ConfChangeType::AddNode if *promoted => "promoted",
-                    ConfChangeType::AddNode => "added",
-                    ConfChangeType::AddLearnerNode => "added as learner",
-                    ConfChangeType::RemoveNode => "removed",
-                    ConfChangeType::UpdateNode => "updated",
-                })
-        } },
+        } = format!("applied a configuration change at {index}: member {member:x} {}", match kind {
+            ConfChangeType::AddNode if *promoted => "promoted",
+            ConfChangeType::AddNode => "added",
+            ConfChangeType::AddLearnerNode => "added as learner",
+            ConfChangeType::RemoveNode => "removed",
+            ConfChangeType::UpdateNode => "updated",
+        }),
         /// A committed membership change is no longer valid.
         ConfChangeInvalid { index: Index, member: NodeId, error: RpcError } =
-            ("Validation on configuration change failed at {index}, member {member:x}: {error}"),
+            format!("Validation on configuration change failed at {index}, member {member:x}: {error}"),
         /// A committed change of several members was applied.
         AppliedConfChangeV2 { index: Index, config: Box<GroupConfig> } =
-            ("applied a configuration change at {index}: {config}"),
+            format!("applied a configuration change at {index}: {config}"),
         /// A committed change of several members was ignored, because raft can't apply it or because it would bring back a
         /// removed member.
-        ConfChangeV2Rejected { index: Index, error: Option<ConfChangeError> } = { |f| {
-            write!(f, "skipped the configuration change at {index}: ")?;
-            match error {
-                Some(error) => write!(f, "{error}"),
-                None => f.write_str("it names a member that was removed"),
-            }
-        } },
+        ConfChangeV2Rejected { index: Index, error: Option<ConfChangeError> } = match error {
+            Some(error) => format!("skipped the configuration change at {index}: {error}"),
+            None => format!("skipped the configuration change at {index}: it names a member that was removed"),
+        },
         /// This member was removed from the cluster. It stops a second later.
-        RemovedSelf { index: Index } = ("this member is removed by the configuration change at {index}; stopping"),
+        RemovedSelf { index: Index } = format!("this member is removed by the configuration change at {index}; stopping"),
         /// A message from a removed member was rejected, and that member is informed.
         RejectedRemoved { from: NodeId, kind: MessageType } =
-            ("rejected Raft message from removed member {from:x}: {kind}"),
+            format!("rejected Raft message from removed member {from:x}: {kind}"),
         /// A peer reported that this member was removed.
-        ToldRemoved { from: NodeId } = ("{from:x} says: the member has been permanently removed from the cluster"),
+        ToldRemoved { from: NodeId } = format!("{from:x} says: the member has been permanently removed from the cluster"),
     }
 }

@@ -33,19 +33,19 @@ decisions! {
     #[derive(Clone, PartialEq, Debug)]
     pub enum Propose {
         /// The request was refused.
-        Refused { error: RpcError } = ("request refused: {error}"),
+        Refused { error: RpcError } = format!("request refused: {error}"),
         /// A write was proposed to raft with this ID.
-        Proposed { request_id: u64, bytes: u64 } = ("proposed request {request_id:x} ({bytes} bytes)"),
+        Proposed { request_id: u64, bytes: u64 } = format!("proposed request {request_id:x} ({bytes} bytes)"),
         /// A write is waiting, because raft accepts no proposals without a leader.
-        ProposalWaits { request_id: u64 } = ("request {request_id:x} waits: no leader to propose to"),
+        ProposalWaits { request_id: u64 } = format!("request {request_id:x} waits: no leader to propose to"),
         /// The client's deadline passed before there was a leader, so the write won't be proposed.
-        ProposalLeft { request_id: u64 } = ("request {request_id:x} is dropped before it's proposed, because its \
+        ProposalLeft { request_id: u64 } = format!("request {request_id:x} is dropped before it's proposed, because its \
             client has stopped waiting"),
         /// The client no longer waits for a write that is under way. The write may still be applied.
         ProposalForsaken { request_id: u64 } =
-            ("request {request_id:x} is still on its way, but its client has stopped waiting"),
+            format!("request {request_id:x} is still on its way, but its client has stopped waiting"),
         /// A write that was proposed at `since` has timed out.
         RequestTimedOut { request_id: u64, since: Time, why: TimeoutReason } =
-            ("request {request_id:x} ends: {}", why.error()),
+            format!("request {request_id:x} ends: {}", why.error()),
     }
 }

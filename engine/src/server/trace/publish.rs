@@ -9,27 +9,27 @@ decisions! {
     #[derive(Clone, PartialEq, Debug)]
     pub enum Publish {
         /// A client's request arrived before this process had published its name.
-        NotReadyToServe = ("not ready to serve client requests"),
+        NotReadyToServe = "not ready to serve client requests",
         /// The server's own proposal is waiting for a leader.
-        OwnWaits { request_id: u64, own: ServerRequest } = ("{own} waits for a leader as request {request_id:x}"),
+        OwnWaits { request_id: u64, own: ServerRequest } = format!("{own} waits for a leader as request {request_id:x}"),
         /// The server's own proposal was passed to raft.
-        OwnProposed { request_id: u64, own: ServerRequest } = ("{own} is proposed as request {request_id:x}"),
+        OwnProposed { request_id: u64, own: ServerRequest } = format!("{own} is proposed as request {request_id:x}"),
         /// The server's own proposal wasn't applied, because raft dropped it or because it timed out.
-        OwnTimedOut { request_id: u64, own: ServerRequest, since: Time, error: RpcError } = { |f| match own {
-            ServerRequest::Publish => write!(f, "failed to publish local member to cluster through raft: {error}"),
-            ServerRequest::Version(_) => write!(f, "failed to update cluster version: {error}"),
-            ServerRequest::Revoke(id) => write!(f, "failed to revoke lease {id:016x}: {error}"),
-            ServerRequest::Checkpoint { .. } => write!(f, "the time left on leases wasn't saved: {error}"),
-            ServerRequest::Compact { revision } => write!(f, "failed auto compaction at revision {revision}: {error}"),
-        } },
+        OwnTimedOut { request_id: u64, own: ServerRequest, since: Time, error: RpcError } = match own {
+            ServerRequest::Publish => format!("failed to publish local member to cluster through raft: {error}"),
+            ServerRequest::Version(_) => format!("failed to update cluster version: {error}"),
+            ServerRequest::Revoke(id) => format!("failed to revoke lease {id:016x}: {error}"),
+            ServerRequest::Checkpoint { .. } => format!("the time left on leases wasn't saved: {error}"),
+            ServerRequest::Compact { revision } => format!("failed auto compaction at revision {revision}: {error}"),
+        },
         /// Old revisions are being compacted, as this server had requested. `took` is the time since the request.
         AutoCompacted { revision: i64, took: Time } =
-            ("completed auto compaction at revision {revision}, took {took}"),
+            format!("completed auto compaction at revision {revision}, took {took}"),
         /// A member's name and client addresses were published.
         Published { index: Index, member: NodeId } =
-            ("published member {member:x} to cluster through raft at {index}"),
+            format!("published member {member:x} to cluster through raft at {index}"),
         /// This process has published its name and starts to serve clients, beginning with the `waiting` requests.
-        ReadyToServe { waiting: u64 } = ("ready to serve client requests"),
+        ReadyToServe { waiting: u64 } = "ready to serve client requests",
     }
 }
 

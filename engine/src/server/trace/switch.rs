@@ -8,8 +8,8 @@ decisions! {
     #[derive(Clone, PartialEq, Debug)]
     pub enum Switch {
         /// A safety rule was switched on or off.
-        RuleSwitched { rule: Rule, on: bool } = ("rule {} is {}", rule.name(), if *on { "on" } else { "off" }),
+        RuleSwitched { rule: Rule, on: bool } = format!("rule {} is {}", rule.name(), if *on { "on" } else { "off" }),
         /// The way to serve linearizable reads was changed.
-        ReadModeSwitched { mode: ReadMode } = ("linearizable reads by {}", mode.name()),
+        ReadModeSwitched { mode: ReadMode } = format!("linearizable reads by {}", mode.name()),
     }
 }

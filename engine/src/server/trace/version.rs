@@ -14,17 +14,17 @@ decisions! {
             current: Option<ClusterVersion>,
             decided: Option<ClusterVersion>,
             unknown: Vec<Silent>,
-        } = { |f| match (current, decided) {
-            (None, Some(version)) => write!(f, "setting up initial cluster version using v2 API: {version}"),
-            (Some(current), Some(version)) => write!(f, "updating cluster version using v2 API from {current} to {version}"),
-            (_, None) => write!(f, "the versions of {} member(s) are not known", unknown.len()),
-        } },
+        } = match (current, decided) {
+            (None, Some(version)) => format!("setting up initial cluster version using v2 API: {version}"),
+            (Some(current), Some(version)) => format!("updating cluster version using v2 API from {current} to {version}"),
+            (_, None) => format!("the versions of {} member(s) are not known", unknown.len()),
+        },
         /// The entry at `index` sets the cluster version.
-        Set { index: Index, before: Option<ClusterVersion>, version: ClusterVersion } = { |f| match before {
-            None => write!(f, "set initial cluster version {version}"),
-            Some(before) => write!(f, "updated cluster version from {before} to {version}"),
-        } },
+        Set { index: Index, before: Option<ClusterVersion>, version: ClusterVersion } = match before {
+            None => format!("set initial cluster version {version}"),
+            Some(before) => format!("updated cluster version from {before} to {version}"),
+        },
         /// The version that this leader proposed is now in force.
-        Updated { version: ClusterVersion } = ("cluster version is updated to {version}"),
+        Updated { version: ClusterVersion } = format!("cluster version is updated to {version}"),
     }
 }

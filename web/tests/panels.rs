@@ -109,7 +109,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
     back.mark(typo, 0..3);
     back.answer(typo, LineKind::Error, "unknown command \"gte\"; did you mean get?", None);
     let parts = [(Stream::Log, "{}\n"), (Stream::Out, "[]\n"), (Stream::Err, "Error: no\n")];
-    let parts = parts.map(|(stream, text)| (stream, text.to_string())).to_vec();
+    let parts = parts.map(|(stream, text)| (stream, text.into())).to_vec();
     let listed = back.push(command(), "get x", Some(78));
     let printed = LineKind::Printed { parts, exit: 4 };
     back.answer(listed, printed, "[]\nError: no\n", Some(79));

@@ -43,34 +43,22 @@ impl Json {
 
     /// Returns a field, if this is an object.
     pub fn get(&self, name: &str) -> Option<&Json> {
-        match self {
-            Json::Object(fields) => fields.get(name),
-            _ => None,
-        }
+        pick!(self, Json::Object(fields) => fields)?.get(name)
     }
 
     /// Returns the text, if this is one.
     pub fn text(&self) -> Option<&str> {
-        match self {
-            Json::Text(text) => Some(text),
-            _ => None,
-        }
+        pick!(self, Json::Text(text) => text)
     }
 
     /// Returns the number, if this is one.
     pub fn number(&self) -> Option<u64> {
-        match self {
-            Json::Number(number) => Some(*number),
-            _ => None,
-        }
+        pick!(self, Json::Number(number) => *number)
     }
 
     /// Returns the list, if this is one.
     pub fn list(&self) -> Option<&[Json]> {
-        match self {
-            Json::List(list) => Some(list),
-            _ => None,
-        }
+        pick!(self, Json::List(list) => list)
     }
 }
 

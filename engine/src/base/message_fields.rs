@@ -9,10 +9,10 @@ use super::wire::{Fields, Value, WireError};
 /// # Errors
 /// [`WireError::WrongWireType`] if it has another type.
 pub fn number(name: &'static str, value: Value<'_>) -> Result<u64, WireError> {
-    match value {
-        Value::Varint(n) => Ok(n),
-        other => Err(WireError::WrongWireType { wire_type: other.wire_type(), field: name }),
-    }
+    let Value::Varint(n) = value else {
+        return Err(WireError::WrongWireType { wire_type: value.wire_type(), field: name });
+    };
+    Ok(n)
 }
 
 /// Returns the bytes of a field that has a length.
@@ -20,10 +20,10 @@ pub fn number(name: &'static str, value: Value<'_>) -> Result<u64, WireError> {
 /// # Errors
 /// [`WireError::WrongWireType`] if it's a number.
 pub fn bytes<'a>(name: &'static str, value: Value<'a>) -> Result<&'a [u8], WireError> {
-    match value {
-        Value::Bytes(bytes) => Ok(bytes),
-        other => Err(WireError::WrongWireType { wire_type: other.wire_type(), field: name }),
-    }
+    let Value::Bytes(bytes) = value else {
+        return Err(WireError::WrongWireType { wire_type: value.wire_type(), field: name });
+    };
+    Ok(bytes)
 }
 
 /// Implements a type of field: whether there's something to write, what to write, and how to read it.
@@ -140,9 +140,10 @@ impl WriteField for Vec<u64> {
 impl ReadField for Vec<u64> {
     /// Adds one number, or all of a packed list.
     fn take(&mut self, name: &'static str, value: Value<'_>) -> Result<(), WireError> {
-        match value {
-            Value::Bytes(packed) => self.extend(Fields::packed(packed)?),
-            value => self.push(number(name, value)?),
+        if let Value::Bytes(packed) = value {
+            self.extend(Fields::packed(packed)?);
+        } else {
+            self.push(number(name, value)?);
         }
         Ok(())
     }

@@ -11,6 +11,17 @@
 //! for code in which the size of the page counts more than speed. `decisions` gives the enums of decisions their names, and a
 //! `sink` collects the decisions.
 
+/// Like `matches!`, but returns values from the pattern: `pick!(event, Event::Tick { member } => member)`. Use it to look for one
+/// variant, because a `match` must name them all.
+macro_rules! pick {
+    ($value:expr, $pattern:pat $(if $guard:expr)? => $picked:expr) => {
+        match $value {
+            $pattern $(if $guard)? => Some($picked),
+            _ => None,
+        }
+    };
+}
+
 // first, because the other modules use its macros
 #[macro_use]
 pub mod text;

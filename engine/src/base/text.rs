@@ -11,7 +11,7 @@ use std::{borrow::Borrow, fmt, ops};
 /// A text in English, with the phrases and values that it was made of.
 #[derive(Clone, Default)]
 pub struct Text {
-    english: String,
+    english: Box<str>,
     /// `None` if the text is the same in every language.
     source: Option<Box<Source>>,
 }
@@ -84,13 +84,13 @@ impl Text {
     }
 
     fn made_of(source: Source) -> Text {
-        let english = source.write(&|phrase| phrase, &|text| text.english.clone());
-        Text { english, source: Some(Box::new(source)) }
+        let english = source.write(&|phrase| phrase, &|text| text.to_string());
+        Text { english: english.into(), source: Some(Box::new(source)) }
     }
 
     /// Returns the text in another language. In a translated phrase, `{}` is the next value and `{2}` is the second.
     pub fn translate(&self, translation: &dyn Fn(&'static str) -> &'static str) -> String {
-        let Some(source) = &self.source else { return self.english.clone() };
+        let Some(source) = &self.source else { return self.to_string() };
         let mut text = source.write(translation, &|text| text.translate(translation));
         // the source still has the line ends that `trim_line_end` removed
         let ends = |text: &str| text.len() - text.trim_end_matches('\n').len();
@@ -106,8 +106,8 @@ impl Text {
 
     /// Removes one line end from the end of the text.
     pub fn trim_line_end(mut self) -> Text {
-        if self.english.ends_with('\n') {
-            self.english.pop();
+        if let Some(line) = self.english.strip_suffix('\n') {
+            self.english = line.into();
         }
         self
     }
@@ -206,17 +206,22 @@ macro_rules! display_in_english {
         }
     };
 }
-display_in_english!(Text);
+
+impl fmt::Display for Text {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(self)
+    }
+}
 
 impl From<String> for Text {
     fn from(english: String) -> Text {
-        Text { english, source: None }
+        Text { english: english.into(), source: None }
     }
 }
 
 impl From<&str> for Text {
     fn from(english: &str) -> Text {
-        english.to_string().into()
+        Text { english: english.into(), source: None }
     }
 }
 
@@ -243,7 +248,7 @@ impl FromIterator<Text> for Text {
 /// Texts are compared and hashed by their English, so a digest doesn't depend on how a text was put together.
 impl<T: AsRef<str> + ?Sized> PartialEq<T> for Text {
     fn eq(&self, other: &T) -> bool {
-        self.english == other.as_ref()
+        *self.english == *other.as_ref()
     }
 }
 

@@ -154,7 +154,7 @@ impl Calm {
                 self.asks(at, id, term);
                 self.begins(at, server);
             }
-            _ => {}
+            Role::Follower | Role::Leader => {}
         }
         let machine = at.machine.id;
         let led = self.leads.get(&machine).map(|lead| lead.term);
@@ -187,11 +187,11 @@ impl Calm {
     /// Notes that a member asks for votes, or asks whether it would get them.
     fn asks(&mut self, at: &MemberView, id: NodeId, term: Term) {
         let moment = at.moment;
-        let told = match moment.event {
-            Event::Act { .. } => true,
-            Event::Deliver { kind: PacketKind::Raft(kind), .. } => kind == MessageType::TimeoutNow,
-            _ => false,
-        };
+        let told = matches!(
+            moment.event,
+            Event::Act { .. }
+                | Event::Deliver { kind: PacketKind::Raft(MessageType::TimeoutNow), .. }
+        );
         let first = self.asked.get_or_insert_with((term, id), || Some(moment.at));
         if told {
             *first = None;
@@ -252,27 +252,24 @@ impl Calm {
         use MessageType::{App, AppResp, Heartbeat, HeartbeatResp, Snap};
         let MemberView { machine, world, moment, .. } = *at;
         let (id, term, at) = (machine.id, server.term(), moment.at);
-        match kind {
-            AppResp | HeartbeatResp => {
-                if let Some(lead) = self.leads.get_mut(&id) {
-                    lead.heard.insert(from, lead.clock(at));
-                }
-            }
-            // The election timer was reset, so this was no message from an earlier term.
-            App | Heartbeat | Snap
-                if server.leader() == Some(from)
-                    && server.raft().raft.election_elapsed == 0
-                    && machine.keeps_time() =>
-            {
-                let (leader, incarnation) = (from, machine.incarnation);
-                let new = Follows { leader, term, incarnation, since: at, last: at };
-                let follows = self.follows.get_or_insert_with(id, || new.clone());
-                let same = (follows.leader, follows.term) == (leader, term)
-                    && follows.incarnation == incarnation
-                    && at.since(follows.last) < closely(world);
-                if same { follows.last = at } else { *follows = new }
-            }
-            _ => {}
+        if matches!(kind, AppResp | HeartbeatResp)
+            && let Some(lead) = self.leads.get_mut(&id)
+        {
+            lead.heard.insert(from, lead.clock(at));
+        }
+        // The election timer was reset, so this was no message from an earlier term.
+        if matches!(kind, App | Heartbeat | Snap)
+            && server.leader() == Some(from)
+            && server.raft().raft.election_elapsed == 0
+            && machine.keeps_time()
+        {
+            let (leader, incarnation) = (from, machine.incarnation);
+            let new = Follows { leader, term, incarnation, since: at, last: at };
+            let follows = self.follows.get_or_insert_with(id, || new.clone());
+            let same = (follows.leader, follows.term) == (leader, term)
+                && follows.incarnation == incarnation
+                && at.since(follows.last) < closely(world);
+            if same { follows.last = at } else { *follows = new }
         }
     }
 

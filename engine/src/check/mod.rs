@@ -273,11 +273,10 @@ fn may_sync(event: &Event) -> bool {
 
 /// Returns true if disks may have changed, or if a client may have got an answer.
 fn matters_to_disks(event: &Event) -> bool {
-    match event {
-        Event::Act { .. } | Event::DiskDone { .. } => true,
-        Event::Deliver { to, .. } => matches!(to, Peer::Client(_)),
-        _ => false,
-    }
+    matches!(
+        event,
+        Event::Act { .. } | Event::DiskDone { .. } | Event::Deliver { to: Peer::Client(_), .. }
+    )
 }
 
 #[cfg(test)]

@@ -65,19 +65,18 @@ impl Reads {
     /// Looks at what clients send and receive.
     #[inline(never)]
     pub fn observe(&mut self, world: &World, moment: &Moment, found: &mut Found) {
-        match moment.event {
-            Event::Act { request: Some((client, _)), .. } | Event::Load { client, .. } => {
-                self.begin(world, client);
-            }
-            Event::Deliver { to: Peer::Client(client), .. } => {
-                self.end(world, client, moment.at, found);
-                self.begin(world, client);
-            }
-            Event::Timeout { client, request } => {
-                self.open.remove(&(client, request));
-                self.begin(world, client);
-            }
-            _ => {}
+        if let Event::Deliver { to: Peer::Client(client), .. } = moment.event {
+            self.end(world, client, moment.at, found);
+        }
+        if let Event::Timeout { client, request } = moment.event {
+            self.open.remove(&(client, request));
+        }
+        if let Event::Act { request: Some((client, _)), .. }
+        | Event::Load { client, .. }
+        | Event::Deliver { to: Peer::Client(client), .. }
+        | Event::Timeout { client, .. } = moment.event
+        {
+            self.begin(world, client);
         }
     }
 

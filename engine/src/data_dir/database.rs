@@ -100,9 +100,9 @@ impl Database {
     pub fn read(file: &[u8]) -> Result<Database, Text> {
         let (db, sums) = split_sum(file);
         let sum = sums.map(|(there, ours)| there == ours);
-        let pages = bolt::read(db).map_err(|error| match error {
-            bolt::Error::NoMeta(error) => text!("page 0: {}", error),
-            error => error.to_text(),
+        let pages = bolt::read(db).map_err(|error| {
+            pick!(&error, bolt::Error::NoMeta(why) => text!("page 0: {}", why))
+                .unwrap_or(error.to_text())
         })?;
         let (page_size, count, in_use) = (pages.page_size, pages.pages, pages.in_use);
         let backend = Backend::from_file(pages);

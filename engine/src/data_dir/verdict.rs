@@ -77,11 +77,12 @@ fn check_entries<'a>(
     };
     let mut is_removed = newest.is_some_and(|snapshot| !is_in(snapshot));
     for entry in committed {
-        match EntryData::decode(entry).map_err(|error| format!("entry {}: {error}", entry.index))? {
-            EntryData::ConfChange(change) if change.node_id == me => {
-                is_removed = change.change_type == ConfChangeType::RemoveNode;
-            }
-            _ => {}
+        let data =
+            EntryData::decode(entry).map_err(|error| format!("entry {}: {error}", entry.index))?;
+        if let EntryData::ConfChange(change) = data
+            && change.node_id == me
+        {
+            is_removed = change.change_type == ConfChangeType::RemoveNode;
         }
     }
     match is_removed {

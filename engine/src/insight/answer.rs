@@ -95,10 +95,10 @@ pub fn questions(world: &World) -> Vec<Question> {
 pub fn answer(world: &World, question: &Question) -> Answer {
     match question {
         Question::Leader => leader::no_leader(world),
-        Question::Follows { member } => match standing(world, *member) {
-            Standing::Waits { answer, .. } => answer,
-            _ => Answer::default(),
-        },
+        Question::Follows { member } => {
+            pick!(standing(world, *member), Standing::Waits { answer, .. } => answer)
+                .unwrap_or_default()
+        }
         Question::Entry { leader, index } => (world.machine(*leader))
             .and_then(|machine| machine.server.as_ref())
             .map(|at| entry::uncommitted(world, at, *index))

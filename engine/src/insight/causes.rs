@@ -5,8 +5,7 @@
 use super::path::{StepKind, begun_at, follow};
 use crate::base::{MachineId, Time};
 use crate::raft::{self, message::MessageType, trace::Election, trace::Role};
-use crate::server;
-use crate::sim::{Event, Moment, MomentId, PacketKind, Peer, What, clock_after};
+use crate::sim::{Event, Moment, MomentId, PacketKind, Peer, clock_after};
 use crate::timeline::{Act, Timeline};
 
 /// One link of the chain.
@@ -51,28 +50,21 @@ pub fn causes(timeline: &Timeline, id: MomentId) -> Vec<Cause> {
 /// Returns the silence behind a member's timeout, and the moment of the action that caused the silence.
 fn silence(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<(Cause, MomentId)> {
     let Event::Tick { member } = moment.event else { return None };
-    let lost = moment.traces.iter().find_map(|trace| match &trace.what {
-        What::Server(server::Trace::Raft(raft::Trace::Election(Election::ElectionTimeout {
-            ..
-        }))) => Some(Patience::Follower),
-        What::Server(server::Trace::Raft(raft::Trace::Role(Role::SteppedDown { .. }))) => {
-            Some(Patience::Leader)
-        }
-        _ => None,
+    let lost = moment.traces.iter().find_map(|trace| {
+        let raft = trace.raft()?;
+        pick!(raft, raft::Trace::Election(Election::ElectionTimeout { .. }) => Timeout::Follower)
+            .or(pick!(raft, raft::Trace::Role(Role::SteppedDown { .. }) => Timeout::Leader))
     })?;
-    let told = |kind| match lost {
-        Patience::Follower => matches!(kind, MessageType::App | MessageType::Heartbeat),
-        Patience::Leader => matches!(kind, MessageType::AppResp | MessageType::HeartbeatResp),
+    let resets_timer = |kind| match lost {
+        Timeout::Follower => matches!(kind, MessageType::App | MessageType::Heartbeat),
+        Timeout::Leader => matches!(kind, MessageType::AppResp | MessageType::HeartbeatResp),
     };
     let first = id.saturating_sub(LOOKED_BACK);
     let (heard, of, sent) = (first..id).rev().find_map(|at| {
         let moment = timeline.moment(at)?;
-        match moment.event {
-            Event::Deliver {
-                from: Peer::Member(from), to, kind: PacketKind::Raft(kind), ..
-            } if to == Peer::Member(member) && told(kind) => Some((at, from, moment.cause)),
-            _ => None,
-        }
+        pick!(moment.event,
+            Event::Deliver { from: Peer::Member(from), to, kind: PacketKind::Raft(kind), .. }
+                if to == Peer::Member(member) && resets_timer(kind) => (at, from, moment.cause))
     })?;
     // messages in flight still arrived, so the action came after the last message was sent
     let acts = timeline.acts();
@@ -87,7 +79,7 @@ fn silence(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<(Cause,
 
 /// Whose timeout it was: a follower's election timeout, or a leader's quorum check.
 #[derive(Clone, Copy)]
-enum Patience {
+enum Timeout {
     Follower,
     Leader,
 }

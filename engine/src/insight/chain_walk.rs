@@ -1,6 +1,8 @@
 //! Follows a request that neither asks a quorum nor becomes an entry that changes the store. It walks along the causes of the
 //! answer, and shows the decision that says most at each moment.
 
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
 use super::path::{Begun, Followed, Path, Round};
 use super::read;
 use super::step::StepKind;

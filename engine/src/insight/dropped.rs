@@ -58,22 +58,20 @@ pub fn dropped(
 
 /// Returns the client request that became this write. `write` is the request ID from the member that received it.
 fn asker(timeline: &Timeline, write: u64, before: MomentId) -> Option<(ClientId, RequestId)> {
-    let takes_in = |trace: &Trace| match trace.what {
-        What::Server(server::Trace::Propose(
-            Propose::Proposed { request_id, .. } | Propose::ProposalWaits { request_id },
-        )) => request_id == write,
-        _ => false,
+    let takes_in = |trace: &Trace| {
+        matches!(trace.what,
+        What::Server(server::Trace::Propose(Propose::Proposed { request_id, .. } | Propose::ProposalWaits { request_id }))
+            if request_id == write)
     };
-    let from_client = |moment: &&Moment| match moment.event {
-        Event::Deliver { from: Peer::Client(_), kind: PacketKind::Request, .. } => {
-            moment.traces.iter().any(takes_in)
-        }
-        _ => false,
+    let from_client = |moment: &&Moment| {
+        matches!(moment.event,
+        Event::Deliver { from: Peer::Client(_), kind: PacketKind::Request, .. }
+            if moment.traces.iter().any(takes_in))
     };
     let taken_in = timeline.moments()[..=before as usize].iter().rev().find(from_client)?;
     let sent = timeline.moment(taken_in.cause)?;
-    sent.traces.iter().find_map(|trace| match trace.what {
-        What::Client(trace::Client::RequestSent { client, request, .. }) => Some((client, request)),
-        _ => None,
+    sent.traces.iter().find_map(|trace| {
+        pick!(trace.what,
+        What::Client(trace::Client::RequestSent { client, request, .. }) => (client, request))
     })
 }

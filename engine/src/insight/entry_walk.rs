@@ -1,6 +1,8 @@
 //! Follows a write step by step: from the client that sent it, or the lessor that ends a lease, into the log, onto the disks of a
 //! quorum, and into the store.
 
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
 use super::answer::{Answer, Question, answer};
 use super::fate::{PendingWrite, fate};
 use super::path::{Begun, Followed, Path, Round};
@@ -188,13 +190,10 @@ impl EntryWalk<'_> {
             }
             _ => {}
         }
-        let sent = moment.traces.iter().find_map(|trace| match trace.what {
+        let sent = moment.traces.iter().find_map(|trace| {
+            pick!(trace.what,
             What::Client(trace::Client::RequestSent { client: of, request, member })
-                if (of, request) == (client, number) =>
-            {
-                Some(member)
-            }
-            _ => None,
+                if (of, request) == (client, number) => member)
         });
         if let Some(member) = sent.filter(|_| self.trail.sent != id) {
             self.trail.step(id, self.trail.before(), StepKind::Connected { client, member });
@@ -258,11 +257,10 @@ impl EntryWalk<'_> {
     /// Returns the index of the entry with this request ID. A member that applied the entry knows it, or else a log has it.
     fn find(&self, from: MomentId, wanted: u64) -> Option<Index> {
         let timeline = self.trail.timeline;
-        let applied = |trace: &Trace| match trace.what {
-            What::Server(server::Trace::Apply(of::Apply::Applied {
-                index, request_id, ..
-            })) if request_id == wanted => Some(index),
-            _ => None,
+        let applied = |trace: &Trace| {
+            pick!(trace.what,
+            What::Server(server::Trace::Apply(of::Apply::Applied { index, request_id, .. }))
+                if request_id == wanted => index)
         };
         let moments = timeline.moments().get(from as usize..).unwrap_or_default();
         let known = moments.iter().flat_map(|moment| &moment.traces).find_map(applied);
@@ -429,27 +427,20 @@ impl EntryWalk<'_> {
 
 /// Returns the index of the entry that a leader appends at this moment, if it appends exactly one.
 fn appended(moment: &Moment, leader: MachineId) -> Option<Index> {
-    let mut all =
-        moment.traces.iter().filter(|trace| trace.member == leader).filter_map(
-            |trace| match &trace.what {
-                What::Server(server::Trace::Raft(raft::Trace::Proposal(
-                    Proposal::EntriesAppended { first, last, .. },
-                ))) => Some((*first, *last)),
-                _ => None,
-            },
-        );
+    let mut all = moment.traces.iter().filter(|trace| trace.member == leader).filter_map(|trace| {
+        pick!(trace.raft()?,
+                raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. })
+                    => (*first, *last))
+    });
     all.next().filter(|(first, last)| first == last && all.next().is_none()).map(|(first, _)| first)
 }
 
 /// Returns the leader that appends the entry with this index at this moment, if one does.
 fn appends(moment: &Moment, index: Index) -> Option<MachineId> {
-    moment.traces.iter().find_map(|trace| match &trace.what {
-        What::Server(server::Trace::Raft(raft::Trace::Proposal(Proposal::EntriesAppended {
-            first,
-            last,
-            ..
-        }))) if (*first..=*last).contains(&index) => Some(trace.member),
-        _ => None,
+    moment.traces.iter().find_map(|trace| {
+        pick!(trace.raft()?,
+        raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. })
+            if (*first..=*last).contains(&index) => trace.member)
     })
 }
 

@@ -103,9 +103,9 @@ pub(super) fn fate(timeline: &Timeline, asked: &PendingWrite<'_>) -> Option<Fate
         });
     }
     let brings = |message: &Message| message.entries.iter().any(is_it);
-    let flies = packets().any(|packet| match &packet.body {
-        Body::Raft(message) => brings(message),
-        _ => false,
+    let flies = packets().any(|packet| {
+        matches!(&packet.body,
+        Body::Raft(message) if brings(message))
     });
     let mut servers = world.machines().filter_map(|machine| machine.server.as_ref());
     // after an error, the client may send the write again

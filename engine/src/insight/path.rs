@@ -14,7 +14,8 @@ use crate::{
     raft::message::{Entry, Message, MessageType},
     server::{self, Request, codec::written_id},
     sim::{
-        Action, Body, ClientId, Moment, MomentId, Packet, PacketId, Peer, RequestId, What, World,
+        Action, Body, ClientId, Moment, MomentId, Packet, PacketId, Peer, RequestId, Trace, What,
+        World,
     },
     timeline::Timeline,
 };
@@ -136,38 +137,27 @@ fn asked(timeline: &Timeline, id: MomentId) -> Option<Begun> {
 
 /// Returns what a member did without a request.
 fn by_itself(id: MomentId, moment: &Moment) -> Option<Begun> {
-    let what = moment.traces.iter().find_map(|trace| match trace.what {
-        What::Server(server::Trace::Watch(server::trace::Watch::EventsSent {
-            revision, ..
-        })) => Some(Followed::Events { member: trace.member, revision }),
-        What::Server(server::Trace::Lease(lease::Trace::Expired { id: lease, .. })) => {
-            Some(Followed::Expiry { leader: trace.member, lease })
-        }
-        _ => None,
+    let what = moment.traces.iter().find_map(|Trace { member, what }| {
+        let What::Server(what) = what else { return None };
+        let events = pick!(*what, server::Trace::Watch(server::trace::Watch::EventsSent { revision, .. }) => revision);
+        let lease = pick!(*what, server::Trace::Lease(lease::Trace::Expired { id, .. }) => id);
+        let events = events.map(|revision| Followed::Events { member: *member, revision });
+        events.or(lease.map(|lease| Followed::Expiry { leader: *member, lease }))
     })?;
     Some(Begun { id, at: moment.at, what })
 }
 
 /// Returns true if the request asks a quorum and changes nothing.
 fn is_read(request: &Request) -> bool {
-    match request {
-        Request::Range(range) => !range.serializable,
-        Request::Txn(txn) => txn.is_read_only() && !txn.is_serializable(),
-        _ => false,
-    }
+    matches!(request, Request::Range(range) if !range.serializable)
+        || matches!(request, Request::Txn(txn) if txn.is_read_only() && !txn.is_serializable())
 }
 
 /// Returns true if the request becomes an entry that changes the store or its leases.
 fn is_write(request: &Request) -> bool {
-    match request {
-        Request::Txn(txn) => !txn.is_read_only(),
-        Request::Put(_)
-        | Request::DeleteRange(_)
-        | Request::Compact(_)
-        | Request::LeaseGrant(_)
-        | Request::LeaseRevoke(_) => true,
-        _ => false,
-    }
+    use Request::{Compact, DeleteRange, LeaseGrant, LeaseRevoke, Put, Txn};
+    matches!(request, Put(_) | DeleteRange(_) | Compact(_) | LeaseGrant(_) | LeaseRevoke(_))
+        || matches!(request, Txn(txn) if !txn.is_read_only())
 }
 
 /// Follows something from its start, and returns its path.
@@ -191,10 +181,8 @@ impl Path {
     }
 
     fn owns(&self, world: &World, packet: &Packet) -> bool {
-        let asker = match self.what {
-            Followed::Request { client, number, .. } => Some((Peer::Client(client), number)),
-            _ => None,
-        };
+        let asker = pick!(self.what,
+            Followed::Request { client, number, .. } => (Peer::Client(client), number));
         match &packet.body {
             Body::Request { id, .. } | Body::Say { id, .. } | Body::Window { id, .. } => {
                 asker == Some((packet.from, *id)) || self.round.passed(packet.from, *id)

@@ -135,10 +135,9 @@ fn in_the_log(world: &World, at: &EtcdServer, id: u64, answer: &mut Answer) {
 /// Adds what a read is waiting for that was passed on to the leader.
 fn passed_on(world: &World, member: NodeId, leader: NodeId, id: u64, answer: &mut Answer) {
     let [a, b] = [member, leader].map(|id| Peer::Member(world.machine_of(id).unwrap_or_default()));
-    let packet = world.packets().find(|packet| match packet.body {
-        Body::Request { id: of, .. } => (packet.from, packet.to, of) == (a, b, id),
-        Body::Reply { id: of, .. } => (packet.from, packet.to, of) == (b, a, id),
-        _ => false,
+    let packet = world.packets().find(|Packet { from, to, body, .. }| {
+        matches!(body, Body::Request { id: of, .. } if (*from, *to, *of) == (a, b, id))
+            || matches!(body, Body::Reply { id: of, .. } if (*from, *to, *of) == (b, a, id))
     });
     let ms = |packet: &Packet| packet.due.since(world.now()).us() / 1000;
     let why = match packet {

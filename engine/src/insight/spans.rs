@@ -172,30 +172,20 @@ impl Spans {
     }
 
     fn look_at(&mut self, timeline: &Timeline, id: MomentId, moment: &Moment) {
-        let sent = match moment.event {
-            Event::Deliver { .. } | Event::Lost { .. } => Some(moment.cause),
-            Event::Act { action, request: Some((client, request)) } => {
-                self.asked.insert(client, request);
-                self.open.insert((client, request), self.requests.len());
-                let (act, from) = (action, moment.at);
-                self.requests.push(SentRequest {
-                    client,
-                    request,
-                    act,
-                    moment: id,
-                    from,
-                    end: None,
-                });
-                None
-            }
-            _ => None,
-        };
+        if let Event::Act { action, request: Some((client, request)) } = moment.event {
+            self.asked.insert(client, request);
+            self.open.insert((client, request), self.requests.len());
+            let (act, from) = (action, moment.at);
+            self.requests.push(SentRequest { client, request, act, moment: id, from, end: None });
+        }
+        let sent = matches!(moment.event, Event::Deliver { .. } | Event::Lost { .. })
+            .then_some(moment.cause);
         for trace in &moment.traces {
             self.trace(id, moment.at, trace);
         }
-        let dropped = moment.traces.iter().find_map(|trace| match trace.what {
-            What::Network(Network::PacketDropped { sent, .. }) => Some(sent),
-            _ => None,
+        let dropped = moment.traces.iter().find_map(|trace| {
+            pick!(trace.what,
+            What::Network(Network::PacketDropped { sent, .. }) => sent)
         });
         let sent = sent.or(dropped).and_then(|sent| timeline.moment(sent)).map(|sent| sent.at);
         if let Some(sent) = sent.filter(|sent| moment.at.since(*sent) > FLIGHT) {
@@ -211,15 +201,10 @@ impl Spans {
             return self.goes_on((client, command), request, moment, at);
         }
         // a load has no request of its own, so it ends when its last request does
-        let ended = match &trace.what {
-            What::Client(Client::RequestEnded { client, request, error }) => {
-                Some((*client, *request, error.is_none()))
-            }
-            What::Client(Client::CommandEnded { client, command, code }) => {
-                Some((*client, *command, *code == 0))
-            }
-            _ => None,
-        };
+        let ended = pick!(&trace.what,
+            What::Client(Client::RequestEnded { client, request, error }) => (*client, *request, error.is_none()));
+        let ended = ended.or(pick!(trace.what,
+            What::Client(Client::CommandEnded { client, command, code }) => (client, command, code == 0)));
         if let Some((client, request, ok)) = ended {
             if let Some(asked) = self.open.remove(&(client, request)) {
                 self.requests[asked].end = Some(Answered { moment, at, ok });
@@ -330,16 +315,20 @@ fn becomes(what: &What, last: Option<&Change>) -> Option<(MemberState, Term)> {
             | Role::QuorumChecked { .. }
             | Role::SteppedDown { .. } => None,
         },
-        _ => None,
+        What::Server(_) | What::Client(_) | What::Network(_) | What::Machine(_) => None,
     }
 }
 
 /// Turns a follower without a vote into a learner, and a learner with a vote into a follower. Other states stay the same.
 fn as_learner(state: MemberState, learner: bool) -> MemberState {
     match state {
-        MemberState::Follower if learner => MemberState::Learner,
-        MemberState::Learner if !learner => MemberState::Follower,
-        state => state,
+        MemberState::Follower | MemberState::Learner if learner => MemberState::Learner,
+        MemberState::Follower | MemberState::Learner => MemberState::Follower,
+        MemberState::PreCandidate
+        | MemberState::Candidate
+        | MemberState::Leader
+        | MemberState::Crashed
+        | MemberState::Removed => state,
     }
 }
 

@@ -1,5 +1,7 @@
 //! What one entry does to a member's store, its leases and its watchers.
 
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
 use super::step::StepKind;
 use super::trail::Trail;
 use crate::{
@@ -24,12 +26,8 @@ pub(super) fn store_steps(
         !next
     };
     let mine = traces.iter().take_while(is_next).filter(|trace| trace.member == member);
-    let whats: Vec<&server::Trace> = mine
-        .filter_map(|trace| match &trace.what {
-            What::Server(what) => Some(what),
-            _ => None,
-        })
-        .collect();
+    let whats: Vec<&server::Trace> =
+        mine.filter_map(|trace| pick!(&trace.what, What::Server(what) => what)).collect();
     for what in &whats {
         let (key, revision, deleted) = match what {
             server::Trace::Apply(of::Apply::TxnDecided { compares, failed }) => {

@@ -37,9 +37,9 @@ pub fn all(world: &World) -> Vec<Wait> {
 fn clients(world: &World) -> Vec<Wait> {
     let deadline = |of: ClientId, id: RequestId| {
         let mut due = world.queue().iter();
-        due.find_map(|(at, _, due)| match due {
-            Due::Timeout { client, request } if (*client, *request) == (of, id) => Some(at),
-            _ => None,
+        due.find_map(|(at, _, due)| {
+            pick!(due,
+            Due::Timeout { client, request } if (*client, *request) == (of, id) => at)
         })
     };
     let waiting = world.clients().flat_map(|client| {

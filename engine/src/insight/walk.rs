@@ -1,5 +1,7 @@
 //! Follows one read through the recorded moments, step by step.
 
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
 use super::{
     path::{Begun, Followed, Path, Round},
     read,
@@ -185,11 +187,9 @@ impl Walk<'_> {
 
     /// A leader appends the read to its log.
     fn append(&mut self, id: MomentId, moment: &Moment, leader: MachineId) {
-        let appended = moment.traces.iter().find_map(|trace| match &trace.what {
-            What::Server(server::Trace::Raft(raft::Trace::Proposal(
-                raft::trace::Proposal::EntriesAppended { first, .. },
-            ))) => Some(*first),
-            _ => None,
+        let appended = moment.traces.iter().find_map(|trace| {
+            pick!(trace.raft()?,
+            raft::Trace::Proposal(raft::trace::Proposal::EntriesAppended { first, .. }) => *first)
         });
         if let (Some(index), None) = (appended, self.now.entry) {
             self.now.entry = Some(index);

@@ -1,6 +1,8 @@
 //! Follows the events that a member sends to its watchers at one moment: from how the member learned of them to the clients that
 //! get them.
 
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
 use super::path::{Begun, Followed, Path, Round};
 use super::step::StepKind;
 use super::store_steps::store_steps;

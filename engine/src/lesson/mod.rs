@@ -35,13 +35,12 @@ pub struct Lesson {
 impl Lesson {
     /// Returns all terms that the texts of this lesson refer to.
     pub fn terms(&self) -> Vec<&str> {
-        let terms =
-            self.steps.iter().flat_map(Step::paragraphs).flatten().filter_map(
-                |piece| match piece {
-                    Piece::Term { of, .. } => Some(of.as_str()),
-                    _ => None,
-                },
-            );
+        let terms = self
+            .steps
+            .iter()
+            .flat_map(Step::paragraphs)
+            .flatten()
+            .filter_map(|piece| pick!(piece, Piece::Term { of, .. } => of.as_str()));
         terms.collect()
     }
 }

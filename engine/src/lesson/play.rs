@@ -158,9 +158,9 @@ impl Step {
     fn untrue_commands(&self, timeline: &mut Timeline) -> Vec<Text> {
         let mut found = Vec::new();
         for paragraph in self.paragraphs() {
-            let codes = paragraph.iter().filter_map(|piece| match piece {
-                Piece::Code(text) if is_typed(text) => Some(text),
-                _ => None,
+            let codes = paragraph.iter().filter_map(|piece| {
+                pick!(piece,
+                Piece::Code(text) if is_typed(text) => text)
             });
             let mut other: Option<Timeline> = None;
             for line in codes.flat_map(|text| script::commands(text)) {

@@ -209,7 +209,7 @@ impl Clause {
                 let remedy = text!(
                     "examples: leader n3; commit >= 7 on n1; key a = 1 at n2; answer failed; split"
                 );
-                return Err((0, (text!("this isn't a clause that can be checked"), remedy.into())));
+                return Err((0, (text!("this isn't a clause that can be checked"), remedy)));
             }
         };
         Ok(clause)

@@ -197,12 +197,33 @@ impl Command {
                 [action.action(*from, *to)].into_iter().chain(back).collect()
             }
             Command::Act(action) => vec![action.clone()],
-            _ => Vec::new(),
+            Command::Cluster(_)
+            | Command::Member { .. }
+            | Command::Run(_)
+            | Command::RunUntil { .. }
+            | Command::PauseWhen(_)
+            | Command::Step(_)
+            | Command::SeekMoment(_)
+            | Command::SeekTime(_)
+            | Command::Status
+            | Command::Log(_)
+            | Command::Metrics(_)
+            | Command::Wal { .. }
+            | Command::Export { .. }
+            | Command::Logs(_)
+            | Command::Expect(_)
+            | Command::Why(_)
+            | Command::Path(_)
+            | Command::Jobs(_)
+            | Command::Help(_)
+            | Command::Usage(_)
+            | Command::Version => Vec::new(),
         }
     }
 }
 
 impl From<&Action> for Command {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`Command::Act` can hold every action")]
     fn from(action: &Action) -> Command {
         let link = |action, from: &Peer, to: &Peer| Command::Link {
             action,

@@ -18,7 +18,7 @@ pub fn known(name: &str) -> Result<(), Wrong> {
     let names = decisions();
     let all = Goal::NAMED.iter().map(|(name, _)| *name).chain(names.iter().map(String::as_str));
     let remedy = match nearest(name, all) {
-        Some(near) => did_you_mean(&near),
+        Some(near) => did_you_mean(near),
         None => text!("write leader, idle, commit, or a decision such as became-leader"),
     };
     Err((text!("there's no event called {}", go(name.as_bytes())), remedy))

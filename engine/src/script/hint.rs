@@ -49,15 +49,12 @@ pub fn of_line(line: &str) -> Option<Hint> {
 
 /// Returns the reason why a successful request printed nothing.
 pub fn of_silence(response: &Response) -> Option<Hint> {
-    match response {
-        Response::Range(_) => Some(Hint::NoKey),
-        Response::Alarm(_) => Some(Hint::NoAlarm),
-        _ => None,
-    }
+    let no_key = matches!(response, Response::Range(_)).then_some(Hint::NoKey);
+    no_key.or(matches!(response, Response::Alarm(_)).then_some(Hint::NoAlarm))
 }
 
 /// Returns a hint if the terminal doesn't wait for the result of an action.
-pub fn of_deed(action: &Action) -> Option<Hint> {
+pub fn of_action(action: &Action) -> Option<Hint> {
     matches!(action, Action::Load { .. }).then_some(Hint::SeeJobs)
 }
 

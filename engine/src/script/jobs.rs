@@ -55,17 +55,10 @@ pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
     });
     let past = &timeline.moments()[..=timeline.cursor() as usize];
     let ended = past.iter().rev().flat_map(|moment| {
-        moment.traces.iter().filter_map(move |trace| match &trace.what {
-            What::Client(LoadEnded { client, result }) if is_asked_for(*client) => {
-                let line = line_of(result.load);
-                Some(
-                    text!("[c{}, over at {}] {}", client, moment.at, line)
-                        + "\n"
-                        + result.to_text()
-                        + "\n",
-                )
-            }
-            _ => None,
+        moment.traces.iter().filter_map(move |trace| {
+            let What::Client(LoadEnded { client, result }) = &trace.what else { return None };
+            let head = text!("[c{}, over at {}] {}", client, moment.at, line_of(result.load));
+            is_asked_for(*client).then(|| head + "\n" + result.to_text() + "\n")
         })
     });
     let mut ended: Vec<Text> = ended.take(OUTCOMES_KEPT).collect();

@@ -61,7 +61,7 @@ fn kind_of(text: &str) -> Result<LoadKind, Wrong> {
     found.map(|(_, kind)| kind).ok_or_else(|| {
         let names = LoadKind::NAMED.map(|(name, _)| name);
         let remedy = match nearest(text, names) {
-            Some(near) => did_you_mean(&near),
+            Some(near) => did_you_mean(near),
             None => text!("write put, get or mix"),
         };
         (text!("there's no load called {}", go(text.as_bytes())), remedy)

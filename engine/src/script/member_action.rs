@@ -108,10 +108,9 @@ impl fmt::Display for Who {
 
 /// Returns the command for an action and the word after it.
 pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
-    let of_client = |client| match action {
-        MemberAction::Pause => Some(Action::PauseClient { client }),
-        MemberAction::Resume => Some(Action::ResumeClient { client }),
-        _ => None,
+    let of_client = |client| {
+        let pause = (action == MemberAction::Pause).then_some(Action::PauseClient { client });
+        pause.or((action == MemberAction::Resume).then_some(Action::ResumeClient { client }))
     };
     if let Some(action) = client(text).ok().and_then(of_client) {
         return Ok(Command::Act(action));
@@ -182,18 +181,15 @@ impl Args<'_> {
             return load.map(Command::Act).ok_or_else(|| self.missing("RATE"));
         }
         let verb = self.text().to_string();
-        Ok(match self.call(client)? {
-            Command::Call { call, .. } if call.task.is_some() => {
-                let message = text!("{} makes more than one request", verb);
-                let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
-                return Err(ParseError::new(self.line, self.whole(), message, remedy));
-            }
-            Command::Call { call, .. } => {
-                let Call { request, endpoints, timeout, .. } = *call;
-                Command::Act(Action::Request { client, request, endpoints, timeout })
-            }
-            usage => usage,
-        })
+        let command = self.call(client)?;
+        let Command::Call { call, .. } = command else { return Ok(command) };
+        if call.task.is_some() {
+            let message = text!("{} makes more than one request", verb);
+            let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
+            return Err(ParseError::new(self.line, self.whole(), message, remedy));
+        }
+        let Call { request, endpoints, timeout, .. } = *call;
+        Ok(Command::Act(Action::Request { client, request, endpoints, timeout }))
     }
 
     /// `n1 n2 | n3`
@@ -243,7 +239,7 @@ impl Args<'_> {
             self.at -= 1;
             let message = text!("there's no such link");
             let remedy = text!("a link connects two members, or a client and a member");
-            return Err(self.wrong((message.into(), remedy.into())));
+            return Err(self.wrong((message, remedy)));
         }
         Ok(Command::Link { action, from, to, both: !one_way })
     }
@@ -279,8 +275,6 @@ pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Acti
 /// Returns the action on this member. If a member is started whose machine has run before, that's a restart.
 pub fn again(world: &World, action: MemberAction, member: MachineId) -> Action {
     let was_there = world.machine(member).is_some_and(|machine| !machine.is_up());
-    match action {
-        MemberAction::Start if was_there => Action::Restart { member },
-        action => action.action(member),
-    }
+    let is_restart = action == MemberAction::Start && was_there;
+    if is_restart { Action::Restart { member } } else { action.action(member) }
 }

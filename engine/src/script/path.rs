@@ -12,9 +12,9 @@ use crate::{
 
 /// Returns one line for each step, or an error if there is nothing to follow.
 pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
-    let asked = |begun: &Begun, of: Option<ClientId>| match begun.what {
-        Followed::Request { client, .. } => of.is_none_or(|of| of == client),
-        _ => false,
+    let asked = |begun: &Begun, of: Option<ClientId>| {
+        matches!(begun.what,
+        Followed::Request { client, .. } if of.is_none_or(|of| of == client))
     };
     let begun = match which {
         Which::Newest => begun(timeline).find(|begun| asked(begun, None)),

@@ -23,7 +23,7 @@ pub fn print(report: &Report) -> Text {
     if let Some(entries) = report.replayed() {
         parts.push(text!("when it starts, etcd applies {} committed entries that the database doesn't have yet", entries) + "\n");
     }
-    Text::join(parts.into(), "\n")
+    Text::join(parts, "\n")
 }
 
 fn verdict(report: &Report) -> Text {
@@ -116,7 +116,7 @@ fn print_database(database: &Database) -> Text {
         table(texts!["member", "name", "peer URLs", ""], members),
         table(texts!["lease", "TTL", "keys"], leases),
     ];
-    Text::join(parts.into(), "\n")
+    Text::join(parts.to_vec(), "\n")
 }
 
 fn keys(title: Text, keys: &[Key]) -> Text {

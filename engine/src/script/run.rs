@@ -41,11 +41,9 @@ impl Waiting {
     /// Returns true if the command ended in this moment.
     pub fn ended_in(&self, moment: &Moment) -> bool {
         let mine = (self.client, self.command);
-        let ends = |trace: &Trace| match trace.what {
-            What::Client(trace::Client::CommandEnded { client, command, .. }) => {
-                (client, command) == mine
-            }
-            _ => false,
+        let ends = |trace: &Trace| {
+            matches!(trace.what,
+            What::Client(trace::Client::CommandEnded { client, command, .. }) if (client, command) == mine)
         };
         moment.traces.iter().any(ends)
     }
@@ -71,10 +69,8 @@ fn run_one(timeline: &mut Timeline, line: &str) -> Output {
 
 /// Runs a command until it ends. The output also has the promises that were broken meanwhile.
 pub fn run(timeline: &mut Timeline, command: &Command) -> Output {
-    let watch = match command {
-        Command::Cluster(_) => PromiseWatch::default(),
-        _ => timeline.watch(),
-    };
+    let is_new = matches!(command, Command::Cluster(_));
+    let watch = if is_new { PromiseWatch::default() } else { timeline.watch() };
     // a load has a duration of its own
     let most = if matches!(command, Command::Load { .. }) { FOREVER } else { ANSWER_MAX };
     let until = timeline.now() + most;
@@ -273,22 +269,19 @@ fn act(timeline: &mut Timeline, actions: Vec<Action>) -> Output {
 
 /// Returns the events that are worth a line when a process starts or ends.
 fn process_notes(moment: &Moment) -> impl Iterator<Item = Text> + '_ {
+    use server::Trace::{Boot, Snapshot};
+    use server::trace::Boot::{ForcedAlone, Restarted};
+    use server::trace::Snapshot::{SnapshotBroken, SnapshotLoaded, SnapshotOrphan};
+    use trace::Machine::{CrashLost, Died};
     let worth = |trace: &&Trace| {
-        use server::Trace::{Boot, Snapshot};
-        use server::trace::Snapshot::{SnapshotBroken, SnapshotLoaded, SnapshotOrphan};
-        let restarted = match &trace.what {
-            What::Server(Boot(boot)) => matches!(
-                boot,
-                server::trace::Boot::Restarted { .. } | server::trace::Boot::ForcedAlone { .. }
-            ),
-            What::Server(Snapshot(trace)) => matches!(
-                trace,
-                SnapshotLoaded { .. } | SnapshotBroken { .. } | SnapshotOrphan { .. }
-            ),
-            _ => false,
-        };
-        use crate::sim::trace::Machine::{CrashLost, Died};
-        restarted || matches!(trace.what, What::Machine(Died(_) | CrashLost { .. }))
+        matches!(
+            trace.what,
+            What::Server(Boot(Restarted { .. } | ForcedAlone { .. }))
+                | What::Server(Snapshot(
+                    SnapshotLoaded { .. } | SnapshotBroken { .. } | SnapshotOrphan { .. }
+                ))
+                | What::Machine(Died(_) | CrashLost { .. })
+        )
     };
     moment.traces.iter().filter(worth).map(by_member)
 }

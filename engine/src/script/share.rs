@@ -243,14 +243,15 @@ impl<'a> Reader<'a> {
 
     fn scenario(&mut self) -> Result<Scenario, ShareError> {
         let (number, line) = self.take()?;
-        match self.command(number, line)? {
-            Command::Cluster(scenario) => Ok(scenario),
-            _ => Err(error(
-                number,
-                text!("the cluster is missing here"),
-                text!("write a line such as `cluster 5`"),
-            )),
-        }
+        pick!(self.command(number, line)?, Command::Cluster(scenario) => scenario).ok_or_else(
+            || {
+                error(
+                    number,
+                    text!("the cluster is missing here"),
+                    text!("write a line such as `cluster 5`"),
+                )
+            },
+        )
     }
 
     fn command(&self, number: usize, line: &str) -> Result<Command, ShareError> {

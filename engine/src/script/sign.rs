@@ -54,20 +54,17 @@ impl Refused {
     /// Returns bash's own error if bash would refuse the line too.
     fn bash(self, line: &str, span: &Range<usize>) -> Option<String> {
         let said = |what: &str| format!("bash: -c: line 1: {what}\n");
-        match self {
-            Refused::Unclosed(quote) => {
-                Some(said(&format!("unexpected EOF while looking for matching `{quote}'")))
-            }
-            Refused::Empty => {
-                let before = line.get(..span.start).unwrap_or_default();
-                let token = if before.ends_with(';') { ";;" } else { ";" };
-                let begin = before.rfind('\n').map_or(0, |at| at + 1);
-                let typed = line.get(begin..).and_then(|line| line.lines().next());
-                let typed = said(&format!("`{}'", typed.unwrap_or_default()));
-                Some(said(&format!("syntax error near unexpected token `{token}'")) + &typed)
-            }
-            _ => None,
+        if let Refused::Unclosed(quote) = self {
+            return Some(said(&format!("unexpected EOF while looking for matching `{quote}'")));
         }
+        (self == Refused::Empty).then(|| {
+            let before = line.get(..span.start).unwrap_or_default();
+            let token = if before.ends_with(';') { ";;" } else { ";" };
+            let begin = before.rfind('\n').map_or(0, |at| at + 1);
+            let typed = line.get(begin..).and_then(|line| line.lines().next());
+            let typed = said(&format!("`{}'", typed.unwrap_or_default()));
+            said(&format!("syntax error near unexpected token `{token}'")) + &typed
+        })
     }
 
     /// Returns the message, and what to write instead.

@@ -51,7 +51,7 @@ pub fn rule(text: &str) -> Result<Rule, Wrong> {
     Rule::named(text).ok_or_else(|| {
         let names = Rule::ALL.map(Rule::name);
         let remedy = match nearest(text, names) {
-            Some(near) => did_you_mean(&near),
+            Some(near) => did_you_mean(near),
             None => text!("the rules are {}", names.join(", ")),
         };
         (text!("there's no rule called {}", go(text.as_bytes())), remedy)
@@ -66,7 +66,7 @@ pub fn failpoint(text: &str) -> Result<Option<Failpoint>, Wrong> {
     Failpoint::named(text).map(Some).ok_or_else(|| {
         let names = Failpoint::NAMED.map(|(name, _)| name);
         let remedy = match nearest(text, names) {
-            Some(near) => did_you_mean(&near),
+            Some(near) => did_you_mean(near),
             None => text!("write off, or one of {}", names.join(", ")),
         };
         (text!("there's no failpoint called {}", go(text.as_bytes())), remedy)

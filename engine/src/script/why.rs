@@ -48,9 +48,9 @@ fn pending(world: &World) -> Text {
 }
 
 fn no_leader(world: &World) -> Text {
-    let leads = |id: &MachineId| match standing(world, *id) {
-        Standing::Leads { term, lonely: None } => Some(text!("{} leads in term {}.", id, term)),
-        _ => None,
+    let leads = |id: &MachineId| {
+        pick!(standing(world, *id),
+        Standing::Leads { term, lonely: None } => text!("{} leads in term {}.", id, term))
     };
     let ids: Vec<MachineId> = world.machines().map(|machine| machine.id).collect();
     let leader = ids.iter().find_map(leads);

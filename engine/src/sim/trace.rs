@@ -6,7 +6,7 @@ use super::ids::{ClientId, MomentId, PacketId, Peer, RequestId};
 use super::load::LoadResult;
 use super::moment::PacketKind;
 use crate::base::{MachineId, NodeId, Text, Time, ToText, decisions};
-use crate::server;
+use crate::{raft, server};
 
 /// A decision and where it was taken.
 #[derive(Clone, PartialEq, Debug)]
@@ -14,6 +14,13 @@ pub struct Trace {
     /// The machine of the member that decided; [`NOWHERE`](crate::base::NOWHERE) for the world around the members.
     pub member: MachineId,
     pub what: What,
+}
+
+impl Trace {
+    /// Returns the decision if raft made it.
+    pub fn raft(&self) -> Option<&raft::Trace> {
+        pick!(&self.what, What::Server(server::Trace::Raft(trace)) => trace)
+    }
 }
 
 decisions! {

@@ -53,25 +53,18 @@ impl Meter {
     /// Counts what happened in a moment.
     pub fn observe(&mut self, moment: &Moment) {
         for trace in &moment.traces {
-            let What::Server(what) = &trace.what else { continue };
-            match what {
-                server::Trace::Mvcc(mvcc::Trace::KeyPut { .. }) => {
-                    self.counts.get_or_default(trace.member).puts += 1;
-                }
-                server::Trace::Raft(raft::Trace::Proposal(Proposal::EntriesAppended {
-                    first,
-                    last,
-                    ..
-                })) => {
-                    let waiting = self.appended.get_or_default(trace.member);
-                    // entries that another leader has overwritten since
-                    waiting.retain(|(_, until, _)| until < first);
-                    waiting.push_back((*first, *last, moment.at));
-                }
-                server::Trace::Raft(raft::Trace::Log(Log::CommitAdvanced { from, to, .. })) => {
-                    self.commit(trace.member, (*from, *to), moment.at);
-                }
-                _ => {}
+            if let What::Server(server::Trace::Mvcc(mvcc::Trace::KeyPut { .. })) = trace.what {
+                self.counts.get_or_default(trace.member).puts += 1;
+            }
+            let Some(raft) = trace.raft() else { continue };
+            if let raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. }) = raft {
+                let waiting = self.appended.get_or_default(trace.member);
+                // entries that another leader has overwritten since
+                waiting.retain(|(_, until, _)| until < first);
+                waiting.push_back((*first, *last, moment.at));
+            }
+            if let raft::Trace::Log(Log::CommitAdvanced { from, to, .. }) = raft {
+                self.commit(trace.member, (*from, *to), moment.at);
             }
         }
     }

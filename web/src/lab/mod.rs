@@ -348,7 +348,7 @@ impl Lab {
         match self.watched(block, &command, |timeline| script::run::start(timeline, &command)) {
             Started::Done(output) => {
                 self.print(&output, block);
-                if let Some(hint) = command.actions().iter().find_map(hint::of_deed) {
+                if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
                     self.said.answer(block, LineKind::Hint(hint), "", None);
                 }
                 return Some(then);

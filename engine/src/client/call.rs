@@ -9,13 +9,16 @@ use super::commands::{
 use super::dial::{RESOLVER, places};
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_CONNECTION, EXIT_BAD_FEATURE, EXIT_ERROR};
 use super::flags::{ArgError, ErrorStyle, Flag, Words, next_word};
+use super::line::Typed;
+use super::restore::RestoreTask;
 use super::send_to::SendTo;
 use super::task::Task;
+use super::usage::usage;
 use super::value::{node, patience};
 use super::{file, file::FileTask, kv, member, task, txn};
 use crate::base::order;
-use crate::base::quote::{go, lossy};
-use crate::base::{MachineId, Time};
+use crate::base::quote::lossy;
+use crate::base::{MachineId, Release, Time, V3_5_16};
 use crate::server::{
     AlarmRequest, DefragmentRequest, HashKVRequest, LeaseGrantRequest, LeaseRevokeRequest,
     MemberListRequest, MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, Request,
@@ -37,7 +40,7 @@ pub struct Call {
     pub name: String,
     /// `--endpoints`; empty means all members.
     pub endpoints: Vec<MachineId>,
-    /// The endpoints as they were typed, which is also how they're printed. Empty if they were typed as member names.
+    /// The endpoints as they were typed, which is also how they're printed. Empty if none were typed.
     pub named: Vec<String>,
     /// `--command-timeout`. If it isn't given, the scenario's timeout applies.
     pub timeout: Option<Time>,
@@ -48,13 +51,14 @@ pub struct Call {
     /// True for `alarm disarm`. etcdctl first lists the alarms, then disarms each of them (clientv3 `AlarmDisarm`).
     /// There are no alarms here, so the command ends after the list.
     pub disarms: bool,
-    /// Flags that were given but have no effect here, with their values. For example, the lab has no TLS and no
-    /// users.
-    pub ignored: Vec<(&'static str, Vec<u8>)>,
+    /// Flags that were given but have no effect here. For example, the lab has no TLS and no users.
+    pub ignored: Vec<&'static str>,
     /// The member on whose machine the command was typed; `None` for your own machine.
     pub typed_at: Option<MachineId>,
     /// Variables such as `ETCDCTL_PREFIX=true` that etcdctl doesn't recognize.
     pub settings: Vec<String>,
+    /// The words that the call was parsed from. See [`Call::words`].
+    pub typed: Typed,
 }
 
 /// How the answer is printed.
@@ -142,18 +146,14 @@ impl Call {
 
     /// Creates a call with etcdctl's defaults.
     pub fn new(request: Request) -> Call {
-        let how = SendTo::for_request(&request);
-        let name = match &request {
-            Request::MemberAdd(add) => member::name_of(add),
-            _ => String::new(),
-        };
-        let warns = match &request {
-            Request::DeleteRange(del) => kv::is_named_by_its_end(&del.key, &del.range_end),
-            _ => false,
+        let name = if let Request::MemberAdd(add) = &request {
+            member::name_of(add)
+        } else {
+            String::new()
         };
         Call {
+            how: SendTo::for_request(&request),
             request,
-            how,
             task: None,
             file: None,
             name,
@@ -161,24 +161,35 @@ impl Call {
             named: Vec::new(),
             timeout: None,
             show: Show::default(),
-            warns,
+            warns: false,
             disarms: false,
             ignored: Vec::new(),
             typed_at: None,
             settings: Vec::new(),
+            typed: Typed::default(),
         }
     }
 
     /// Creates the call of a command that keeps running.
-    pub fn going_on(task: Task) -> Call {
+    fn going_on(task: Task) -> Call {
         Call { task: Some(task.clone()), ..Call::new(task.first()) }
+    }
+
+    /// Creates the call of a program that etcdctl doesn't have. `args` are the words after the program's name.
+    pub fn of_program(name: &str, args: &[Vec<u8>], task: Task) -> Call {
+        let typed = Typed { words: [&[name.into()], args].concat().into(), ..Typed::default() };
+        Call { typed, ..Call::going_on(task) }
     }
 
     /// Parses the words after `etcdctl`: a command, and flags before or after it. `input` is the standard input.
     ///
     /// # Errors
     /// The first mistake that etcdctl would report, or a command that isn't available here.
-    pub fn read(args: &[Vec<u8>], input: Option<&[u8]>) -> Result<Invocation, ArgError> {
+    pub fn read(
+        release: &Release,
+        args: &[Vec<u8>],
+        input: Option<&[u8]>,
+    ) -> Result<Invocation, ArgError> {
         let (spec, named_at) = find(args);
         if spec.kind == CommandKind::Later {
             return Err(absent(spec, named_at.last().copied().unwrap_or(0)));
@@ -186,9 +197,10 @@ impl Call {
         if spec.name.is_empty() {
             no_command(args)?;
         }
-        let words = Words::parse(args, &spec.all_flags());
-        let mut words =
-            words.map_err(|error| newer(spec, error).styled(ErrorStyle::WithUsage(spec.name)))?;
+        let mut words = Words::parse(args, &spec.all_flags()).map_err(|error| {
+            newer(release, spec, args, error)
+                .styled(ErrorStyle::WithUsage(usage(release, spec.name)))
+        })?;
         let is_argument = |(at, _): &(usize, Vec<u8>)| !named_at.contains(at);
         let before = |dashes: usize| words.words[..dashes].iter().filter(|word| is_argument(word));
         words.dashes = words.dashes.map(|dashes| before(dashes).count());
@@ -201,16 +213,25 @@ impl Call {
                 Ok(Invocation::Usage(words.words.iter().map(|(_, word)| lossy(word)).collect()))
             }
             "version" => Ok(Invocation::Version),
-            name => Call::from_words(name, &words, input).map(Box::new).map(Invocation::Call),
+            name => {
+                // the name is written out, because a later version may have more commands that begin the same way
+                let rest = args.iter().enumerate().filter(|(at, _)| !named_at.contains(at));
+                let all = name.split(' ').map(Vec::from).chain(rest.map(|(_, word)| word.clone()));
+                let typed = Typed { words: all.collect(), input: input.unwrap_or_default().into() };
+                Ok(Invocation::Call(Box::new(Call {
+                    typed,
+                    ..Call::from_words(name, &words, input)?
+                })))
+            }
         }
     }
 
-    /// Parses words as [`Call::read`] does, but accepts only a call.
+    /// Parses words as [`Call::read`] does for the default release, but accepts only a call.
     ///
     /// # Errors
     /// Those of [`Call::read`], and an error for words that etcdctl answers by itself, such as `version`.
     pub fn parse(args: &[Vec<u8>]) -> Result<Call, ArgError> {
-        match Call::read(args, None)? {
+        match Call::read(&V3_5_16, args, None)? {
             Invocation::Call(call) => Ok(*call),
             Invocation::Usage(_) | Invocation::Version => {
                 Err(ArgError::new(0, 0, "etcdctl answers this by itself")
@@ -226,28 +247,19 @@ impl Call {
         }
         call.show = show(words)?;
         call.show.prompts = command == "txn" && words.on("interactive");
-        let given =
-            |flag: &Flag| words.value(flag.name).map(|(value, _)| (flag.name, value.to_vec()));
-        let idle = GLOBAL.iter().filter(|flag| !EFFECTIVE.contains(&flag.name));
-        call.ignored = idle.filter_map(given).collect();
+        let given = GLOBAL.iter().map(|flag| flag.name).filter(|name| words.value(name).is_some());
+        call.ignored = given.filter(|name| !EFFECTIVE.contains(name)).collect();
         resolved(words)?;
         let each = matches!(call.how, SendTo::Each { cluster: false } | SendTo::AtLeader);
-        call.endpoints = match words.text("endpoints") {
-            Some((text, at)) if text.is_empty() => {
+        if let Some((text, at)) = words.text("endpoints") {
+            if text.is_empty() {
                 let message = "etcdclient: no available endpoints";
                 return Err(ArgError::new(at, EXIT_BAD_CONNECTION, message));
             }
-            Some((text, at)) => places(&text, each).map_err(|(message, remedy)| {
+            call.endpoints = places(&text, each).map_err(|(message, remedy)| {
                 ArgError::new(at, EXIT_BAD_ARGS, message).remedy(remedy)
-            })?,
-            None => Vec::new(),
-        };
-        call.named = match words.text("endpoints") {
-            Some((text, _)) => text.split(',').map(str::to_string).collect(),
-            None => Vec::new(),
-        };
-        if call.endpoints.iter().zip(&call.named).all(|(id, name)| *name == id.to_string()) {
-            call.named.clear();
+            })?;
+            call.named = text.split(',').map(str::to_string).collect();
         }
         let timeout = words.text("command-timeout");
         call.timeout = timeout.and_then(|(text, _)| patience(&text).ok());
@@ -256,26 +268,12 @@ impl Call {
 
     /// Returns true if `--command-timeout` limits this call. etcdctl gives some requests all the time they need.
     pub fn has_timeout(&self) -> bool {
-        match &self.request {
-            Request::Snapshot(_) => self.timeout.is_some(),
-            Request::Txn(_) | Request::LeaseTimeToLive(_) | Request::LeaseLeases(_) => false,
-            request => !["user ", "role "].iter().any(|group| request.command().starts_with(group)),
+        let request = &self.request;
+        if let Request::Snapshot(_) = request {
+            return self.timeout.is_some();
         }
-    }
-
-    /// Returns the name of the command that makes this call.
-    pub fn command(&self) -> &'static str {
-        if let Some(task) = &self.task {
-            return task.command();
-        }
-        if let Some(file) = &self.file {
-            return file.command();
-        }
-        match (&self.request, self.how) {
-            (Request::Range(_), SendTo::Each { .. }) => "endpoint health",
-            (Request::Alarm(_), _) if self.disarms => "alarm disarm",
-            (request, _) => request.command(),
-        }
+        !matches!(request, Request::Txn(_) | Request::LeaseTimeToLive(_) | Request::LeaseLeases(_))
+            && !["user ", "role "].iter().any(|group| request.command().starts_with(group))
     }
 }
 
@@ -284,10 +282,7 @@ fn no_command(args: &[Vec<u8>]) -> Result<(), ArgError> {
     let at = next_word(args, 0, &ETCDCTL.all_flags());
     let dashes = args.iter().position(|word| word == b"--").unwrap_or(args.len());
     match args.get(at).filter(|_| at < dashes) {
-        Some(word) => {
-            let message = format!("unknown command {} for \"etcdctl\"", go(word));
-            Err(ArgError::new(at, EXIT_ERROR, message).styled(ErrorStyle::WithSuggestions))
-        }
+        Some(word) => Err(ArgError::unknown_command(at, word)),
         None => Ok(()),
     }
 }
@@ -301,24 +296,26 @@ fn absent(spec: &Spec, at: usize) -> ArgError {
     ArgError::new(at, EXIT_ERROR, message).remedy(remedy).styled(ErrorStyle::ByTheLab)
 }
 
-/// Adds a hint to the error for an unknown flag if etcdctl has that flag from etcd 3.6 on.
-fn newer(spec: &Spec, error: ArgError) -> ArgError {
-    let mut flags = NEWER.iter().filter(|(command, _)| ["", spec.name].contains(command));
-    let is_meant = |flag: &&str| error.message == format!("unknown flag: --{flag}");
-    match flags.any(|(_, flags)| flags.iter().any(is_meant)) {
-        true => error.remedy("etcdctl only has it from 3.6 on, and this is 3.5.16"),
-        false => error,
-    }
+/// Adds a hint to the error for an unknown flag if a later release of etcdctl has that flag.
+fn newer(release: &Release, spec: &Spec, args: &[Vec<u8>], error: ArgError) -> ArgError {
+    let Some(word) = args.get(error.at).filter(|_| error.is_unknown_flag) else { return error };
+    let name = lossy(word[2..].split(|byte| *byte == b'=').next().unwrap_or_default());
+    let row = NEWER.iter().find(|(since, command, flags)| {
+        *since > release.cluster_version
+            && ["", spec.name].contains(command)
+            && flags.contains(&&*name)
+    });
+    let Some((since, ..)) = row else { return error };
+    error.remedy(format!("etcdctl only has it from {since} on, and this is {}", release.version))
 }
 
 /// Fails if `--discovery-srv` is given, because there is no name service here.
 fn resolved(words: &Words) -> Result<(), ArgError> {
-    let Some((domain, at)) = words.text("discovery-srv").filter(|(text, _)| !text.is_empty())
-    else {
+    let Some((domain, at)) = words.filled("discovery-srv") else {
         return Ok(());
     };
-    let name = words.text("discovery-srv-name").filter(|(name, _)| !name.is_empty());
-    let name = name.map(|(name, _)| format!("-{name}")).unwrap_or_default();
+    let name =
+        words.filled("discovery-srv-name").map(|(name, _)| format!("-{name}")).unwrap_or_default();
     let failed = |service: &str| {
         format!("lookup _{service}{name}._tcp.{domain} on {RESOLVER}: no such host")
     };
@@ -366,13 +363,11 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
         }
         "member list" => Call::new(Request::MemberList(MemberListRequest { linearizable: true })),
         "member promote" => {
-            let id = member::id(words)?;
-            Call::new(Request::MemberPromote(MemberPromoteRequest { id }))
+            Call::new(Request::MemberPromote(MemberPromoteRequest { id: member::id(words)? }))
         }
         "member update" => Call::new(Request::MemberUpdate(member::update(words)?)),
         "member remove" => {
-            let id = member::id(words)?;
-            Call::new(Request::MemberRemove(MemberRemoveRequest { id }))
+            Call::new(Request::MemberRemove(MemberRemoveRequest { id: member::id(words)? }))
         }
         "move-leader" => {
             let target_id = member::target(words)?;
@@ -389,7 +384,7 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
         "defrag" => defrag(words)?,
         "snapshot save" => of_file(file::save(words)?),
         "snapshot status" => of_file(file::status(words)?),
-        "snapshot restore" => of_file(file::restore(words)?),
+        "snapshot restore" => of_file(FileTask::Restore(Box::new(RestoreTask::parse(words)?))),
         _ => Call::new(plain(command, words)?),
     })
 }
@@ -420,7 +415,7 @@ fn of_file(task: FileTask) -> Call {
 
 /// Builds the call of `defrag`, which makes every endpoint rewrite its database.
 fn defrag(words: &Words) -> Result<Call, ArgError> {
-    if let Some((_, at)) = words.text("data-dir").filter(|(dir, _)| !dir.is_empty()) {
+    if let Some((_, at)) = words.filled("data-dir") {
         let error =
             ArgError::new(at, EXIT_ERROR, "there's no data directory next to this terminal");
         return Err(error.remedy("a running member rewrites its own database: use --endpoints=n1"));

@@ -1,6 +1,7 @@
 //! The flags of etcdctl 3.5.16's commands, as usage shows them. [`super::commands`] refers to these tables.
 
 use super::flags::{Flag, ORDERS, TARGETS, Takes};
+use crate::base::release::ClusterVersion;
 
 const fn text(name: &'static str, default: &'static str, usage: &'static str) -> Flag {
     Flag { name, short: None, takes: Takes::Text, default, usage }
@@ -86,12 +87,13 @@ pub const GLOBAL: &[Flag] = &[
 /// is. They're accepted without effect, so that a line from a runbook can be typed unchanged.
 pub const EFFECTIVE: &[&str] = &["write-out", "hex", "endpoints", "command-timeout"];
 
-/// Flags that etcdctl has only from etcd 3.6 on, with their commands. The first row is for all commands.
-pub const NEWER: &[(&str, &[&str])] = &[
-    ("", &["max-recv-bytes", "max-request-bytes"]),
-    ("get", &["min-create-rev", "max-create-rev", "min-mod-rev", "max-mod-rev"]),
-    ("member list", &["consistency"]),
+/// Flags that etcdctl has only from some version on, with their commands. An empty command stands for all.
+pub const NEWER: &[(ClusterVersion, &str, &[&str])] = &[
+    (V3_6, "", &["max-recv-bytes", "max-request-bytes"]),
+    (V3_6, "get", &["min-create-rev", "max-create-rev", "min-mod-rev", "max-mod-rev"]),
+    (V3_6, "member list", &["consistency"]),
 ];
+const V3_6: ClusterVersion = ClusterVersion { major: 3, minor: 6 };
 
 pub(super) const PUT: &[Flag] = &[
     text("lease", "=\"0\"", "lease ID (in hexadecimal) to attach to the key"),

@@ -8,7 +8,7 @@ use super::command_flags::{
 };
 pub use super::command_flags::{EFFECTIVE, FORMATS, GLOBAL, NEWER};
 use super::flags::{Flag, next_word};
-use super::near::levenshtein;
+use super::near::distance;
 use crate::base::quote::lossy;
 
 /// A command, or a group of commands.
@@ -125,7 +125,7 @@ pub fn is_command(word: &str) -> bool {
 pub fn suggestions(word: &str) -> Vec<&'static str> {
     let typed = word.to_ascii_lowercase();
     let names = ETCDCTL.children().map(Spec::word);
-    names.filter(|name| levenshtein(&typed, name) <= 2 || name.starts_with(&typed)).collect()
+    names.filter(|name| distance(&typed, name, false) <= 2 || name.starts_with(&typed)).collect()
 }
 
 const fn here(

@@ -4,7 +4,7 @@
 //! address.
 
 use super::Call;
-use super::value::{Wrong, node};
+use super::value::{Wrong, meant_member, node};
 use crate::base::{MachineId, NOWHERE};
 use crate::server::client_url;
 
@@ -17,7 +17,7 @@ use crate::server::client_url;
 pub fn places(text: &str, each: bool) -> Result<Vec<MachineId>, Wrong> {
     let first = is_secure(text.split(',').next().unwrap_or_default());
     let one = |endpoint| match node(endpoint) {
-        Err(wrong) if wrong.1.starts_with("did you mean") => Err(wrong),
+        Err(wrong) if meant_member(endpoint).is_some() => Err(wrong),
         _ => Ok(place(endpoint, if each { is_secure(endpoint) } else { first })),
     };
     text.split(',').map(one).collect()
@@ -63,7 +63,7 @@ fn is_own(endpoint: &str) -> bool {
 }
 
 /// The address that etcdctl asks by default.
-pub(super) const OWN: &str = "127.0.0.1:2379";
+const OWN: &str = "127.0.0.1:2379";
 const OWN_PORT: &str = "2379";
 /// The member that port 2379 of your own machine is forwarded to.
 const FORWARDED: MachineId = MachineId(1);

@@ -3,12 +3,12 @@
 //! second describes such a file.
 
 use super::call::{Call, Format};
-use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR};
+use super::exit::EXIT_ERROR;
 use super::flags::{ArgError, Words};
-use super::print::unsupported;
+use super::print::ShowError;
+use super::print_cluster::{in_format, size};
 use super::printed::{Printed, Stream};
 use super::restore::{RestoreTask, deprecated};
-use super::{print_cluster::size, table::table};
 use crate::backend::{SnapshotStatus, snapshot_status};
 use crate::base::json::Object;
 use crate::base::quote::lossy;
@@ -32,34 +32,15 @@ impl FileTask {
             FileTask::Restore(task) => &task.path,
         }
     }
-
-    pub(super) fn command(&self) -> &'static str {
-        match self {
-            FileTask::Save(_) => "snapshot save",
-            FileTask::Status(_) => "snapshot status",
-            FileTask::Restore(_) => "snapshot restore",
-        }
-    }
 }
 
 pub(super) fn save(words: &Words) -> Result<FileTask, ArgError> {
-    path(words, "snapshot save expects one argument").map(FileTask::Save)
+    Ok(FileTask::Save(lossy(words.only("snapshot save expects one argument")?.0)))
 }
 
 pub(super) fn status(words: &Words) -> Result<FileTask, ArgError> {
-    let path = path(words, "snapshot status requires exactly one argument");
-    path.map(FileTask::Status).map_err(|error| error.before(deprecated("status")))
-}
-
-pub(super) fn restore(words: &Words) -> Result<FileTask, ArgError> {
-    RestoreTask::parse(words).map(Box::new).map(FileTask::Restore)
-}
-
-fn path(words: &Words, otherwise: &str) -> Result<String, ArgError> {
-    match words.words.as_slice() {
-        [(_, path)] => Ok(lossy(path)),
-        _ => Err(ArgError::new(words.len, EXIT_BAD_ARGS, otherwise)),
-    }
+    let path = words.only("snapshot status requires exactly one argument");
+    Ok(FileTask::Status(lossy(path.map_err(|error| error.before(deprecated("status")))?.0)))
 }
 
 impl Call {
@@ -67,43 +48,28 @@ impl Call {
     pub fn tell_file(&self, path: &str, file: Option<&[u8]>) -> Printed {
         let mut printed = Printed::default();
         printed.put(Stream::Err, deprecated("status"));
-        let told = match file.map(snapshot_status) {
-            None => Err((EXIT_ERROR, format!("stat {path}: no such file or directory"))),
-            Some(Err(error)) => Err((EXIT_ERROR, error.to_string())),
-            Some(Ok(status)) => status_text(self.show.format, &status).ok_or_else(|| {
-                let error = unsupported(self.show.format);
-                (error.code, error.message)
-            }),
-        };
-        match told {
-            Ok(text) => printed.put(Stream::Out, text),
-            Err((code, message)) => {
-                printed.put(Stream::Err, format!("Error: {message}\n"));
-                printed.code = code;
-            }
-        }
+        let failed = |message| Err(ShowError::new(EXIT_ERROR, message));
+        printed.show(match file.map(snapshot_status) {
+            None => failed(format!("stat {path}: no such file or directory")),
+            Some(Err(error)) => failed(error.to_string()),
+            Some(Ok(status)) => status_text(self.show.format, &status),
+        });
         printed
     }
 }
 
-fn status_text(format: Format, status: &SnapshotStatus) -> Option<String> {
+fn status_text(format: Format, status: &SnapshotStatus) -> Result<String, ShowError> {
     let SnapshotStatus { hash, revision, total_key, total_size } = *status;
     let cells =
         [format!("{hash:x}"), revision.to_string(), total_key.to_string(), size(total_size as i64)];
-    Some(match format {
-        Format::Simple => cells.join(", ") + "\n",
-        Format::Table => table(["hash", "revision", "total keys", "total size"], &[cells]),
-        Format::Json => {
-            let mut object = Object::default();
-            object.number("hash", hash);
-            object.number("revision", revision);
-            object.number("totalKey", total_key);
-            object.number("totalSize", total_size);
-            object.finish() + "\n"
-        }
-        Format::Fields => format!(
-            "\"Hash\" : {hash}\n\"Revision\" : {revision}\n\"Keys\" : {total_key}\n\"Size\" : {total_size}\n"
-        ),
-        Format::Protobuf => return None,
-    })
+    let mut json = Object::default();
+    json.number("hash", hash);
+    json.number("revision", revision);
+    json.number("totalKey", total_key);
+    json.number("totalSize", total_size);
+    let fields = format!(
+        "\"Hash\" : {hash}\n\"Revision\" : {revision}\n\"Keys\" : {total_key}\n\"Size\" : {total_size}\n"
+    );
+    let head = ["hash", "revision", "total keys", "total size"];
+    in_format(format, head, &[cells], fields, json.finish())
 }

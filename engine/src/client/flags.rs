@@ -4,9 +4,9 @@
 //! The lab's own commands follow the same rules.
 
 use super::commands::suggestions;
-use super::go_int::{IntError, parse_int, parse_uint};
+use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR, EXIT_PANIC};
+use super::go_int::{IntError, go_int, parse_uint};
 use super::printed::Stream;
-use super::usage::usage;
 use super::value::{Wrong, patience};
 use crate::base::quote::{go, lossy};
 
@@ -64,17 +64,21 @@ pub struct ArgError {
     pub told: ErrorStyle,
     /// Text that etcdctl writes to standard error before the error.
     pub before: String,
+    /// True if the word is a long flag that the command doesn't have.
+    pub is_unknown_flag: bool,
 }
 
 /// How etcdctl prints an error.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ErrorStyle {
     /// `Error: ` and the message.
     Plainly,
-    /// The error comes after the usage of this command. It's printed twice because both cobra and etcdctl print it.
-    WithUsage(&'static str),
-    /// The error comes with a list of similar commands and is printed twice.
-    WithSuggestions,
+    /// The message alone, because etcdctl panics.
+    Panic,
+    /// The error comes after this usage. It's printed twice because both cobra and etcdctl print it.
+    WithUsage(String),
+    /// The error comes with these similar commands and is printed twice.
+    WithSuggestions(Vec<&'static str>),
     /// etcdctl prints nothing, because the command is fine and only the lab can't run it.
     ByTheLab,
 }
@@ -89,31 +93,35 @@ impl ArgError {
             code,
             told: ErrorStyle::Plainly,
             before: String::new(),
+            is_unknown_flag: false,
         }
+    }
+
+    /// Creates the error for a word at which etcdctl panics.
+    pub(super) fn panic(at: usize, message: impl Into<String>) -> ArgError {
+        ArgError::new(at, EXIT_PANIC, message).styled(ErrorStyle::Panic)
+    }
+
+    /// Creates the error for a word that names no command.
+    pub fn unknown_command(at: usize, word: &[u8]) -> ArgError {
+        let message = format!("unknown command {} for \"etcdctl\"", go(word));
+        let style = ErrorStyle::WithSuggestions(suggestions(&lossy(word)));
+        ArgError::new(at, EXIT_ERROR, message).styled(style)
     }
 
     /// Returns what etcdctl writes for this error.
     pub fn written(&self) -> Vec<(Stream, String)> {
         let error = format!("Error: {}", self.message);
-        match self.told {
-            ErrorStyle::Plainly if self.message.starts_with("panic: ") => {
-                vec![(Stream::Err, format!("{}\n", self.message))]
+        match &self.told {
+            ErrorStyle::Panic => vec![(Stream::Err, format!("{}\n", self.message))],
+            ErrorStyle::Plainly => vec![(Stream::Err, format!("{}{error}\n", self.before))],
+            ErrorStyle::WithUsage(usage) => {
+                vec![(Stream::Out, usage.clone()), (Stream::Err, format!("{error}\n\n{error}\n"))]
             }
-            ErrorStyle::Plainly => {
-                let before = &self.before;
-                vec![(Stream::Err, format!("{before}{error}\n"))]
-            }
-            ErrorStyle::WithUsage(command) => {
-                vec![(Stream::Out, usage(command)), (Stream::Err, format!("{error}\n\n{error}\n"))]
-            }
-            ErrorStyle::WithSuggestions => {
-                let word = self.message.split('"').nth(1).unwrap_or_default();
-                let meant: String =
-                    suggestions(word).iter().map(|name| format!("\t{name}\n")).collect();
-                let meant = if meant.is_empty() {
-                    meant
-                } else {
-                    format!("\n\nDid you mean this?\n{meant}")
+            ErrorStyle::WithSuggestions(names) => {
+                let meant = match names.as_slice() {
+                    [] => String::new(),
+                    _ => format!("\n\nDid you mean this?\n\t{}\n", names.join("\n\t")),
                 };
                 let run = "Run 'etcdctl --help' for usage.";
                 vec![(Stream::Err, format!("{error}{meant}\n{run}\n{error}{meant}\n"))]
@@ -255,6 +263,19 @@ impl Words {
         self.value(name).map(|(value, at)| (lossy(value), at))
     }
 
+    /// Returns a flag's value as [`Words::text`] does, unless it's empty.
+    pub(super) fn filled(&self, name: &str) -> Option<(String, usize)> {
+        self.text(name).filter(|(text, _)| !text.is_empty())
+    }
+
+    /// Returns the only positional word and its index. If there are more or none, the error has this message.
+    pub(super) fn only(&self, message: &str) -> Result<(&[u8], usize), ArgError> {
+        match self.words.as_slice() {
+            [(at, word)] => Ok((word, *at)),
+            _ => Err(ArgError::new(self.len, EXIT_BAD_ARGS, message)),
+        }
+    }
+
     /// Returns true if a flag is on. A flag that isn't given is off.
     pub fn on(&self, name: &str) -> bool {
         self.switch(name).unwrap_or(false)
@@ -284,18 +305,13 @@ fn switched(text: &str) -> Result<bool, Wrong> {
 }
 
 fn whole(text: &str) -> Result<i64, Wrong> {
-    parse_int(text, 0).map_err(|error| {
-        let why = format!("strconv.ParseInt: parsing {}: {}", go(text.as_bytes()), error.text());
-        (why, "write a whole number".into())
-    })
+    go_int(text.as_bytes(), 0).map_err(|why| (why, "write a whole number".into()))
 }
 
 fn count(text: &str) -> Result<i64, Wrong> {
     let number = parse_uint(text, 0).and_then(|n| i64::try_from(n).map_err(|_| IntError::Range));
-    number.map_err(|error| {
-        let why = format!("strconv.ParseUint: parsing {}: {}", go(text.as_bytes()), error.text());
-        (why, "write 0 or a positive whole number".into())
-    })
+    let remedy = "write 0 or a positive whole number";
+    number.map_err(|error| (error.message("ParseUint", text.as_bytes()), remedy.into()))
 }
 
 /// Returns the index of the next word that is neither a flag nor a flag's value, or the number of words if there is
@@ -335,6 +351,7 @@ fn long(word: &[u8], at: usize, known: &[Flag]) -> Result<(Flag, Option<Vec<u8>>
         None => {
             let near = super::near::nearest(&name, known.iter().map(|f| f.name));
             let error = ArgError::new(at, 1, format!("unknown flag: --{name}"));
+            let error = ArgError { is_unknown_flag: true, ..error };
             Err(error.remedy(near.map(|n| format!("did you mean --{n}?")).unwrap_or_default()))
         }
     }

@@ -1,5 +1,7 @@
 //! Parses whole numbers as Go's `strconv.ParseInt` does, with the same errors.
 
+use crate::base::quote::{go, lossy};
+
 /// Why a text isn't a valid number, in Go's words.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum IntError {
@@ -8,13 +10,16 @@ pub enum IntError {
 }
 
 impl IntError {
-    /// Returns `invalid syntax` or `value out of range`.
-    pub fn text(self) -> &'static str {
-        match self {
-            IntError::Syntax => "invalid syntax",
-            IntError::Range => "value out of range",
-        }
+    /// Returns the error of a function of `strconv` for this word.
+    pub fn message(self, function: &str, word: &[u8]) -> String {
+        let why = if self == IntError::Syntax { "invalid syntax" } else { "value out of range" };
+        format!("strconv.{function}: parsing {}: {why}", go(word))
     }
+}
+
+/// Parses a word as [`parse_int`] does. The error is Go's message.
+pub fn go_int(word: &[u8], base: u32) -> Result<i64, String> {
+    parse_int(&lossy(word), base).map_err(|error| error.message("ParseInt", word))
 }
 
 /// Parses a 64-bit number. With base 0, the prefix `0x`, `0o`, `0` or `0b` decides the base, and `_` is allowed

@@ -2,7 +2,7 @@
 
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE};
 use super::flags::{ArgError, ORDERS, TARGETS, Words};
-use super::go_int::parse_int;
+use super::go_int::go_int;
 use crate::base::{Bytes, quote};
 use crate::server::{DeleteRangeRequest, PutRequest, RangeRequest};
 
@@ -37,12 +37,8 @@ pub(super) fn put(words: &Words, input: Option<&[u8]>) -> Result<PutRequest, Arg
     };
     let lease = match words.text("lease") {
         None => 0,
-        Some((text, at)) => parse_int(&text, 16).map_err(|error| {
-            let quoted = quote::go(text.as_bytes());
-            let message = format!(
-                "bad lease ID (strconv.ParseInt: parsing {quoted}: {}), expecting ID in Hex",
-                error.text()
-            );
+        Some((text, at)) => go_int(text.as_bytes(), 16).map_err(|why| {
+            let message = format!("bad lease ID ({why}), expecting ID in Hex");
             ArgError::new(at, EXIT_BAD_ARGS, message)
         })?,
     };
@@ -101,15 +97,8 @@ pub(super) fn del(words: &Words) -> Result<DeleteRangeRequest, ArgError> {
     Ok(DeleteRangeRequest { key, range_end, prev_kv: words.on("prev-kv") })
 }
 
-/// Returns true if the range's end was given as a key, not by `--prefix` or `--from-key`.
-pub(super) fn is_named_by_its_end(key: &Bytes, end: &Bytes) -> bool {
-    let all = **key == FROM_KEY && **end == FROM_KEY;
-    let flagged = all || (!key.is_empty() && (*end == prefix_end(key) || **end == FROM_KEY));
-    !end.is_empty() && !flagged
-}
-
 /// Returns a linearizable read of one key.
-pub(super) fn one(key: &str) -> RangeRequest {
+pub(super) fn one(key: impl Into<Bytes>) -> RangeRequest {
     RangeRequest { key: key.into(), ..RangeRequest::default() }
 }
 
@@ -154,10 +143,7 @@ fn both(words: &Words, one: &str, other: &str) -> ArgError {
 
 fn sort(words: &Words) -> Result<(i32, i32), ArgError> {
     let place = |flag: &str, among: &[&str], what: &str| -> Result<Option<i32>, ArgError> {
-        let Some((text, at)) = words.text(flag) else { return Ok(None) };
-        if text.is_empty() {
-            return Ok(None);
-        }
+        let Some((text, at)) = words.filled(flag) else { return Ok(None) };
         match among.iter().position(|name| *name == text.to_ascii_lowercase()) {
             Some(i) => Ok(Some(i as i32)),
             None => Err(ArgError::new(at, EXIT_BAD_FEATURE, format!("bad sort {what} {text}"))

@@ -28,40 +28,28 @@ pub(super) fn add(words: &Words) -> Result<(MemberAddRequest, String), ArgError>
             return Err(ArgError::new(*at, EXIT_BAD_ARGS, message));
         }
     };
-    let peer_urls = match words.text("peer-urls").filter(|(text, _)| !text.is_empty()) {
-        Some((text, at)) => {
-            let urls: Vec<String> = text.split(',').map(str::to_string).collect();
-            addresses(&urls).map_err(|message| {
-                let remedy = "n4 listens on http://127.0.0.1:23804";
-                ArgError::new(at, EXIT_ERROR, message).remedy(remedy)
-            })?;
-            urls
-        }
-        None => {
-            let urls = listens(&name).map(|url| format!("write --peer-urls={url}"));
-            let remedy = urls.unwrap_or("write --peer-urls=http://127.0.0.1:23804 for n4".into());
-            return Err(no_urls(words.len).remedy(remedy));
-        }
-    };
+    let advice = listens(&name).map(|url| format!("write --peer-urls={url}"));
+    let peer_urls = peer_urls(words, advice)?;
     Ok((MemberAddRequest { peer_urls, is_learner: words.on("learner") }, name))
 }
 
 /// Parses `member update ID`.
 pub(super) fn update(words: &Words) -> Result<MemberUpdateRequest, ArgError> {
-    let id = id(words)?;
-    let Some((text, at)) = words.text("peer-urls").filter(|(text, _)| !text.is_empty()) else {
-        let remedy = "write --peer-urls=http://127.0.0.1:23804 for n4";
-        return Err(no_urls(words.len).remedy(remedy));
-    };
-    let peer_urls: Vec<String> = text.split(',').map(str::to_string).collect();
-    addresses(&peer_urls).map_err(|message| {
-        ArgError::new(at, EXIT_ERROR, message).remedy("n4 listens on http://127.0.0.1:23804")
-    })?;
-    Ok(MemberUpdateRequest { id, peer_urls })
+    Ok(MemberUpdateRequest { id: id(words)?, peer_urls: peer_urls(words, None)? })
 }
 
-fn no_urls(at: usize) -> ArgError {
-    ArgError::new(at, EXIT_BAD_ARGS, "member peer urls not provided")
+/// Parses `--peer-urls`. `advice` says what to write if the flag is missing.
+fn peer_urls(words: &Words, advice: Option<String>) -> Result<Vec<String>, ArgError> {
+    let Some((text, at)) = words.filled("peer-urls") else {
+        let error = ArgError::new(words.len, EXIT_BAD_ARGS, "member peer urls not provided");
+        let example = "write --peer-urls=http://127.0.0.1:23804 for n4";
+        return Err(error.remedy(advice.unwrap_or(example.into())));
+    };
+    let urls: Vec<String> = text.split(',').map(str::to_string).collect();
+    addresses(&urls).map_err(|message| {
+        ArgError::new(at, EXIT_ERROR, message).remedy("n4 listens on http://127.0.0.1:23804")
+    })?;
+    Ok(urls)
 }
 
 /// Returns the peer URL of the member with this name, if the name is like those of the members here.
@@ -77,30 +65,25 @@ pub(super) fn name_of(add: &MemberAddRequest) -> String {
 
 /// Parses the only argument of `member remove`, `member promote` and `member update`, an ID.
 pub(super) fn id(words: &Words) -> Result<NodeId, ArgError> {
-    let (at, word) = match words.words.as_slice() {
-        [(at, word)] => (*at, lossy(word)),
-        other => {
-            let at = other.get(1).map_or(words.len, |(at, _)| *at);
-            let error = ArgError::new(at, EXIT_BAD_ARGS, "member ID is not provided");
-            return Err(error.remedy(ONE_ID));
-        }
-    };
-    hex_id(&word).map_err(|wrong| {
-        let message = format!("bad member ID arg ({wrong}), expecting ID in Hex");
-        ArgError::new(at, EXIT_BAD_ARGS, message).remedy(ONE_ID)
-    })
+    let explain = |wrong| format!("bad member ID arg ({wrong}), expecting ID in Hex");
+    only_id(words, "member ID is not provided", explain)
 }
 
 /// Parses the ID after `move-leader`.
 pub(super) fn target(words: &Words) -> Result<NodeId, ArgError> {
+    only_id(words, "move-leader command needs 1 argument", |wrong| wrong)
+}
+
+/// Parses an ID that has to be the only argument. `explain` turns Go's error into the command's.
+fn only_id(
+    words: &Words,
+    missing: &str,
+    explain: fn(String) -> String,
+) -> Result<NodeId, ArgError> {
+    let bad = |at, message| ArgError::new(at, EXIT_BAD_ARGS, message).remedy(ONE_ID);
     match words.words.as_slice() {
-        [(at, word)] => hex_id(&lossy(word))
-            .map_err(|wrong| ArgError::new(*at, EXIT_BAD_ARGS, wrong).remedy(ONE_ID)),
-        other => {
-            let at = other.get(1).map_or(words.len, |(at, _)| *at);
-            let error = ArgError::new(at, EXIT_BAD_ARGS, "move-leader command needs 1 argument");
-            Err(error.remedy(ONE_ID))
-        }
+        [(at, word)] => hex_id(&lossy(word)).map_err(|wrong| bad(*at, explain(wrong))),
+        other => Err(bad(other.get(1).map_or(words.len, |(at, _)| *at), missing.into())),
     }
 }
 

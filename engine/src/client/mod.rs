@@ -23,6 +23,7 @@ pub mod file;
 pub mod flags;
 mod go_int;
 pub mod kv;
+mod line;
 mod member;
 pub mod near;
 pub mod print;
@@ -41,7 +42,6 @@ pub mod txn;
 pub mod usage;
 pub mod value;
 pub mod watching;
-mod words;
 
 pub use call::{Call, Format, Invocation, Show};
 pub use file::FileTask;

@@ -1,20 +1,44 @@
 //! Prints responses as etcdctl 3.5 does, after `etcdctl/ctlv3/command/printer*.go`.
 
-use super::call::{Call, Format};
+use super::call::{Call, Format, Show};
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE, EXIT_PANIC};
 use super::file::FileTask;
-use super::{print_cluster, print_store};
+use super::print_cluster::{self, how_to_start, member_fields, member_list};
+use super::print_store::{self, as_response, lease_id, txn_simple};
+use super::printed::{Printed, Stream};
 use crate::base::message;
 use crate::base::quote::{go, hex, lossy};
 use crate::mvcc::KeyValue;
 use crate::server::{RangeResponse, Request, Response, ResponseHeader};
 
-/// An error of etcdctl when it can't print a response. `message` follows `Error: `, unless it begins with `panic: `.
+/// An error of etcdctl in the place of a response's output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShowError {
     pub message: String,
     /// etcdctl's exit code.
     pub code: u8,
+    /// True if etcdctl panics. Then the message doesn't follow `Error: `.
+    is_panic: bool,
+}
+
+impl ShowError {
+    pub(super) fn new(code: u8, message: impl Into<String>) -> ShowError {
+        ShowError { message: message.into(), code, is_panic: false }
+    }
+}
+
+impl Printed {
+    /// Adds the output of a command, or its error and exit code.
+    pub(super) fn show(&mut self, result: Result<String, ShowError>) {
+        match result {
+            Ok(text) => self.put(Stream::Out, text),
+            Err(ShowError { message, code, is_panic }) => {
+                let sign = if is_panic { "" } else { "Error: " };
+                self.put(Stream::Err, format!("{sign}{message}\n"));
+                self.code = code;
+            }
+        }
+    }
 }
 
 impl Call {
@@ -22,7 +46,7 @@ impl Call {
     ///
     /// Some combinations of flags are refused only here, after the request was carried out. etcdctl does the same.
     pub fn print(&self, response: &Response) -> Result<String, ShowError> {
-        let refuse = |code, message: &str| Err(ShowError { message: message.into(), code });
+        let refuse = |code, message| Err(ShowError::new(code, message));
         let format = self.show.format;
         if let Request::Range(get) = &self.request {
             if get.count_only && format != Format::Fields {
@@ -53,28 +77,66 @@ impl Call {
             (Format::Json, _) => Ok(print_store::json(response) + "\n"),
             (Format::Fields, _) => fields_of(response).ok_or_else(unsupported),
             (Format::Protobuf, _) => protobuf(response).ok_or_else(unsupported),
-            (Format::Table, _) => print_cluster::member_table(response).ok_or_else(unsupported),
+            (Format::Table, Response::MemberList(list)) => Ok(member_list(format, list)),
+            (Format::Table, _) => Err(unsupported()),
         }
     }
 
+    /// `-w simple`. Some lines repeat a part of the request, because the response doesn't have it.
     pub(super) fn simple(&self, response: &Response) -> String {
-        if let Some(text) = print_store::simple(self, response) {
-            return text;
-        }
-        let show = &self.show;
-        let write = |bytes: &[u8]| if show.hex { hex(bytes) } else { lossy(bytes) };
-        let pair = |kv: &KeyValue| {
-            let value = write(&kv.value);
-            if show.value_only { value + "\n" } else { format!("{}\n{value}\n", write(&kv.key)) }
-        };
-        let pairs = |kvs: &[KeyValue]| kvs.iter().map(pair).collect::<String>();
-        match response {
-            Response::Range(get) => pairs(&get.kvs),
-            Response::Put(put) => "OK\n".to_string() + &pairs(put.prev_kv.as_slice()),
-            Response::DeleteRange(del) => format!("{}\n", del.deleted) + &pairs(&del.prev_kvs),
-            other => print_cluster::simple(self, other),
+        let pairs = |kvs: &[KeyValue]| kvs.iter().map(|kv| pair(self.show, kv)).collect::<String>();
+        let cluster = response.header().cluster_id;
+        let member =
+            |id: u64, done: &str| format!("Member {id:16x} {done} cluster {cluster:16x}\n");
+        match (&self.request, response) {
+            (_, Response::Range(get)) => pairs(&get.kvs),
+            (_, Response::Put(put)) => "OK\n".to_string() + &pairs(put.prev_kv.as_slice()),
+            (_, Response::DeleteRange(del)) => format!("{}\n", del.deleted) + &pairs(&del.prev_kvs),
+            (_, Response::Txn(txn)) => txn_simple(self, txn),
+            (Request::Compact(compaction), _) => {
+                format!("compacted revision {}\n", compaction.revision)
+            }
+            (_, Response::LeaseGrant(r)) => {
+                format!("lease {} granted with TTL({}s)\n", lease_id(r.id), r.ttl)
+            }
+            (Request::LeaseRevoke(revoke), _) => format!("lease {} revoked\n", lease_id(revoke.id)),
+            (_, Response::LeaseKeepAlive(r)) => {
+                format!("lease {} keepalived with TTL({})\n", lease_id(r.id), r.ttl)
+            }
+            (_, Response::LeaseTimeToLive(r)) if r.granted_ttl == 0 && r.ttl == -1 => {
+                format!("lease {} already expired\n", lease_id(r.id))
+            }
+            (Request::LeaseTimeToLive(asked), Response::LeaseTimeToLive(r)) => {
+                let (id, granted, left) = (lease_id(r.id), r.granted_ttl, r.ttl);
+                let keys: Vec<String> = r.keys.iter().map(|key| lossy(key)).collect();
+                let keys = match asked.keys {
+                    true => format!(", attached keys([{}])", keys.join(" ")),
+                    false => String::new(),
+                };
+                format!("lease {id} granted with TTL({granted}s), remaining({left}s){keys}\n")
+            }
+            (_, Response::LeaseLeases(r)) => {
+                let rows: String = r.leases.iter().map(|lease| lease_id(lease.id) + "\n").collect();
+                format!("found {} leases\n{rows}", r.leases.len())
+            }
+            // 3.5 doesn't mention here that the new member is a learner
+            (Request::MemberAdd(add), Response::MemberAdd(added)) => {
+                member(added.member.id, "added to")
+                    + &how_to_start(&self.name, &add.peer_urls.join(","), added)
+            }
+            (Request::MemberRemove(remove), _) => member(remove.id, "removed from"),
+            (Request::MemberUpdate(update), _) => member(update.id, "updated in"),
+            (Request::MemberPromote(promote), _) => member(promote.id, "promoted in"),
+            (_, Response::MemberList(list)) => member_list(Format::Simple, list),
+            _ => String::new(),
         }
     }
+}
+
+/// Returns a key and its value for `-w simple`, each on its own line.
+pub(super) fn pair(show: Show, kv: &KeyValue) -> String {
+    let line = |bytes: &[u8]| if show.hex { hex(bytes) + "\n" } else { lossy(bytes) + "\n" };
+    if show.value_only { line(&kv.value) } else { line(&kv.key) + &line(&kv.value) }
 }
 
 /// Returns what `alarm disarm` prints if there were no alarms. The response is empty and doesn't even have a header,
@@ -91,7 +153,7 @@ fn disarmed(format: Format) -> Result<String, ShowError> {
 /// Returns the error for a panic while etcdctl prints.
 fn nil_pointer() -> ShowError {
     let message = "panic: runtime error: invalid memory address or nil pointer dereference";
-    ShowError { message: message.into(), code: EXIT_PANIC }
+    ShowError { is_panic: true, ..ShowError::new(EXIT_PANIC, message) }
 }
 
 /// Returns the error for `lease revoke -w protobuf`. etcdctl hands its printer this one response in a form that can't
@@ -108,53 +170,78 @@ fn unmarshalled(header: &ResponseHeader) -> ShowError {
     let said: String = said.map(|(name, value)| format!("{name}:{value} ")).collect();
     let message =
         format!("marshal unsupported for type clientv3.LeaseRevokeResponse ({{{said} {{}} [] 0}})");
-    ShowError { message, code: EXIT_BAD_FEATURE }
+    ShowError::new(EXIT_BAD_FEATURE, message)
 }
 
 /// Returns the error for an output format that etcdctl doesn't support for a response.
 pub(super) fn unsupported(format: Format) -> ShowError {
-    let message = format!("{} not supported as output format", format.name());
-    ShowError { message, code: EXIT_BAD_FEATURE }
+    ShowError::new(EXIT_BAD_FEATURE, format!("{} not supported as output format", format.name()))
 }
 
 /// `-w protobuf`: the response as its message in `rpc.proto`, with the text that a terminal shows of it. `None` for
 /// responses that etcdctl doesn't write in this format.
 fn protobuf(response: &Response) -> Option<String> {
-    let bytes = match response {
-        // clientv3 embeds the header in its lease responses, and etcdctl writes only that header
-        Response::LeaseGrant(_)
-        | Response::LeaseKeepAlive(_)
-        | Response::LeaseTimeToLive(_)
-        | Response::LeaseLeases(_) => message::encode(response.header()),
-        // etcd's response has no header
-        Response::MoveLeader(_) => Vec::new(),
-        Response::Status(_)
-        | Response::HashKV(_)
-        | Response::Defragment(_)
-        | Response::Snapshot(_) => return None,
-        other => message::encode(other.message()),
-    };
-    Some(lossy(&bytes))
+    use Response::{Defragment, HashKV, MoveLeader, Snapshot, Status};
+    use Response::{LeaseGrant, LeaseKeepAlive, LeaseLeases, LeaseTimeToLive};
+    if let Status(_) | HashKV(_) | Defragment(_) | Snapshot(_) = response {
+        return None;
+    }
+    // clientv3 embeds the header in its lease responses, and etcdctl writes only that header
+    if let LeaseGrant(_) | LeaseKeepAlive(_) | LeaseTimeToLive(_) | LeaseLeases(_) = response {
+        return Some(lossy(&message::encode(response.header())));
+    }
+    // etcd's response has no header
+    if let MoveLeader(_) = response {
+        return Some(String::new());
+    }
+    Some(lossy(&message::encode(response.message())))
 }
 
-pub(super) fn fields_of(response: &Response) -> Option<String> {
-    let mut out = header_fields(response.header());
-    if let Some(fields) = print_store::fields(response) {
-        return Some(out + &fields);
-    }
-    match response {
-        Response::Range(RangeResponse { kvs, more, count, .. }) => {
-            out.extend(kvs.iter().map(|kv| kv_fields("", kv)));
-            out += &format!("\"More\" : {more}\n\"Count\" : {count}\n");
+/// `-w fields`; `None` if etcdctl has no fields for this response.
+fn fields_of(response: &Response) -> Option<String> {
+    let kvs =
+        |prefix, kvs: &[KeyValue]| kvs.iter().map(|kv| kv_fields(prefix, kv)).collect::<String>();
+    let lease = |id: i64, ttl: i64| format!("\"ID\" : {id}\n\"TTL\" : {ttl}\n");
+    let fields = match response {
+        Response::Range(RangeResponse { kvs: found, more, count, .. }) => {
+            kvs("", found) + &format!("\"More\" : {more}\n\"Count\" : {count}\n")
         }
-        Response::Put(put) => out.extend(put.prev_kv.iter().map(|kv| kv_fields("Prev", kv))),
+        Response::Put(put) => kvs("Prev", put.prev_kv.as_slice()),
         Response::DeleteRange(del) => {
-            out += &format!("\"Deleted\" : {}\n", del.deleted);
-            out.extend(del.prev_kvs.iter().map(|kv| kv_fields("Prev", kv)));
+            format!("\"Deleted\" : {}\n", del.deleted) + &kvs("Prev", &del.prev_kvs)
         }
-        other => out += &print_cluster::fields(other)?,
-    }
-    Some(out)
+        Response::Txn(txn) => {
+            let ops = txn.responses.iter().filter_map(|op| fields_of(&as_response(op)?));
+            format!("\"Succeeded\" : {}\n{}", txn.succeeded, ops.collect::<String>())
+        }
+        Response::LeaseGrant(r) => lease(r.id, r.ttl),
+        Response::LeaseKeepAlive(r) => lease(r.id, r.ttl),
+        Response::LeaseTimeToLive(r) => {
+            let keys: String =
+                r.keys.iter().map(|key| format!("\"Key\" : {}\n", go(key))).collect();
+            lease(r.id, r.ttl) + &format!("\"GrantedTTL\" : {}\n{keys}", r.granted_ttl)
+        }
+        Response::LeaseLeases(r) => {
+            r.leases.iter().map(|lease| format!("\"ID\" : {}\n", lease.id)).collect()
+        }
+        Response::MemberList(list) => list.members.iter().map(member_fields).collect(),
+        Response::AuthRoleList(_) => "\"Roles\" :\n".into(),
+        Response::LeaseRevoke(_) | Response::Alarm(_) => String::new(),
+        Response::Compact(_)
+        | Response::LeaseCheckpoint(_)
+        | Response::AuthUserList(_)
+        | Response::MemberAdd(_)
+        | Response::MemberRemove(_)
+        | Response::MemberUpdate(_)
+        | Response::MemberPromote(_)
+        | Response::MoveLeader(_)
+        | Response::Status(_)
+        | Response::HashKV(_)
+        | Response::Defragment(_)
+        | Response::Snapshot(_)
+        | Response::Watch(_) => return None,
+    };
+    Some(header_fields(response.header()) + &fields)
 }
 
 pub(super) fn header_fields(header: &ResponseHeader) -> String {

@@ -1,16 +1,15 @@
 //! Prints members and endpoints as etcdctl 3.5 does, after `etcdctl/ctlv3/command/printer*.go`.
 
-use super::call::{Call, Format};
-use super::print::header_fields;
+use super::call::Format;
+use super::print::{ShowError, header_fields, unsupported};
 use super::table::table;
 use super::value::go_duration;
 use crate::base::Time;
 use crate::base::json::{Object, quote, quote_all};
-use crate::base::message;
+use crate::base::message::{self, Message};
 use crate::base::quote::go;
 use crate::server::{
-    HashKVResponse, Member, MemberAddResponse, MemberListResponse, Request, Response,
-    ResponseHeader, StatusResponse,
+    HashKVResponse, Member, MemberAddResponse, MemberListResponse, ResponseHeader, StatusResponse,
 };
 
 /// The result of `endpoint health` for one endpoint.
@@ -22,31 +21,8 @@ pub(super) struct Health {
     pub error: String,
 }
 
-/// `-w simple`
-pub(super) fn simple(call: &Call, response: &Response) -> String {
-    let cluster = response.header().cluster_id;
-    match (&call.request, response) {
-        (Request::MemberAdd(add), Response::MemberAdd(added)) => {
-            // 3.5 doesn't mention here that the new member is a learner
-            let told = format!("Member {:16x} added to cluster {cluster:16x}\n", added.member.id);
-            told + &how_to_start(&call.name, &add.peer_urls.join(","), added)
-        }
-        (Request::MemberRemove(remove), _) => {
-            format!("Member {:16x} removed from cluster {cluster:16x}\n", remove.id)
-        }
-        (Request::MemberUpdate(update), _) => {
-            format!("Member {:16x} updated in cluster {cluster:16x}\n", update.id)
-        }
-        (Request::MemberPromote(promote), _) => {
-            format!("Member {:16x} promoted in cluster {cluster:16x}\n", promote.id)
-        }
-        (_, Response::MemberList(list)) => lines(list.members.iter().map(member_row)),
-        _ => String::new(),
-    }
-}
-
 /// Returns the settings that the new member has to be started with.
-fn how_to_start(name: &str, urls: &str, added: &MemberAddResponse) -> String {
+pub(super) fn how_to_start(name: &str, urls: &str, added: &MemberAddResponse) -> String {
     let mut cluster = Vec::new();
     for member in &added.members {
         let called = if member.id == added.member.id { name } else { &member.name };
@@ -62,8 +38,27 @@ fn how_to_start(name: &str, urls: &str, added: &MemberAddResponse) -> String {
     )
 }
 
-fn lines<const N: usize>(rows: impl IntoIterator<Item = [String; N]>) -> String {
-    rows.into_iter().map(|row| row.join(", ") + "\n").collect()
+/// Prints a result that has rows in the given format: the rows themselves, or its text for `-w fields` or `-w json`.
+pub(super) fn in_format<const N: usize>(
+    format: Format,
+    head: [&str; N],
+    rows: &[[String; N]],
+    fields: String,
+    json: String,
+) -> Result<String, ShowError> {
+    match format {
+        Format::Simple => Ok(rows.iter().map(|row| row.join(", ") + "\n").collect()),
+        Format::Table => Ok(table(head, rows)),
+        Format::Fields => Ok(fields),
+        Format::Json => Ok(json + "\n"),
+        Format::Protobuf => Err(unsupported(format)),
+    }
+}
+
+/// Prints the result of `member list` as lines or as a table.
+pub(super) fn member_list(format: Format, list: &MemberListResponse) -> String {
+    let rows: Vec<_> = list.members.iter().map(member_row).collect();
+    in_format(format, MEMBER_HEAD, &rows, String::new(), String::new()).unwrap_or_default()
 }
 
 fn member_row(member: &Member) -> [String; 6] {
@@ -129,8 +124,7 @@ pub(super) fn member_list_hex(list: &MemberListResponse) -> String {
         object.raw("clientURLS", &text_list(&member.client_urls));
         object.finish()
     });
-    let members = members.collect::<Vec<_>>().join(",");
-    format!("{{\"header\":{},\"members\":[{members}]}}\n", header.finish())
+    format!("{{\"header\":{},\"members\":{}}}\n", header.finish(), array(members))
 }
 
 /// Formats a list of strings as Go does, which writes `null` for an empty list.
@@ -138,17 +132,7 @@ fn text_list(list: &[String]) -> String {
     if list.is_empty() { "null".into() } else { quote_all(list) }
 }
 
-/// `-w fields` without the header; `None` if etcdctl has no fields for this response.
-pub(super) fn fields(response: &Response) -> Option<String> {
-    match response {
-        Response::MemberList(list) => Some(list.members.iter().map(member_fields).collect()),
-        Response::Alarm(_) => Some(String::new()),
-        Response::AuthRoleList(_) => Some("\"Roles\" :\n".into()),
-        _ => None,
-    }
-}
-
-fn member_fields(member: &Member) -> String {
+pub(super) fn member_fields(member: &Member) -> String {
     let mut out = format!("\"ID\" : {}\n\"Name\" : {}\n", member.id, go(member.name.as_bytes()));
     for url in &member.peer_urls {
         out += &format!("\"PeerURL\" : {}\n", go(url.as_bytes()));
@@ -159,27 +143,24 @@ fn member_fields(member: &Member) -> String {
     out + &format!("\"IsLearner\" : {}\n\n", member.is_learner)
 }
 
-/// `-w table`; `None` if etcdctl has no table for this response.
-pub(super) fn member_table(response: &Response) -> Option<String> {
-    let Response::MemberList(list) = response else { return None };
-    let rows: Vec<_> = list.members.iter().map(member_row).collect();
-    Some(table(MEMBER_HEAD, &rows))
+/// Prints the result of `endpoint status`.
+pub(super) fn status_list(
+    format: Format,
+    list: &[(String, StatusResponse)],
+) -> Result<String, ShowError> {
+    let rows: Vec<_> = list.iter().map(status_row).collect();
+    let json =
+        array(list.iter().map(|(endpoint, status)| endpoint_json(endpoint, "Status", status)));
+    in_format(format, STATUS_HEAD, &rows, list.iter().map(status_fields).collect(), json)
 }
 
-/// Prints the result of `endpoint status`; `None` if etcdctl doesn't support this format for it.
-pub(super) fn status_list(format: Format, list: &[(String, StatusResponse)]) -> Option<String> {
-    Some(match format {
-        Format::Protobuf => return None,
-        Format::Simple => lines(list.iter().map(status_row)),
-        Format::Table => table(STATUS_HEAD, &list.iter().map(status_row).collect::<Vec<_>>()),
-        Format::Fields => list.iter().map(status_fields).collect(),
-        Format::Json => {
-            let all = list.iter().map(|(endpoint, status)| {
-                format!("{{\"Endpoint\":{},\"Status\":{}}}", quote(endpoint), message::json(status))
-            });
-            format!("[{}]\n", all.collect::<Vec<_>>().join(","))
-        }
-    })
+fn endpoint_json(endpoint: &str, name: &str, response: &dyn Message) -> String {
+    format!("{{\"Endpoint\":{},\"{name}\":{}}}", quote(endpoint), message::json(response))
+}
+
+/// Joins JSON values into an array.
+pub(super) fn array(values: impl Iterator<Item = String>) -> String {
+    format!("[{}]", values.collect::<Vec<_>>().join(","))
 }
 
 fn status_fields((endpoint, status): &(String, StatusResponse)) -> String {
@@ -198,66 +179,42 @@ fn status_fields((endpoint, status): &(String, StatusResponse)) -> String {
         )
 }
 
-/// Prints the result of `endpoint hashkv`; `None` if etcdctl doesn't support this format for it.
-pub(super) fn hash_list(format: Format, list: &[(String, HashKVResponse)]) -> Option<String> {
-    let row =
-        |(endpoint, hash): &(String, HashKVResponse)| [endpoint.clone(), hash.hash.to_string()];
-    Some(match format {
-        Format::Protobuf => return None,
-        Format::Simple => lines(list.iter().map(row)),
-        Format::Table => table(HASH_HEAD, &list.iter().map(row).collect::<Vec<_>>()),
-        Format::Fields => {
-            let fields = |(endpoint, hash): &(String, HashKVResponse)| {
-                let endpoint = go(endpoint.as_bytes());
-                let told = format!("\"Endpoint\" : {endpoint}\n\"Hash\" : {}\n\n", hash.hash);
-                header_fields(&hash.header) + &told
-            };
-            list.iter().map(fields).collect()
-        }
-        Format::Json => {
-            let all = list.iter().map(|(endpoint, hash)| {
-                format!("{{\"Endpoint\":{},\"HashKV\":{}}}", quote(endpoint), message::json(hash))
-            });
-            format!("[{}]\n", all.collect::<Vec<_>>().join(","))
-        }
-    })
+/// Prints the result of `endpoint hashkv`.
+pub(super) fn hash_list(
+    format: Format,
+    list: &[(String, HashKVResponse)],
+) -> Result<String, ShowError> {
+    let rows: Vec<_> =
+        list.iter().map(|(endpoint, hash)| [endpoint.clone(), hash.hash.to_string()]).collect();
+    let fields = list.iter().map(|(endpoint, HashKVResponse { header, hash, .. })| {
+        let endpoint = go(endpoint.as_bytes());
+        header_fields(header) + &format!("\"Endpoint\" : {endpoint}\n\"Hash\" : {hash}\n\n")
+    });
+    let json = array(list.iter().map(|(endpoint, hash)| endpoint_json(endpoint, "HashKV", hash)));
+    in_format(format, HASH_HEAD, &rows, fields.collect(), json)
 }
 
-/// Prints the result of `endpoint health` in any format except `simple`; `None` if etcdctl doesn't support this
-/// format for it.
-pub(super) fn health_list(format: Format, list: &[Health]) -> Option<String> {
-    Some(match format {
-        Format::Protobuf => return None,
-        Format::Table => {
-            let row = |health: &Health| {
-                let Health { endpoint, took, error } = health;
-                let well = error.is_empty().to_string();
-                [endpoint.clone(), well, go_duration(*took), error.clone()]
-            };
-            table(HEALTH_HEAD, &list.iter().map(row).collect::<Vec<_>>())
-        }
-        Format::Json => {
-            let all = list.iter().map(|health| {
-                let mut object = Object::default();
-                object.raw("endpoint", &quote(&health.endpoint));
-                object.raw("health", &health.error.is_empty().to_string());
-                object.raw("took", &quote(&go_duration(health.took)));
-                object.text("error", &health.error);
-                object.finish()
-            });
-            format!("[{}]\n", all.collect::<Vec<_>>().join(","))
-        }
-        Format::Fields | Format::Simple => list.iter().map(health_fields).collect(),
-    })
+/// Prints the result of `endpoint health` in any format except `simple`.
+pub(super) fn health_list(format: Format, list: &[Health]) -> Result<String, ShowError> {
+    let row = |Health { endpoint, took, error }: &Health| {
+        [endpoint.clone(), error.is_empty().to_string(), go_duration(*took), error.clone()]
+    };
+    let rows: Vec<_> = list.iter().map(row).collect();
+    let json = array(rows.iter().map(|[endpoint, health, took, error]| {
+        let mut object = Object::default();
+        object.raw("endpoint", &quote(endpoint));
+        object.raw("health", health);
+        object.raw("took", &quote(took));
+        object.text("error", error);
+        object.finish()
+    }));
+    in_format(format, HEALTH_HEAD, &rows, rows.iter().map(health_fields).collect(), json)
 }
 
-fn health_fields(health: &Health) -> String {
-    let Health { endpoint, took, error } = health;
+fn health_fields([endpoint, health, took, error]: &[String; 4]) -> String {
+    let endpoint = go(endpoint.as_bytes());
     format!(
-        "\"Endpoint\" : {}\n\"Health\" : {}\n\"Took\" : {}\n\"Error\" : {error}\n\n",
-        go(endpoint.as_bytes()),
-        error.is_empty(),
-        go_duration(*took)
+        "\"Endpoint\" : {endpoint}\n\"Health\" : {health}\n\"Took\" : {took}\n\"Error\" : {error}\n\n"
     )
 }
 

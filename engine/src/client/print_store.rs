@@ -1,17 +1,15 @@
 //! Prints transactions, leases and watches as etcdctl 3.5 does, after `etcdctl/ctlv3/command/printer*.go`.
 
 use super::call::{Call, Format, Show};
-use super::print::{fields_of, header_fields, kv_fields};
-use crate::base::Bytes;
+use super::print::{header_fields, kv_fields, pair};
+use super::print_cluster::array;
 use crate::base::base64::STANDARD;
 use crate::base::json::Object;
 use crate::base::message;
-use crate::base::quote::{go, hex, lossy};
+use crate::base::quote::lossy;
 use crate::lease::LeaseId;
-use crate::mvcc::{Event, KeyValue};
-use crate::server::{
-    LeaseStatus, Request, Response, ResponseHeader, ResponseOp, TxnResponse, WatchResponse,
-};
+use crate::mvcc::Event;
+use crate::server::{Response, ResponseHeader, ResponseOp, TxnResponse, WatchResponse};
 
 /// Formats a lease ID like Go's `%016x`. The minus sign of a negative number takes up one of the sixteen characters.
 pub(super) fn lease_id(id: LeaseId) -> String {
@@ -19,41 +17,7 @@ pub(super) fn lease_id(id: LeaseId) -> String {
     format!("{sign}{:0width$x}", id.unsigned_abs(), width = 16 - sign.len())
 }
 
-/// `-w simple`; `None` for other kinds of responses.
-pub(super) fn simple(call: &Call, response: &Response) -> Option<String> {
-    Some(match (&call.request, response) {
-        (_, Response::Txn(txn)) => txn_simple(call, txn),
-        (Request::Compact(compaction), _) => {
-            format!("compacted revision {}\n", compaction.revision)
-        }
-        (_, Response::LeaseGrant(r)) => {
-            format!("lease {} granted with TTL({}s)\n", lease_id(r.id), r.ttl)
-        }
-        (Request::LeaseRevoke(revoke), _) => format!("lease {} revoked\n", lease_id(revoke.id)),
-        (_, Response::LeaseKeepAlive(r)) => {
-            format!("lease {} keepalived with TTL({})\n", lease_id(r.id), r.ttl)
-        }
-        (_, Response::LeaseTimeToLive(r)) if r.granted_ttl == 0 && r.ttl == -1 => {
-            format!("lease {} already expired\n", lease_id(r.id))
-        }
-        (Request::LeaseTimeToLive(asked), Response::LeaseTimeToLive(r)) => {
-            let (id, granted, left) = (lease_id(r.id), r.granted_ttl, r.ttl);
-            let keys: Vec<String> = r.keys.iter().map(|key| lossy(key)).collect();
-            let keys = match asked.keys {
-                true => format!(", attached keys([{}])", keys.join(" ")),
-                false => String::new(),
-            };
-            format!("lease {id} granted with TTL({granted}s), remaining({left}s){keys}\n")
-        }
-        (_, Response::LeaseLeases(r)) => {
-            let rows: String = r.leases.iter().map(|lease| lease_id(lease.id) + "\n").collect();
-            format!("found {} leases\n{rows}", r.leases.len())
-        }
-        _ => return None,
-    })
-}
-
-fn txn_simple(call: &Call, txn: &TxnResponse) -> String {
+pub(super) fn txn_simple(call: &Call, txn: &TxnResponse) -> String {
     let mut out = String::from(if txn.succeeded { "SUCCESS\n" } else { "FAILURE\n" });
     for op in &txn.responses {
         out.push('\n');
@@ -66,7 +30,7 @@ fn txn_simple(call: &Call, txn: &TxnResponse) -> String {
 }
 
 /// Turns the result of one operation into the response that the operation would get on its own.
-fn as_response(op: &ResponseOp) -> Option<Response> {
+pub(super) fn as_response(op: &ResponseOp) -> Option<Response> {
     Some(match op {
         ResponseOp::Range(range) => Response::Range(range.clone()),
         ResponseOp::Put(put) => Response::Put(put.clone()),
@@ -77,73 +41,32 @@ fn as_response(op: &ResponseOp) -> Option<Response> {
 
 /// `-w json`: the response as Go's `encoding/json` writes it. For leases, clientv3 has its own structs.
 pub(super) fn json(response: &Response) -> String {
-    let mut object = Object::default();
-    inline(&mut object, response.header());
-    match response {
-        Response::LeaseGrant(r) => {
-            object.raw("ID", &r.id.to_string());
-            object.raw("TTL", &r.ttl.to_string());
-            object.raw("Error", "\"\"");
-        }
-        Response::LeaseKeepAlive(r) => {
-            object.raw("ID", &r.id.to_string());
-            object.raw("TTL", &r.ttl.to_string());
-        }
-        Response::LeaseTimeToLive(r) => {
-            object.raw("id", &r.id.to_string());
-            object.raw("ttl", &r.ttl.to_string());
-            object.raw("granted-ttl", &r.granted_ttl.to_string());
-            object.raw("keys", &list(&r.keys));
-        }
-        Response::LeaseLeases(r) => {
-            let one = |lease: &LeaseStatus| format!("{{\"id\":{}}}", lease.id);
-            let leases: Vec<String> = r.leases.iter().map(one).collect();
-            object.raw("leases", &format!("[{}]", leases.join(",")));
-        }
-        other => return message::json(other.message()),
-    }
-    object.finish()
-}
-
-/// Adds the fields of the header to those of the response, as Go does for an embedded struct.
-fn inline(object: &mut Object, header: &ResponseHeader) {
+    // Go writes the fields of the embedded header among those of the response
+    let (mut object, header) = (Object::default(), response.header());
     object.number("cluster_id", header.cluster_id);
     object.number("member_id", header.member_id);
     object.number("revision", header.revision);
     object.number("raft_term", header.raft_term);
-}
-
-fn list(keys: &[Bytes]) -> String {
-    if keys.is_empty() {
-        return "null".into();
+    if let Response::LeaseGrant(r) = response {
+        object.raw("ID", &r.id.to_string());
+        object.raw("TTL", &r.ttl.to_string());
+        object.raw("Error", "\"\"");
+    } else if let Response::LeaseKeepAlive(r) = response {
+        object.raw("ID", &r.id.to_string());
+        object.raw("TTL", &r.ttl.to_string());
+    } else if let Response::LeaseTimeToLive(r) = response {
+        object.raw("id", &r.id.to_string());
+        object.raw("ttl", &r.ttl.to_string());
+        object.raw("granted-ttl", &r.granted_ttl.to_string());
+        let keys = array(r.keys.iter().map(|key| format!("\"{}\"", STANDARD.encode(key))));
+        object.raw("keys", if r.keys.is_empty() { "null" } else { &keys });
+    } else if let Response::LeaseLeases(r) = response {
+        let leases = r.leases.iter().map(|lease| format!("{{\"id\":{}}}", lease.id));
+        object.raw("leases", &array(leases));
+    } else {
+        return message::json(response.message());
     }
-    let keys: Vec<String> =
-        keys.iter().map(|key| format!("\"{}\"", STANDARD.encode(key))).collect();
-    format!("[{}]", keys.join(","))
-}
-
-/// `-w fields` without the header; `None` for other kinds of responses.
-pub(super) fn fields(response: &Response) -> Option<String> {
-    Some(match response {
-        Response::Txn(txn) => {
-            let ops = txn.responses.iter().filter_map(as_response);
-            let ops: String = ops.filter_map(|response| fields_of(&response)).collect();
-            format!("\"Succeeded\" : {}\n{ops}", txn.succeeded)
-        }
-        Response::LeaseGrant(r) => format!("\"ID\" : {}\n\"TTL\" : {}\n", r.id, r.ttl),
-        Response::LeaseRevoke(_) => String::new(),
-        Response::LeaseKeepAlive(r) => format!("\"ID\" : {}\n\"TTL\" : {}\n", r.id, r.ttl),
-        Response::LeaseTimeToLive(r) => {
-            let keys = r.keys.iter().map(|key| format!("\"Key\" : {}\n", go(key)));
-            let (id, ttl, granted) = (r.id, r.ttl, r.granted_ttl);
-            let keys: String = keys.collect();
-            format!("\"ID\" : {id}\n\"TTL\" : {ttl}\n\"GrantedTTL\" : {granted}\n{keys}")
-        }
-        Response::LeaseLeases(r) => {
-            r.leases.iter().map(|lease| format!("\"ID\" : {}\n", lease.id)).collect()
-        }
-        _ => return None,
-    })
+    object.finish()
 }
 
 /// Returns what `watch` prints for a response; `None` if there is no such output format.
@@ -156,13 +79,10 @@ pub(super) fn watch(show: Show, said: &WatchResponse) -> Option<String> {
         Format::Json => {
             let mut object = Object::default();
             object.raw("Header", &message::json(&said.header));
-            let events: Vec<String> =
-                said.events.iter().map(|event| message::json(event)).collect();
+            let events = array(said.events.iter().map(|event| message::json(event)));
             // a response that didn't come from a member has no list of events
-            match said.header == ResponseHeader::default() {
-                true => object.raw("Events", "null"),
-                false => object.raw("Events", &format!("[{}]", events.join(","))),
-            }
+            let is_made_up = said.header == ResponseHeader::default();
+            object.raw("Events", if is_made_up { "null" } else { &events });
             object.raw("CompactRevision", &said.compact_revision.to_string());
             object.raw("Canceled", &said.canceled.to_string());
             object.raw("Created", &said.created.to_string());
@@ -180,10 +100,8 @@ pub(super) fn watch(show: Show, said: &WatchResponse) -> Option<String> {
 }
 
 fn event_simple(show: Show, event: &Event) -> String {
-    let write = |bytes: &[u8]| if show.hex { hex(bytes) } else { lossy(bytes) };
-    let pair = |kv: &KeyValue| format!("{}\n{}\n", write(&kv.key), write(&kv.value));
-    let before: String = event.prev_kv.iter().map(pair).collect();
-    format!("{}\n{before}{}", event.kind.name(), pair(&event.kv))
+    let pairs: String = event.prev_kv.iter().chain([&event.kv]).map(|kv| pair(show, kv)).collect();
+    format!("{}\n{pairs}", event.kind.name())
 }
 
 fn event_fields(event: &Event) -> String {

@@ -1,12 +1,13 @@
 //! `snapshot restore`: the flags, the checks and the log output. Follows `etcdutl/etcdutl/snapshot_command.go`,
 //! `etcdutl/snapshot/v3_snapshot.go`, `Restore`, and `server/config/config.go`, `VerifyBootstrap`.
 
+use super::command_flags::RESTORE;
 use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR};
 use super::flags::{ArgError, Words};
 use super::printed::{Printed, Stream};
 use crate::base::json::{quote, quote_all};
 use crate::base::order::{gather, sort_by_key};
-use crate::base::quote::go;
+use crate::base::quote::{go, lossy};
 use crate::base::small::{SmallMap, SmallSet};
 use crate::base::url::addresses;
 use crate::base::{DiskOp, NONE, Time, timestamp};
@@ -18,7 +19,7 @@ pub struct RestoreTask {
     /// The file that `snapshot save` wrote.
     pub path: String,
     /// The flags that were given, with their values.
-    pub flags: Vec<(&'static str, String)>,
+    flags: Vec<(&'static str, String)>,
 }
 
 /// Returns the notice that a command prints to standard error first, because `etcdutl` has the same command.
@@ -28,25 +29,22 @@ pub(super) fn deprecated(command: &str) -> String {
 
 impl RestoreTask {
     pub(super) fn parse(words: &Words) -> Result<RestoreTask, ArgError> {
-        let refused = |message: &str| {
-            let error = ArgError::new(words.len, EXIT_BAD_ARGS, message);
-            Err(error.before(deprecated("restore")))
-        };
-        let bumped = words.int("bump-revision").unwrap_or(0) > 0;
-        let [(_, path)] = words.words.as_slice() else {
-            return refused("snapshot restore requires exactly one argument");
-        };
-        if bumped != words.on("mark-compacted") {
-            return refused("--mark-compacted required if --revision-bump > 0");
+        let refused = |error: ArgError| error.before(deprecated("restore"));
+        let (path, _) =
+            words.only("snapshot restore requires exactly one argument").map_err(refused)?;
+        if (words.int("bump-revision").unwrap_or(0) > 0) != words.on("mark-compacted") {
+            let message = "--mark-compacted required if --revision-bump > 0";
+            return Err(refused(ArgError::new(words.len, EXIT_BAD_ARGS, message)));
         }
-        let given = FLAGS.iter().filter_map(|(flag, _)| Some((*flag, words.text(flag)?.0)));
-        Ok(RestoreTask { path: crate::base::quote::lossy(path), flags: given.collect() })
+        let given = RESTORE.iter().filter_map(|flag| Some((flag.name, words.text(flag.name)?.0)));
+        Ok(RestoreTask { path: lossy(path), flags: given.collect() })
     }
 
+    /// Returns the value of a flag, or the default that usage shows.
     fn flag(&self, name: &str) -> &str {
         let given = self.flags.iter().find(|(flag, _)| *flag == name).map(|(_, text)| &**text);
-        let default = FLAGS.iter().find(|(flag, _)| *flag == name).map_or("", |(_, text)| text);
-        given.unwrap_or(default)
+        let default = RESTORE.iter().find(|flag| flag.name == name).map_or("", |flag| flag.default);
+        given.unwrap_or(default.trim_matches(['=', '"']))
     }
 
     /// Returns the directory to restore the member into.
@@ -150,13 +148,8 @@ impl RestoreTask {
 
     /// Returns all members, sorted by ID. Fails if this member isn't in `--initial-cluster`, or has other URLs there.
     fn members(&self, told: &mut Log) -> Result<Vec<Member>, String> {
-        let mine = addresses(
-            &self
-                .flag("initial-advertise-peer-urls")
-                .split(',')
-                .map(String::from)
-                .collect::<Vec<_>>(),
-        )?;
+        let mine = self.flag("initial-advertise-peer-urls").split(',').map(String::from);
+        let mine = addresses(&mine.collect::<Vec<_>>())?;
         let mut cluster: SmallMap<&str, Vec<String>> = SmallMap::new();
         let all = self.flag("initial-cluster");
         for one in all.split(',').filter(|one| !one.is_empty()) {
@@ -249,16 +242,3 @@ impl Log {
 
 /// The length of `2025-01-01T00:00:00`.
 const SECONDS: usize = 19;
-
-/// The flags and their defaults.
-const FLAGS: [(&str, &str); 9] = [
-    ("name", "default"),
-    ("initial-cluster", "default=http://localhost:2380"),
-    ("initial-advertise-peer-urls", "http://localhost:2380"),
-    ("initial-cluster-token", "etcd-cluster"),
-    ("data-dir", ""),
-    ("wal-dir", ""),
-    ("skip-hash-check", "false"),
-    ("bump-revision", "0"),
-    ("mark-compacted", "false"),
-];

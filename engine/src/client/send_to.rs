@@ -18,12 +18,9 @@ pub enum SendTo {
 impl SendTo {
     /// Returns where etcdctl sends a request of this kind.
     pub(super) fn for_request(request: &Request) -> SendTo {
-        match request {
-            Request::Status(_) | Request::HashKV(_) | Request::Defragment(_) => {
-                SendTo::Each { cluster: false }
-            }
-            Request::MoveLeader(_) => SendTo::AtLeader,
-            _ => SendTo::Once,
+        if matches!(request, Request::Status(_) | Request::HashKV(_) | Request::Defragment(_)) {
+            return SendTo::Each { cluster: false };
         }
+        if let Request::MoveLeader(_) = request { SendTo::AtLeader } else { SendTo::Once }
     }
 }

@@ -9,7 +9,7 @@
 use super::call::{Call, Format};
 use super::dial::place;
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_CONNECTION, EXIT_ERROR, EXIT_INTERRUPTED};
-use super::print::unsupported;
+use super::print::ShowError;
 use super::print_cluster::{Health, hash_list, health_list, status_list};
 use super::printed::{Printed, Stream};
 use super::send_to::SendTo;
@@ -85,14 +85,12 @@ pub(super) enum CallStage {
 impl Session {
     /// Creates a session that hasn't sent any request yet. `all` are the endpoints to use if the call names none.
     pub fn new(call: &Call, all: &[MachineId]) -> Session {
-        let endpoint = |name: String, id: MachineId| Endpoint { name, id, took: None };
-        let endpoints: Vec<Endpoint> = match call.endpoints.as_slice() {
-            [] => all.iter().map(|id| endpoint(id.to_string(), *id)).collect(),
-            some => {
-                let some = some.iter().enumerate();
-                some.map(|(at, id)| endpoint(call.endpoint(at), *id)).collect()
-            }
+        let ids = if call.endpoints.is_empty() { all } else { &call.endpoints };
+        let endpoint = |(at, id): (usize, &MachineId)| {
+            let name = call.named.get(at).cloned().unwrap_or_else(|| id.to_string());
+            Endpoint { name, id: *id, took: None }
         };
+        let endpoints: Vec<Endpoint> = ids.iter().enumerate().map(endpoint).collect();
         let first = endpoints.first().map(Endpoint::authority).unwrap_or_default();
         let mut session = Session {
             first,
@@ -114,9 +112,8 @@ impl Session {
             session.printed.put(Stream::Err, format!("{WILL_WAIT}\n"));
         }
         if matches!(call.request, Request::Snapshot(_)) && session.endpoints.len() != 1 {
-            let names: Vec<&str> = session.endpoints.iter().map(|e| e.name.as_str()).collect();
             let (what, names) =
-                ("snapshot must be requested to one selected node", names.join(" "));
+                ("snapshot must be requested to one selected node", session.names());
             session.fail(EXIT_INTERRUPTED, &format!("{what}, not multiple [{names}]"));
         }
         if call.show.prompts {
@@ -131,10 +128,12 @@ impl Session {
     }
 
     fn of_each(call: &Call) -> CallStage {
-        match call.request {
-            Request::Status(_) | Request::HashKV(_) | Request::Defragment(_) => CallStage::Each,
-            _ => CallStage::Health,
-        }
+        if let Request::Range(_) = call.request { CallStage::Health } else { CallStage::Each }
+    }
+
+    /// Returns the names of all endpoints, as Go prints them between brackets.
+    fn names(&self) -> String {
+        self.endpoints.iter().map(|endpoint| endpoint.name.as_str()).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the first requests. If there are none, the call is over.
@@ -147,13 +146,6 @@ impl Session {
                 to_all(Request::MemberList(MemberListRequest { linearizable: true }))
             }
             CallStage::Over => Vec::new(),
-            _ => self.begin_row(),
-        }
-    }
-
-    /// Returns the first requests that go to single endpoints.
-    fn begin_row(&mut self) -> Vec<Ask> {
-        match self.stage {
             CallStage::Health if self.endpoints.is_empty() => {
                 self.end_of_health();
                 Vec::new()
@@ -163,7 +155,7 @@ impl Session {
                 let ask = |at| self.one(at, request.clone(), true);
                 (0..self.endpoints.len()).filter_map(ask).collect()
             }
-            _ => self.next_in_row(0),
+            CallStage::Each | CallStage::Seek | CallStage::Leader(_) => self.next_in_row(0),
         }
     }
 
@@ -205,22 +197,18 @@ impl Session {
     }
 
     fn once(&mut self, answer: Result<&Response, String>) {
-        match answer.map(|response| self.call.print(response)) {
-            Ok(Ok(text)) => self.end(text),
-            Ok(Err(error)) => self.fail(error.code, &error.message),
-            Err(error) => match &self.call.request {
-                Request::LeaseGrant(_) => {
-                    self.fail(EXIT_ERROR, &format!("failed to grant lease ({error})"));
-                }
-                Request::LeaseRevoke(_) => {
-                    self.fail(EXIT_ERROR, &format!("failed to revoke lease ({error})"));
-                }
-                Request::Snapshot(_) => self.fail(EXIT_INTERRUPTED, &error),
-                Request::LeaseTimeToLive(_) | Request::LeaseLeases(_) => {
-                    self.fail(EXIT_BAD_CONNECTION, &error);
-                }
-                _ => self.fail(EXIT_ERROR, &error),
-            },
+        let request = &self.call.request;
+        let error = match answer {
+            Ok(response) => return self.end(self.call.print(response)),
+            Err(error) => error,
+        };
+        if let Request::LeaseGrant(_) | Request::LeaseRevoke(_) = request {
+            self.fail(EXIT_ERROR, &format!("failed to {} lease ({error})", request.verb()));
+        } else if let Request::LeaseTimeToLive(_) | Request::LeaseLeases(_) = request {
+            self.fail(EXIT_BAD_CONNECTION, &error);
+        } else {
+            let is_snapshot = matches!(request, Request::Snapshot(_));
+            self.fail(if is_snapshot { EXIT_INTERRUPTED } else { EXIT_ERROR }, &error);
         }
     }
 
@@ -235,7 +223,7 @@ impl Session {
                 };
                 self.endpoints = urls.map(endpoint).collect();
                 self.stage = Session::of_each(&self.call);
-                return self.begin_row();
+                return self.begin();
             }
             Ok(_) => self.fail(EXIT_ERROR, UNFITTING),
             Err(error) => {
@@ -315,7 +303,7 @@ impl Session {
         match (&self.call.request, answer) {
             (Request::MoveLeader(to), Ok(_)) if self.call.show.format == Format::Simple => {
                 let to = to.target_id;
-                self.end(format!("Leadership transferred from {from:x} to {to:x}\n"));
+                self.end(Ok(format!("Leadership transferred from {from:x} to {to:x}\n")));
             }
             (_, answer) => self.once(answer),
         }
@@ -323,80 +311,56 @@ impl Session {
 
     /// Asks the next endpoint, or finishes the call if all endpoints have been asked.
     fn next_in_row(&mut self, at: usize) -> Vec<Ask> {
+        let (request, format) = (&self.call.request, self.call.show.format);
+        let seeks = self.stage != CallStage::Each;
+        let next = if seeks { Request::Status(StatusRequest {}) } else { request.clone() };
         // `move-leader` has a single timeout for all its requests
-        let anew = at == 0 || self.stage == CallStage::Each;
-        let request = match self.call.request {
-            Request::HashKV(_) | Request::Defragment(_) => self.call.request.clone(),
-            _ => Request::Status(StatusRequest {}),
-        };
-        if let Some(ask) = self.one(at, request, anew) {
+        if let Some(ask) = self.one(at, next, at == 0 || !seeks) {
             return vec![ask];
         }
-        if self.stage == CallStage::Each && matches!(self.call.request, Request::HashKV(_)) {
-            self.end_of_hashes();
-        } else if self.stage == CallStage::Each
-            && matches!(self.call.request, Request::Defragment(_))
-        {
-            self.end(String::new());
-        } else if self.stage == CallStage::Each {
-            match status_list(self.call.show.format, &self.statuses) {
-                Some(text) => self.end(text),
-                None => self.fail_to_show(),
-            }
+        if seeks {
+            self.fail(EXIT_BAD_ARGS, &format!("no leader endpoint given at [{}]", self.names()));
+        } else if let Request::HashKV(_) = request {
+            let error = self.error.take();
+            self.end_with_error(hash_list(format, &self.hashes), error.as_deref());
+        } else if let Request::Defragment(_) = request {
+            self.end(Ok(String::new()));
         } else {
-            let names: Vec<&str> = self.endpoints.iter().map(|e| e.name.as_str()).collect();
-            let message = format!("no leader endpoint given at [{}]", names.join(" "));
-            self.fail(EXIT_BAD_ARGS, &message);
+            self.end(status_list(format, &self.statuses));
         }
         Vec::new()
     }
 
-    fn end_of_hashes(&mut self) {
-        match (hash_list(self.call.show.format, &self.hashes), self.error.take()) {
-            (None, _) => self.fail_to_show(),
-            (Some(text), None) => self.end(text),
-            (Some(text), Some(error)) => {
-                self.printed.put(Stream::Out, text);
-                self.fail(EXIT_ERROR, &error);
-            }
-        }
-    }
-
     fn end_of_health(&mut self) {
-        match self.call.show.format {
-            Format::Simple => {
-                for health in &self.healths {
-                    let (stream, text) = health.simple();
-                    self.printed.put(stream, text);
-                }
+        let output = if self.call.show.format == Format::Simple {
+            for (stream, text) in self.healths.iter().map(Health::simple) {
+                self.printed.put(stream, text);
             }
-            format => match health_list(format, &self.healths) {
-                Some(text) => self.printed.put(Stream::Out, text),
-                None => return self.fail_to_show(),
-            },
-        }
-        match self.healths.iter().any(|health| !health.error.is_empty()) {
-            true => self.fail(EXIT_ERROR, "unhealthy cluster"),
-            false => self.stage = CallStage::Over,
+            Ok(String::new())
+        } else {
+            health_list(self.call.show.format, &self.healths)
+        };
+        let is_unhealthy = self.healths.iter().any(|health| !health.error.is_empty());
+        self.end_with_error(output, is_unhealthy.then_some("unhealthy cluster"));
+    }
+
+    /// Prints the answers of the endpoints, then the error if one has failed. etcdctl doesn't get that far if it can't
+    /// print the answers.
+    fn end_with_error(&mut self, output: Result<String, ShowError>, error: Option<&str>) {
+        let error = error.filter(|_| output.is_ok());
+        self.end(output);
+        if let Some(error) = error {
+            self.fail(EXIT_ERROR, error);
         }
     }
 
-    fn end(&mut self, text: String) {
-        self.printed.put(Stream::Out, text);
+    fn end(&mut self, output: Result<String, ShowError>) {
+        self.printed.show(output);
         self.stage = CallStage::Over;
-    }
-
-    /// Fails because etcdctl can't print these answers in this format.
-    fn fail_to_show(&mut self) {
-        let error = unsupported(self.call.show.format);
-        self.fail(error.code, &error.message);
     }
 
     fn fail(&mut self, code: u8, message: &str) {
-        let sign = if message.starts_with("panic: ") { "" } else { "Error: " };
-        self.printed.put(Stream::Err, format!("{sign}{message}\n"));
-        self.printed.code = code;
-        self.stage = CallStage::Over;
+        self.end(Err(ShowError::new(code, message)));
     }
 }
 

@@ -4,9 +4,9 @@
 
 use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR};
 use super::flags::{ArgError, Words};
-use super::go_int::parse_int;
+use super::go_int::go_int;
 use super::kv::{FROM_KEY, prefix_end, without_key};
-use crate::base::quote::{go, lossy};
+use crate::base::quote::lossy;
 use crate::base::{Bytes, Time};
 use crate::lease::LeaseId;
 use crate::server::{
@@ -38,18 +38,6 @@ pub enum Task {
 }
 
 impl Task {
-    /// Returns the name of the command that runs this task.
-    pub fn command(&self) -> &'static str {
-        match self {
-            Task::Watch { .. } => "watch",
-            Task::KeepAlive { .. } => "lease keep-alive",
-            Task::Lock { .. } => "lock",
-            Task::Campaign { .. } | Task::Observe { .. } => "elect",
-            Task::Work { .. } => "work",
-            Task::Register { .. } => "register",
-        }
-    }
-
     /// Returns the task's first request.
     pub(super) fn first(&self) -> Request {
         match self {
@@ -147,38 +135,26 @@ pub(super) fn time_to_live(words: &Words) -> Result<LeaseTimeToLiveRequest, ArgE
 
 /// Reads the ID of a lease, in hexadecimal (etcdctl `leaseFromArgs`).
 pub(super) fn lease(words: &Words, missing: &str) -> Result<LeaseId, ArgError> {
-    let [(at, id)] = words.words.as_slice() else {
-        return Err(ArgError::new(words.len, EXIT_BAD_ARGS, missing));
-    };
-    parse_int(&lossy(id), 16).map_err(|error| {
-        let why = format!("strconv.ParseInt: parsing {}: {}", go(id), error.text());
+    let (id, at) = words.only(missing)?;
+    go_int(id, 16).map_err(|why| {
         let message = format!("bad lease ID arg ({why}), expecting ID in Hex");
-        ArgError::new(*at, EXIT_BAD_ARGS, message).remedy("lease list shows all leases")
+        ArgError::new(at, EXIT_BAD_ARGS, message).remedy("lease list shows all leases")
     })
 }
 
 pub(super) fn ttl(words: &Words) -> Result<i64, ArgError> {
-    let [(at, ttl)] = words.words.as_slice() else {
-        let message = "lease grant command needs TTL argument";
-        return Err(ArgError::new(words.len, EXIT_BAD_ARGS, message));
-    };
-    parse_int(&lossy(ttl), 10).map_err(|error| {
-        let why = format!("strconv.ParseInt: parsing {}: {}", go(ttl), error.text());
-        ArgError::new(*at, EXIT_BAD_ARGS, format!("bad TTL ({why})"))
+    let (ttl, at) = words.only("lease grant command needs TTL argument")?;
+    go_int(ttl, 10).map_err(|why| {
+        ArgError::new(at, EXIT_BAD_ARGS, format!("bad TTL ({why})"))
             .remedy("write a whole number of seconds")
     })
 }
 
 pub(super) fn compaction(words: &Words) -> Result<CompactionRequest, ArgError> {
-    let [(at, revision)] = words.words.as_slice() else {
-        let message = "compaction command needs 1 argument";
-        return Err(ArgError::new(words.len, EXIT_BAD_ARGS, message));
-    };
-    let number = parse_int(&lossy(revision), 10).map_err(|error| {
-        let why = format!("strconv.ParseInt: parsing {}: {}", go(revision), error.text());
-        ArgError::new(*at, EXIT_ERROR, why).remedy("write a revision")
-    })?;
-    Ok(CompactionRequest { revision: number, physical: words.on("physical") })
+    let (revision, at) = words.only("compaction command needs 1 argument")?;
+    let revision = go_int(revision, 10)
+        .map_err(|why| ArgError::new(at, EXIT_ERROR, why).remedy("write a revision"))?;
+    Ok(CompactionRequest { revision, physical: words.on("physical") })
 }
 
 /// The default of `lock --ttl`.

@@ -5,62 +5,51 @@
 //! Each line is one request. Words are separated by blanks, and double quotes work as in Go. Of a word in single
 //! quotes, only the first bytes are kept: as many as the line has words, minus two. That's a bug of 3.5.16.
 
-use super::call::Call;
 use super::commands::spec;
-use super::exit::{EXIT_INVALID_INPUT, EXIT_PANIC};
+use super::exit::EXIT_INVALID_INPUT;
 use super::flags::{ArgError, Words};
 use super::go_int::parse_int;
 use super::kv;
+use super::line::request_words;
 use super::usage::cobra_usage;
 use crate::base::Bytes;
 use crate::base::quote::{go, lossy, unquote};
 use crate::server::txn::{SIGNS, TARGETS};
 use crate::server::{Compare, Operand, Request, RequestOp, TxnRequest};
 
-/// Why a transaction can't be read: etcdctl's exit code, its error, and what it prints before that.
-type Wrong = ArgError;
-
 /// Reads a transaction from etcdctl's standard input.
-pub(super) fn parse(input: &[u8], at: usize) -> Result<TxnRequest, Wrong> {
-    let mut lines = Lines { rest: input, at };
+pub(super) fn parse(input: &[u8], at: usize) -> Result<TxnRequest, ArgError> {
+    let mut rest = input;
     let mut txn = TxnRequest::default();
-    while let Some(line) = lines.next()? {
+    while let Some(line) = next_line(&mut rest, at)? {
         txn.compare.push(compare(&line, at)?);
     }
-    while let Some(line) = lines.next()? {
-        txn.success.push(operation(&line, at)?);
-    }
-    while let Some(line) = lines.next()? {
-        txn.failure.push(operation(&line, at)?);
+    for operations in [&mut txn.success, &mut txn.failure] {
+        while let Some(line) = next_line(&mut rest, at)? {
+            operations.push(operation(&line, at)?);
+        }
     }
     Ok(txn)
 }
 
-struct Lines<'a> {
-    rest: &'a [u8],
-    at: usize,
+/// Takes the next line of the current part from `rest`; `None` at the end of the part.
+fn next_line(rest: &mut &[u8], at: usize) -> Result<Option<String>, ArgError> {
+    let Some(end) = rest.iter().position(|byte| *byte == b'\n') else {
+        let remedy = "a transaction has three parts, each followed by an empty line: comparisons, then, else. For \
+            example txn <<<$'mod(\"a\") = \"2\"\\n\\nput a 2\\n\\nget a\\n'";
+        return Err(invalid(at, "EOF".into()).remedy(remedy));
+    };
+    let line = lossy(&rest[..end]).trim().to_string();
+    *rest = &rest[end + 1..];
+    Ok((!line.is_empty()).then_some(line))
 }
 
-impl Lines<'_> {
-    /// Returns the next line of the current part; `None` at the end of the part.
-    fn next(&mut self) -> Result<Option<String>, Wrong> {
-        let Some(end) = self.rest.iter().position(|byte| *byte == b'\n') else {
-            let remedy = "a transaction has three parts, each followed by an empty line: comparisons, then, else. For \
-                example txn <<<$'mod(\"a\") = \"2\"\\n\\nput a 2\\n\\nget a\\n'";
-            return Err(invalid(self.at, "EOF".into()).remedy(remedy));
-        };
-        let line = lossy(&self.rest[..end]).trim().to_string();
-        self.rest = &self.rest[end + 1..];
-        Ok((!line.is_empty()).then_some(line))
-    }
-}
-
-fn invalid(at: usize, message: String) -> Wrong {
+fn invalid(at: usize, message: String) -> ArgError {
     ArgError::new(at, EXIT_INVALID_INPUT, message)
 }
 
 /// `mod("a") = "3"`
-fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
+fn compare(line: &str, at: usize) -> Result<Compare, ArgError> {
     let Some((target, rest)) = line.split_once('(') else {
         let error = invalid(at, format!("malformed comparison: {line}"));
         return Err(error.remedy("write the comparisons first, then an empty line"));
@@ -73,13 +62,17 @@ fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
         let message = format!("malformed comparison: {line}; {got}");
         return Err(invalid(at, message).remedy("write a comparison such as mod(\"key\") = \"3\""));
     };
-    let known = match target {
-        "ver" | "version" => "version",
-        "c" | "create" => "create",
-        "m" | "mod" => "mod",
-        "val" | "value" => "value",
+    let number = || {
+        parse_int(&lossy(value), 10)
+            .map_err(|_| invalid(at, format!("invalid txn compare request: {line}")))
+    };
+    let (known, operand) = match target {
+        "ver" | "version" => ("version", Operand::Version(number()?)),
+        "c" | "create" => ("create", Operand::CreateRevision(number()?)),
+        "m" | "mod" => ("mod", Operand::ModRevision(number()?)),
+        "val" | "value" => ("value", Operand::Value(value.as_slice().into())),
         "lease" => {
-            let error = ArgError::new(at, EXIT_PANIC, "panic: bad value");
+            let error = ArgError::panic(at, "panic: bad value");
             return Err(error.remedy("etcdctl 3.5 can't compare leases: it crashes"));
         }
         _ => {
@@ -87,20 +80,8 @@ fn compare(line: &str, at: usize) -> Result<Compare, Wrong> {
             return Err(invalid(at, message).remedy(format!("write one of {}", TARGETS.join(", "))));
         }
     };
-    let operand = match known {
-        "value" => Operand::Value(value.as_slice().into()),
-        _ => {
-            let number = parse_int(&lossy(value), 10)
-                .map_err(|_| invalid(at, format!("invalid txn compare request: {line}")))?;
-            match known {
-                "version" => Operand::Version(number),
-                "create" => Operand::CreateRevision(number),
-                _ => Operand::ModRevision(number),
-            }
-        }
-    };
     let Some(result) = SIGNS.iter().position(|known| known == sign) else {
-        return Err(ArgError::new(at, EXIT_PANIC, "panic: Unknown result op")
+        return Err(ArgError::panic(at, "panic: Unknown result op")
             .remedy(format!("write one of {}", SIGNS.join(", "))));
     };
     let target = TARGETS.iter().position(|target| *target == known).unwrap_or(0);
@@ -155,7 +136,7 @@ fn closing(text: &str) -> Option<usize> {
 }
 
 /// `put a 1`, `get a --prefix`, `del a`
-fn operation(line: &str, at: usize) -> Result<RequestOp, Wrong> {
+fn operation(line: &str, at: usize) -> Result<RequestOp, ArgError> {
     let args = argify(line, at)?;
     if args.len() < 2 {
         return Err(invalid(at, format!("invalid txn compare request: {line}")));
@@ -175,7 +156,7 @@ fn operation(line: &str, at: usize) -> Result<RequestOp, Wrong> {
     })
 }
 
-/// Returns true if the transaction deletes a range up to an end key without `--range`: see [`Call::warns`].
+/// Returns true if the transaction deletes a range up to an end key without `--range`: see [`super::Call::warns`].
 pub(super) fn warns(input: &[u8]) -> bool {
     let ends = |line: &str| {
         let words = argify(line, 0).unwrap_or_default();
@@ -188,7 +169,7 @@ pub(super) fn warns(input: &[u8]) -> bool {
 }
 
 /// Splits a line into words (etcdctl `argify`).
-pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, Wrong> {
+pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, ArgError> {
     let mut found: Vec<&str> = Vec::new();
     let mut rest = line;
     while let Some(first) = rest.chars().next() {
@@ -218,7 +199,7 @@ pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, Wrong> {
                     end => format!("[:{end}] with length {length}"),
                 };
                 let message = format!("panic: runtime error: slice bounds out of range {bounds}");
-                ArgError::new(at, EXIT_PANIC, message).remedy("use double quotes in a transaction")
+                ArgError::panic(at, message).remedy("use double quotes in a transaction")
             })
         }
         [b'"', ..] => {
@@ -230,7 +211,7 @@ pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, Wrong> {
 }
 
 /// Writes a transaction as lines that [`parse`] can read. Leaves out operations that etcdctl can't ask for.
-pub(super) fn lines(txn: &TxnRequest, warns: bool) -> String {
+pub(super) fn lines(txn: &TxnRequest) -> String {
     let compares = txn.compare.iter().map(|compare| format!("{compare}\n"));
     let mut out: String = compares.collect();
     for ops in [&txn.success, &txn.failure] {
@@ -242,9 +223,8 @@ pub(super) fn lines(txn: &TxnRequest, warns: bool) -> String {
                 RequestOp::DeleteRange(delete) => Request::DeleteRange(delete.clone()),
                 RequestOp::Txn(_) | RequestOp::Nothing => continue,
             };
-            let warns = warns && matches!(request, Request::DeleteRange(_));
-            let words = Call { warns, ..Call::new(request) }.words();
-            let words: Vec<String> = words.iter().map(|w| word(w)).collect();
+            let words: Vec<String> =
+                request_words(&request, Vec::new()).iter().map(|w| word(w)).collect();
             out += &format!("{}\n", words.join(" "));
         }
     }
@@ -266,7 +246,7 @@ mod tests {
         let text = "mod(\"a\") = \"3\"\nvalue(\"b c\") != \"x\\n\"\n\nput a \"b c\" --lease=7\nget a --prefix\n\ndel a\n\n";
         let txn = parse(text.as_bytes(), 0).unwrap_or_else(|error| panic!("{}", error.message));
         assert_eq!((txn.compare.len(), txn.success.len(), txn.failure.len()), (2, 2, 1));
-        assert_eq!(lines(&txn, false), text);
+        assert_eq!(lines(&txn), text);
     }
 
     #[test]

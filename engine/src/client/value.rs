@@ -1,5 +1,6 @@
 //! Values in commands, such as durations and members. Each error is a message and a remedy.
 
+use super::go_int::parse_uint;
 use crate::base::{MachineId, NodeId, Time, quote};
 
 /// A message and a remedy.
@@ -78,21 +79,21 @@ pub fn node(text: &str) -> Result<MachineId, Wrong> {
     if let Some(id) = numbered(text, 'n') {
         return Ok(MachineId(id));
     }
-    let remedy = match text.trim_start_matches(|c: char| c.is_ascii_alphabetic()).parse::<u64>() {
-        Ok(id) if id > 0 => format!("did you mean n{id}?"),
-        _ => "members are n1, n2, n3, …".into(),
+    let remedy = match meant_member(text) {
+        Some(id) => format!("did you mean n{id}?"),
+        None => "members are n1, n2, n3, …".into(),
     };
     Err((format!("there's no member called {}", quote::go(text.as_bytes())), remedy))
 }
 
+/// Returns the number in a word that is close to a member's name, such as `2` or `node2`.
+pub(super) fn meant_member(text: &str) -> Option<u64> {
+    text.trim_start_matches(|c: char| c.is_ascii_alphabetic()).parse().ok().filter(|id| *id > 0)
+}
+
 /// Parses a member's ID in hexadecimal. The error is Go's.
 pub fn hex_id(text: &str) -> Result<NodeId, String> {
-    let fault =
-        |why: &str| format!("strconv.ParseUint: parsing {}: {why}", quote::go(text.as_bytes()));
-    if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-        return Err(fault("invalid syntax"));
-    }
-    NodeId::from_str_radix(text, 16).map_err(|_| fault("value out of range"))
+    parse_uint(text, 16).map_err(|error| error.message("ParseUint", text.as_bytes()))
 }
 
 /// Formats a duration as Go's `time.Duration` prints it: `1.5s`, `2m0s`, `17µs`.

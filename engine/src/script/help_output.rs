@@ -2,16 +2,17 @@
 
 use super::help;
 use super::output::Output;
+use crate::base::Release;
 use crate::client::commands::{CommandKind, find, spec};
 use crate::client::usage;
 use crate::client::{Printed, Stream};
 
 /// `help`, `help put`: for etcdctl's commands, its own usage comes first.
-pub(super) fn help(name: Option<&str>) -> Output {
+pub(super) fn help(release: &Release, name: Option<&str>) -> Output {
     let (theirs, ours) = match name {
-        None => (Some(usage::usage("")), help::overview()),
+        None => (Some(usage::usage(release, "")), help::overview()),
         Some(name) => {
-            let theirs = spec(name).map(|_| usage::usage(name));
+            let theirs = spec(name).map(|_| usage::usage(release, name));
             (theirs, help::entry(name).map(help::details).unwrap_or_default())
         }
     };
@@ -23,7 +24,7 @@ pub(super) fn help(name: Option<&str>) -> Output {
 }
 
 /// `etcdctl help member add`
-pub(super) fn usage(words: &[String]) -> Output {
+pub(super) fn usage(release: &Release, words: &[String]) -> Output {
     let bytes: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into_bytes()).collect();
     let (spec, _) = find(&bytes);
     let mut printed = Printed::default();
@@ -31,9 +32,9 @@ pub(super) fn usage(words: &[String]) -> Output {
         return Output::failed(format!("{} isn't available here yet", spec.name));
     }
     if !spec.name.is_empty() || words.is_empty() {
-        printed.put(Stream::Out, usage::usage(spec.name));
+        printed.put(Stream::Out, usage::usage(release, spec.name));
     } else {
-        printed.put(Stream::Out, usage::usage_of_nothing());
+        printed.put(Stream::Out, usage::usage_of_nothing(release));
         let topics: Vec<String> = words.iter().map(|word| format!("`{word}`")).collect();
         printed.put(Stream::Err, format!("Unknown help topic [{}]\n", topics.join(" ")));
     }
@@ -41,9 +42,9 @@ pub(super) fn usage(words: &[String]) -> Output {
 }
 
 /// `version`
-pub(super) fn version() -> Output {
+pub(super) fn version(release: &Release) -> Output {
     let mut printed = Printed::default();
-    printed.put(Stream::Out, usage::version());
+    printed.put(Stream::Out, usage::version(release));
     Output::from_printed(printed)
 }
 

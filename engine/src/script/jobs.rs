@@ -43,13 +43,14 @@ pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> String {
     let all = clients
         .flat_map(|client| client.commands().map(move |(n, running)| (client.id, n, running)));
     let going = all.filter_map(|(client, number, running)| {
-        let (line, text) = match (running.call(), running.as_load().zip(running.load())) {
-            (Some(call), _) => (print::call(call), running.printed()?.text()),
-            (None, Some((load, (sent, all)))) => {
-                (line_of(*load), format!("{sent} of {all} requests sent\n"))
-            }
-            (None, None) => return None,
-        };
+        let (line, text) =
+            match (running.call(), running.load().map(|load| (load.settings(), load.progress()))) {
+                (Some(call), _) => (print::call(call), running.printed()?.text()),
+                (None, Some((load, (sent, all)))) => {
+                    (line_of(*load), format!("{sent} of {all} requests sent\n"))
+                }
+                (None, None) => return None,
+            };
         Some(format!("[c{client} {number}] {line}\n{text}"))
     });
     let past = &timeline.moments()[..=timeline.cursor() as usize];

@@ -11,11 +11,10 @@ use super::scenario;
 use super::token::{Token, pieces};
 use super::value::{self, bounded, client, number};
 use super::verbs::{self, Argument};
-use crate::base::Time;
-use crate::base::quote::{go, lossy};
+use crate::base::quote::lossy;
+use crate::base::{Time, V3_5_16};
 use crate::client::commands::is_command;
-use crate::client::exit::EXIT_ERROR;
-use crate::client::flags::{ErrorStyle, Flag, Takes, Words, flag};
+use crate::client::flags::{Flag, Takes, Words, flag};
 use crate::client::near::nearest;
 use crate::client::value::{Wrong, node};
 use crate::client::{ArgError, Call, Invocation};
@@ -34,7 +33,7 @@ pub fn commands(text: &str) -> Vec<Result<&str, ParseError>> {
 /// Parses a line for a world whose members are known. Errors about a member can then say more, and `leader` stands
 /// for the current leader wherever a member is expected.
 pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError> {
-    parse(line).or_else(|mistake| {
+    parse_for(Some(world), line).or_else(|mistake| {
         let is_leader = line.get(mistake.span.clone()) == Some("leader") && mistake.line == line;
         match goal::leader(world).or(world.leader()).filter(|_| is_leader) {
             Some(leader) => {
@@ -48,6 +47,10 @@ pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError
 
 /// Parses the command in a line; `None` for an empty line or a comment.
 pub fn parse(line: &str) -> Result<Option<Command>, ParseError> {
+    parse_for(None, line)
+}
+
+fn parse_for(world: Option<&World>, line: &str) -> Result<Option<Command>, ParseError> {
     if line.len() > LINE_MAX {
         return Err(too_long(line));
     }
@@ -57,7 +60,7 @@ pub fn parse(line: &str) -> Result<Option<Command>, ParseError> {
         let message = "there's more than one command here";
         return Err(ParseError::new(line, second.span, message, "run them one at a time"));
     }
-    Args { line, tokens: first.tokens, at: 0 }.command().map(Some)
+    Args { world, line, tokens: first.tokens, at: 0 }.command().map(Some)
 }
 
 fn too_long(line: &str) -> ParseError {
@@ -83,6 +86,8 @@ pub const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANS
 
 /// The words of a line, read from left to right.
 pub(super) struct Args<'a> {
+    /// The world that the line is typed in, if it's known.
+    world: Option<&'a World>,
     pub(super) line: &'a str,
     pub(super) tokens: Vec<Token>,
     pub(super) at: usize,
@@ -235,8 +240,7 @@ impl Args<'_> {
             (_, Some(near)) => format!("did you mean {near}?"),
             (_, None) => "help lists all commands".into(),
         };
-        let message = format!("unknown command {} for \"etcdctl\"", go(name.as_bytes()));
-        let error = ArgError::new(0, EXIT_ERROR, message).styled(ErrorStyle::WithSuggestions);
+        let error = ArgError::unknown_command(0, name.as_bytes());
         let span = self.tokens[self.at - 1].span.clone();
         let mistake = ParseError::new(self.line, span, error.message.as_str(), remedy);
         mistake.written(error.code, error.written())
@@ -247,7 +251,8 @@ impl Args<'_> {
             self.at += 1;
         }
         let input = self.input();
-        let asked = Call::read(&self.rest(), input.as_deref()).map_err(|error| {
+        let release = self.world.map_or(&V3_5_16, |world| world.etcdctl_release(client));
+        let asked = Call::read(release, &self.rest(), input.as_deref()).map_err(|error| {
             let (code, written) = (error.code, error.written());
             self.arg_error(error).written(code, written)
         })?;

@@ -22,11 +22,10 @@ pub fn action(action: &Action) -> String {
 /// Returns the line of an etcdctl call, without the word `etcdctl`.
 pub fn call(call: &Call) -> String {
     let words: Vec<String> = call.words().iter().map(|word| quote(word)).collect();
-    let input = call.input().map(|input| {
-        // a shell adds a line end to a word that it passes as input
-        let input = input.strip_suffix('\n').unwrap_or(&input);
-        format!(" <<<{}", quote(input.as_bytes()))
-    });
+    let input = call.input();
+    // a shell adds a line end to a word that it passes as input
+    let word = input.strip_suffix(b"\n").unwrap_or(&input);
+    let input = (!input.is_empty()).then(|| format!(" <<<{}", quote(word)));
     let place = call.typed_at.map(|machine| format!("{machine}: ")).unwrap_or_default();
     place + &words.join(" ") + &input.unwrap_or_default()
 }
@@ -36,7 +35,9 @@ impl fmt::Display for Command {
         match self {
             Command::Cluster(start) => write!(f, "cluster {}", scenario::words(start)),
             Command::Call { client, call: what } => {
-                what.settings.iter().try_for_each(|setting| write!(f, "{setting} "))?;
+                what.settings
+                    .iter()
+                    .try_for_each(|setting| write!(f, "{} ", quote(setting.as_bytes())))?;
                 match *client {
                     TERMINAL => f.write_str(&call(what)),
                     client => write!(f, "c{client}: {}", call(what)),

@@ -34,7 +34,7 @@ pub struct Waiting {
     /// True if the command keeps running after its answer.
     pub goes_on: bool,
     /// The flags that were given but have no effect here.
-    ignored: Vec<(&'static str, Vec<u8>)>,
+    ignored: Vec<&'static str>,
 }
 
 impl Waiting {
@@ -121,6 +121,7 @@ fn stand(timeline: &mut Timeline, waiting: &Waiting) -> Output {
 
 /// Runs a command, but doesn't wait for the answer to a request.
 pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
+    let release = timeline.world().etcdctl_release(super::TERMINAL);
     Started::Done(match command {
         Command::Call { client, call } => {
             let action = Action::Call { client: *client, call: call.clone() };
@@ -179,9 +180,9 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
         Command::Path(which) => looked(path::path(timeline, *which)),
         Command::Expect(clause) => expect(timeline, clause),
         Command::Jobs(of) => Output::ok(jobs::jobs(timeline, *of)),
-        Command::Help(name) => help_output::help(name.as_deref()),
-        Command::Usage(words) => help_output::usage(words),
-        Command::Version => help_output::version(),
+        Command::Help(name) => help_output::help(release, name.as_deref()),
+        Command::Usage(words) => help_output::usage(release, words),
+        Command::Version => help_output::version(release),
     })
 }
 
@@ -224,14 +225,14 @@ fn begin(
     timeline: &mut Timeline,
     client: ClientId,
     action: Action,
-    ignored: Vec<(&'static str, Vec<u8>)>,
+    ignored: Vec<&'static str>,
 ) -> Started {
     match timeline.act(action) {
         Ok(Acted { request, .. }) => {
             let command = request.expect("a command has its number");
             let goes_on = timeline.world().client(client).is_some_and(|state| {
                 let mut commands = state.commands();
-                commands.any(|(number, running)| number == command && running.call().is_some())
+                commands.any(|(number, running)| number == command && running.program().is_some())
             });
             let waiting = Waiting { client, command, goes_on, ignored };
             match finish(timeline, &waiting) {
@@ -244,10 +245,10 @@ fn begin(
 }
 
 /// Returns what a command printed, with a note about flags that have no effect here.
-fn shown(printed: &Printed, ignored: &[(&str, Vec<u8>)]) -> Output {
+fn shown(printed: &Printed, ignored: &[&str]) -> Output {
     let mut printed = printed.clone();
     if !ignored.is_empty() {
-        let flags: Vec<String> = ignored.iter().map(|(flag, _)| format!("--{flag}")).collect();
+        let flags: Vec<String> = ignored.iter().map(|flag| format!("--{flag}")).collect();
         let note = "# these flags do nothing in the lab:";
         printed.put(Stream::Lab, format!("{note} {}\n", flags.join(", ")));
     }

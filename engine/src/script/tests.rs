@@ -9,7 +9,7 @@ use super::logs::Logs;
 use super::*;
 use crate::base::{MachineId, Time};
 use crate::client::kv::prefix_end;
-use crate::client::{Call, Format, Show};
+use crate::client::{Call, Format};
 use crate::insight::journal::{Level, form::Form, read::Filter};
 use crate::server::{
     AlarmRequest, AuthRoleListRequest, AuthUserListRequest, DeleteRangeRequest, MemberAddRequest,
@@ -97,6 +97,19 @@ fn a_call_of_several_requests_is_one_action_in_a_history() {
     assert_eq!(print::action(&ok(line).actions()[0]), line);
     let request = "request c2 put a 1 --endpoints=n1";
     assert_eq!((ok(request).to_string(), ok(request).actions().len()), (request.into(), 1));
+}
+
+#[test]
+fn a_call_is_printed_with_the_words_that_were_typed() {
+    for (typed, printed) in [
+        ("etcdctl -w json mem list", "member list -w json"),
+        ("ETCDCTL_ENDPOINTS=n2 n3: etcdctl get --limit 1 a", "n3: get --endpoints=n2 --limit 1 a"),
+        ("ETCDCTL_X='a b' ETCDCTL_WATCH_KEY=k c2: watch", "\"ETCDCTL_X=a b\" c2: watch k"),
+        ("put $'\\xff' <<END\na\nb\nEND", "put $'\\xff' <<<$'a\\nb'"),
+    ] {
+        assert_eq!(ok(typed).to_string(), printed);
+        assert_eq!(ok(printed), ok(typed));
+    }
 }
 
 #[test]

@@ -32,7 +32,7 @@ impl Args<'_> {
             None => TAKES,
         };
         let task = Task::Work { lock, ttl: self.ttl(&words)?, takes };
-        Ok(Command::Call { client, call: Box::new(Call::going_on(task)) })
+        Ok(Command::Call { client, call: Box::new(Call::of_program("work", &self.rest(), task)) })
     }
 
     pub(super) fn register(&mut self, client: ClientId) -> Result<Command, ParseError> {
@@ -45,7 +45,10 @@ impl Args<'_> {
             [_, _, (at, _), ..] => return Err(self.too_many(self.at + at)),
         };
         let task = Task::Register { service, address, ttl: self.ttl(&words)? };
-        Ok(Command::Call { client, call: Box::new(Call::going_on(task)) })
+        Ok(Command::Call {
+            client,
+            call: Box::new(Call::of_program("register", &self.rest(), task)),
+        })
     }
 
     fn ttl(&self, words: &Words) -> Result<i64, ParseError> {

@@ -90,7 +90,11 @@ impl World {
                 }
             }
             Action::Delay { packet, by } => self.delay(packet, by),
-            actions!(disks) => self.on_disk(action),
+            Action::Fsync { member, min, max } => self.machine_mut(member).fsync = Some((min, max)),
+            Action::FsyncFails { member } => self.machine_mut(member).fsync = None,
+            Action::Failpoint { member, at } => self.machine_mut(member).failpoint = at,
+            Action::DiskFull { member, full } => self.machine_mut(member).full = full,
+            Action::Flip { member, file, offset } => self.flip(member, file, offset),
             Action::Campaign { member } => self.input(member, Input::Campaign),
             Action::Rule { rule, on } => {
                 self.rules.set(rule, on);
@@ -179,12 +183,10 @@ impl World {
     fn check_client(&self, action: &Action) -> Result<(), ActionError> {
         let Some(client) = action.client() else { return Ok(()) };
         let is_paused = self.client(client).is_some_and(Client::is_paused);
-        match action {
-            Action::SlowClient { .. } => Ok(()),
-            Action::ResumeClient { .. } if is_paused => Ok(()),
-            Action::ResumeClient { .. } => Err(ActionError::ClientNotPaused { client }),
-            _ if is_paused => Err(ActionError::ClientIsPaused { client }),
-            _ => Ok(()),
+        match (action, is_paused) {
+            (Action::ResumeClient { .. }, false) => Err(ActionError::ClientNotPaused { client }),
+            (Action::SlowClient { .. } | Action::ResumeClient { .. }, true) | (_, false) => Ok(()),
+            (_, true) => Err(ActionError::ClientIsPaused { client }),
         }
     }
 
@@ -221,22 +223,11 @@ impl World {
                 true => Ok(()),
                 false => Err(ActionError::NotPaused { member: *member }),
             },
-            Action::Wipe { member, .. } => {
-                self.check_member(*member)?;
-                let up = self.machine(*member).is_some_and(|machine| machine.is_up());
-                if up { Err(ActionError::AlreadyUp { member: *member }) } else { Ok(()) }
-            }
+            Action::Wipe { member, .. } => self.check_down(*member).map(|_| ()),
             Action::Restart { member } => {
-                self.check_member(*member)?;
-                match self.machine(*member) {
-                    Some(machine) if machine.is_up() => {
-                        Err(ActionError::AlreadyUp { member: *member })
-                    }
-                    Some(machine) if machine.has_to_join() && self.known_at(*member).is_none() => {
-                        Err(ActionError::NotAdded { member: *member })
-                    }
-                    _ => Ok(()),
-                }
+                let is_unknown =
+                    self.check_down(*member)?.has_to_join() && self.known_at(*member).is_none();
+                if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
             }
             Action::RestartAlone { member } => self.check_alone(*member),
             Action::Start { member } => self.check_start(*member),
@@ -321,6 +312,12 @@ impl World {
         self.check_member(member)?;
         let up = self.machine(member).filter(|machine| machine.is_up());
         up.ok_or(ActionError::AlreadyDown { member })
+    }
+
+    pub(super) fn check_down(&self, member: MachineId) -> Result<&Machine, ActionError> {
+        self.check_member(member)?;
+        let down = self.machine(member).filter(|machine| !machine.is_up());
+        down.ok_or(ActionError::AlreadyUp { member })
     }
 
     /// Checks that the configuration has room for one more member, in addition to `others` new ones.

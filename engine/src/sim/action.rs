@@ -322,10 +322,9 @@ impl Action {
 
     /// The first request of the action, if a client sends one.
     pub fn request(&self) -> Option<&Request> {
-        match self {
-            Action::Request { request, .. } => Some(request),
-            Action::Call { call, .. } => Some(&call.request),
-            _ => None,
+        if let Action::Call { call, .. } = self {
+            return Some(&call.request);
         }
+        if let Action::Request { request, .. } = self { Some(request) } else { None }
     }
 }

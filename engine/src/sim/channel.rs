@@ -54,6 +54,12 @@ pub enum ConnectionState {
     TransientFailure,
 }
 
+impl Connection {
+    pub(super) fn is_ready(&self) -> bool {
+        matches!(self.state, ConnectionState::Ready { .. })
+    }
+}
+
 /// Identifies a channel: the client, its command, and which of the command's channels it is.
 pub type ChannelId = (ClientId, RequestId, Via);
 
@@ -110,13 +116,11 @@ impl Channel {
     }
 
     pub(super) fn is_dialing(&self, member: MachineId) -> bool {
-        let is_ready = |c: &Connection| matches!(c.state, ConnectionState::Ready { .. });
-        self.connections.iter().any(|c| c.member == member && !is_ready(c))
+        self.connections.iter().any(|c| c.member == member && !c.is_ready())
     }
 
     fn ready(&self) -> impl Iterator<Item = MachineId> + '_ {
-        let is_ready = |c: &&Connection| matches!(c.state, ConnectionState::Ready { .. });
-        self.connections.iter().filter(is_ready).map(|connection| connection.member)
+        self.connections.iter().filter(|c| c.is_ready()).map(|connection| connection.member)
     }
 }
 
@@ -212,7 +216,7 @@ impl World {
         let Some(connection) = self.channel(id).and_then(|channel| channel.to(member)) else {
             return;
         };
-        if !matches!(connection.state, ConnectionState::Ready { .. }) {
+        if !connection.is_ready() {
             return;
         }
         connection.state = ConnectionState::Connecting;
@@ -231,7 +235,7 @@ impl World {
     /// Tries to connect again. Returns `None` if that's no longer needed.
     pub(super) fn redial(&mut self, id: ChannelId, member: MachineId) -> Option<Event> {
         let connection = self.channel(id)?.to(member)?;
-        if matches!(connection.state, ConnectionState::Ready { .. }) {
+        if connection.is_ready() {
             return None;
         }
         connection.state = ConnectionState::Connecting;

@@ -10,7 +10,7 @@ use super::ids::{ClientId, RequestId};
 use super::queue::{Due, Slot};
 use super::stream::Stream;
 use crate::base::small::SmallMap;
-use crate::base::{Bytes, MachineId, NOWHERE, Time};
+use crate::base::{Bytes, MachineId, NOWHERE, Release, Time, V3_5_16};
 use crate::client::{Printed, Task, Via};
 use crate::server::{Code, Request, Response, RpcError};
 use std::collections::{BTreeMap, VecDeque};
@@ -20,6 +20,8 @@ use std::fmt;
 #[derive(Clone, PartialEq, Hash, Debug)]
 pub struct Client {
     pub id: ClientId,
+    /// The release of etcdctl on the client's machine.
+    pub release: &'static Release,
     /// The endpoints for requests that don't belong to a command.
     pub standing: Ring,
     next_request: RequestId,
@@ -75,9 +77,7 @@ impl Outstanding {
     pub(super) fn on_wire(&self) -> RequestId {
         if self.request.is_stream() { self.id | u64::from(self.attempts) << 32 } else { self.id }
     }
-}
 
-impl Outstanding {
     /// Returns true if members know the request by this ID.
     pub fn is_called(&self, on_wire: RequestId) -> bool {
         self.on_wire() == on_wire
@@ -160,14 +160,11 @@ impl Outstanding {
     /// leader and there's none (`client/v3/watch.go`, `run`). A lease is renewed on another stream after any error
     /// (`client/v3/lease.go`, `recvKeepAliveLoop`), except with `--once`.
     fn reopens(&self, error: &RpcError) -> bool {
-        let may_pass = error.code() == Code::Unavailable;
-        match &self.request {
-            Request::Watch(watch) => {
-                may_pass && !(watch.require_leader && *error == RpcError::NoLeader)
-            }
-            Request::LeaseKeepAlive(renewal) => renewal.require_leader,
-            _ => false,
+        if let Request::Watch(watch) = &self.request {
+            let needs_leader = watch.require_leader && *error == RpcError::NoLeader;
+            return error.code() == Code::Unavailable && !needs_leader;
         }
+        matches!(&self.request, Request::LeaseKeepAlive(renewal) if renewal.require_leader)
     }
 
     /// Returns true if the request may be sent again. Repeatable requests may be sent again after `Unavailable`. Any request may
@@ -178,12 +175,10 @@ impl Outstanding {
         if *error == RpcError::NotSupportedForLearner && endpoints > 1 {
             return true;
         }
-        match error.code() {
-            // an error from the member ends a stream: see `reopens`
-            Code::Unavailable => self.request.is_repeatable() && !self.request.is_stream(),
-            Code::DeadlineExceeded => now < self.deadline,
-            _ => false,
-        }
+        // an error from the member ends a stream: see `reopens`
+        let is_repeatable = self.request.is_repeatable() && !self.request.is_stream();
+        (error.code() == Code::Unavailable && is_repeatable)
+            || (error.code() == Code::DeadlineExceeded && now < self.deadline)
     }
 }
 
@@ -210,6 +205,7 @@ impl Client {
     pub fn new(id: ClientId) -> Client {
         Client {
             id,
+            release: &V3_5_16,
             standing: Ring::default(),
             next_request: 1,
             requests: BTreeMap::new(),
@@ -320,9 +316,6 @@ impl Client {
 
     /// Ends a request that has run out of time.
     pub fn timeout(&mut self, id: RequestId) -> Next {
-        if !self.requests.contains_key(&id) {
-            return Next::Ignore;
-        }
         self.finish(id, Err(ClientError::DeadlineExceeded))
     }
 

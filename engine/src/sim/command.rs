@@ -7,7 +7,7 @@ use super::attempt::{self, AttemptStage};
 use super::channel::Channel;
 use super::client::{Client, ClientError, Outcome, Outstanding};
 use super::ids::{ClientId, Peer, RequestId};
-use super::load::{Generator, Load};
+use super::load::Generator;
 use super::packet::Body;
 use super::program::Going;
 use super::stream::FOREVER;
@@ -66,7 +66,7 @@ impl World {
         let saved = state.files.get(task.path()).cloned();
         let printed = match task {
             FileTask::Restore(task) => self.restore(client, task, saved.as_deref()),
-            _ => call.tell_file(task.path(), saved.as_deref()),
+            FileTask::Save(path) | FileTask::Status(path) => call.tell_file(path, saved.as_deref()),
         };
         let code = printed.code;
         self.client_or_new(client).end(command, printed);
@@ -155,9 +155,7 @@ impl World {
             self.tell(trace::Client::CommandEnded { client, command, code });
         }
     }
-}
 
-impl World {
     /// Handles Ctrl+C: the etcdctl process ends, and its connections end with it.
     pub(super) fn cancel(&mut self, client: ClientId, command: Option<RequestId>) {
         let running: Vec<RequestId> = match command {
@@ -166,19 +164,12 @@ impl World {
                 self.client(client).map_or(Vec::new(), |c| c.commands.keys().copied().collect())
             }
         };
-        let of_programs: Vec<RequestId> =
-            running.into_iter().filter(|command| self.interrupt(client, *command)).collect();
-        if command.is_some_and(|command| of_programs.contains(&command)) {
+        let (of_programs, ended): (Vec<RequestId>, Vec<RequestId>) =
+            running.into_iter().partition(|command| self.interrupt(client, *command));
+        if command.is_some() && ended.is_empty() {
             return;
         }
         let Some(state) = self.client_mut(client) else { return };
-        let ended: Vec<RequestId> = match command {
-            Some(command) => vec![command],
-            None => {
-                let commands = state.commands.keys().copied();
-                commands.filter(|command| !of_programs.contains(command)).collect()
-            }
-        };
         let of_them = |waiting: &&Outstanding| match (command, waiting.command) {
             (None, of) => of.is_none_or(|(of, _)| !of_programs.contains(&of)),
             (Some(one), of) => of.is_some_and(|(of, _)| of == one),
@@ -187,8 +178,11 @@ impl World {
         let requests: Vec<_> =
             requests.map(|waiting| (waiting.id, waiting.member, waiting.on_wire())).collect();
         for command in &ended {
-            let written = state.commands.get(command).and_then(Running::written).cloned();
-            state.end(*command, Printed { code: EXIT_INTERRUPTED, ..written.unwrap_or_default() });
+            let mut printed = Printed::default();
+            if let Some(Work::Etcdctl(session)) = state.work(*command) {
+                printed = session.written().clone();
+            }
+            state.end(*command, Printed { code: EXIT_KILLED, ..printed });
         }
         for (id, member, on_wire) in requests {
             self.client_next(client, id, |c| c.cancel(id));
@@ -197,33 +191,17 @@ impl World {
             }
         }
         for command in ended {
-            self.tell(trace::Client::CommandEnded { client, command, code: EXIT_INTERRUPTED });
+            self.tell(trace::Client::CommandEnded { client, command, code: EXIT_KILLED });
         }
     }
 }
 
 /// The exit code that a shell reports for a process that Ctrl+C has ended.
-const EXIT_INTERRUPTED: u8 = 130;
+pub(super) const EXIT_KILLED: u8 = 130;
 
 impl Running {
-    /// For a load: how many requests were sent so far, and how many there are in total.
-    pub fn load(&self) -> Option<(u64, u64)> {
-        match &self.work {
-            Work::Load(load) => Some(load.progress()),
-            Work::Etcdctl(_) | Work::Program(_) => None,
-        }
-    }
-
-    /// For a load: its settings.
-    pub fn as_load(&self) -> Option<&Load> {
-        match &self.work {
-            Work::Load(load) => Some(load.load()),
-            Work::Etcdctl(_) | Work::Program(_) => None,
-        }
-    }
-
     /// The command that was typed; `None` for a load.
-    pub fn typed(&self) -> Option<&Call> {
+    pub fn call(&self) -> Option<&Call> {
         match &self.work {
             Work::Etcdctl(session) => Some(session.call()),
             Work::Program(going) => Some(&going.call),
@@ -231,33 +209,19 @@ impl Running {
         }
     }
 
-    /// For a long-running command: what was typed.
-    pub fn call(&self) -> Option<&Call> {
-        match &self.work {
-            Work::Program(going) => Some(&going.call),
-            Work::Etcdctl(_) | Work::Load(_) => None,
-        }
+    /// For a load: its settings and its progress.
+    pub fn load(&self) -> Option<&Generator> {
+        if let Work::Load(generator) = &self.work { Some(generator) } else { None }
     }
 
     /// For a long-running command: its progress so far.
     pub fn program(&self) -> Option<&Program> {
-        match &self.work {
-            Work::Program(going) => Some(&going.program),
-            Work::Etcdctl(_) | Work::Load(_) => None,
-        }
+        if let Work::Program(going) = &self.work { Some(&going.program) } else { None }
     }
 
     /// For a long-running command: its output so far.
     pub fn printed(&self) -> Option<&Printed> {
         self.program().map(Program::printed)
-    }
-
-    /// For a command that ends with its answer: its log so far.
-    fn written(&self) -> Option<&Printed> {
-        match &self.work {
-            Work::Etcdctl(session) => Some(session.written()),
-            Work::Program(_) | Work::Load(_) => None,
-        }
     }
 
     /// The command's connections.
@@ -312,6 +276,10 @@ fn text_of(outcome: &Outcome) -> Result<&crate::server::Response, String> {
             "rpc error: code = ResourceExhausted desc = trying to send message larger than max \
              ({bytes} vs. {MAX_MESSAGE_BYTES})"
         ),
-        other => other.to_string(),
+        Rpc(_)
+        | ClientError::DeadlineExceeded
+        | ClientError::Canceled
+        | ClientError::ConnectionLost
+        | ClientError::Silent => error.to_string(),
     })
 }

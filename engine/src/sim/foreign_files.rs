@@ -52,12 +52,8 @@ impl World {
 
     /// Checks that a member is down and has a log, so that it can continue alone.
     pub(super) fn check_alone(&self, member: MachineId) -> Result<(), ActionError> {
-        self.check_member(member)?;
-        match self.machine(member) {
-            Some(machine) if machine.is_up() => Err(ActionError::AlreadyUp { member }),
-            Some(machine) if !machine.has_log() => Err(ActionError::NoLog { member }),
-            _ => Ok(()),
-        }
+        let has_log = self.check_down(member)?.has_log();
+        if has_log { Ok(()) } else { Err(ActionError::NoLog { member }) }
     }
 
     /// Begins a new history with this member. Earlier connections have ended with their processes, and packets that are still on

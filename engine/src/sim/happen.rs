@@ -13,11 +13,16 @@ use crate::base::{MachineId, NOWHERE, NodeId, Time};
 use crate::server::{Effect, Fatal, Input, ReplyTo, Request, TimerToken};
 
 impl World {
+    /// Returns a machine if this incarnation of its process is still running.
+    pub(super) fn running(&mut self, member: MachineId, incarnation: u32) -> Option<&mut Machine> {
+        Some(self.machine_mut(member))
+            .filter(|machine| machine.incarnation == incarnation && machine.is_up())
+    }
+
     pub(super) fn tick(&mut self, member: MachineId, incarnation: u32) -> Option<Event> {
         let now = self.now;
-        let machine = self.machine_mut(member);
-        let late = machine.next_tick != now || machine.clock_per_mille == 0;
-        if machine.incarnation != incarnation || machine.server.is_none() || late {
+        let machine = self.running(member, incarnation)?;
+        if machine.next_tick != now || machine.clock_per_mille == 0 {
             return None;
         }
         machine.next_tick = now + machine.tick_interval();
@@ -157,12 +162,7 @@ impl World {
         }
         match (packet.from, packet.to, packet.body) {
             (Peer::Member(member), Peer::Member(_), Body::Snapshot { message, .. }) => {
-                let (at, peer) = (self.now + self.network.latency.0, message.to);
-                self.queue.push(
-                    at,
-                    self.moment,
-                    Due::SnapshotStatus { member, peer, failed: true },
-                );
+                self.report_snapshot(member, message.to, true);
             }
             (Peer::Member(member), Peer::Member(_), Body::Raft(message)) => {
                 self.nobody_there(member, message.to);
@@ -198,6 +198,12 @@ impl World {
         self.queue.push(at, self.moment, Due::Unreachable { member, incarnation, peer });
     }
 
+    /// Schedules the report to `member` whether its snapshot has reached `peer`.
+    fn report_snapshot(&mut self, member: MachineId, peer: NodeId, failed: bool) {
+        let at = self.now + self.network.latency.0;
+        self.queue.push(at, self.moment, Due::SnapshotStatus { member, peer, failed });
+    }
+
     /// Handles a timer that fires. Timers of an earlier process do nothing.
     pub(super) fn timer(
         &mut self,
@@ -205,11 +211,7 @@ impl World {
         incarnation: u32,
         token: TimerToken,
     ) -> Option<Event> {
-        let machine = self.machine_mut(member);
-        if machine.incarnation != incarnation || machine.server.is_none() {
-            return None;
-        }
-        machine.timers.remove(&token);
+        self.running(member, incarnation)?.timers.remove(&token);
         self.tell_since(member);
         self.input(member, Input::Timer(token));
         Some(Event::Timer { member })
@@ -242,10 +244,7 @@ impl World {
         incarnation: u32,
         peer: NodeId,
     ) -> Option<Event> {
-        let machine = self.machine_mut(member);
-        if machine.incarnation != incarnation || machine.server.is_none() {
-            return None;
-        }
+        self.running(member, incarnation)?;
         self.input(member, Input::Unreachable(peer));
         Some(Event::Unreachable { member, peer })
     }
@@ -305,17 +304,12 @@ impl World {
                     if let Some(to) = self.way_to(member, peer) {
                         self.send_apart(member, to, Body::Snapshot { message, db });
                     } else {
-                        let at = self.now + self.network.latency.0;
-                        let due = Due::SnapshotStatus { member, peer, failed: true };
-                        self.queue.push(at, self.moment, due);
+                        self.report_snapshot(member, peer, true);
                     }
                 }
                 Effect::SnapshotReceived { from } => {
                     if let Some(from) = self.way_to(member, from) {
-                        let at = self.now + self.network.latency.0;
-                        let peer = self.member_at(member);
-                        let due = Due::SnapshotStatus { member: from, peer, failed: false };
-                        self.queue.push(at, self.moment, due);
+                        self.report_snapshot(from, self.member_at(member), false);
                     }
                 }
                 Effect::Gone(to) => {
@@ -359,7 +353,7 @@ impl World {
     /// Ends a process that had a fatal error.
     pub(super) fn die(&mut self, member: MachineId, fatal: Fatal) {
         self.machine_mut(member).died = Some(fatal.to_string());
-        self.traces.push(|| Trace { member, what: What::Machine(trace::Machine::Died(fatal)) });
+        self.tell_of(member, trace::Machine::Died(fatal));
         self.end_process(member, None);
         self.update_connections();
     }
@@ -379,8 +373,7 @@ impl World {
         let torn = torn.filter(|_| machine.disk.may_tear());
         machine.disk.crash(torn);
         let bytes = lengths.iter().map(|(path, before)| lost(&machine.disk, path, *before)).sum();
-        let what = What::Machine(trace::Machine::CrashLost { bytes });
-        self.traces.push(|| Trace { member, what });
+        self.tell_of(member, trace::Machine::CrashLost { bytes });
         self.forget_pushes(member);
         self.close_connections(member);
         let broken: Vec<(ClientId, RequestId)> = (self.clients.values())

@@ -1,17 +1,41 @@
-//! Delivers clients' stream messages to a member in the order in which they were sent.
+//! Delivers the messages of a stream in the order in which they were sent, as TCP does.
 
 use super::world::World;
 use crate::base::MachineId;
 use crate::base::small::SmallMap;
 use crate::server::{Input, ReplyTo, Request};
 
-/// Messages that arrived early at a member, by number.
+/// Puts messages in order. They're numbered from 0.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub(super) struct InOrder<T> {
+    /// How many messages were delivered, which is also the number of the next one.
+    pub delivered: u64,
+    /// Messages that overtook an earlier one, by number.
+    early: SmallMap<u64, T>,
+}
+
+impl<T> Default for InOrder<T> {
+    fn default() -> Self {
+        InOrder { delivered: 0, early: SmallMap::new() }
+    }
+}
+
+impl<T> InOrder<T> {
+    /// Takes a message and returns those that can be delivered now: one, none, or several if it filled a gap.
+    pub fn arrive(&mut self, number: u64, message: T) -> Vec<T> {
+        self.early.insert(number, message);
+        let ready: Vec<T> = (self.delivered..).map_while(|next| self.early.remove(&next)).collect();
+        self.delivered += ready.len() as u64;
+        ready
+    }
+}
+
+/// A member's end of a client's stream.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
 pub struct Inbox {
     /// The member has ended the stream, so later messages are ignored.
     pub(super) is_over: bool,
-    next: u64,
-    early: SmallMap<u64, Request>,
+    messages: InOrder<Request>,
 }
 
 impl World {
@@ -28,12 +52,8 @@ impl World {
         if inbox.is_over {
             return;
         }
-        inbox.early.insert(number, request);
-        let mut next = Vec::new();
-        while let Some(request) = inbox.early.remove(&inbox.next) {
-            inbox.next += 1;
-            next.push(request);
+        for request in inbox.messages.arrive(number, request) {
+            self.input(member, Input::Client(to, request));
         }
-        next.into_iter().for_each(|request| self.input(member, Input::Client(to, request)));
     }
 }

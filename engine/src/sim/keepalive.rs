@@ -5,7 +5,7 @@
 //! its usual timeout of 5 s, etcdctl never gets that far. A program that's always connected loses its share of requests until
 //! then.
 
-use super::channel::{ChannelId, ConnectionState};
+use super::channel::ChannelId;
 use super::client::ClientError;
 use super::ids::{ClientId, Peer, RequestId};
 use super::moment::Event;
@@ -54,7 +54,7 @@ impl World {
         let (now, waits) = (self.now, self.waits_for(id, member));
         let answers = self.answers_pings(id.0, member);
         let connection = self.channel(id)?.to(member)?;
-        connection.is_watched = waits && matches!(connection.state, ConnectionState::Ready { .. });
+        connection.is_watched = waits && connection.is_ready();
         if !connection.is_watched {
             return None;
         }
@@ -73,10 +73,7 @@ impl World {
         let (client, command, via) = id;
         let running = self.client(client)?.commands.get(&command)?;
         let mut connections = running.channels.get(&via)?.connections().iter();
-        let connection = connections.find(|connection| {
-            let stands = matches!(connection.state, ConnectionState::Ready { .. });
-            connection.member == member && stands
-        })?;
+        let connection = connections.find(|c| c.member == member && c.is_ready())?;
         let is_silent = self.waits_for(id, member) && !self.answers_pings(client, member);
         is_silent.then_some(connection.heard + KEEPALIVE)
     }

@@ -168,12 +168,12 @@ impl Generator {
     }
 
     /// The load's settings.
-    pub(super) fn load(&self) -> &Load {
+    pub fn settings(&self) -> &Load {
         &self.load
     }
 
     /// How many requests were sent, and how many there are in total.
-    pub(super) fn progress(&self) -> (u64, u64) {
+    pub fn progress(&self) -> (u64, u64) {
         (self.sent, self.load.requests())
     }
 
@@ -250,14 +250,8 @@ mod tests {
             let (request, via, next) = generator.next();
             assert_eq!(via, Via::One(count % 2));
             count += 1;
-            let key = match &request {
-                Request::Put(put) => {
-                    writes += 1;
-                    &put.key
-                }
-                Request::Range(range) => &range.key,
-                other => panic!("{other:?}"),
-            };
+            writes += u32::from(matches!(request, Request::Put(_)));
+            let key = &crate::base::message::texts(request.message())[0];
             assert!(["load/0", "load/1", "load/2"].iter().any(|k| k.as_bytes() == &key[..]));
             let Some(next) = next else { break };
             let slot = Time(20_000 * count as u64);

@@ -213,11 +213,12 @@ impl Machine {
 
 /// Returns the speed of `member`'s clock after an action.
 pub fn clock_after(member: MachineId, per_mille: u32, action: &Action) -> u32 {
-    match action {
-        Action::ClockRate { member: of, per_mille } if *of == member => *per_mille,
-        Action::Heal => RIGHT_CLOCK,
-        _ => per_mille,
+    if let Action::ClockRate { member: of, per_mille } = action
+        && *of == member
+    {
+        return *per_mille;
     }
+    if let Action::Heal = action { RIGHT_CLOCK } else { per_mille }
 }
 
 /// How many milliseconds a correct clock advances per second.

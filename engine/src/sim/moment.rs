@@ -91,37 +91,35 @@ pub enum Event {
 impl Event {
     /// The request that an outsider made in this moment, if any: the client and the request's ID.
     pub fn request(&self) -> Option<(ClientId, RequestId)> {
-        match *self {
-            Event::Act { request, .. } => request,
-            _ => None,
-        }
+        if let Event::Act { request, .. } = *self { request } else { None }
     }
 
     /// The member at which it happened, if there is one.
     pub fn member(&self) -> Option<MachineId> {
+        if let Peer::Member(member) = self.peer()? { Some(member) } else { None }
+    }
+
+    /// The client at which it happened, if there is one.
+    pub fn client(&self) -> Option<ClientId> {
+        if let Peer::Client(client) = self.peer()? { Some(client) } else { None }
+    }
+
+    fn peer(&self) -> Option<Peer> {
         match *self {
+            Event::Deliver { to, .. } => Some(to),
             Event::Tick { member }
             | Event::DiskDone { member }
             | Event::DatabaseDone { member }
             | Event::Timer { member }
             | Event::Unreachable { member, .. }
-            | Event::SnapshotStatus { member, .. }
-            | Event::Deliver { to: Peer::Member(member), .. } => Some(member),
-            _ => None,
-        }
-    }
-
-    /// The client at which it happened, if there is one.
-    pub fn client(&self) -> Option<ClientId> {
-        match *self {
+            | Event::SnapshotStatus { member, .. } => Some(Peer::Member(member)),
             Event::Act { request: Some((client, _)), .. }
-            | Event::Deliver { to: Peer::Client(client), .. }
             | Event::Timeout { client, .. }
             | Event::Retry { client, .. }
             | Event::Wake { client, .. }
             | Event::Load { client, .. }
-            | Event::Dial { client, .. } => Some(client),
-            _ => None,
+            | Event::Dial { client, .. } => Some(Peer::Client(client)),
+            Event::Start | Event::Lost { .. } | Event::Act { request: None, .. } => None,
         }
     }
 }

@@ -7,8 +7,8 @@ use super::ids::ClientId;
 use super::nemesis::Nemesis;
 use super::world::World;
 use crate::base::Bytes;
+use crate::client::Call;
 use crate::client::txn::argify;
-use crate::client::{Call, Invocation};
 use crate::server::{
     CompactionRequest, Compare, LeaseGrantRequest, LeaseRevokeRequest, Operand, PutRequest,
     RangeRequest, Request, RequestOp, TxnRequest,
@@ -128,8 +128,6 @@ impl Nemesis {
 /// Returns a command as if it had been typed.
 fn call(client: ClientId, line: &str) -> Action {
     let words = argify(line, 0).unwrap_or_default();
-    match Call::read(&words, None) {
-        Ok(Invocation::Call(call)) => Action::Call { client, call },
-        _ => unreachable!("{line} is a command"),
-    }
+    let call = Call::parse(&words).unwrap_or_else(|_| unreachable!("{line} is a command"));
+    Action::Call { client, call: Box::new(call) }
 }

@@ -31,7 +31,12 @@ impl Packet {
                     [self.from, self.to].iter().any(|p| matches!(p, Peer::Client(_)));
                 is_of_client && is_stream(*id)
             }
-            _ => false,
+            Body::Raft(_)
+            | Body::Snapshot { .. }
+            | Body::Gone { .. }
+            | Body::Connect { .. }
+            | Body::Connected { .. }
+            | Body::Closed { .. } => false,
         }
     }
 

@@ -30,10 +30,7 @@ impl World {
         let owed = self.machine_mut(member).owed.take().unwrap_or_default();
         self.tell_of(member, trace::Machine::Resumed { owed: owed.len() as u64 });
         for due in owed {
-            let timer = match due {
-                Due::Timer { token, .. } => Some(token),
-                _ => None,
-            };
+            let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
             if matches!(due, Due::Tick { .. }) {
                 self.machine_mut(member).next_tick = now;
             }
@@ -67,24 +64,21 @@ impl World {
 
     /// Keeps an event for a paused process until the process is resumed. Only an fsync is a moment already now, because the
     /// kernel does it.
-    pub(super) fn owe(&mut self, member: MachineId, due: Due) -> Option<Event> {
+    pub(super) fn owe(&mut self, member: MachineId, mut due: Due) -> Option<Event> {
         let machine = self.machine_mut(member);
         let owed = machine.owed.as_mut()?;
-        match due {
-            Due::Fsync { incarnation, .. } if incarnation != machine.incarnation => None,
-            Due::Fsync { member, incarnation, file, token, mut written } => {
-                // a disk that fails makes nothing durable in the meantime
-                if let (Some(_), Ok(points)) = (machine.fsync, &mut written) {
-                    let points = std::mem::take(points);
-                    points.iter().for_each(|point| machine.disk.finish_sync(*point));
-                }
-                owed.push(Due::Fsync { member, incarnation, file, token, written });
-                Some(file.done(member))
+        let mut event = None;
+        if let Due::Fsync { incarnation, file, written, .. } = &mut due {
+            if *incarnation != machine.incarnation {
+                return None;
             }
-            other => {
-                owed.push(other);
-                None
+            // a disk that fails makes nothing durable in the meantime
+            if let (Some(_), Ok(points)) = (machine.fsync, written) {
+                std::mem::take(points).iter().for_each(|point| machine.disk.finish_sync(*point));
             }
+            event = Some(file.done(member));
         }
+        owed.push(due);
+        event
     }
 }

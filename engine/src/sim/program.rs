@@ -2,7 +2,7 @@
 //! reports the results to it.
 
 use super::client::ClientError;
-use super::command::Work;
+use super::command::{EXIT_KILLED, Work};
 use super::ids::{ClientId, Peer, RequestId};
 use super::moment::Event;
 use super::packet::Body;
@@ -189,6 +189,3 @@ impl World {
         true
     }
 }
-
-/// The exit code that a shell reports for a process that Ctrl+C has ended.
-const EXIT_KILLED: u8 = 130;

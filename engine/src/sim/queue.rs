@@ -66,37 +66,27 @@ impl Synced {
 }
 
 impl Due {
-    /// The client whose programs are affected.
-    pub fn client(&self) -> Option<ClientId> {
+    /// The process or the client that handles the event, and has to wait with it while it's paused; `None` for packets.
+    pub fn owner(&self) -> Option<Peer> {
         match self {
+            Due::Tick { member, .. }
+            | Due::Fsync { member, .. }
+            | Due::Timer { member, .. }
+            | Due::Unreachable { member, .. }
+            | Due::SnapshotStatus { member, .. } => Some(Peer::Member(*member)),
             Due::Silence { client, .. }
             | Due::Timeout { client, .. }
             | Due::Retry { client, .. }
             | Due::Load { client, .. }
             | Due::Wake { client, .. }
             | Due::Dial { id: (client, ..), .. }
-            | Due::Ping { id: (client, ..), .. } => Some(*client),
-            _ => None,
+            | Due::Ping { id: (client, ..), .. } => Some(Peer::Client(*client)),
+            Due::Packet(_) => None,
         }
     }
 
-    /// The machine whose process is affected; `None` for packets and for clients' events.
-    pub fn process(&self) -> Option<MachineId> {
-        match self {
-            Due::Tick { member, .. }
-            | Due::Fsync { member, .. }
-            | Due::Timer { member, .. }
-            | Due::Unreachable { member, .. }
-            | Due::SnapshotStatus { member, .. } => Some(*member),
-            Due::Packet(_)
-            | Due::Silence { .. }
-            | Due::Timeout { .. }
-            | Due::Retry { .. }
-            | Due::Dial { .. }
-            | Due::Ping { .. }
-            | Due::Load { .. }
-            | Due::Wake { .. } => None,
-        }
+    fn packet(&self) -> Option<&Packet> {
+        if let Due::Packet(packet) = self { Some(packet) } else { None }
     }
 }
 
@@ -157,33 +147,24 @@ impl Queue {
 
     /// The packets on their way, the next to arrive first.
     pub fn packets(&self) -> impl Iterator<Item = &Packet> {
-        self.due.values().filter_map(|(_, due)| match due {
-            Due::Packet(packet) => Some(&**packet),
-            _ => None,
-        })
+        self.due.values().filter_map(|(_, due)| due.packet())
     }
 
     /// Returns true if the next event is another raft message on the same link at the same time.
     pub fn is_followed(&self, at: Time, from: Peer, to: Peer) -> bool {
         let next = self.due.first_key_value().filter(|((next, _), _)| *next == at);
-        next.is_some_and(|(_, (_, due))| match due {
-            Due::Packet(packet) => {
-                (packet.from, packet.to) == (from, to) && matches!(packet.body, Body::Raft(_))
-            }
-            _ => false,
+        next.and_then(|(_, (_, due))| due.packet()).is_some_and(|packet| {
+            (packet.from, packet.to) == (from, to) && matches!(packet.body, Body::Raft(_))
         })
     }
 
     /// Removes one packet from the queue.
     pub fn take_packet(&mut self, id: PacketId) -> Option<Packet> {
-        let found = self.due.iter().find_map(|(key, (_, due))| match due {
-            Due::Packet(packet) if packet.id == id => Some(*key),
-            _ => None,
-        })?;
-        match self.due.remove(&found) {
-            Some((_, Due::Packet(packet))) => Some(*packet),
-            _ => None,
-        }
+        let (&slot, _) = self
+            .due
+            .iter()
+            .find(|(_, (_, due))| due.packet().is_some_and(|packet| packet.id == id))?;
+        if let (_, Due::Packet(packet)) = self.due.remove(&slot)? { Some(*packet) } else { None }
     }
 
     /// All due events, each with its time and the moment that caused it.

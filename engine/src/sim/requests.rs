@@ -9,12 +9,17 @@ use super::scenario::Scenario;
 use super::stream::{FOREVER, Stream};
 use super::trace;
 use super::world::World;
-use crate::base::{MachineId, NOWHERE, Rng, Time};
+use crate::base::{MachineId, NOWHERE, Release, Rng, Time};
 use crate::client::Via;
 use crate::server::{Request, Response, RpcError};
 use std::rc::Rc;
 
 impl World {
+    /// The release of etcdctl that a client has, or will have once it sends something.
+    pub fn etcdctl_release(&self, client: ClientId) -> &'static Release {
+        self.client(client).map_or(Client::new(client).release, |state| state.release)
+    }
+
     pub(super) fn client_submit(
         &mut self,
         client: ClientId,
@@ -130,7 +135,14 @@ impl World {
                     self.client_next(client, id, |c| c.refused(id, broken));
                 }
             }
-            other => unreachable!("nobody sends a client {other:?}"),
+            Body::Raft(_)
+            | Body::Snapshot { .. }
+            | Body::Request { .. }
+            | Body::Gone { .. }
+            | Body::Say { .. }
+            | Body::Window { .. }
+            | Body::Connect { .. }
+            | Body::Cancel { .. } => unreachable!("only members get this packet"),
         }
     }
 

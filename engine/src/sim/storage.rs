@@ -1,12 +1,11 @@
 //! What processes write, and what happens to it: syncs take time, disks are full or fail, power fails, and bits rot.
 
-use super::action::Action;
 use super::action_error::ActionError;
 use super::disk::{Disk, SyncPoint};
 use super::machine::Machine;
 use super::moment::Event;
 use super::queue::{Due, Synced};
-use super::trace::{self, Trace, What};
+use super::trace;
 use super::world::World;
 use crate::base::order::gather;
 use crate::base::{DiskOp, MachineId};
@@ -60,12 +59,13 @@ impl Machine {
     pub(super) fn write(&mut self, ops: &[DiskOp]) -> Result<Vec<SyncPoint>, DiskError> {
         let mut points = Vec::new();
         for op in ops {
-            match op {
-                DiskOp::Sync { path } => points.extend(self.disk.begin_sync(path)),
+            if let DiskOp::Sync { path } = op {
+                points.extend(self.disk.begin_sync(path));
+            } else if !(self.full && self.disk.grows(op)) {
+                self.disk.apply_after(op, &points);
+            } else if !matches!(op, DiskOp::Truncate { .. }) {
                 // a process that preallocates a file only fails when it needs the space
-                DiskOp::Truncate { .. } if self.full && self.disk.grows(op) => {}
-                _ if self.full && self.disk.grows(op) => return Err(DiskError::NoSpace),
-                _ => self.disk.apply_after(op, &points),
+                return Err(DiskError::NoSpace);
             }
         }
         Ok(points)
@@ -100,10 +100,7 @@ impl World {
         token: DiskToken,
         written: Result<&[SyncPoint], DiskError>,
     ) -> Option<Event> {
-        let machine = self.machine_mut(member);
-        if machine.incarnation != incarnation || machine.server.is_none() {
-            return None;
-        }
+        let machine = self.running(member, incarnation)?;
         let written = if machine.fsync.is_none() { Err(DiskError::Io) } else { written };
         let input = match written {
             Ok(points) => {
@@ -116,42 +113,26 @@ impl World {
         Some(file.done(member))
     }
 
-    /// Applies an outsider's action to a disk.
-    pub(super) fn on_disk(&mut self, action: Action) {
-        match action {
-            Action::Fsync { member, min, max } => self.machine_mut(member).fsync = Some((min, max)),
-            Action::FsyncFails { member } => self.machine_mut(member).fsync = None,
-            Action::Failpoint { member, at } => self.machine_mut(member).failpoint = at,
-            Action::DiskFull { member, full } => self.machine_mut(member).full = full,
-            Action::Flip { member, file, offset } => self.flip(member, file, offset),
-            _ => {}
-        }
-    }
-
     pub(super) fn check_flip(
         &self,
         member: MachineId,
         file: DiskFile,
         offset: u64,
     ) -> Result<(), ActionError> {
-        self.check_member(member)?;
-        let Some(machine) = self.machine(member).filter(|machine| !machine.is_up()) else {
-            return Err(ActionError::AlreadyUp { member });
-        };
+        let machine = self.check_down(member)?;
         let len = file.path(&machine.disk).map_or(0, |path| machine.disk.len(&path));
         if offset < len { Ok(()) } else { Err(ActionError::NothingThere { member, offset, len }) }
     }
 
     /// Cuts the power of a machine, because its process has reached the chosen failpoint.
     pub(super) fn power_fails(&mut self, member: MachineId, at: Failpoint) {
-        self.traces
-            .push(|| Trace { member, what: What::Machine(trace::Machine::PowerFailed { at }) });
+        self.tell_of(member, trace::Machine::PowerFailed { at });
         self.end_process(member, None);
         self.update_connections();
     }
 
     /// Flips a bit of a file that no process has open.
-    fn flip(&mut self, member: MachineId, file: DiskFile, offset: u64) {
+    pub(super) fn flip(&mut self, member: MachineId, file: DiskFile, offset: u64) {
         let disk = &mut self.machine_mut(member).disk;
         let Some(path) = file.path(disk) else { return };
         disk.flip(&path, offset, 1);

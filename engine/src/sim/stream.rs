@@ -10,11 +10,11 @@
 use super::client::ClientError;
 use super::client::{Client, Outstanding};
 use super::ids::{ClientId, Peer, RequestId};
+use super::inbox::InOrder;
 use super::moment::Event;
 use super::packet::{Body, Packet};
 use super::queue::{Due, Slot};
 use super::world::World;
-use crate::base::small::SmallMap;
 use crate::base::{MachineId, NOWHERE, Time};
 use crate::client::watching::{self, Watching};
 use crate::server::watch::WINDOW;
@@ -27,10 +27,7 @@ pub struct Stream {
     sent: u64,
     /// The incarnation of the process that sends the messages.
     incarnation: u32,
-    /// How many messages the client has received.
-    got: u64,
-    /// Messages that arrived early, by number.
-    early: SmallMap<u64, Response>,
+    messages: InOrder<Response>,
     /// The messages that the last packet delivered, in order: one, none, or several if it filled a gap.
     arrived: Vec<Response>,
     /// The queue slot of the keepalive timeout, which runs while the link is cut.
@@ -56,7 +53,7 @@ impl Stream {
 
     /// How many messages the client has received.
     pub fn got(&self) -> u64 {
-        self.got
+        self.messages.delivered
     }
 
     /// Resets the stream so that it can be opened again, perhaps at another member. Returns the request that resumes its watches,
@@ -71,16 +68,6 @@ impl Stream {
 
     fn is_open(&self) -> bool {
         self.sent > 0
-    }
-
-    /// Receives the message with this number, counted from 1.
-    pub(super) fn arrive(&mut self, number: u64, response: Response) {
-        self.early.insert(number, response);
-        self.arrived.clear();
-        while let Some(next) = self.early.remove(&(self.got + 1)) {
-            self.got += 1;
-            self.arrived.push(next);
-        }
     }
 }
 
@@ -115,12 +102,12 @@ impl World {
         member: MachineId,
         client: ClientId,
         on_wire: RequestId,
-        message: (u64, Response),
+        (number, response): (u64, Response),
     ) {
         let waiting = self.client(client).and_then(|state| state.of_wire(on_wire));
         let Some(id) = waiting.map(|waiting| waiting.id) else { return };
         let Some(stream) = self.stream_mut(client, id, member) else { return };
-        stream.arrive(message.0, message.1);
+        stream.arrived = stream.messages.arrive(number - 1, response);
         let arrived = stream.arrived.clone();
         for response in &arrived {
             if let Response::Watch(response) = response {
@@ -307,15 +294,15 @@ mod tests {
             let until = self.world.now() + Time::from_ms(ms);
             let mut lost = Vec::new();
             while let Some(moment) = self.world.advance(until) {
-                match moment.event {
-                    Event::Deliver { to: CLIENT, kind: crate::sim::PacketKind::Push, .. } => {
-                        let waiting = self.world.client(1).and_then(|c| c.requests.get(&1));
-                        let stream = waiting.map(|waiting| &waiting.stream);
-                        let arrived = stream.map_or(&[][..], Stream::arrived);
-                        self.heard.extend(arrived.iter().map(|r| r.header().revision));
-                    }
-                    Event::Lost { to: CLIENT, why, .. } => lost.push(why),
-                    _ => {}
+                if let Event::Deliver { to: CLIENT, kind: crate::sim::PacketKind::Push, .. } =
+                    moment.event
+                {
+                    let waiting = self.world.client(1).and_then(|c| c.requests.get(&1));
+                    let stream = waiting.map(|waiting| &waiting.stream);
+                    let arrived = stream.map_or(&[][..], Stream::arrived);
+                    self.heard.extend(arrived.iter().map(|r| r.header().revision));
+                } else if let Event::Lost { to: CLIENT, why, .. } = moment.event {
+                    lost.push(why);
                 }
             }
             self.world.now = until;

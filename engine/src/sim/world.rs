@@ -100,12 +100,12 @@ impl World {
 
     /// Lets one due event happen; `None` if it no longer matters.
     fn happen(&mut self, due: Due) -> Option<Event> {
-        if let Some(member) = due.process()
+        if let Some(Peer::Member(member)) = due.owner()
             && self.machine(member).is_some_and(Machine::is_paused)
         {
             return self.owe(member, due);
         }
-        if let Some(client) = due.client()
+        if let Some(Peer::Client(client)) = due.owner()
             && self.client(client).is_some_and(Client::is_paused)
         {
             return self.owe_client(client, due);
@@ -191,9 +191,10 @@ impl World {
                 break;
             }
             // a ping alone is no moment, but giving up the connection is
-            let noticed = match due {
-                Due::Ping { id, member } => self.gives_up_at(*id, *member).map(|end| end.max(at)),
-                _ => self.matters(at, due).then_some(at),
+            let noticed = if let Due::Ping { id, member } = due {
+                self.gives_up_at(*id, *member).map(|end| end.max(at))
+            } else {
+                self.matters(at, due).then_some(at)
             };
             next = next.into_iter().chain(noticed).min();
         }
@@ -207,12 +208,15 @@ impl World {
     /// Returns false for an event that comes too late for a dead process or a finished request, and for a packet that will be
     /// held back at the end of its way.
     fn matters(&self, at: Time, due: &Due) -> bool {
-        if let Some(machine) = due.process().and_then(|member| self.machine(member))
+        if let Some(Peer::Member(member)) = due.owner()
+            && let Some(machine) = self.machine(member)
             && machine.is_paused()
         {
             return matches!(due, Due::Fsync { incarnation, .. } if *incarnation == machine.incarnation);
         }
-        if due.client().and_then(|client| self.client(client)).is_some_and(Client::is_paused) {
+        if let Some(Peer::Client(client)) = due.owner()
+            && self.client(client).is_some_and(Client::is_paused)
+        {
             return false;
         }
         match due {

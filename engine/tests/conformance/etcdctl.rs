@@ -7,7 +7,7 @@
 
 use crate::Outcome;
 use engine::{
-    base::{MachineId, Time},
+    base::{MachineId, Time, V3_5_16},
     client::{Call, Invocation, call::subcommands},
     sim::{Action, ClientId, Scenario, World},
 };
@@ -71,7 +71,7 @@ impl Shell {
 
     fn run(&mut self, argv: &[Vec<u8>], line: &Value) -> (u8, String, String) {
         let input = line["stdin"].as_str().map(str::as_bytes);
-        let call = match Call::read(argv, input) {
+        let call = match Call::read(&V3_5_16, argv, input) {
             Ok(Invocation::Call(call)) => call,
             Ok(_) => return (0, "it is no command".into(), String::new()),
             // the recorder dropped the stack trace of a panic

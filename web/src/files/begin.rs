@@ -14,13 +14,13 @@ use crate::{
 };
 use engine::{
     base::MachineId,
-    client::{Call, FileTask, RestoreTask},
+    client::Call,
     data_dir::{Files, Start},
     script::{
         Command,
         member_action::{MemberAction, Who},
     },
-    server::{self, ClusterState, Member, Request, Restore, SnapshotRequest, peer_url},
+    server::{self, ClusterState, Member, Restore, peer_url},
     sim::{ClientId, Disk, FoundDisk, Scenario},
     snap,
     timeline::Timeline,
@@ -108,15 +108,18 @@ fn restore_all(client: ClientId, path: &str, members: &[MachineId]) -> String {
     let url = |member: &MachineId| format!("{member}={}", peer_url(*member));
     let cluster = members.iter().map(url).collect::<Vec<_>>().join(",");
     let action = |action| Command::Member { action, who: Who::All };
-    let restore = members.iter().map(|member| {
-        let flags = vec![
-            ("name", member.to_string()),
-            ("initial-cluster", cluster.clone()),
-            ("initial-advertise-peer-urls", peer_url(*member)),
-        ];
-        let task = FileTask::Restore(Box::new(RestoreTask { path: path.into(), flags }));
-        let call = Call::new(Request::Snapshot(SnapshotRequest {}));
-        Command::Call { client, call: Box::new(Call { file: Some(task), ..call }) }
+    let restore = members.iter().filter_map(|member| {
+        let url = peer_url(*member);
+        let flags = format!(
+            "--name={member} --initial-cluster={cluster} --initial-advertise-peer-urls={url}"
+        );
+        let mut words: Vec<Vec<u8>> =
+            format!("snapshot restore {flags}").split(' ').map(Vec::from).collect();
+        match path.starts_with('-') {
+            true => words.extend([b"--".to_vec(), path.into()]),
+            false => words.insert(2, path.into()),
+        }
+        Some(Command::Call { client, call: Box::new(Call::parse(&words).ok()?) })
     });
     let before = [action(MemberAction::Crash), action(MemberAction::Wipe(ClusterState::Existing))];
     let commands = before.into_iter().chain(restore).chain([action(MemberAction::Restart)]);

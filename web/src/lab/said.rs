@@ -196,7 +196,7 @@ impl Lab {
             let mut commands = client.into_iter().flat_map(|client| client.commands());
             let command = commands.find(|(command, _)| *command == waiting.command);
             let running = command.map(|(_, running)| running);
-            let load = running.and_then(|running| running.load());
+            let load = running.and_then(|running| Some(running.load()?.progress()));
             let has_turn = running.and_then(|running| match &running.call()?.task {
                 Some(Task::Lock { .. } | Task::Campaign { .. }) => {
                     Some(!running.printed()?.stdout().is_empty())

@@ -67,7 +67,7 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
     let (network, me) = (world.network(), Peer::Client(client.id));
     let is_cut = |member: &MachineId| network.is_cut(me, Peer::Member(*member));
     let jobs = client.commands().map(|(number, running)| {
-        let line = match (running.typed(), running.as_load()) {
+        let line = match (running.call(), running.load().map(|load| load.settings())) {
             (Some(call), _) => print::call(call),
             (None, load) => load.map_or(String::new(), |load| format!("load {load}")),
         };
@@ -78,7 +78,7 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
         Job {
             number,
             line: shorten(&line),
-            sent: running.load(),
+            sent: running.load().map(|load| load.progress()),
             asks: waits.map(|waits| waits.member).filter(|member| members.contains(member)),
             said: shorten(&said),
         }

@@ -145,11 +145,9 @@ fn client(world: &World, client: &Client) -> ClientView {
 fn asked(client: &Client, waiting: &Outstanding) -> String {
     let command = waiting.command.map(|(command, _)| command);
     let running = client.commands().find(|(number, _)| Some(*number) == command);
-    match running.and_then(|(_, running)| running.call()) {
+    match running.and_then(|(_, running)| running.call()).filter(|call| call.task.is_some()) {
         // the endpoints are left out because the stage draws a line to the member that was asked
-        Some(call) => {
-            print::call(&Call { endpoints: Vec::new(), named: Vec::new(), ..call.clone() })
-        }
+        Some(call) => print::call(&call.without_endpoints()),
         None => print::call(&Call::new(waiting.request.clone())),
     }
 }

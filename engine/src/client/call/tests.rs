@@ -1,18 +1,35 @@
 //! Tests how command lines are parsed, and the error for flags that only a newer etcdctl has.
 
-use super::{Call, Task};
+use super::{Call, Task, spec};
+use crate::client::Takes;
+
+fn parse(line: &str) -> Result<Call, super::ArgError> {
+    Call::parse(&line.split(' ').map(Vec::from).collect::<Vec<_>>())
+}
+
+/// `request c2 get …` keeps only the request, so its line in a link is made from that.
+#[test]
+fn no_flag_gets_lost_in_the_line_of_a_request() {
+    for (command, arguments) in [("get", "a"), ("del", "a"), ("put", "a 1"), ("compaction", "1")] {
+        for flag in spec(command).expect("etcdctl has it").flags {
+            let value = if let Takes::OneOf(words) = flag.takes { words[1] } else { "1" };
+            let arguments = if flag.name == "ignore-value" { "a" } else { arguments };
+            let call = parse(&format!("{command} {arguments} --{}={value}", flag.name));
+            let request = call.expect(flag.name).request;
+            let again = Call::parse(&Call::new(request.clone()).words()).expect(flag.name);
+            assert_eq!(again.request, request);
+        }
+    }
+}
 
 #[test]
 fn what_stands_behind_dashes_is_what_a_watch_starts() {
-    let read = |line: &str| {
-        let args: Vec<Vec<u8>> = line.split(' ').map(Vec::from).collect();
-        match Call::parse(&args).map(|call| call.task) {
-            Ok(Some(Task::Watch { create, command, .. })) => {
-                Ok(([create.key, create.range_end], command.len()))
-            }
-            Ok(other) => panic!("{line}: {other:?}"),
-            Err(error) => Err(error.message),
+    let read = |line: &str| match parse(line).map(|call| call.task) {
+        Ok(Some(Task::Watch { create, command, .. })) => {
+            Ok(([create.key, create.range_end], command.len()))
         }
+        Ok(other) => panic!("{line}: {other:?}"),
+        Err(error) => Err(error.message),
     };
     assert_eq!(read("watch a -- echo x"), Ok((["a".into(), "".into()], 2)));
     assert_eq!(read("watch a b -- echo"), Ok((["a".into(), "b".into()], 1)));
@@ -25,8 +42,7 @@ fn what_stands_behind_dashes_is_what_a_watch_starts() {
 #[test]
 fn a_flag_that_only_3_6_has_is_unknown_and_called_so() {
     let told = |line: &str| {
-        let args: Vec<Vec<u8>> = line.split(' ').map(Vec::from).collect();
-        let Err(error) = Call::read(&args, None) else { panic!("3.5.16 has no such flag: {line}") };
+        let Err(error) = parse(line) else { panic!("3.5.16 has no such flag: {line}") };
         (error.message, error.remedy.contains("3.6"))
     };
     let unknown = |flag: &str| format!("unknown flag: --{flag}");

@@ -2,11 +2,11 @@
 
 use super::mutex::created_at;
 use super::session::{Event, Session};
-use super::wait_deletes::{Turn, WaitDeletes, watch, watch_key};
+use super::wait_deletes::{Turn, WaitDeletes, first_created, watch, watch_key};
 use super::{ClientEffect, Heard, Out, Tag};
 use crate::base::{Bytes, Time};
 use crate::client::exit::EXIT_ERROR;
-use crate::client::kv::prefix_end;
+use crate::client::kv::one;
 use crate::client::printed::Stream;
 use crate::client::task::SESSION_TTL;
 use crate::mvcc::{EventKind, KeyValue};
@@ -62,11 +62,10 @@ impl Campaign {
     /// Creates my key if it doesn't exist.
     fn stand(&mut self) -> ClientEffect {
         self.stage = CampaignStage::Stands;
-        let mine = RangeRequest { key: self.key(), ..RangeRequest::default() };
         ask(TxnRequest {
             compare: vec![created_at(self.key(), 0)],
             success: vec![self.put()],
-            failure: vec![RequestOp::Range(mine)],
+            failure: vec![RequestOp::Range(one(self.key()))],
         })
     }
 
@@ -90,7 +89,7 @@ impl Campaign {
             Event::Done if matches!(self.stage, CampaignStage::Leads) => {
                 out.fail(EXIT_ERROR, "elect: session expired");
             }
-            Event::Failed(error) => out.fail(EXIT_ERROR, &error),
+            Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
             Event::Done | Event::Kept => {}
             Event::Other => effects.extend(self.react(heard, out)),
         }
@@ -129,26 +128,19 @@ impl Campaign {
             }
             (CampaignStage::Waits, _) => match self.turn().hear(&heard) {
                 Turn::Wait(effects) => effects,
-                Turn::Failed(error) => {
-                    out.fail(EXIT_ERROR, &error);
-                    Vec::new()
-                }
+                Turn::Failed(error) => out.fail(EXIT_ERROR, &error),
                 Turn::Mine => {
                     self.stage = CampaignStage::Shows;
-                    let get = RangeRequest { key: self.key(), ..RangeRequest::default() };
-                    vec![ClientEffect::Ask(Tag::Step, Request::Range(get))]
+                    vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
                 }
             },
             (CampaignStage::Shows, Heard::Answer(Tag::Step, Ok(response))) => {
                 self.stage = CampaignStage::Leads;
-                out.get(response);
+                out.print(response);
                 Vec::new()
             }
             (CampaignStage::Resigns { code }, Heard::Answer(Tag::Step, _)) => out.end(code),
-            (_, Heard::Answer(Tag::Step, Err(error))) => {
-                out.fail(EXIT_ERROR, error);
-                Vec::new()
-            }
+            (_, Heard::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
             _ => Vec::new(),
         }
     }
@@ -196,7 +188,7 @@ impl Observe {
         let mut effects = Vec::new();
         match self.session.hear(&heard, out.now, &mut effects) {
             Event::Begun => effects.extend(self.look()),
-            Event::Failed(error) => out.fail(EXIT_ERROR, &error),
+            Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
             Event::Done | Event::Kept => {}
             Event::Other => effects.extend(self.react(&heard, out)),
         }
@@ -206,41 +198,26 @@ impl Observe {
     /// Requests the key that was created first. It belongs to the leader.
     fn look(&mut self) -> Vec<ClientEffect> {
         self.leader = None;
-        let key = Bytes::from(self.prefix.as_str());
-        let range = RangeRequest {
-            range_end: prefix_end(&key),
-            key,
-            limit: 1,
-            sort_order: ASCEND,
-            sort_target: BY_CREATE_REVISION,
-            ..RangeRequest::default()
-        };
-        vec![ClientEffect::Ask(Tag::Step, Request::Range(range))]
+        vec![ClientEffect::Ask(Tag::Step, Request::Range(first_created(&self.prefix)))]
     }
 
     fn react(&mut self, heard: &Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         match heard {
             Heard::Answer(Tag::Step, Ok(Response::Range(found))) => {
-                let revision = found.header.revision;
-                match found.kvs.first() {
-                    Some(kv) => self.elected(kv, &found.header, out),
-                    None => {
-                        let key = Bytes::from(self.prefix.as_str());
-                        let range_end = prefix_end(&key);
-                        let start_revision = revision;
-                        let create = WatchCreateRequest {
-                            key,
-                            range_end,
-                            start_revision,
-                            ..Default::default()
-                        };
-                        vec![watch(create)]
-                    }
+                if let Some(kv) = found.kvs.first() {
+                    return self.elected(kv, &found.header, out);
                 }
+                let RangeRequest { key, range_end, .. } = first_created(&self.prefix);
+                let start_revision = found.header.revision;
+                vec![watch(WatchCreateRequest {
+                    key,
+                    range_end,
+                    start_revision,
+                    ..Default::default()
+                })]
             }
             Heard::Said(Tag::Watch, Response::Watch(said)) if said.canceled => {
-                out.fail(EXIT_ERROR, "elect: observer lost");
-                Vec::new()
+                out.fail(EXIT_ERROR, "elect: observer lost")
             }
             Heard::Said(Tag::Watch, Response::Watch(said)) => {
                 for event in &said.events {
@@ -261,11 +238,12 @@ impl Observe {
                 }
                 Vec::new()
             }
-            Heard::Answer(_, Err(error)) => {
-                out.fail(EXIT_ERROR, error);
-                Vec::new()
-            }
-            _ => Vec::new(),
+            Heard::Answer(_, Err(error)) => out.fail(EXIT_ERROR, error),
+            Heard::Answer(..)
+            | Heard::Said(..)
+            | Heard::Woken(_)
+            | Heard::Interrupted
+            | Heard::Typed(_) => Vec::new(),
         }
     }
 
@@ -284,8 +262,5 @@ impl Observe {
 fn show(kv: &KeyValue, header: &ResponseHeader, out: &mut Out<'_>) {
     let (header, kvs) = (header.clone(), vec![kv.clone()]);
     let found = RangeResponse { header, kvs, ..RangeResponse::default() };
-    out.get(&Response::Range(found));
+    out.print(&Response::Range(found));
 }
-
-const ASCEND: i32 = 1;
-const BY_CREATE_REVISION: i32 = 2;

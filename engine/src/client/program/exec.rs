@@ -3,7 +3,7 @@
 
 use super::Out;
 use crate::base::quote::{go, lossy};
-use crate::client::call::{Call, Invocation};
+use crate::client::call::Call;
 use crate::client::exit::EXIT_ERROR;
 use crate::client::printed::Stream;
 use crate::client::send_to::SendTo;
@@ -50,12 +50,9 @@ pub(super) fn start(
 }
 
 /// Parses an etcdctl command, if it's one that needs a single request.
-fn call(command: &[Vec<u8>]) -> Option<Box<Call>> {
+fn call(command: &[Vec<u8>]) -> Option<Call> {
     let words = command.strip_prefix(&[b"etcdctl".to_vec()]).unwrap_or(command);
-    match Call::read(words, None) {
-        Ok(Invocation::Call(call)) if call.how == SendTo::Once && call.task.is_none() => Some(call),
-        _ => None,
-    }
+    Call::parse(words).ok().filter(|call| call.how == SendTo::Once && call.task.is_none())
 }
 
 /// Prints the answer to an etcdctl command. Returns the exit code.

@@ -3,7 +3,7 @@
 use super::renewals::{Renewals, Renewed};
 use super::{ClientEffect, Heard, Out, Tag};
 use crate::base::Time;
-use crate::client::call::{Call, Format};
+use crate::client::call::Format;
 use crate::client::exit::EXIT_BAD_CONNECTION;
 use crate::client::print_store::lease_id;
 use crate::client::printed::Stream;
@@ -24,22 +24,19 @@ impl KeepAlive {
 
     pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
         let Some(renewals) = &mut self.renewals else {
-            return vec![ClientEffect::Ask(Tag::KeepAlive, self.request())];
+            let request = LeaseKeepAliveRequest { id: self.id, require_leader: false };
+            return vec![ClientEffect::Ask(Tag::KeepAlive, Request::LeaseKeepAlive(request))];
         };
         let (begun, effects) = Renewals::begin(self.id, now);
         *renewals = begun;
         effects
     }
 
-    fn request(&self) -> Request {
-        Request::LeaseKeepAlive(LeaseKeepAliveRequest { id: self.id, require_leader: false })
-    }
-
     pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let Some(renewals) = &self.renewals else { return self.hear_once(&heard, out) };
         let mut effects = Vec::new();
         match renewals.hear(self.id, &heard, out.now, &mut effects) {
-            Renewed::Kept(answer) => self.print(answer, out),
+            Renewed::Kept(answer) => out.print(answer),
             Renewed::Lost => {
                 if out.show.format == Format::Simple {
                     out.put(
@@ -57,21 +54,15 @@ impl KeepAlive {
     fn hear_once(&self, heard: &Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         match heard {
             Heard::Said(_, answer @ Response::LeaseKeepAlive(kept)) if kept.ttl > 0 => {
-                out.end(0);
-                self.print(answer, out);
+                let effects = out.end(0);
+                out.print(answer);
+                effects
             }
             Heard::Said(..) => out.fail(EXIT_BAD_CONNECTION, &RpcError::LeaseNotFound.to_string()),
             Heard::Answer(_, Err(error)) => out.fail(EXIT_BAD_CONNECTION, error),
-            _ => {}
-        }
-        Vec::new()
-    }
-
-    fn print(&self, answer: &Response, out: &mut Out<'_>) {
-        let call = Call { show: out.show, ..Call::new(self.request()) };
-        match call.print(answer) {
-            Ok(text) => out.put(Stream::Out, text),
-            Err(error) => out.fail(error.code, &error.message),
+            Heard::Answer(..) | Heard::Woken(_) | Heard::Interrupted | Heard::Typed(_) => {
+                Vec::new()
+            }
         }
     }
 }

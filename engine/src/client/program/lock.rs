@@ -63,7 +63,7 @@ impl Lock {
             Event::Done if matches!(self.stage, LockStage::Holds) => {
                 out.fail(EXIT_ERROR, "session expired");
             }
-            Event::Failed(error) => out.fail(EXIT_ERROR, &error),
+            Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
             Event::Done | Event::Kept => {}
             Event::Other => effects.extend(self.react(heard, out)),
         }
@@ -77,18 +77,12 @@ impl Lock {
             (stage, Heard::Interrupted) => {
                 out.put(Stream::Err, "Error: context canceled\n");
                 self.stage = LockStage::Releases { code: EXIT_ERROR };
-                match stage {
-                    LockStage::Locks => self.mutex.give_up(),
-                    _ => self.mutex.unlock(),
-                }
+                if stage == LockStage::Locks { self.mutex.give_up() } else { self.mutex.unlock() }
             }
             (LockStage::Locks, _) => match self.mutex.hear(&heard) {
                 Locking::Goes(effects) => effects,
                 Locking::Mine => self.owned(out),
-                Locking::Failed(error) => {
-                    out.fail(EXIT_ERROR, &error);
-                    Vec::new()
-                }
+                Locking::Failed(error) => out.fail(EXIT_ERROR, &error),
                 Locking::Broken(error) => {
                     out.put(Stream::Err, format!("Error: {error}\n"));
                     self.release(EXIT_ERROR)
@@ -96,11 +90,10 @@ impl Lock {
             },
             (LockStage::Shows, Heard::Answer(Tag::Step, Ok(response @ Response::Range(found)))) => {
                 if found.kvs.is_empty() {
-                    out.fail(EXIT_ERROR, "lock lost on init");
-                    return Vec::new();
+                    return out.fail(EXIT_ERROR, "lock lost on init");
                 }
                 self.stage = LockStage::Holds;
-                out.get(response);
+                out.print(response);
                 Vec::new()
             }
             (LockStage::Works, Heard::Answer(Tag::Step, answer)) => {
@@ -108,10 +101,7 @@ impl Lock {
                 self.ended(code, out)
             }
             (LockStage::Releases { code }, Heard::Answer(Tag::Step, _)) => out.end(code),
-            (_, Heard::Answer(Tag::Step, Err(error))) => {
-                out.fail(EXIT_ERROR, error);
-                Vec::new()
-            }
+            (_, Heard::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
             _ => Vec::new(),
         }
     }

@@ -22,6 +22,7 @@ pub use worker::Written;
 
 use self::session::Session;
 use super::call::{Call, Show};
+use super::print::ShowError;
 use super::printed::{Printed, Stream};
 use super::task::{SESSION_TTL, Task};
 use crate::base::Time;
@@ -103,23 +104,28 @@ impl Out<'_> {
         self.printed.put(stream, text);
     }
 
-    /// Prints an answer as `get` would.
-    fn get(&mut self, response: &Response) {
+    /// Prints the answer to a read or to a renewal, as etcdctl does.
+    fn print(&mut self, response: &Response) {
         let call = Call { show: self.show, ..Call::new(Request::Range(super::kv::one(""))) };
-        match call.print(response) {
-            Ok(text) => self.put(Stream::Out, text),
-            Err(error) => self.fail(error.code, &error.message),
-        }
+        self.show(call.print(response));
     }
 
+    /// Prints a text, or ends the program with an error.
+    fn show(&mut self, output: Result<String, ShowError>) {
+        *self.is_over |= output.is_err();
+        self.printed.show(output);
+    }
+
+    /// Ends the program. Nothing more has to be done then.
     fn end(&mut self, code: u8) -> Vec<ClientEffect> {
         (self.printed.code, *self.is_over) = (code, true);
         Vec::new()
     }
 
-    fn fail(&mut self, code: u8, message: &str) {
+    /// Ends the program with an error.
+    fn fail(&mut self, code: u8, message: &str) -> Vec<ClientEffect> {
         self.put(Stream::Err, format!("Error: {message}\n"));
-        self.end(code);
+        self.end(code)
     }
 }
 
@@ -190,10 +196,7 @@ impl Program {
 
     /// For a program that works under a lock: the last number that it wrote while it believed that it held the lock.
     pub fn written(&self) -> Option<&Written> {
-        match &self.part {
-            Part::Work(worker) => worker.written(),
-            _ => None,
-        }
+        if let Part::Work(worker) = &self.part { worker.written() } else { None }
     }
 
     /// Puts earlier output before the program's own.

@@ -2,14 +2,14 @@
 //! with its own lease. The client whose key was created first holds the lock. If that client dies, its lease expires,
 //! its key is deleted, and the next client gets the lock.
 
-use super::wait_deletes::{Turn, WaitDeletes};
+use super::wait_deletes::{Turn, WaitDeletes, first_created};
 use super::{ClientEffect, Heard, Tag};
 use crate::base::Bytes;
-use crate::client::kv::{one, prefix_end};
+use crate::client::kv::one;
 use crate::lease::LeaseId;
 use crate::server::{
-    Compare, DeleteRangeRequest, Operand, PutRequest, RangeRequest, Request, RequestOp, Response,
-    ResponseOp, TxnRequest,
+    Compare, DeleteRangeRequest, Operand, PutRequest, Request, RequestOp, Response, ResponseOp,
+    TxnRequest,
 };
 
 /// A client that waits for a lock or holds it.
@@ -78,17 +78,9 @@ impl Mutex {
 
     pub fn lock(&mut self) -> Vec<ClientEffect> {
         self.stage = MutexStage::Acquires;
-        let (key, prefix) = (self.key(), Bytes::from(self.prefix.as_str()));
-        let owner = RangeRequest {
-            range_end: prefix_end(&prefix),
-            key: prefix,
-            limit: 1,
-            sort_order: ASCEND,
-            sort_target: BY_CREATE_REVISION,
-            ..RangeRequest::default()
-        };
+        let (key, owner) = (self.key(), first_created(&self.prefix));
         let put = PutRequest { key: key.clone(), lease: self.lease, ..Default::default() };
-        let mine = RangeRequest { key: key.clone(), ..RangeRequest::default() };
+        let mine = one(key.clone());
         let txn = TxnRequest {
             compare: vec![created_at(key, 0)],
             success: vec![RequestOp::Put(put), RequestOp::Range(owner.clone())],
@@ -153,8 +145,7 @@ impl Mutex {
 
     /// Requests my key.
     pub fn read(&self) -> Vec<ClientEffect> {
-        let get = RangeRequest { key: self.key(), ..one("") };
-        vec![ClientEffect::Ask(Tag::Step, Request::Range(get))]
+        vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
     }
 
     fn turn(&self) -> WaitDeletes {
@@ -173,8 +164,6 @@ pub(super) fn created_at(key: Bytes, revision: i64) -> Compare {
 }
 
 const CREATE: i32 = 1;
-const ASCEND: i32 = 1;
-const BY_CREATE_REVISION: i32 = 2;
 
 #[cfg(test)]
 mod tests {

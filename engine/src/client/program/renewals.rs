@@ -53,7 +53,11 @@ impl Renewals {
                 Renewed::Handled
             }
             Heard::Woken(Tag::Deadline) | Heard::Answer(Tag::KeepAlive, _) => Renewed::Lost,
-            _ => Renewed::Other,
+            Heard::Answer(..)
+            | Heard::Said(..)
+            | Heard::Woken(_)
+            | Heard::Interrupted
+            | Heard::Typed(_) => Renewed::Other,
         }
     }
 

@@ -13,14 +13,13 @@ use crate::server::{LeaseRevokeRequest, PutRequest, Request};
 pub(super) struct Service {
     name: String,
     address: String,
-    ttl: i64,
     session: Session,
     leaves: bool,
 }
 
 impl Service {
     pub fn new(name: String, address: String, ttl: i64) -> Service {
-        Service { name, address, ttl, session: Session::new(ttl, 0), leaves: false }
+        Service { name, address, session: Session::new(ttl, 0), leaves: false }
     }
 
     pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
@@ -32,11 +31,11 @@ impl Service {
         match self.session.hear(&heard, out.now, &mut effects) {
             Event::Begun => effects.push(ClientEffect::Ask(Tag::Step, self.put())),
             Event::Kept => {}
-            Event::Failed(_) => effects.extend(self.begin_anew()),
+            Event::Failed(_) => effects.extend(self.session.restart()),
             Event::Done if self.leaves => {}
             Event::Done => {
                 out.put(Stream::Lab, format!("{} is gone: its lease has expired\n", self.key()));
-                effects.extend(self.begin_anew());
+                effects.extend(self.session.restart());
             }
             Event::Other => effects.extend(self.react(heard, out)),
         }
@@ -56,17 +55,10 @@ impl Service {
                 out.put(Stream::Lab, format!("{} is registered\n", self.key()));
                 Vec::new()
             }
-            Heard::Answer(Tag::Step, Err(_)) => self.begin_anew(),
+            Heard::Answer(Tag::Step, Err(_)) => self.session.restart(),
             Heard::Woken(Tag::Step) => self.session.begin(out.now),
-            _ => Vec::new(),
+            Heard::Answer(..) | Heard::Said(..) | Heard::Woken(_) | Heard::Typed(_) => Vec::new(),
         }
-    }
-
-    /// Starts again with a new lease, after a pause.
-    fn begin_anew(&mut self) -> Vec<ClientEffect> {
-        self.session = Session::new(self.ttl, 0);
-        let stops = [Tag::KeepAlive, Tag::Step].map(ClientEffect::Stop);
-        stops.into_iter().chain([ClientEffect::Wake(Tag::Step, PAUSE)]).collect()
     }
 
     fn key(&self) -> String {
@@ -88,5 +80,3 @@ impl Service {
         })
     }
 }
-
-const PAUSE: Time = Time::from_ms(500);

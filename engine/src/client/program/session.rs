@@ -43,21 +43,25 @@ impl Session {
         vec![ClientEffect::Ask(Tag::Step, Request::LeaseGrant(grant))]
     }
 
+    /// Gives up the lease and all requests. After a pause, the program is woken to begin a new session.
+    pub fn restart(&mut self) -> Vec<ClientEffect> {
+        *self = Session::new(self.ttl, 0);
+        let stops = [Tag::KeepAlive, Tag::Step, Tag::Watch].map(ClientEffect::Stop);
+        stops.into_iter().chain([ClientEffect::Wake(Tag::Step, PAUSE)]).collect()
+    }
+
     /// Handles an event if it's for the session, and adds the actions that follow from it to `effects`.
     pub fn hear(&mut self, heard: &Heard<'_>, now: Time, effects: &mut Vec<ClientEffect>) -> Event {
-        match heard {
-            Heard::Answer(Tag::Step, answer) if self.lease == 0 => match answer {
-                Ok(Response::LeaseGrant(granted)) => {
-                    self.lease = granted.id;
-                    effects.extend(self.renew(now));
-                    Event::Begun
-                }
-                Ok(_) => Event::Other,
-                Err(error) => Event::Failed(error.clone()),
-            },
+        match (self.lease, heard) {
+            (0, Heard::Answer(Tag::Step, Ok(Response::LeaseGrant(granted)))) => {
+                self.lease = granted.id;
+                effects.extend(self.renew(now));
+                Event::Begun
+            }
+            (0, Heard::Answer(Tag::Step, Err(error))) => Event::Failed(error.clone()),
             // the timer belongs to an earlier session
-            Heard::Woken(Tag::Deadline) if self.lease == 0 => Event::Kept,
-            _ => match self.renewals.hear(self.lease, heard, now, effects) {
+            (0, Heard::Woken(Tag::Deadline)) => Event::Kept,
+            (lease, _) => match self.renewals.hear(lease, heard, now, effects) {
                 Renewed::Kept(_) | Renewed::Handled => Event::Kept,
                 Renewed::Lost => Event::Done,
                 Renewed::Other => Event::Other,
@@ -71,3 +75,6 @@ impl Session {
         effects
     }
 }
+
+/// The time before a program tries again, and between two pieces of work.
+pub(super) const PAUSE: Time = Time::from_ms(500);

@@ -4,7 +4,7 @@
 
 use super::{ClientEffect, Heard, Tag};
 use crate::base::Bytes;
-use crate::client::kv::prefix_end;
+use crate::client::kv::{one, prefix_end};
 use crate::mvcc::EventKind;
 use crate::server::{
     RangeRequest, Request, Response, RpcError, WatchCreateRequest, WatchRequest, WatchSay,
@@ -29,15 +29,11 @@ pub(super) enum Turn {
 impl WaitDeletes {
     /// Requests the last key that was created before mine.
     pub fn ask(&self) -> Vec<ClientEffect> {
-        let key = Bytes::from(self.prefix.as_str());
+        let max_create_revision = self.max_create_revision;
         let range = RangeRequest {
-            range_end: prefix_end(&key),
-            key,
-            limit: 1,
             sort_order: DESCEND,
-            sort_target: BY_CREATE_REVISION,
-            max_create_revision: self.max_create_revision,
-            ..RangeRequest::default()
+            max_create_revision,
+            ..first_created(&self.prefix)
         };
         vec![ClientEffect::Ask(Tag::Step, Request::Range(range))]
     }
@@ -59,9 +55,19 @@ impl WaitDeletes {
                 }
             }
             Heard::Answer(_, Err(error)) => Turn::Failed(error.clone()),
-            _ => Turn::Wait(Vec::new()),
+            Heard::Answer(..)
+            | Heard::Said(..)
+            | Heard::Woken(_)
+            | Heard::Interrupted
+            | Heard::Typed(_) => Turn::Wait(Vec::new()),
         }
     }
+}
+
+/// Returns a read of the oldest key with this prefix (clientv3 `WithFirstCreate`).
+pub(super) fn first_created(prefix: &str) -> RangeRequest {
+    let (range_end, sort_target) = (prefix_end(prefix.as_bytes()), BY_CREATE_REVISION);
+    RangeRequest { range_end, limit: 1, sort_order: ASCEND, sort_target, ..one(prefix) }
 }
 
 /// Watches a key from a revision on.
@@ -74,5 +80,6 @@ pub(super) fn watch(create: WatchCreateRequest) -> ClientEffect {
     ClientEffect::Ask(Tag::Watch, Request::Watch(WatchRequest { says, require_leader: false }))
 }
 
+const ASCEND: i32 = 1;
 const DESCEND: i32 = 2;
 const BY_CREATE_REVISION: i32 = 2;

@@ -5,6 +5,7 @@ use super::{ClientEffect, Heard, Out, Tag};
 use crate::base::quote::{go, lossy};
 use crate::client::exit::{EXIT_BAD_ARGS, EXIT_ERROR, EXIT_INTERRUPTED, EXIT_INVALID_INPUT};
 use crate::client::flags::Words;
+use crate::client::print::unsupported;
 use crate::client::printed::Stream;
 use crate::client::task::{Task, watch as read};
 use crate::client::{commands, print_store, txn};
@@ -82,7 +83,9 @@ impl WatchCommand {
                 self.heard(&said, out);
                 Vec::new()
             }
-            _ => Vec::new(),
+            Heard::Answer(..) | Heard::Said(..) | Heard::Woken(_) | Heard::Interrupted => {
+                Vec::new()
+            }
         }
     }
 
@@ -142,13 +145,10 @@ impl WatchCommand {
             };
             out.put(Stream::Err, format!("watch was canceled ({why})\n"));
         }
-        match print_store::watch(out.show, said) {
-            Some(text) => out.put(Stream::Out, text),
-            None => {
-                let error = crate::client::print::unsupported(out.show.format);
-                return out.fail(error.code, &error.message);
-            }
-        }
+        let Some(text) = print_store::watch(out.show, said) else {
+            return out.show(Err(unsupported(out.show.format)));
+        };
+        out.put(Stream::Out, text);
         if said.canceled && !self.interactive {
             out.fail(EXIT_INTERRUPTED, "watch is canceled by the server");
         }
@@ -161,15 +161,11 @@ impl WatchCommand {
             Vec::new()
         };
         if line == END_OF_INPUT {
-            out.fail(EXIT_INVALID_INPUT, "error reading watch request line: EOF");
-            return Vec::new();
+            return out.fail(EXIT_INVALID_INPUT, "error reading watch request line: EOF");
         }
         let args = match txn::argify(line, 0) {
             Ok(args) => args,
-            Err(error) => {
-                out.fail(error.code, &error.message);
-                return Vec::new();
-            }
+            Err(error) => return out.fail(error.code, &error.message),
         };
         match args.split_first() {
             None => {
@@ -186,10 +182,7 @@ impl WatchCommand {
                 match task {
                     Ok(Task::Watch { create, .. }) => self.say(WatchSay::Create(create)),
                     Ok(_) => Vec::new(),
-                    Err(error) => {
-                        out.fail(EXIT_BAD_ARGS, &error.message);
-                        Vec::new()
-                    }
+                    Err(error) => out.fail(EXIT_BAD_ARGS, &error.message),
                 }
             }
             Some((verb, _)) if verb == b"progress" => self.say(WatchSay::Progress),

@@ -6,16 +6,16 @@
 //! ([`Rule::LockFencing`]). The lock alone isn't enough, as Jepsen's report on etcd 3.4.3 shows.
 
 use super::mutex::{Locking, Mutex};
-use super::session::{Event, Session};
+use super::session::{Event, PAUSE, Session};
 use super::{ClientEffect, Heard, Out, Tag};
 use crate::base::{Bytes, Time};
+use crate::client::kv::one;
 use crate::client::printed::Stream;
-use crate::server::{PutRequest, RangeRequest, Request, RequestOp, Response, Rule, TxnRequest};
+use crate::server::{PutRequest, Request, RequestOp, Response, Rule, TxnRequest};
 
 #[derive(Clone, PartialEq, Hash, Debug)]
 pub(super) struct Worker {
     name: String,
-    ttl: i64,
     takes: Time,
     session: Session,
     mutex: Mutex,
@@ -51,7 +51,7 @@ impl Worker {
     pub fn new(name: String, ttl: i64, takes: Time) -> Worker {
         let (session, mutex) = (Session::new(ttl, 0), Mutex::new(&name, 0));
         let (found, written) = ((0, 0), None);
-        Worker { name, ttl, takes, session, mutex, stage: WorkerStage::Locks, found, written }
+        Worker { name, takes, session, mutex, stage: WorkerStage::Locks, found, written }
     }
 
     pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
@@ -88,9 +88,8 @@ impl Worker {
 
     /// Starts again with a new lease, after a pause.
     fn begin_anew(&mut self) -> Vec<ClientEffect> {
-        (self.session, self.stage) = (Session::new(self.ttl, 0), WorkerStage::Rests);
-        let stops = [Tag::KeepAlive, Tag::Step, Tag::Watch].map(ClientEffect::Stop);
-        stops.into_iter().chain([ClientEffect::Wake(Tag::Step, PAUSE)]).collect()
+        self.stage = WorkerStage::Rests;
+        self.session.restart()
     }
 
     fn react(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
@@ -100,10 +99,7 @@ impl Worker {
             (_, Heard::Interrupted) if self.session.lease == 0 => out.end(0),
             (stage, Heard::Interrupted) => {
                 self.stage = WorkerStage::Leaves;
-                match stage {
-                    WorkerStage::Locks => self.mutex.give_up(),
-                    _ => self.mutex.unlock(),
-                }
+                if stage == WorkerStage::Locks { self.mutex.give_up() } else { self.mutex.unlock() }
             }
             (WorkerStage::Rests, Heard::Woken(Tag::Step)) => match self.session.lease {
                 0 => self.session.begin(out.now),
@@ -113,8 +109,7 @@ impl Worker {
                 Locking::Goes(effects) => effects,
                 Locking::Mine => {
                     self.stage = WorkerStage::Reads;
-                    let get = RangeRequest { key: self.key(), ..RangeRequest::default() };
-                    vec![ClientEffect::Ask(Tag::Step, Request::Range(get))]
+                    vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
                 }
                 Locking::Failed(_) | Locking::Broken(_) => self.begin_anew(),
             },
@@ -189,6 +184,3 @@ impl Worker {
         self.mutex.unlock()
     }
 }
-
-/// The time between two pieces of work.
-const PAUSE: Time = Time::from_ms(500);

@@ -228,20 +228,16 @@ fn logs() -> impl Strategy<Value = Logs> {
 }
 
 pub fn command() -> impl Strategy<Value = Command> {
-    let show = (0..4usize, any::<bool>()).prop_map(|(format, hex)| Show {
-        format: Format::ALL[format],
-        hex,
-        value_only: false,
-        prompts: false,
-    });
+    let show = (0..4usize, any::<bool>())
+        .prop_map(|(format, hex)| format!("-w {} --hex={hex}", Format::ALL[format].name()));
     let endpoints = prop::collection::vec(machine(), 0..3);
     let call = (request(), show, endpoints, prop::option::of(time()));
     prop_oneof![
         action().prop_map(|action| Command::from(&action)),
         scenario().prop_map(Command::Cluster),
-        call.prop_map(|(request, show, endpoints, timeout)| Command::Call {
-            client: 1,
-            call: Box::new(Call { show, endpoints, timeout, ..Call::new(request) })
+        call.prop_map(|(request, show, endpoints, timeout)| {
+            let call = print::call(&Call { endpoints, timeout, ..Call::new(request) });
+            ok(&format!("{show} {call}"))
         }),
         (peers(), 0..4usize).prop_map(|((from, to), action)| Command::Link {
             action: LinkAction::ALL[action],

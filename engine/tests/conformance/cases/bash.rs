@@ -3,6 +3,7 @@
 
 use super::{shell, told::Typed, typing};
 use engine::{
+    base::V3_5_16,
     client::{Call, Invocation, Task},
     script::{Command, TERMINAL, run_line},
     sim::{Action, ClientId},
@@ -189,7 +190,7 @@ fn input(lab: &Lab, words: &[Vec<u8>]) -> Option<Box<Call>> {
     let asked = settings.lines().find_map(|line| line.strip_prefix("ETCDCTL_ENDPOINTS="));
     let endpoints = asked.map(|asked| format!("--endpoints={asked}").into_bytes());
     let words: Vec<Vec<u8>> = endpoints.into_iter().chain(words.iter().cloned()).collect();
-    match Call::read(&words, Some(&input)) {
+    match Call::read(&V3_5_16, &words, Some(&input)) {
         Ok(Invocation::Call(call)) if !input.is_empty() => Some(call),
         _ => None,
     }

@@ -46,7 +46,7 @@ fn answered(line: &str, output: &Output) -> Typed {
 /// Returns the terminal's running command that was started last.
 pub fn goes_on(timeline: &Timeline) -> Option<RequestId> {
     let commands = timeline.world().client(TERMINAL)?.commands();
-    commands.filter(|(_, running)| running.call().is_some()).map(|(id, _)| id).max()
+    commands.filter(|(_, running)| running.program().is_some()).map(|(id, _)| id).max()
 }
 
 /// Runs a command whose standard input comes from a group of other commands, and then ends.

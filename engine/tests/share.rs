@@ -61,7 +61,7 @@ fn what_was_typed_is_shared() {
         assert!(run_line(&mut timeline, line).ok, "{line}");
     }
     let text = text_of(&timeline);
-    assert!(text.contains(r#"put "a b" $'\x00\xff#' --endpoints=n2 --command-timeout=2000ms"#));
+    assert!(text.contains(r#"put "a b" $'\x00\xff#' --endpoints=n2 --command-timeout=2s"#));
     assert_eq!(read(&text).map(|copy| copy.digest()), Ok(timeline.digest()));
 }
 

@@ -96,7 +96,7 @@ fn watcher(
     let watches = server.watches();
     let mine = watches
         .streams()
-        .find(|(_, stream)| stream.to.caller == caller && waiting.is_called(stream.to.request));
+        .find(|(_, stream)| stream.to.caller == caller && waiting.on_wire() == stream.to.request);
     let (stream, _) = mine?;
     let mut all = watches.watchable.watchers();
     let is_it = |of: &(_, &Watcher)| of.1.stream == stream && Some(of.1.watch_id) == one.watch_id;

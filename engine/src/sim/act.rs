@@ -100,16 +100,14 @@ impl World {
                 self.rules.set(rule, on);
                 self.everywhere(|| Input::Rule { rule, on });
             }
-            Action::Reads { mode } => self.set_reads(mode),
+            Action::Reads { mode } => {
+                self.reads = mode;
+                self.everywhere(|| Input::Reads(mode));
+            }
             // the network and the clocks have already changed above
             actions!(links) | Action::ClockRate { .. } => {}
         }
         None
-    }
-
-    fn set_reads(&mut self, mode: ReadMode) {
-        self.reads = mode;
-        self.everywhere(|| Input::Reads(mode));
     }
 
     fn delay(&mut self, packet: PacketId, by: Time) {
@@ -153,14 +151,8 @@ impl World {
 
     fn tell_dropped(&mut self, packet: &Packet) {
         let Packet { id, from, to, cause, .. } = *packet;
-        let what = trace::Network::PacketDropped {
-            packet: id,
-            from,
-            to,
-            kind: packet.kind(),
-            sent: cause,
-        };
-        self.tell(what);
+        let kind = packet.kind();
+        self.tell(trace::Network::PacketDropped { packet: id, from, to, kind, sent: cause });
     }
 
     /// Lets packets that were held back arrive now, in their original order.

@@ -155,6 +155,10 @@ impl World {
         self.channels(client, command)?.get_mut(&via)
     }
 
+    pub(super) fn connection(&mut self, id: ChannelId, to: MachineId) -> Option<&mut Connection> {
+        self.channel(id)?.to(to)
+    }
+
     fn dial(&mut self, (client, command, via): ChannelId, member: MachineId) {
         self.send(Peer::Client(client), Peer::Member(member), Body::Connect { command, via });
     }
@@ -184,7 +188,7 @@ impl World {
 
     /// Handles the result of a client's attempt to connect.
     pub(super) fn connected(&mut self, id: ChannelId, member: MachineId, incarnation: Option<u32>) {
-        let (seed, now, (client, command, via)) = (self.scenario.seed, self.now, id);
+        let (seed, now, (client, command, _)) = (self.scenario.seed, self.now, id);
         let Some(channel) = self.channel(id) else { return };
         channel.changes += 1;
         let mut rng = Rng::stream(seed, "pick", client << 32 | command << 8 | channel.changes);
@@ -207,34 +211,24 @@ impl World {
             }
         };
         self.tell(what);
-        self.send_waiting(client, command, via);
+        self.send_waiting(id);
     }
 
     /// Handles a broken connection: its process has ended, or nothing comes over it. gRPC connects again at once.
     pub(super) fn closed(&mut self, id: ChannelId, member: MachineId, why: &ClientError) {
-        let (client, command, via) = id;
-        let Some(connection) = self.channel(id).and_then(|channel| channel.to(member)) else {
-            return;
-        };
-        if !connection.is_ready() {
-            return;
-        }
+        let (client, command, _) = id;
+        let Some(connection) = self.connection(id, member).filter(|c| c.is_ready()) else { return };
         connection.state = ConnectionState::Connecting;
         self.tell(trace::Client::Disconnected { client, command, member });
         self.dial(id, member);
-        let Some(state) = self.client(client) else { return };
-        let of_it = state
-            .requests_of(command)
-            .filter(|waiting| waiting.member == member && waiting.command == Some((command, via)));
-        let broken: Vec<RequestId> = of_it.map(|waiting| waiting.id).collect();
-        for request in broken {
+        for request in self.requests_over(id, member) {
             self.client_next(client, request, |c| c.refused(request, Some(why.clone())));
         }
     }
 
     /// Tries to connect again. Returns `None` if that's no longer needed.
     pub(super) fn redial(&mut self, id: ChannelId, member: MachineId) -> Option<Event> {
-        let connection = self.channel(id)?.to(member)?;
+        let connection = self.connection(id, member)?;
         if connection.is_ready() {
             return None;
         }
@@ -249,17 +243,18 @@ impl World {
         self.queue.push(self.now + SYN_AGAIN, self.moment, due);
     }
 
+    /// Returns the requests that were sent to a member over this channel; with `NOWHERE`, those that wait for an endpoint.
+    pub(super) fn requests_over(&self, id: ChannelId, member: MachineId) -> Vec<RequestId> {
+        let (client, command, via) = id;
+        let all = self.client(client).into_iter().flat_map(|state| state.requests.values());
+        let over = all.filter(|r| r.member == member && r.command == Some((command, via)));
+        over.map(|waiting| waiting.id).collect()
+    }
+
     /// Sends the requests that were waiting for an endpoint.
-    fn send_waiting(&mut self, client: ClientId, command: RequestId, via: Via) {
-        let Some(state) = self.client(client) else { return };
-        let waits = state
-            .requests_of(command)
-            .filter(|waiting| waiting.member == NOWHERE && waiting.command == Some((command, via)));
-        let waits: Vec<RequestId> = waits.map(|waiting| waiting.id).collect();
-        for request in waits {
-            let Some(member) = self.channel((client, command, via)).and_then(Channel::pick) else {
-                return;
-            };
+    fn send_waiting(&mut self, id @ (client, ..): ChannelId) {
+        for request in self.requests_over(id, NOWHERE) {
+            let Some(member) = self.channel(id).and_then(Channel::pick) else { return };
             let Some(state) = self.client_mut(client) else { return };
             let Some(waiting) = state.requests.get_mut(&request) else { continue };
             waiting.member = member;

@@ -74,13 +74,8 @@ pub struct Outstanding {
 impl Outstanding {
     /// The request ID that's used on the network. A stream that's opened again gets a new ID, so late messages of the old stream
     /// aren't mistaken for its own.
-    pub(super) fn on_wire(&self) -> RequestId {
+    pub fn on_wire(&self) -> RequestId {
         if self.request.is_stream() { self.id | u64::from(self.attempts) << 32 } else { self.id }
-    }
-
-    /// Returns true if members know the request by this ID.
-    pub fn is_called(&self, on_wire: RequestId) -> bool {
-        self.on_wire() == on_wire
     }
 }
 
@@ -314,16 +309,6 @@ impl Client {
         Some(waiting)
     }
 
-    /// Ends a request that has run out of time.
-    pub fn timeout(&mut self, id: RequestId) -> Next {
-        self.finish(id, Err(ClientError::DeadlineExceeded))
-    }
-
-    /// Ends a request that was canceled.
-    pub(super) fn cancel(&mut self, id: RequestId) -> Next {
-        self.finish(id, Err(ClientError::Canceled))
-    }
-
     /// The output of an etcdctl command that ended recently.
     pub fn printed(&self, command: RequestId) -> Option<&Printed> {
         self.printed.iter().rev().find(|(of, _)| *of == command).map(|(_, printed)| printed)
@@ -358,7 +343,8 @@ impl Client {
         self.requests.values().filter(of_it)
     }
 
-    fn finish(&mut self, id: RequestId, outcome: Outcome) -> Next {
+    /// Ends a request with this outcome.
+    pub(super) fn finish(&mut self, id: RequestId, outcome: Outcome) -> Next {
         let Some(over) = self.requests.remove(&id) else { return Next::Ignore };
         if self.outcomes.len() == OUTCOMES_KEPT {
             self.outcomes.pop_front();

@@ -185,7 +185,7 @@ impl World {
             state.end(*command, Printed { code: EXIT_KILLED, ..printed });
         }
         for (id, member, on_wire) in requests {
-            self.client_next(client, id, |c| c.cancel(id));
+            self.client_next(client, id, |c| c.finish(id, Err(ClientError::Canceled)));
             if member != NOWHERE {
                 self.send(Peer::Client(client), Peer::Member(member), Body::Cancel { id: on_wire });
             }

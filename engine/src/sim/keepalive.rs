@@ -19,7 +19,7 @@ impl World {
     pub(super) fn expect_word(&mut self, client: ClientId, request: RequestId, member: MachineId) {
         let Some((id, deadline)) = self.sent_over(client, request) else { return };
         let goes_on = self.client(client).is_some_and(|state| state.is_load(id.1));
-        let Some(connection) = self.channel(id).and_then(|channel| channel.to(member)) else {
+        let Some(connection) = self.connection(id, member) else {
             return;
         };
         if !connection.is_watched && (goes_on || deadline > connection.heard + KEEPALIVE) {
@@ -33,7 +33,7 @@ impl World {
     pub(super) fn heard(&mut self, client: ClientId, request: RequestId, member: MachineId) {
         let now = self.now;
         let Some((id, _)) = self.sent_over(client, request) else { return };
-        if let Some(connection) = self.channel(id).and_then(|channel| channel.to(member)) {
+        if let Some(connection) = self.connection(id, member) {
             connection.heard = now;
         }
     }
@@ -53,7 +53,7 @@ impl World {
         }
         let (now, waits) = (self.now, self.waits_for(id, member));
         let answers = self.answers_pings(id.0, member);
-        let connection = self.channel(id)?.to(member)?;
+        let connection = self.connection(id, member)?;
         connection.is_watched = waits && connection.is_ready();
         if !connection.is_watched {
             return None;
@@ -87,12 +87,8 @@ impl World {
         runs && passes(client, peer) && passes(peer, client)
     }
 
-    fn waits_for(&self, (client, command, via): ChannelId, member: MachineId) -> bool {
-        let state = self.client(client);
-        state
-            .into_iter()
-            .flat_map(|state| state.requests_of(command))
-            .any(|waiting| waiting.member == member && waiting.command == Some((command, via)))
+    fn waits_for(&self, id: ChannelId, member: MachineId) -> bool {
+        !self.requests_over(id, member).is_empty()
     }
 }
 

@@ -53,10 +53,8 @@ impl World {
     }
 
     fn going(&mut self, client: ClientId, command: RequestId) -> Option<&mut Going> {
-        match self.client_mut(client)?.work(command)? {
-            Work::Program(going) => Some(going),
-            Work::Etcdctl(_) | Work::Load(_) => None,
-        }
+        let Work::Program(going) = self.client_mut(client)?.work(command)? else { return None };
+        Some(going)
     }
 
     /// Passes an event to a program, and carries out what the program wants done.

@@ -201,7 +201,9 @@ impl World {
 
     pub(super) fn client_timeout(&mut self, client: ClientId, request: RequestId) -> Option<Event> {
         self.client(client)?.requests.get(&request)?;
-        self.client_next(client, request, |c| c.timeout(request));
+        self.client_next(client, request, |c| {
+            c.finish(request, Err(ClientError::DeadlineExceeded))
+        });
         Some(Event::Timeout { client, request })
     }
 

@@ -42,7 +42,7 @@ fn play(timeline: &mut Timeline, waiting: &Waiting) -> String {
         assert!(timeline.head() < MOMENTS_MAX, "the command does not end");
         timeline.step();
     }
-    finish(timeline, waiting).expect("it has ended").text
+    finish(timeline, waiting).expect("it has ended").text.to_string()
 }
 
 #[test]

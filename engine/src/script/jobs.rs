@@ -44,12 +44,12 @@ pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
     let all = clients
         .flat_map(|client| client.commands().map(move |(n, running)| (client.id, n, running)));
     let going = all.filter_map(|(client, number, running)| {
-        let (line, text) = match (running.call(), running.as_load().zip(running.load())) {
-            (Some(call), _) => (print::call(call), running.printed()?.shown()),
-            (None, Some((load, (sent, all)))) => {
-                (line_of(*load), text!("{} of {} requests sent", sent, all) + "\n")
+        let (line, text) = match running.load() {
+            Some(load) => {
+                let (sent, all) = load.progress();
+                (line_of(*load.settings()), text!("{} of {} requests sent", sent, all) + "\n")
             }
-            (None, None) => return None,
+            None => (print::call(running.call()?), running.printed()?.shown()),
         };
         Some(Text::from(format!("[c{client} {number}] {line}\n")) + text)
     });

@@ -2,7 +2,7 @@
 //! reports the results to it.
 
 use super::client::ClientError;
-use super::command::Work;
+use super::command::{EXIT_KILLED, Work};
 use super::ids::{ClientId, Peer, RequestId};
 use super::moment::Event;
 use super::packet::Body;
@@ -53,10 +53,8 @@ impl World {
     }
 
     fn going(&mut self, client: ClientId, command: RequestId) -> Option<&mut Going> {
-        match self.client_mut(client)?.work(command)? {
-            Work::Program(going) => Some(going),
-            Work::Etcdctl(_) | Work::Load(_) => None,
-        }
+        let Work::Program(going) = self.client_mut(client)?.work(command)? else { return None };
+        Some(going)
     }
 
     /// Passes an event to a program, and carries out what the program wants done.
@@ -189,6 +187,3 @@ impl World {
         true
     }
 }
-
-/// The exit code that a shell reports for a process that Ctrl+C has ended.
-const EXIT_KILLED: u8 = 130;

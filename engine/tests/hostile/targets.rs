@@ -35,7 +35,7 @@ pub fn wal(whole: &Whole, bytes: &[u8]) -> Result<(), String> {
     let log = report.log.expect("there is a segment");
     match (log.segments.into_iter().find_map(|segment| segment.damage), report.start) {
         (Some((offset, error)), _) => Err(format!("byte {offset}: {error}")),
-        (None, Some(Start::Refused(error))) => Err(error),
+        (None, Some(Start::Refused(error))) => Err(error.to_string()),
         (None, _) => Ok(()),
     }
 }
@@ -48,7 +48,7 @@ pub fn snapshot(whole: &Whole, bytes: &[u8]) -> Result<(), String> {
     let name = whole.path.strip_prefix(snap::DIR);
     let report = member(whole, bytes);
     let line = report.snapshots.into_iter().find(|line| Some(&*line.name) == name);
-    line.expect("it is listed").at.map(|_| ())
+    line.expect("it is listed").at.map(|_| ()).map_err(|error| error.to_string())
 }
 
 /// Reads a database.
@@ -57,7 +57,7 @@ pub fn snapshot(whole: &Whole, bytes: &[u8]) -> Result<(), String> {
 /// The damage and its place.
 pub fn database(whole: &Whole, bytes: &[u8]) -> Result<(), String> {
     drop(member(whole, bytes));
-    Database::read(bytes).map(|_| ())
+    Database::read(bytes).map(|_| ()).map_err(|error| error.to_string())
 }
 
 /// Runs lines of the command language, typed or from a file.

@@ -122,7 +122,7 @@ fn changes_several(files: &Files) -> bool {
 fn ours(files: &Files) -> End {
     let start = Report::read(files).start.expect("the log is whole");
     if let Start::Refused(words) = start {
-        return End::Refuses(words);
+        return End::Refuses(words.to_string());
     }
     match started::start(files) {
         Err(fatal) => End::Refuses(fatal.to_string()),

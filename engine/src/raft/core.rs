@@ -210,14 +210,14 @@ impl Raft {
         if message.from == NONE {
             message.from = self.id;
         }
-        match message.msg_type {
-            Vote | VoteResp | PreVote | PreVoteResp => {}
-            Prop | ReadIndex => message.term = 0,
-            _ => message.term = self.term,
+        if matches!(message.msg_type, Prop | ReadIndex) {
+            message.term = 0;
+        } else if !matches!(message.msg_type, Vote | VoteResp | PreVote | PreVoteResp) {
+            message.term = self.term;
         }
-        match message.msg_type {
-            AppResp | VoteResp | PreVoteResp => self.msgs_after_append.push(message),
-            _ => self.msgs.push(message),
+        match matches!(message.msg_type, AppResp | VoteResp | PreVoteResp) {
+            true => self.msgs_after_append.push(message),
+            false => self.msgs.push(message),
         }
     }
 }

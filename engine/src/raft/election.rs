@@ -177,7 +177,10 @@ impl Raft {
                 role: self.role,
                 from: message.from,
             }),
-            _ => {}
+            Hup | Beat | AppResp | Vote | VoteResp | HeartbeatResp | Unreachable | SnapStatus
+            | CheckQuorum | TransferLeader | ReadIndex | ReadIndexResp | PreVote | PreVoteResp
+            | StorageAppend | StorageAppendResp | StorageApply | StorageApplyResp
+            | ForgetLeader => {}
         }
         Ok(())
     }

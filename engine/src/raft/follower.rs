@@ -49,7 +49,9 @@ impl Raft {
                 self.hup(Campaign::Transfer);
             }
             ReadIndexResp => self.read_answered(message),
-            _ => {}
+            Hup | Beat | AppResp | Vote | VoteResp | HeartbeatResp | Unreachable | SnapStatus
+            | CheckQuorum | PreVote | PreVoteResp | StorageAppend | StorageAppendResp
+            | StorageApply | StorageApplyResp => {}
         }
         Ok(())
     }

@@ -52,27 +52,27 @@ impl Raft {
     /// Handles a message to the leader.
     pub(super) fn step_leader(&mut self, message: Message) -> Result<(), RaftError> {
         use MessageType::*;
-        match message.msg_type {
-            Beat => self.broadcast_heartbeat(),
-            CheckQuorum => self.check_quorum(),
-            Prop => return self.propose(message),
-            ReadIndex => self.read_index_as_leader(message),
-            ForgetLeader => {}
-            _ => {
-                let Some(at) = self.tracker.position(message.from) else {
-                    let (id, from) = (self.id, message.from);
-                    self.tracer.push(|| trace::Append::NoProgress { id, from });
-                    return Ok(());
-                };
-                match message.msg_type {
-                    AppResp => return self.handle_append_response(at, &message),
-                    HeartbeatResp => self.handle_heartbeat_response(at, &message),
-                    SnapStatus => self.handle_snapshot_status(at, message.reject),
-                    Unreachable => self.handle_unreachable(at),
-                    TransferLeader => self.transfer_leader(at),
-                    _ => {}
-                }
+        match (message.msg_type, self.tracker.position(message.from)) {
+            (Beat, _) => self.broadcast_heartbeat(),
+            (CheckQuorum, _) => self.check_quorum(),
+            (Prop, _) => return self.propose(message),
+            (ReadIndex, _) => self.read_index_as_leader(message),
+            (ForgetLeader, _) => {}
+            (_, None) => {
+                let (id, from) = (self.id, message.from);
+                self.tracer.push(|| trace::Append::NoProgress { id, from });
             }
+            (AppResp, Some(at)) => return self.handle_append_response(at, &message),
+            (HeartbeatResp, Some(at)) => self.handle_heartbeat_response(at, &message),
+            (SnapStatus, Some(at)) => self.handle_snapshot_status(at, message.reject),
+            (Unreachable, Some(at)) => self.handle_unreachable(at),
+            (TransferLeader, Some(at)) => self.transfer_leader(at),
+            (
+                Hup | App | Vote | VoteResp | Snap | Heartbeat | TimeoutNow | ReadIndexResp
+                | PreVote | PreVoteResp | StorageAppend | StorageAppendResp | StorageApply
+                | StorageApplyResp,
+                Some(_),
+            ) => {}
         }
         Ok(())
     }

@@ -108,7 +108,7 @@ impl Raft {
                     }
                     *entry = Entry::default();
                 }
-                _ => self.pending_conf_index = index,
+                Some(_) | None => self.pending_conf_index = index,
             }
         }
         Ok(())

@@ -20,14 +20,12 @@ impl Raft {
             self.answer_lower_term(&message);
             return Ok(());
         }
-        match message.msg_type {
-            MessageType::Hup => self.hup_on_timeout(),
-            MessageType::Vote | MessageType::PreVote => self.handle_vote_request(&message),
-            _ => match self.role {
-                Role::Leader => return self.step_leader(message),
-                Role::Follower => return self.step_follower(message),
-                Role::Candidate | Role::PreCandidate => return self.step_candidate(message),
-            },
+        match (message.msg_type, self.role) {
+            (MessageType::Hup, _) => self.hup_on_timeout(),
+            (MessageType::Vote | MessageType::PreVote, _) => self.handle_vote_request(&message),
+            (_, Role::Leader) => self.step_leader(message)?,
+            (_, Role::Follower) => self.step_follower(message)?,
+            (_, Role::Candidate | Role::PreCandidate) => self.step_candidate(message)?,
         }
         Ok(())
     }

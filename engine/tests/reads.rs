@@ -56,8 +56,8 @@ fn reads_that_came_before_a_round_share_it() {
     lab.run(20);
     let server = lab.world.machine(follower).and_then(|machine| machine.server.as_ref());
     let reads = server.expect("it runs").reads();
-    assert_eq!(reads.queued.len(), 3);
-    assert_eq!(reads.round.as_ref().map(|round| round.reads.len()), Some(1));
+    assert_eq!(reads.queued().len(), 3);
+    assert_eq!(reads.round().map(|round| round.reads.len()), Some(1));
     lab.act(Action::Release { from: member(leader), to: member(follower) });
     for client in [2, 3, 4, 5] {
         assert_eq!(lab.values(client), ["old"], "c{client}");

@@ -12,11 +12,30 @@ pub struct Release {
     pub version: &'static str,
     /// The newest version of a cluster that this release can be part of. etcdctl calls it the API version.
     pub cluster_version: ClusterVersion,
+    /// The most learners that a cluster may have. 3.6 makes this a flag, `--max-learners`.
+    pub max_learners: u64,
+    /// True if `member update` leaves a learner a learner. Before 3.5.31 the proposal doesn't say that the member is one, so the
+    /// member list no longer shows it as a learner, although raft still treats it as one (etcd-io/etcd 21719).
+    pub update_keeps_learner: bool,
+    /// True if a member's row in the database follows its changes. In 3.5.16 the row keeps the state from the entry that added
+    /// the member, so a promoted learner's row still has `isLearner`.
+    pub rewrites_member_rows: bool,
+    /// True if a transaction's puts are all checked before its reads. 3.6 reports the first fault in order.
+    pub checks_puts_first: bool,
+    /// True if only the member with the waiting client checks and runs a transaction's reads. Fixed in 3.7.
+    pub removes_needless_ranges: bool,
 }
 
 /// The release that this engine follows.
-pub static V3_5_16: Release =
-    Release { version: "3.5.16", cluster_version: ClusterVersion { major: 3, minor: 5 } };
+pub static V3_5_16: Release = Release {
+    version: "3.5.16",
+    cluster_version: ClusterVersion { major: 3, minor: 5 },
+    max_learners: 1,
+    update_keeps_learner: false,
+    rewrites_member_rows: false,
+    checks_puts_first: true,
+    removes_needless_ranges: true,
+};
 
 impl Hash for Release {
     /// Adds nothing, because digests compare the states that members have reached, and digests of older runs must stay valid.

@@ -68,7 +68,7 @@ fn read_at(world: &World, at: &EtcdServer, of: (Peer, RequestId), answer: &mut A
     let (member, reads) = (world.name(at.id()), at.reads());
     let is_it = |waiter: &Waiter| waiter.reply_to.is(of.0, of.1);
     let mine = |read: &PendingRead| is_it(&read.waiter);
-    if let Some((index, _)) = reads.confirmed.iter().find(|(_, read)| mine(read)) {
+    if let Some((index, _)) = reads.confirmed().iter().find(|(_, read)| mine(read)) {
         let (applied, commit) = (at.applied(), at.raft().raft.raft_log.committed);
         answer.facts.push(Fact::Apply { member, index: *index, applied, commit });
         return;
@@ -86,15 +86,15 @@ fn read_at(world: &World, at: &EtcdServer, of: (Peer, RequestId), answer: &mut A
         passed_on(world, at.id(), forward.to, *id, answer);
         return;
     }
-    if reads.queued.iter().any(mine) {
+    if reads.queued().iter().any(mine) {
         answer.facts.push(Fact::Queued { member });
         // the round before it has its answer, but this member hasn't applied that index yet
-        if let Some(index) = reads.applying {
+        if let Some(index) = reads.applying() {
             let (applied, commit) = (at.applied(), at.raft().raft.raft_log.committed);
             answer.facts.push(Fact::Apply { member, index, applied, commit });
         }
     }
-    if let Some(round) = &reads.round {
+    if let Some(round) = reads.round() {
         asking(world, at, round.context, answer);
     }
 }

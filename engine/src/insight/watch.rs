@@ -98,10 +98,10 @@ fn watcher(
         .streams()
         .find(|(_, stream)| stream.to.caller == caller && waiting.is_called(stream.to.request));
     let (stream, _) = mine?;
-    let mut all = watches.watchable.watchers();
+    let mut all = watches.watchable().watchers();
     let is_it = |of: &(_, &Watcher)| of.1.stream == stream && Some(of.1.watch_id) == one.watch_id;
     let (id, found) = all.find(is_it)?;
-    let is_synced = watches.watchable.synced().contains(id);
+    let is_synced = watches.watchable().synced().contains(id);
     Some(WatcherProgress { is_victim: found.is_victim, is_synced, next: found.min_revision })
 }
 

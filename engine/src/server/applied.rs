@@ -5,12 +5,11 @@
 //! `server/storage/schema`.
 
 use super::apply::{Applier, Reasons};
-use super::cluster::Cluster;
+use super::apply_chain::CHAIN;
 use super::failure::Failure;
-use super::input::Fatal;
-use super::{Request, Response, v2store};
+use super::{Cluster, Cx, Fatal, Request, Response, ResponseHeader, v2store};
 use crate::backend::{Backend, Bucket, schema};
-use crate::base::{Bytes, Index, NodeId, SharedVec, Sink, Term, Time};
+use crate::base::{Bytes, Index, NodeId, Release, SharedVec, Sink, Term, Time};
 use crate::lease::{Lessor, LessorConfig};
 use crate::mvcc::{self, Event, Store};
 use crate::raft::message::{ConfState, Snapshot};
@@ -55,17 +54,16 @@ impl Applied {
     }
 
     /// Applies the request of the entry at `index`. If this creates a revision, the index is remembered for it.
-    pub fn write(
+    pub fn apply(
         &mut self,
-        index: Index,
-        request: &Request,
-        clock: Time,
+        cx: &Cx<'_>,
+        (index, request): (Index, &Request),
+        need_result: bool,
         reasons: &mut Reasons,
     ) -> (Result<Response, Failure>, Vec<Event>) {
         let before = self.store.revision();
-        let (store, lessor) = (&mut self.store, &mut self.lessor);
-        let mut applier = Applier { store, lessor, clock, reasons, events: Vec::new() };
-        let result = applier.apply(request);
+        let mut applier = Applier { need_result, ..self.applier(cx.release, cx.clock, reasons) };
+        let result = CHAIN.apply(&mut applier, request);
         let events = applier.events;
         if self.store.revision() > before {
             self.revisions.push(index);
@@ -73,11 +71,20 @@ impl Applied {
         (result, events)
     }
 
-    /// Applies a request that changes nothing.
-    pub fn read(&mut self, request: &Request, reasons: &mut Reasons) -> Result<Response, Failure> {
+    /// Returns an applier for a request whose result is needed.
+    pub fn applier<'a>(
+        &'a mut self,
+        release: &'a Release,
+        clock: Time,
+        reasons: &'a mut Reasons,
+    ) -> Applier<'a> {
         let (store, lessor) = (&mut self.store, &mut self.lessor);
-        let clock = Time(0);
-        Applier { store, lessor, clock, reasons, events: Vec::new() }.apply(request)
+        Applier { store, lessor, release, clock, need_result: true, reasons, events: Vec::new() }
+    }
+
+    /// Returns a response header with the store's revision.
+    pub fn header(&self) -> ResponseHeader {
+        ResponseHeader::at(self.store.revision())
     }
 
     /// Returns the index of the entry that created a revision of the store. It's unknown for revisions that were already in the
@@ -121,13 +128,13 @@ impl Applied {
         schema::set_conf_state(backend, conf);
     }
 
-    /// Saves the members. 3.5.16 never changes a member's row, so the row always keeps the state from the entry that added the
-    /// member. A promoted learner's row still has `isLearner` (`unsafeSaveMemberToBackend`).
-    pub fn save_cluster(&mut self) {
+    /// Saves the members (`unsafeSaveMemberToBackend`).
+    pub fn save_cluster(&mut self, release: &Release) {
         let id = |id: NodeId| Bytes::from(&*format!("{id:x}"));
         let members = self.cluster.members().map(|member| {
             let id = id(member.id);
-            let row = self.store.backend().get(Bucket::Members, &id).cloned();
+            let row = self.store.backend().get(Bucket::Members, &id);
+            let row = row.filter(|_| !release.rewrites_member_rows).cloned();
             (id, row.unwrap_or_else(|| Bytes::from(&*member.to_json())))
         });
         let members = members.collect();

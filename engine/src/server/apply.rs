@@ -3,23 +3,13 @@
 //! Every member applies the same entries in the same order, so the result may depend only on the store, the leases and the
 //! request. The time that a lease has left isn't part of this shared state: see [`crate::lease`].
 //!
-//! Etcd has several appliers that wrap each other, with separate ones for quotas, a full disk and users. This is the innermost
-//! one.
+//! This is the innermost applier. Committed requests reach it through `apply_chain`.
 
-use super::{
-    AlarmResponse, AuthRoleListResponse, AuthUserListResponse, CompactionResponse,
-    LeaseGrantRequest, LeaseGrantResponse, LeaseRevokeResponse, Trace,
-    error::RpcError,
-    failure::Failure,
-    input::Fatal,
-    messages::{DeleteRangeRequest, LeaseCheckpointRequest, PutRequest, RangeRequest},
-    messages::{
-        DeleteRangeResponse, LeaseCheckpointResponse, PutResponse, RangeResponse, ResponseHeader,
-    },
-    rpc::{Request, Response, served},
-    sort, trace,
-};
-use crate::base::{Sink, Time};
+use super::failure::Failure;
+use super::messages::*;
+use super::rpc::{Request, Response, served};
+use super::{Fatal, RpcError, Trace, sort, trace};
+use crate::base::{Release, Sink, Time, V3_5_16};
 use crate::lease::{self, LeaseId, Lessor};
 use crate::mvcc::{
     self, Event, EventKind, KeyRange, KeyValue, RangeOptions, ReadTxn, Store, WriteTxn,
@@ -29,8 +19,11 @@ use crate::mvcc::{
 pub struct Applier<'a> {
     pub store: &'a mut Store,
     pub lessor: &'a mut Lessor,
+    pub release: &'a Release,
     /// The time by the member's own clock.
     pub clock: Time,
+    /// True if a client is waiting for the result at this member.
+    pub need_result: bool,
     pub reasons: &'a mut Reasons,
     /// The changes, for watchers.
     pub events: Vec<Event>,
@@ -65,24 +58,23 @@ impl Reasons {
 /// The same errors as etcd's.
 pub fn apply(store: &mut Store, request: &Request) -> Result<Response, RpcError> {
     let (lessor, reasons) = (&mut Lessor::default(), &mut Reasons::new(false));
-    let mut applier = Applier { store, lessor, clock: Time(0), reasons, events: Vec::new() };
-    applier.apply(request).map_err(|failure| match failure {
+    let (release, clock, events) = (&V3_5_16, Time(0), Vec::new());
+    let mut applier = Applier { store, lessor, release, clock, need_result: true, reasons, events };
+    applier.backend(request).map_err(|failure| match failure {
         Failure::Refused(error) => error,
         Failure::Fatal(fatal) => panic!("{fatal}"),
     })
 }
 
 impl Applier<'_> {
-    /// Applies one request.
-    pub(super) fn apply(&mut self, request: &Request) -> Result<Response, Failure> {
+    /// Applies one request to the store and the leases.
+    pub(super) fn backend(&mut self, request: &Request) -> Result<Response, Failure> {
         match request {
             Request::Range(request) => {
                 Ok(Response::Range(range(self.store.read(), request, &mut self.reasons.store)?))
             }
             Request::Put(request) => {
-                if request.lease != 0 && self.lessor.lookup(request.lease).is_none() {
-                    return Err(RpcError::LeaseNotFound.into());
-                }
+                self.check_lease(request.lease)?;
                 self.write(|txn| put(txn, request)).map(Response::Put)
             }
             Request::DeleteRange(request) => {
@@ -110,8 +102,16 @@ impl Applier<'_> {
         }
     }
 
+    /// Checks that the lease of a put exists, if the put has one.
+    pub(super) fn check_lease(&self, id: LeaseId) -> Result<(), Failure> {
+        match id == 0 || self.lessor.lookup(id).is_some() {
+            true => Ok(()),
+            false => Err(RpcError::LeaseNotFound.into()),
+        }
+    }
+
     /// Changes the store in one transaction.
-    fn write<T>(
+    pub(super) fn write<T>(
         &mut self,
         change: impl FnOnce(&mut WriteTxn<'_>) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
@@ -123,7 +123,7 @@ impl Applier<'_> {
     }
 
     /// Attaches changed keys to their leases, detaches deleted ones, and keeps the events for watchers.
-    pub(super) fn changed(&mut self, events: Vec<Event>) {
+    fn changed(&mut self, events: Vec<Event>) {
         if !self.lessor.is_empty() {
             for event in &events {
                 match event.kind {
@@ -163,7 +163,7 @@ impl Applier<'_> {
     }
 
     fn header(&self) -> ResponseHeader {
-        header(self.store.revision())
+        ResponseHeader::at(self.store.revision())
     }
 }
 
@@ -181,7 +181,7 @@ pub(super) fn put(txn: &mut WriteTxn<'_>, request: &PutRequest) -> Result<PutRes
     let lease = kept.filter(|_| request.ignore_lease).map_or(request.lease, |kv| kv.lease);
     let revision = txn.put(&request.key, value, lease);
     let prev_kv = before.filter(|_| request.prev_kv);
-    Ok(PutResponse { header: header(revision), prev_kv })
+    Ok(PutResponse { header: ResponseHeader::at(revision), prev_kv })
 }
 
 fn one_key(txn: &mut WriteTxn<'_>, request: &PutRequest) -> Result<Option<KeyValue>, Failure> {
@@ -202,7 +202,7 @@ pub(super) fn delete_range(
         prev_kvs = read.range(range, RangeOptions::default(), trace)?.kvs;
     }
     let (deleted, revision) = txn.delete_range(range);
-    Ok(DeleteRangeResponse { header: header(revision), deleted, prev_kvs })
+    Ok(DeleteRangeResponse { header: ResponseHeader::at(revision), deleted, prev_kvs })
 }
 
 /// Reads keys. The store finds them, then they're filtered, sorted and cut, in this order.
@@ -236,7 +236,7 @@ pub(super) fn range(
     if request.keys_only {
         found.kvs.iter_mut().for_each(|kv| kv.value = Default::default());
     }
-    let header = header(found.revision);
+    let header = ResponseHeader::at(found.revision);
     Ok(RangeResponse { header, kvs: found.kvs, more, count: found.count })
 }
 
@@ -265,8 +265,11 @@ fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) {
     }
 }
 
-fn header(revision: i64) -> ResponseHeader {
-    ResponseHeader { revision, ..ResponseHeader::default() }
+impl ResponseHeader {
+    /// Returns a header with only the revision. The rest is filled in when the response is sent.
+    pub(super) fn at(revision: i64) -> ResponseHeader {
+        ResponseHeader { revision, ..ResponseHeader::default() }
+    }
 }
 
 impl From<mvcc::Error> for Failure {

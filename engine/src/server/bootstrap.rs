@@ -1,26 +1,14 @@
 //! How a process starts: with a new data directory, or from the files on its disk. After `server/etcdserver/bootstrap.go`.
 
 use super::applied::{Applied, cluster_of};
-use super::compact::CompactionLoop;
 use super::contention::TimeoutDetector;
-use super::database::Commits;
-use super::defrag::Defrag;
-use super::etcd_server::EtcdServer;
+use super::cx::Counters;
 use super::force_new_cluster::{NewCluster, force_new_cluster};
-use super::ids::IdGenerator;
-use super::input::{Fatal, Output};
-use super::lease::LeaseLoop;
-use super::member::Member;
-use super::pending::Pending;
-use super::read_mode::ReadMode;
-use super::rules::Rules;
 use super::snapshot::{Snapshots, put_file_of, record_of};
 use super::snapshot_load::load;
-use super::trace;
 use super::upkeep::{Compactor, Upkeep};
-use super::watch::Watches;
+use super::{EtcdServer, Fatal, Member, Output, ReadMode, Rules, trace};
 use crate::backend::Backend;
-use crate::base::small::{SmallMap, SmallSet};
 use crate::base::{Bytes, DiskOp, MachineId, NONE, NodeId, Release, Rng, Sink, Time};
 use crate::lease::LessorConfig;
 use crate::mvcc::Store;
@@ -87,8 +75,9 @@ pub struct ServerConfig {
 }
 
 impl EtcdServer {
-    /// Creates a new member of a new cluster. `now` is the real time and the time by the machine's own clock. `ops` must be
-    /// carried out and synced before anything else.
+    /// Creates a new member. If it joins an existing cluster, it doesn't know any members yet, because they arrive with the log,
+    /// like everything else. `now` is the real time and the time by the machine's own clock. `ops` must be carried out and synced
+    /// before anything else.
     pub fn bootstrap(
         config: &ServerConfig,
         now: (Time, Time),
@@ -100,35 +89,17 @@ impl EtcdServer {
         let wal = Wal::create(metadata, config.segment_bytes, ops, &mut out.traces);
         let store = Store::over(new_database(ops));
         let mut node = new_node(config, MemoryStorage::new(), rng, out.traces.on);
-        let peers: Vec<Peer> = config
-            .members
-            .iter()
-            .map(|member| Peer {
-                id: member.id,
-                context: Bytes::from(member.change_json().as_str()),
-            })
-            .collect();
         trace_unusual(config, out);
-        out.trace(|| trace::Boot::Booted { members: peers.len() as u64 });
-        node.bootstrap(&peers).expect("a new node has an empty log, and there is a peer");
-        EtcdServer::assemble(config, now, node, (wal, store))
-    }
-
-    /// Creates a new member of an existing cluster. It doesn't know any members yet, because they arrive with the log, like
-    /// everything else.
-    pub fn join(
-        config: &ServerConfig,
-        now: (Time, Time),
-        rng: Rng,
-        ops: &mut Vec<DiskOp>,
-        out: &mut Output,
-    ) -> EtcdServer {
-        let metadata = Metadata { node_id: config.id, cluster_id: config.cluster_id };
-        let wal = Wal::create(metadata, config.segment_bytes, ops, &mut out.traces);
-        let store = Store::over(new_database(ops));
-        let node = new_node(config, MemoryStorage::new(), rng, out.traces.on);
-        trace_unusual(config, out);
-        out.trace(|| trace::Boot::Joining);
+        match config.state {
+            ClusterState::New => {
+                let context = |member: &Member| Bytes::from(member.change_json().as_str());
+                let peer = |member: &Member| Peer { id: member.id, context: context(member) };
+                let peers: Vec<Peer> = config.members.iter().map(peer).collect();
+                out.trace(|| trace::Boot::Booted { members: peers.len() as u64 });
+                node.bootstrap(&peers).expect("a new node has an empty log, and there is a peer");
+            }
+            ClusterState::Existing => out.trace(|| trace::Boot::Joining),
+        }
         EtcdServer::assemble(config, now, node, (wal, store))
     }
 
@@ -235,18 +206,20 @@ impl EtcdServer {
                 catch_up_entries: config.snapshot_catch_up_entries,
                 ..Snapshots::default()
             },
-            commits: Commits::default(),
-            defrag: Defrag::default(),
+            commits: Default::default(),
+            defrag: Default::default(),
             lead_elected: None,
             known_leader: NONE,
-            ids: IdGenerator::new(config.id, now),
-            next_token: 0,
-            next_timer: 0,
+            counters: Counters::new(config.id, now),
             in_fsync: None,
-            pending: Pending::default(),
-            watches: Watches::default(),
-            leases: LeaseLoop::default(),
-            compactions: CompactionLoop::default(),
+            proposals: Default::default(),
+            reads: Default::default(),
+            forwards: Default::default(),
+            moves: Default::default(),
+            own: Default::default(),
+            watches: Default::default(),
+            leases: Default::default(),
+            compactions: Default::default(),
             compactor: Compactor::new(config.upkeep.auto_compaction, clock),
             progress_interval: config.upkeep.progress_interval,
             begun: clock,
@@ -254,12 +227,8 @@ impl EtcdServer {
             election_timeout: election,
             last_tick: now,
             leaderless: (0, 0),
-            connections: SmallMap::new(),
-            refused: SmallSet::new(),
+            membership: Default::default(),
             contention: TimeoutDetector::new(config.heartbeat),
-            ready: false,
-            version_timer: None,
-            removed_at: None,
             rules: config.rules,
             read_mode: config.reads,
         }

@@ -9,9 +9,9 @@
 use super::error::RpcError;
 use super::member::Member;
 use super::version::ClusterVersion;
-use crate::base::NodeId;
 use crate::base::order::gather;
 use crate::base::small::{SmallMap, SmallSet};
+use crate::base::{NodeId, Release};
 use crate::raft::{ConfChange, ConfChangeType, ConfState};
 
 /// All members, and the IDs of all members that ever left.
@@ -96,7 +96,7 @@ impl Cluster {
     }
 
     /// Checks that a change still makes sense (etcd `ValidateConfigurationChange`).
-    pub fn validate(&self, change: &MemberChange) -> Result<(), RpcError> {
+    pub fn validate(&self, change: &MemberChange, release: &Release) -> Result<(), RpcError> {
         let id = change.member();
         if self.removed.contains(&id) {
             return Err(RpcError::MemberNotFound);
@@ -114,7 +114,7 @@ impl Cluster {
             }
             MemberChange::Added(member) => {
                 let learners = self.members().filter(|member| member.is_learner).count() as u64;
-                if member.is_learner && learners >= MAX_LEARNERS {
+                if member.is_learner && learners >= release.max_learners {
                     Err(RpcError::TooManyLearners)
                 } else {
                     Ok(())
@@ -273,13 +273,10 @@ impl Cluster {
     }
 }
 
-/// Etcd's `--experimental-max-learners`.
-const MAX_LEARNERS: u64 = 1;
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{MachineId, Time};
+    use crate::base::{MachineId, Time, V3_5_16};
     use crate::server::peer_url;
 
     /// Creates a member at the addresses of a machine, with the machine's number as its ID.
@@ -295,27 +292,31 @@ mod tests {
         Cluster::from_members(all, [], None)
     }
 
+    fn validate(cluster: &Cluster, change: &MemberChange) -> Result<(), RpcError> {
+        cluster.validate(change, &V3_5_16)
+    }
+
     #[test]
     fn a_change_must_make_sense_where_it_is_applied() {
         let mut cluster = cluster(3, 0);
         let add = |id, learner| MemberChange::Added(added(id, learner));
-        assert_eq!(cluster.validate(&add(3, false)), Err(RpcError::MemberExist));
+        assert_eq!(validate(&cluster, &add(3, false)), Err(RpcError::MemberExist));
         let elsewhere = Member { peer_urls: vec!["http://elsewhere:1".into()], ..added(3, false) };
-        assert_eq!(cluster.validate(&MemberChange::Added(elsewhere)), Err(RpcError::MemberExist));
+        assert_eq!(validate(&cluster, &MemberChange::Added(elsewhere)), Err(RpcError::MemberExist));
         let moved = Member { id: 9, ..added(3, false) };
-        assert_eq!(cluster.validate(&MemberChange::Added(moved)), Err(RpcError::PeerUrlExist));
+        assert_eq!(validate(&cluster, &MemberChange::Added(moved)), Err(RpcError::PeerUrlExist));
         cluster.carry_out(add(4, true));
         assert!(cluster.is_learner(4));
-        assert_eq!(cluster.validate(&add(5, true)), Err(RpcError::TooManyLearners));
-        assert_eq!(cluster.validate(&add(5, false)), Ok(()));
+        assert_eq!(validate(&cluster, &add(5, true)), Err(RpcError::TooManyLearners));
+        assert_eq!(validate(&cluster, &add(5, false)), Ok(()));
         let promote = MemberChange::Promoted(4);
-        assert_eq!(cluster.validate(&promote), Ok(()));
+        assert_eq!(validate(&cluster, &promote), Ok(()));
         cluster.carry_out(promote.clone());
-        assert_eq!(cluster.validate(&promote), Err(RpcError::MemberNotLearner));
+        assert_eq!(validate(&cluster, &promote), Err(RpcError::MemberNotLearner));
         let remove = MemberChange::Removed(4);
         cluster.carry_out(remove.clone());
         for change in [add(4, false), promote, remove] {
-            assert_eq!(cluster.validate(&change), Err(RpcError::MemberNotFound));
+            assert_eq!(validate(&cluster, &change), Err(RpcError::MemberNotFound));
         }
     }
 

@@ -29,7 +29,7 @@ impl EtcdServer {
         result: Result<Response, RpcError>,
     ) {
         if !self.applied.store.is_compacting() {
-            return self.reply(cx, to, result);
+            return cx.reply(to, result);
         }
         self.compactions.waiting.push((self.applied.store.compact_revision(), to, result));
     }
@@ -56,8 +56,7 @@ impl EtcdServer {
                 Batch::More => {
                     cx.reach(Failpoint::CompactBeforeCommitBatch);
                     self.commit(cx);
-                    self.compactions.timer =
-                        Some(self.set_timer(cx, Timer::CompactRows, BATCH_PAUSE));
+                    self.compactions.timer = Some(cx.set_timer(Timer::CompactRows, BATCH_PAUSE));
                     return;
                 }
                 Batch::Finished(revision) => {
@@ -71,7 +70,7 @@ impl EtcdServer {
                         // etcd commits once more (`v3_server.go`, `Compact`), and after that the pages of these rows are free
                         self.commit(cx);
                     }
-                    over.into_iter().for_each(|(_, to, result)| self.reply(cx, to, result));
+                    over.into_iter().for_each(|(_, to, result)| cx.reply(to, result));
                 }
             }
         }
@@ -81,7 +80,7 @@ impl EtcdServer {
     pub(super) fn go_on_compacting(&mut self, cx: &mut Cx<'_>) {
         self.compactions.timer = None;
         if self.defrag.is_under_way() {
-            self.compactions.timer = Some(self.set_timer(cx, Timer::CompactRows, BATCH_PAUSE));
+            self.compactions.timer = Some(cx.set_timer(Timer::CompactRows, BATCH_PAUSE));
         } else {
             self.compact_rows(cx);
         }

@@ -1,9 +1,7 @@
 //! Checks that a leader's heartbeats are sent on time, after `pkg/contention` and `server/etcdserver/raft.go`, `processMessages`.
 //! Late heartbeats are a sign of a slow disk, because the loop that sends them also writes to the disk.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::trace;
+use super::{Cx, trace};
 use crate::base::small::SmallMap;
 use crate::base::{NodeId, Time};
 use crate::raft::message::{Message, MessageType};
@@ -39,14 +37,12 @@ impl TimeoutDetector {
     pub(super) fn reset(&mut self) {
         self.records.clear();
     }
-}
 
-impl EtcdServer {
     /// Checks the heartbeats that a leader is about to send.
     pub(super) fn observe_heartbeats(&mut self, cx: &mut Cx<'_>, messages: &[Message]) {
         for message in messages.iter().filter(|m| m.msg_type == MessageType::Heartbeat) {
             let to = message.to;
-            if let Some(exceeded) = self.contention.observe(to, cx.now) {
+            if let Some(exceeded) = self.observe(to, cx.now) {
                 cx.trace(|| trace::Leader::HeartbeatLate { to, exceeded });
             }
         }

@@ -14,7 +14,7 @@
 use super::cx::Cx;
 use super::defrag::Defrag;
 use super::etcd_server::EtcdServer;
-use super::input::{Effect, ReplyTo};
+use super::input::ReplyTo;
 use super::token::{DiskToken, Timer, TimerToken, Write};
 use super::{Failpoint, Response, ResponseHeader, SnapshotResponse, trace};
 use crate::backend::{Db, Written};
@@ -63,8 +63,7 @@ impl EtcdServer {
             return self.commit(cx);
         }
         if pending > 0 && self.commits.timer.is_none() && self.commits.writing.is_empty() {
-            let after = self.until_next(cx, BATCH_INTERVAL);
-            self.commits.timer = Some(self.set_timer(cx, Timer::CommitBatch, after));
+            self.commits.timer = Some(cx.set_loop_timer(Timer::CommitBatch, BATCH_INTERVAL));
         }
     }
 
@@ -94,9 +93,7 @@ impl EtcdServer {
 
     /// Writes the new pages of the first transaction. None of them is in use yet.
     fn write_pages(&mut self, cx: &mut Cx<'_>) {
-        let token = self.next_token(Write::Batch);
         let Some(commit) = self.commits.writing.front_mut() else { return };
-        commit.token = Some(token);
         let write = |(offset, data): &(u64, _)| write_page(*offset, data);
         let mut ops = Vec::with_capacity(commit.written.pages.len() + 3);
         if let Some(len) = commit.written.grow {
@@ -105,7 +102,7 @@ impl EtcdServer {
         }
         ops.extend(commit.written.pages.iter().map(write));
         ops.push(DiskOp::Sync { path: snap::DB.into() });
-        cx.effect(Effect::Disk(token, ops));
+        commit.token = Some(cx.write(Write::Batch, ops));
         cx.reach(Failpoint::BeforeSyncDataPages);
     }
 
@@ -129,11 +126,9 @@ impl EtcdServer {
             return;
         }
         cx.trace(|| trace::Database::MetaWriting { txid, meta: txid % 2 });
-        let token = self.next_token(Write::Batch);
-        (commit.pages_safe, commit.token) = (true, Some(token));
         let (offset, data) = &commit.written.meta;
         let ops = vec![write_page(*offset, data), DiskOp::Sync { path: snap::DB.into() }];
-        cx.effect(Effect::Disk(token, ops));
+        (commit.pages_safe, commit.token) = (true, Some(cx.write(Write::Batch, ops)));
         cx.reach(Failpoint::BeforeSyncMetaPage);
         self.commits.writing.push_front(commit);
     }
@@ -142,7 +137,7 @@ impl EtcdServer {
     pub(super) fn database_replaced(&mut self, cx: &mut Cx<'_>) {
         let (timer, committed) = (self.commits.timer, self.applied.consistent.0);
         self.commits = Commits { committed, ..Commits::default() };
-        timer.into_iter().for_each(|timer| self.stop_timer(cx, timer));
+        cx.stop_timer(timer);
         self.database_safe(cx);
         self.defrag_again(cx);
     }
@@ -155,7 +150,7 @@ impl EtcdServer {
         cx.trace(|| trace::Database::CopySent { bytes });
         blob.extend(sha256(&blob));
         let response = SnapshotResponse { header: ResponseHeader::default(), blob: blob.into() };
-        self.reply(cx, to, Ok(Response::Snapshot(response)));
+        cx.reply(to, Ok(Response::Snapshot(response)));
     }
 
     /// Returns the state of defragmentations.

@@ -102,7 +102,7 @@ impl EtcdServer {
 
     /// Writes the new file under a temporary name, because the old file is now complete.
     pub(super) fn write_new_database(&mut self, cx: &mut Cx<'_>) {
-        let token = self.next_token(Write::NewDatabase);
+        let token = cx.next_token(Write::NewDatabase);
         let Some(new) = &mut self.defrag.new else { return };
         let mut ops = Vec::new();
         put_file_of(TEMPORARY, new.bytes.clone(), new.len, &mut ops);
@@ -125,8 +125,7 @@ impl EtcdServer {
         let Some(new) = self.defrag.new.take_if(is_it) else { return Ok(()) };
         cx.reach(Failpoint::DefragBeforeRename);
         let rename = DiskOp::Rename { from: TEMPORARY.into(), to: snap::DB.into() };
-        let token = self.next_token(Write::Names);
-        cx.effect(Effect::Disk(token, vec![rename]));
+        cx.write(Write::Names, vec![rename]);
         let backend = self.applied.store.backend_mut();
         let before = backend.sizes();
         backend.replace_file(&new.bytes).map_err(|error| Fatal::Backend(error.to_string()))?;
@@ -147,8 +146,7 @@ impl EtcdServer {
         }
         cx.trace(|| trace::Database::DefragFailed);
         let remove = DiskOp::Remove { path: TEMPORARY.into() };
-        let token = self.next_token(Write::Names);
-        cx.effect(Effect::Disk(token, vec![remove]));
+        cx.write(Write::Names, vec![remove]);
         self.end_defrag(cx, Err(RpcError::NoSpaceLeft))
     }
 
@@ -159,13 +157,13 @@ impl EtcdServer {
         result: Result<Response, RpcError>,
     ) -> Result<(), Fatal> {
         if let Some(to) = self.defrag.asked.pop_front() {
-            self.reply(cx, to, result);
+            cx.reply(to, result);
         }
         for HeldRead { to, request, needed, linearizable } in std::mem::take(&mut self.defrag.reads)
         {
-            match request {
-                Request::Snapshot(_) | Request::HashKV(_) => self.request(cx, to, request)?,
-                _ => self.serve_read(cx, to, &request, needed, linearizable)?,
+            match matches!(request, Request::Snapshot(_) | Request::HashKV(_)) {
+                true => self.request(cx, to, request)?,
+                false => self.serve_read(cx, to, &request, needed, linearizable)?,
             }
         }
         let held = std::mem::take(&mut self.defrag.held);

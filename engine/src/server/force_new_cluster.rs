@@ -3,6 +3,7 @@
 //! because it doesn't check whether the other members have acknowledged more writes.
 
 use super::member::Member;
+use super::membership::removal;
 use crate::base::message::{decode, encode};
 use crate::base::order::gather;
 use crate::base::small::SmallSet;
@@ -76,16 +77,9 @@ fn members(snapshot: Option<&Snapshot>, entries: &[Entry]) -> SmallSet<NodeId> {
 fn changes(me: NodeId, known: &SmallSet<NodeId>) -> Vec<ConfChange> {
     let added = (!known.contains(&me)).then(|| {
         let peer_urls = vec!["http://localhost:2380".into()];
-        let member = Member { id: me, peer_urls, ..Member::default() };
-        let context = Bytes::from(member.change_json().as_str());
-        ConfChange { change_type: ConfChangeType::AddNode, node_id: me, context, id: 0 }
+        Member { id: me, peer_urls, ..Member::default() }.conf_change(ConfChangeType::AddNode)
     });
-    let others = known.iter().filter(|id| **id != me);
-    let removed = others.map(|id| ConfChange {
-        change_type: ConfChangeType::RemoveNode,
-        node_id: *id,
-        ..ConfChange::default()
-    });
+    let removed = known.iter().filter(|id| **id != me).map(|id| removal(*id));
     added.into_iter().chain(removed).collect()
 }
 

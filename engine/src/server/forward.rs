@@ -4,15 +4,15 @@
 //! The answer comes back the same way. If an answer is lost, the member sends the request again. This is harmless, because
 //! forwarded requests either change nothing or can only succeed once.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::input::{Effect, Fatal, ReplyTo};
-use super::pending::Waiter;
 use super::read::READ_INDEX_RETRY;
-use super::token::{Timer, TimerToken};
-use super::trace;
-use super::{Request, Response, RpcError};
+use super::timeouts::GiveUp;
+use super::{Cx, Effect, ReplyTo, Request, Response, RpcError, Timer, TimerToken, Waiter, trace};
 use crate::base::{NONE, NodeId, Time};
+use std::collections::BTreeMap;
+
+/// The requests that are waiting for another member's answer, by request ID.
+#[derive(Clone, Default, Hash, Debug)]
+pub(super) struct Forwards(BTreeMap<u64, Forwarded>);
 
 /// A request that is waiting for another member's answer.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -22,160 +22,125 @@ pub struct Forwarded {
     /// The member that received the request; [`NONE`] while there's no leader.
     pub to: NodeId,
     /// Timer for sending the request again. `None` while no member has received it.
-    pub retry: Option<TimerToken>,
+    retry: Option<TimerToken>,
 }
 
-impl EtcdServer {
+impl Forwards {
+    pub fn all(&self) -> &BTreeMap<u64, Forwarded> {
+        &self.0
+    }
+
     /// Forwards a request to the leader, as soon as there is one.
-    pub(super) fn forward(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: Request) {
-        let request_id = self.ids.next_id();
-        let lead = self.node.raft.lead;
-        let waiter = self.wait(cx, to, Some(self.request_timeout));
+    pub fn forward(&mut self, cx: &mut Cx<'_>, lead: NodeId, to: ReplyTo, request: Request) {
+        let request_id = cx.next_id();
+        let waiter = cx.wait(to, Some(cx.request_timeout));
         let mut forwarded = Forwarded { waiter, request, to: lead, retry: None };
         if lead == NONE {
             cx.trace(|| trace::Forward::ForwardWaits { request_id });
         } else {
             cx.trace(|| trace::Forward::Forwarded { request_id, to: lead });
-            self.ask(cx, request_id, &mut forwarded);
+            forwarded.send(cx, request_id);
         }
-        self.pending.forwards.insert(request_id, forwarded);
+        self.0.insert(request_id, forwarded);
     }
 
-    /// Sends the request, and sets a timer to send it again.
-    fn ask(&mut self, cx: &mut Cx<'_>, request_id: u64, forwarded: &mut Forwarded) {
-        forwarded.retry =
-            Some(self.set_timer(cx, Timer::RetryForward(request_id), READ_INDEX_RETRY));
-        let (to, request) = (forwarded.to, forwarded.request.clone());
-        let until =
-            forwarded.waiter.reply_to.deadline.min(forwarded.waiter.since + self.request_timeout);
-        let timeout = until.since(cx.now);
-        cx.effect(Effect::Forward { to, request_id, request, timeout });
-    }
-
-    /// Handles an answer. A second answer to the same request is ignored.
-    pub(super) fn answered(
+    /// Handles an answer. A second answer to the same request is ignored. `revision` is that of this member's store.
+    pub fn answered(
         &mut self,
         cx: &mut Cx<'_>,
-        from: NodeId,
-        request_id: u64,
+        (from, request_id): (NodeId, u64),
         mut result: Result<Response, RpcError>,
+        revision: i64,
     ) {
-        let Some(mut forwarded) = self.pending.forwards.remove(&request_id) else { return };
-        cx.trace(|| trace::Forward::ForwardAnswered {
-            request_id,
-            from,
-            error: result.clone().err(),
-        });
-        if let Err(error) = &result
-            && goes_on(&forwarded)
-            && !is_final(error)
-        {
+        let Some(mut forwarded) = self.0.remove(&request_id) else { return };
+        let error = result.as_ref().err();
+        cx.trace(|| trace::Forward::ForwardAnswered { request_id, from, error: error.cloned() });
+        if forwarded.request.is_for_leader() && error.is_some_and(|error| !is_final(error)) {
             // Etcd keeps asking, no matter which member is the leader.
-            forwarded.stop_retry(cx);
-            let retry = Timer::RetryForward(request_id);
-            forwarded.retry = Some(self.set_timer(cx, retry, RETRY_AFTER_ERROR));
-            self.pending.forwards.insert(request_id, forwarded);
+            cx.stop_timer(forwarded.retry);
+            forwarded.retry =
+                Some(cx.set_timer(Timer::RetryForward(request_id), RETRY_AFTER_ERROR));
+            self.0.insert(request_id, forwarded);
             return;
         }
-        let to = forwarded.end(cx);
-        match &mut result {
-            Ok(response @ (Response::LeaseKeepAlive(_) | Response::LeaseTimeToLive(_))) => {
-                response.header_mut().revision = self.applied.store.revision();
-            }
-            Ok(Response::MemberPromote(_)) => {}
-            // the header stays as the leader wrote it, since it's the leader's store that was read
-            _ => return cx.answer(to, result),
+        if let Ok(response @ (Response::LeaseKeepAlive(_) | Response::LeaseTimeToLive(_))) =
+            &mut result
+        {
+            response.header_mut().revision = revision;
         }
-        self.reply(cx, to, result);
+        match forwarded.end(cx) {
+            (to, request) if request.is_for_leader() => cx.reply(to, result),
+            // the header stays as the leader wrote it, since it's the leader's store that was read
+            (to, _) => cx.answer(to, result),
+        }
     }
 
     /// Handles a change of the leader. The old leader won't answer any more, and requests that were waiting for a leader can now
-    /// be sent.
-    pub(super) fn leader_changed_for_forwards(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let lead = self.node.raft.lead;
-        for forwarded in self.pending.forwards.values_mut() {
-            if goes_on(forwarded) && forwarded.to != lead {
+    /// be sent. If this member is the new leader, returns them, so that it answers them itself.
+    pub fn leader_changed(&mut self, cx: &mut Cx<'_>, lead: NodeId) -> BTreeMap<u64, Forwarded> {
+        for forwarded in self.0.values_mut() {
+            if forwarded.request.is_for_leader() && forwarded.to != lead {
                 forwarded.to = NONE;
-                forwarded.stop_retry(cx);
+                cx.stop_timer(forwarded.retry.take());
             }
         }
-        let lost = self.pending.forwards.extract_if(.., |_, f| f.to != NONE && f.to != lead);
-        let lost: Vec<Forwarded> = lost.map(|(_, forwarded)| forwarded).collect();
-        if !lost.is_empty() {
-            let requests = lost.len() as u64;
+        let mut requests = 0;
+        for (_, lost) in self.0.extract_if(.., |_, f| f.to != NONE && f.to != lead) {
+            let (to, _) = lost.end(cx);
+            cx.answer(to, Err(RpcError::LeaderChanged));
+            requests += 1;
+        }
+        if requests > 0 {
             cx.trace(|| trace::Forward::ForwardFailedLeaderChanged { requests });
         }
-        for forwarded in lost {
-            let to = forwarded.end(cx);
-            cx.answer(to, Err(RpcError::LeaderChanged));
+        if lead == cx.id {
+            return std::mem::take(&mut self.0);
         }
-        if lead == NONE {
-            return Ok(());
+        for (&request_id, waited) in self.0.iter_mut().filter(|(_, waited)| waited.to != lead) {
+            waited.to = lead;
+            cx.trace(|| trace::Forward::Forwarded { request_id, to: lead });
+            waited.send(cx, request_id);
         }
-        if lead == self.id {
-            // This member is now the leader, so it answers the waiting requests itself.
-            for (_, waited) in std::mem::take(&mut self.pending.forwards) {
-                let request = waited.request.clone();
-                let to = waited.end(cx);
-                self.request(cx, to, request)?;
-            }
-            return Ok(());
-        }
-        for (request_id, mut waited) in std::mem::take(&mut self.pending.forwards) {
-            if waited.to == NONE {
-                waited.to = lead;
-                cx.trace(|| trace::Forward::Forwarded { request_id, to: lead });
-                self.ask(cx, request_id, &mut waited);
-            }
-            self.pending.forwards.insert(request_id, waited);
-        }
-        Ok(())
+        BTreeMap::new()
     }
 
     /// Sends the request again, because the answer may have been lost.
-    pub(super) fn retry_forward(&mut self, cx: &mut Cx<'_>, request_id: u64) {
-        let Some(mut forwarded) = self.pending.forwards.remove(&request_id) else { return };
-        let to = forwarded.to;
-        cx.trace(|| trace::Forward::ForwardRetried { request_id, to });
-        self.ask(cx, request_id, &mut forwarded);
-        self.pending.forwards.insert(request_id, forwarded);
+    pub fn retry(&mut self, cx: &mut Cx<'_>, request_id: u64) {
+        let Some(forwarded) = self.0.get_mut(&request_id) else { return };
+        cx.trace(|| trace::Forward::ForwardRetried { request_id, to: forwarded.to });
+        forwarded.send(cx, request_id);
+    }
+
+    /// Ends the wait of a request. Returns `None` if the waiter isn't here.
+    pub fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
+        let (request_id, left) = self.0.extract_if(.., |_, f| why.is_for(&f.waiter)).next()?;
+        cx.trace(|| trace::Forward::ForwardGivenUp { request_id });
+        cx.stop_timer(left.retry);
+        // for etcd's own requests to a leader, the error says if there's no leader (`waitLeader`)
+        let no_leader = left.to == NONE && left.request.is_for_leader();
+        why.end(cx, left.waiter, if no_leader { RpcError::NoLeader } else { RpcError::Timeout });
+        Some(())
     }
 }
 
 impl Forwarded {
-    /// Stops the timer for sending the request again.
-    pub(super) fn stop_retry(&mut self, cx: &mut Cx<'_>) {
-        if let Some(retry) = self.retry.take() {
-            cx.effect(Effect::StopTimer(retry));
-        }
+    /// Sends the request, and sets a timer to send it again.
+    fn send(&mut self, cx: &mut Cx<'_>, request_id: u64) {
+        self.retry = Some(cx.set_timer(Timer::RetryForward(request_id), READ_INDEX_RETRY));
+        let until = self.waiter.reply_to.deadline.min(self.waiter.since + cx.request_timeout);
+        let (request, timeout) = (self.request.clone(), until.since(cx.now));
+        cx.effect(Effect::Forward { to: self.to, request_id, request, timeout });
     }
 
-    /// Returns the error for a request that has run out of time. For etcd's own requests to a leader, the error says if there's
-    /// no leader (`waitLeader`).
-    pub(super) fn late(&self) -> RpcError {
-        if self.to == NONE && goes_on(self) { RpcError::NoLeader } else { RpcError::Timeout }
-    }
-
-    /// Stops all timers of the request and returns the caller to answer.
-    fn end(mut self, cx: &mut Cx<'_>) -> ReplyTo {
-        self.stop_retry(cx);
-        self.waiter.end(cx)
+    /// Stops all timers of the request, and returns the request and its caller.
+    pub(super) fn end(self, cx: &mut Cx<'_>) -> (ReplyTo, Request) {
+        cx.stop_timer(self.retry);
+        (self.waiter.end(cx), self.request)
     }
 }
 
 /// Etcd's pause between two attempts in `LeaseRenew`.
 const RETRY_AFTER_ERROR: Time = Time::from_ms(50);
-
-/// Returns true for requests that are sent to every new leader until the answer is final.
-fn goes_on(forwarded: &Forwarded) -> bool {
-    let of_lease =
-        matches!(forwarded.request, Request::LeaseKeepAlive(_) | Request::LeaseTimeToLive(_));
-    is_promotion(forwarded) || of_lease
-}
-
-fn is_promotion(forwarded: &Forwarded) -> bool {
-    matches!(forwarded.request, Request::MemberPromote(_))
-}
 
 /// Returns true if the leader's error is final, so that asking again for a promotion wouldn't help (etcd `PromoteMember`).
 fn is_final(error: &RpcError) -> bool {

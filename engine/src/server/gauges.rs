@@ -29,7 +29,7 @@ impl Gauges {
     /// Reads the current values of a member.
     pub fn read(server: &EtcdServer) -> Gauges {
         let (store, watches) = (server.store(), server.watches());
-        let watchable = &watches.watchable;
+        let watchable = watches.watchable();
         let watchers = watchable.watchers().count();
         Gauges {
             revision: store.revision(),

@@ -5,10 +5,11 @@ use super::address::{client_url, machine_of_peer_url, peer_url};
 use crate::base::message::messages;
 use crate::base::order;
 use crate::base::{
-    EPOCH, Json, JsonError, MachineId, NodeId, Time,
+    Bytes, EPOCH, Json, JsonError, MachineId, NodeId, Time,
     json::{Object, quote_all},
     sha1,
 };
+use crate::raft::{ConfChange, ConfChangeType};
 
 messages! {
     /// One member of the cluster.
@@ -26,6 +27,12 @@ messages! {
 }
 
 impl Member {
+    /// Returns a configuration change that describes this member.
+    pub(super) fn conf_change(&self, change_type: ConfChangeType) -> ConfChange {
+        let context = Bytes::from(self.change_json().as_str());
+        ConfChange { id: 0, change_type, node_id: self.id, context }
+    }
+
     /// Creates a member of a new cluster. It counts as started.
     pub fn initial(machine: MachineId) -> Member {
         let peer_urls = vec![peer_url(machine)];

@@ -1,310 +1,284 @@
-//! Membership changes that clients request, after `server/etcdserver/server.go` of 3.5.16: `AddMember`, `RemoveMember`,
-//! `UpdateMember`, `PromoteMember`, `MoveLeader`, and `api/v3rpc/member.go`, `maintenance.go`.
+//! This member's place in the cluster: its connections, and the membership changes that it checks and applies. After
+//! `server/etcdserver/server.go` of 3.5.16: `AddMember`, `RemoveMember`, `UpdateMember`, `PromoteMember` and `applyConfChange`.
 //!
 //! The server only proposes changes of one member at a time. Before that it checks that the cluster would survive the change
 //! (`--strict-reconfig-check`): enough members must have started, and this member must have been connected to them for
 //! [`HEALTH_INTERVAL`]. Left out: permissions.
 
-use super::cluster::{MemberChange, Started};
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::failure::{Failure, fault};
-use super::input::{Fatal, ReplyTo};
+use super::cluster::{Cluster, MemberChange, Started};
 use super::member::{Member, promotion_json};
-use super::messages::{
-    HashKVResponse, MemberAddResponse, MemberListResponse, MemberPromoteResponse,
-    MemberRemoveResponse, MemberUpdateResponse, MoveLeaderResponse, ResponseHeader, StatusResponse,
-};
-use super::pending::Waiter;
-use super::propose::Parked;
+use super::messages::*;
 use super::trace::{self, MemberRequest};
-use super::{MemberListRequest, Request, Response, RpcError};
-use crate::base::message::encode;
-use crate::base::{Bytes, NONE, NodeId, Peer, Time, url::addresses};
-use crate::mvcc::KeyHash;
-use crate::raft::{ConfChange, ConfChangeType, EntryType};
+use super::version::Silent;
+use super::{Cx, Fatal, Response, RpcError, Timer, TimerToken};
+use crate::base::small::{SmallMap, SmallSet};
+use crate::base::{Bytes, Index, NONE, NodeId, Release, Time, url::addresses};
+use crate::raft::{ConfChange, ConfChangeType, ConfChangeV2, Fault, RaftError, RawNode};
 
-/// A client that is waiting until `target` is the leader.
-#[derive(Clone, PartialEq, Hash, Debug)]
-pub struct LeaderMove {
-    pub waiter: Waiter,
-    pub target: NodeId,
+/// What this process knows about its place in the cluster, besides the [`Cluster`] that the log gives it.
+#[derive(Clone, Default, Hash, Debug)]
+pub(super) struct Membership {
+    /// For each connected peer, the time since when the transport has been connected to it.
+    connections: SmallMap<NodeId, Time>,
+    /// Peers whose address refused the connection.
+    refused: SmallSet<NodeId>,
+    /// True once the process has published its name and addresses. From then on it serves clients.
+    is_published: bool,
+    /// Timer for the next check of the cluster's version. Only the leader needs it.
+    version_timer: Option<TimerToken>,
+    /// When this member applied its own removal.
+    removed_at: Option<Time>,
 }
 
-impl EtcdServer {
-    /// Adds a member. This comes first, before the new member's process starts.
-    pub(super) fn member_add(
+impl Membership {
+    /// Takes the transport's report about the peers.
+    pub fn connections_changed(
         &mut self,
+        since: SmallMap<NodeId, Time>,
+        refused: SmallSet<NodeId>,
+    ) {
+        (self.connections, self.refused) = (since, refused);
+    }
+
+    /// Records that this process has applied the entry with its own name and addresses.
+    pub fn published(&mut self) {
+        self.is_published = true;
+    }
+
+    pub fn is_published(&self) -> bool {
+        self.is_published
+    }
+
+    /// Returns true if this member was removed long enough ago to stop.
+    pub fn must_stop(&self, now: Time) -> bool {
+        self.removed_at.is_some_and(|at| now.since(at) >= STOP_DELAY)
+    }
+
+    /// Returns true if the member is this one, or has been connected to it since before `since`.
+    fn is_connected(&self, cx: &Cx<'_>, member: NodeId, since: Time) -> bool {
+        member == cx.id || self.connections.get(&member).is_some_and(|at| *at < since)
+    }
+
+    /// Returns true if a proposal from `since` could reach the leader. The leader itself needs a quorum.
+    pub fn reaches_leader(
+        &self,
+        cx: &Cx<'_>,
+        cluster: &Cluster,
+        lead: NodeId,
+        since: Time,
+    ) -> bool {
+        if lead != cx.id {
+            return self.is_connected(cx, lead, since);
+        }
+        let connected = cluster.members().filter(|member| self.is_connected(cx, member.id, since));
+        connected.count() > cluster.members().count() / 2
+    }
+
+    /// Schedules the next check of the members' versions, instead of any earlier one.
+    pub fn check_versions_later(&mut self, cx: &mut Cx<'_>, after: Time) {
+        cx.stop_timer(self.version_timer);
+        self.version_timer = Some(cx.set_timer(Timer::MonitorVersions, after));
+    }
+
+    /// Asks all members for their versions, because the check is due. Returns those that don't answer.
+    pub fn check_versions(&mut self, cx: &Cx<'_>, cluster: &Cluster) -> Vec<Silent> {
+        self.version_timer = None;
+        let is_silent = |id: NodeId| id != cx.id && !self.connections.contains_key(&id);
+        let silent = |member: &Member| Silent {
+            member: member.id,
+            peer_url: member.peer_urls.first().cloned().unwrap_or_default(),
+            refused: self.refused.contains(&member.id),
+        };
+        cluster.members().filter(|member| is_silent(member.id)).map(silent).collect()
+    }
+
+    /// Returns the change that adds a member (etcd `mayAddMember`). It comes before the new member's process starts.
+    pub fn add(
+        &self,
         cx: &mut Cx<'_>,
-        to: ReplyTo,
-        peer_urls: &[String],
-        is_learner: bool,
-    ) -> Result<(), Failure> {
-        let peer_urls = addresses(peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
-        let member = Member::added(peer_urls, is_learner, cx.now);
-        self.may_add(cx, &member)?;
-        let change_type = match is_learner {
+        cluster: &Cluster,
+        request: &MemberAddRequest,
+    ) -> Result<ConfChange, RpcError> {
+        let peer_urls = addresses(&request.peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
+        let is_learner = request.is_learner;
+        let new = Member::added(peer_urls.clone(), is_learner, cx.now);
+        let action = MemberRequest::Add { is_learner, peer_urls };
+        if !is_learner {
+            enough(cx, action.clone(), new.id, cluster.ready_to_add())?;
+        }
+        self.healthy(cx, cluster, (action, new.id), cluster.voting_members().count() as u64)?;
+        Ok(new.conf_change(match is_learner {
             true => ConfChangeType::AddLearnerNode,
             false => ConfChangeType::AddNode,
-        };
-        let context = Bytes::from(member.change_json().as_str());
-        let change = ConfChange { id: 0, change_type, node_id: member.id, context };
-        self.configure(cx, to, change)
+        }))
     }
 
-    /// Removes a member for good.
-    pub(super) fn member_remove(
-        &mut self,
+    /// Returns the change that removes a member for good (etcd `mayRemoveMember`).
+    pub fn remove(
+        &self,
         cx: &mut Cx<'_>,
-        to: ReplyTo,
-        id: NodeId,
-    ) -> Result<(), Failure> {
-        self.may_remove(cx, id)?;
-        let change_type = ConfChangeType::RemoveNode;
-        let change = ConfChange { change_type, node_id: id, ..ConfChange::default() };
-        self.configure(cx, to, change)
-    }
-
-    /// Changes a member's addresses. The proposal doesn't say whether the member is a learner, so the member list no longer shows
-    /// a learner as one, although raft still treats it as one (3.5.16; fixed later, etcd-io/etcd 21719).
-    pub(super) fn member_update(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        id: NodeId,
-        peer_urls: &[String],
-    ) -> Result<(), Failure> {
-        // etcd keeps the addresses as they were sent, and crashes if it can't parse them. This server refuses them.
-        addresses(peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
-        let member = Member { id, peer_urls: peer_urls.to_vec(), ..Member::default() };
-        let context = Bytes::from(member.change_json().as_str());
-        let change_type = ConfChangeType::UpdateNode;
-        self.configure(cx, to, ConfChange { id: 0, change_type, node_id: id, context })
-    }
-
-    /// Makes a learner a voter. Only the leader knows how far the learner has caught up, so other members forward the request.
-    pub(super) fn member_promote(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        request: &Request,
-        id: NodeId,
-    ) -> Result<(), Failure> {
-        if !self.is_leader() {
-            return match to.caller {
-                Peer::Member(_) => Err(RpcError::NotLeader.into()),
-                Peer::Client(_) => {
-                    self.forward(cx, to, request.clone());
-                    Ok(())
-                }
-            };
+        cluster: &Cluster,
+        member: NodeId,
+    ) -> Result<ConfChange, RpcError> {
+        if !cluster.is_learner(member) {
+            enough(cx, MemberRequest::Remove, member, cluster.ready_to_remove(member))?;
+            // An unreachable member isn't part of the active quorum, so removing it is safe.
+            if member == cx.id || self.connections.contains_key(&member) {
+                let voters = cluster.voting_members().count() as u64;
+                // The quorum of the members that stay, plus the member that leaves.
+                let needed = 1 + voters.saturating_sub(1) / 2 + 1;
+                self.healthy(cx, cluster, (MemberRequest::Remove, member), needed)?;
+            }
         }
-        self.may_promote(cx, id)?;
-        let context = Bytes::from(promotion_json(id).as_str());
-        let change_type = ConfChangeType::AddNode;
-        self.configure(cx, to, ConfChange { id: 0, change_type, node_id: id, context })
+        Ok(removal(member))
     }
 
-    /// Proposes a change. The answer comes when the change is applied (etcd `configure`).
-    fn configure(
+    /// Checks that enough voters have been connected for long enough, including this member (etcd `numConnectedSince`).
+    fn healthy(
+        &self,
+        cx: &mut Cx<'_>,
+        cluster: &Cluster,
+        (action, member): (MemberRequest, NodeId),
+        needed: u64,
+    ) -> Result<(), RpcError> {
+        let since = cx.now.since(HEALTH_INTERVAL);
+        let active = cluster.voting_members().filter(|of| self.is_connected(cx, of.id, since));
+        let active = active.count() as u64;
+        if active >= needed {
+            return Ok(());
+        }
+        cx.trace(|| trace::Membership::Unhealthy { action, member, active, needed });
+        Err(RpcError::ClusterUnhealthy)
+    }
+
+    /// Applies the change at `index`, and returns the answer for the client. `asked` is true if that client is waiting here. If
+    /// the change is no longer valid, raft gets it with the member ID `NONE`, so that it accepts the next change.
+    pub fn apply(
         &mut self,
         cx: &mut Cx<'_>,
-        to: ReplyTo,
+        (cluster, node): (&mut Cluster, &mut RawNode),
+        index: Index,
         mut change: ConfChange,
-    ) -> Result<(), Failure> {
-        let request_id = self.ids.next_id();
-        change.id = request_id;
-        let (kind, member) = (change.change_type, change.node_id);
-        let data = Bytes::from(encode(&change));
-        let entry = Parked { request_id, entry_type: EntryType::ConfChange, data };
-        let proposed = trace::Membership::ConfChangeProposed { request_id, kind, member };
-        self.submit(cx, to, entry, || proposed.into())
-    }
-
-    /// Etcd `mayAddMember`.
-    fn may_add(&self, cx: &mut Cx<'_>, new: &Member) -> Result<(), RpcError> {
-        let (member, peer_urls) = (new.id, new.peer_urls.clone());
-        let action = MemberRequest::Add { is_learner: new.is_learner, peer_urls };
-        if !new.is_learner {
-            enough(cx, &action, member, self.applied.cluster.ready_to_add())?;
+        asked: bool,
+    ) -> Result<Result<Response, RpcError>, Fatal> {
+        let what = MemberChange::from_conf_change(&change);
+        let what = what.map_err(|reason| Fatal::BadEntry { index, reason })?;
+        let (member, kind) = (change.node_id, change.change_type);
+        if let Err(refusal) = cluster.validate(&what, cx.release) {
+            let error = refusal.clone();
+            cx.trace(|| trace::Membership::ConfChangeInvalid { index, member, error });
+            change.node_id = NONE;
+            node.apply_conf_change(&change.as_v2())?;
+            return Ok(Err(refusal));
         }
-        let (connected, needed) =
-            (self.connected(cx.now), self.applied.cluster.voting_members().count());
-        healthy(cx, &action, member, (connected, needed as u64))
-    }
-
-    /// Etcd `mayRemoveMember`.
-    fn may_remove(&self, cx: &mut Cx<'_>, member: NodeId) -> Result<(), RpcError> {
-        if self.applied.cluster.is_learner(member) {
-            return Ok(());
-        }
-        let action = MemberRequest::Remove;
-        enough(cx, &action, member, self.applied.cluster.ready_to_remove(member))?;
-        // An unreachable member isn't part of the active quorum, so removing it is safe.
-        if member != self.id && !self.connections.contains_key(&member) {
-            return Ok(());
-        }
-        let voters = self.applied.cluster.voting_members().count() as u64;
-        // The quorum of the members that stay, plus the member that leaves.
-        let needed = 1 + voters.saturating_sub(1) / 2 + 1;
-        healthy(cx, &action, member, (self.connected(cx.now), needed))
-    }
-
-    /// Etcd `mayPromoteMember`. A learner that lags behind would slow down the new quorum.
-    fn may_promote(&self, cx: &mut Cx<'_>, member: NodeId) -> Result<(), RpcError> {
-        let progress = self.node.raft.tracker.get(member).ok_or(RpcError::MemberNotFound)?;
-        let own = self.node.raft.tracker.get(self.id).map_or(0, |own| own.matched);
-        let (matched, leader) = (progress.matched, own);
-        let ready = u128::from(matched) * 10 >= u128::from(leader) * READY_TENTHS;
-        cx.trace(|| trace::Membership::LearnerMeasured { member, matched, leader, ready });
-        if !ready {
-            return Err(RpcError::LearnerNotReady);
-        }
-        enough(cx, &MemberRequest::Promote, member, self.applied.cluster.ready_to_promote())
-    }
-
-    /// Counts the voters that this member has been connected to for long enough, including itself (etcd `numConnectedSince`).
-    fn connected(&self, now: Time) -> u64 {
-        let long_enough = |id: NodeId| {
-            let since = self.connections.get(&id);
-            id == self.id || since.is_some_and(|since| now.since(*since) > HEALTH_INTERVAL)
-        };
-        self.applied.cluster.voting_members().filter(|member| long_enough(member.id)).count() as u64
-    }
-
-    /// Answers the client whose change was applied, or was found invalid when it was about to be applied.
-    pub(super) fn answer_change(
-        &mut self,
-        cx: &mut Cx<'_>,
-        request_id: u64,
-        change: &MemberChange,
-        result: Result<(), RpcError>,
-    ) {
-        let Some(proposal) = self.pending.proposals.remove(&request_id) else { return };
-        let header = ResponseHeader::default();
-        let members: Vec<Member> = self.applied.cluster.members().cloned().collect();
-        let result = result.map(|()| match change {
-            MemberChange::Added(member) => {
-                let member = member.clone();
-                Response::MemberAdd(MemberAddResponse { header, member, members })
-            }
-            MemberChange::Promoted(_) => {
-                Response::MemberPromote(MemberPromoteResponse { header, members })
-            }
-            MemberChange::Updated(_) => {
-                Response::MemberUpdate(MemberUpdateResponse { header, members })
-            }
-            MemberChange::Removed(_) => {
-                Response::MemberRemove(MemberRemoveResponse { header, members })
-            }
+        node.apply_conf_change(&change.as_v2())?;
+        let gone = cluster.member(member).cloned();
+        cluster.carry_out(what.clone());
+        let promoted = matches!(what, MemberChange::Promoted(_));
+        cx.trace(|| {
+            let known = cluster.member(member).or(gone.as_ref());
+            let peer_urls = known.map(|known| known.peer_urls.clone()).unwrap_or_default();
+            trace::Membership::AppliedConfChange { index, kind, member, peer_urls, promoted, asked }
         });
-        let to = proposal.waiter.end(cx);
-        self.reply(cx, to, result);
+        self.notice_own_removal(cx, cluster, index);
+        Ok(Ok(changed(cluster, what)))
     }
 
-    /// Lists all members. A linearizable request waits like a linearizable read.
-    pub(super) fn member_list(
+    /// Applies a change of several members. If raft can't apply it, or if it would bring back a removed member, every member
+    /// ignores it.
+    pub fn apply_joint(
         &mut self,
         cx: &mut Cx<'_>,
-        to: ReplyTo,
-        request: MemberListRequest,
+        (cluster, node): (&mut Cluster, &mut RawNode),
+        index: Index,
+        change: &ConfChangeV2,
     ) -> Result<(), Fatal> {
-        if request.linearizable {
-            return self.queue_read(cx, to, Request::MemberList(request));
+        if change.changes.iter().any(|single| cluster.is_removed(single.node_id)) {
+            cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error: None });
+            return Ok(());
         }
-        let response = self.members_response();
-        self.reply(cx, to, Ok(response));
+        match node.apply_conf_change(change) {
+            Ok(state) => {
+                cluster.follow(&state, &Member::list_from_json(&change.context));
+                let config = || Box::new(node.raft.tracker.config.clone());
+                cx.trace(|| trace::Membership::AppliedConfChangeV2 { index, config: config() });
+                self.notice_own_removal(cx, cluster, index);
+            }
+            Err(RaftError::Fault(Fault::ConfChange(error))) => {
+                cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error: Some(error) });
+            }
+            Err(error) => return Err(error.into()),
+        }
         Ok(())
     }
 
-    /// Returns the members, as of the last entry that this member has applied.
-    pub(super) fn members_response(&self) -> Response {
-        let members = self.applied.cluster.members().cloned().collect();
-        Response::MemberList(MemberListResponse { header: ResponseHeader::default(), members })
-    }
-
-    /// Answers with this member's status.
-    pub(super) fn status(&mut self, cx: &mut Cx<'_>, to: ReplyTo) {
-        let raft = &self.node.raft;
-        let (size, in_use) = self.applied.store.backend().sizes();
-        let errors = match raft.lead {
-            NONE => vec![RpcError::NoLeader.to_string()],
-            _ => Vec::new(),
-        };
-        let response = StatusResponse {
-            header: ResponseHeader {
-                revision: self.applied.store.revision(),
-                ..ResponseHeader::default()
-            },
-            version: self.release.version.into(),
-            db_size: size as i64,
-            leader: raft.lead,
-            raft_index: raft.raft_log.committed,
-            raft_term: self.applied.reported.1,
-            raft_applied_index: self.applied.reported.0,
-            errors,
-            db_size_in_use: in_use as i64,
-            is_learner: self.applied.cluster.is_learner(self.id),
-        };
-        self.reply(cx, to, Ok(Response::Status(response)));
-    }
-
-    /// Answers with a hash of this member's keys, as of the last entry that it has applied.
-    pub(super) fn hash_kv(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        revision: i64,
-    ) -> Result<(), Failure> {
-        let KeyHash { hash, compact_revision, .. } = self.applied.store.hash(revision)?;
-        let revision = self.applied.store.revision();
-        let header = ResponseHeader { revision, ..ResponseHeader::default() };
-        let response = HashKVResponse { header, hash, compact_revision };
-        self.reply(cx, to, Ok(Response::HashKV(response)));
-        Ok(())
-    }
-
-    /// Transfers the leadership, and answers once the transfer is complete.
-    pub(super) fn move_leader(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        target: NodeId,
-    ) -> Result<(), Failure> {
-        if self.node.raft.lead != self.id {
-            return Err(RpcError::NotLeader.into());
+    fn notice_own_removal(&mut self, cx: &mut Cx<'_>, cluster: &Cluster, index: Index) {
+        if self.removed_at.is_none() && cluster.is_removed(cx.id) {
+            cx.trace(|| trace::Membership::RemovedSelf { index });
+            self.removed_at = Some(cx.now);
         }
-        match self.applied.cluster.member(target) {
-            Some(member) if !member.is_learner => {}
-            _ => return Err(RpcError::BadLeaderTransferee.into()),
-        }
-        cx.trace(|| trace::Leader::LeaderMoveAsked { to: target });
-        // Raft itself traces how it handles the request.
-        fault(self.node.transfer_leader(target))?;
-        let waiter = self.wait(cx, to, None);
-        self.pending.moves.push(LeaderMove { waiter, target });
-        self.end_moves(cx);
-        Ok(())
     }
+}
 
-    /// Answers the clients whose leader transfer is complete. Like etcd, this checks once per tick.
-    pub(super) fn end_moves(&mut self, cx: &mut Cx<'_>) {
-        let lead = self.node.raft.lead;
-        let arrived = self.pending.moves.extract_if(.., |m| m.target == lead);
-        for LeaderMove { waiter, target } in arrived.collect::<Vec<_>>() {
-            let took = cx.now.since(waiter.since);
-            cx.trace(|| trace::Leader::LeaderMoved { to: target, done: true, took });
-            let header = ResponseHeader::default();
-            let response = Response::MoveLeader(MoveLeaderResponse { header });
-            let to = waiter.end(cx);
-            self.reply(cx, to, Ok(response));
-        }
+/// Returns the change that removes a member.
+pub(super) fn removal(node_id: NodeId) -> ConfChange {
+    ConfChange { change_type: ConfChangeType::RemoveNode, node_id, ..ConfChange::default() }
+}
+
+/// Returns the change that gives a member new addresses.
+pub(super) fn update(
+    release: &Release,
+    cluster: &Cluster,
+    MemberUpdateRequest { id, peer_urls }: MemberUpdateRequest,
+) -> Result<ConfChange, RpcError> {
+    // etcd keeps the addresses as they were sent, and crashes if it can't parse them. This server refuses them.
+    addresses(&peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
+    let is_learner = release.update_keeps_learner && cluster.is_learner(id);
+    let member = Member { id, peer_urls, is_learner, ..Member::default() };
+    Ok(member.conf_change(ConfChangeType::UpdateNode))
+}
+
+/// Returns the change that makes a learner a voter (etcd `mayPromoteMember`). A learner that lags behind would slow down the new
+/// quorum, and only the leader knows how far the learner has caught up.
+pub(super) fn promote(
+    cx: &mut Cx<'_>,
+    cluster: &Cluster,
+    node: &RawNode,
+    member: NodeId,
+) -> Result<ConfChange, RpcError> {
+    let matched = node.raft.tracker.get(member).ok_or(RpcError::MemberNotFound)?.matched;
+    let leader = node.raft.tracker.get(cx.id).map_or(0, |own| own.matched);
+    let ready = u128::from(matched) * 10 >= u128::from(leader) * READY_TENTHS;
+    cx.trace(|| trace::Membership::LearnerMeasured { member, matched, leader, ready });
+    if !ready {
+        return Err(RpcError::LearnerNotReady);
+    }
+    enough(cx, MemberRequest::Promote, member, cluster.ready_to_promote())?;
+    let context = Bytes::from(promotion_json(member).as_str());
+    Ok(ConfChange { id: 0, change_type: ConfChangeType::AddNode, node_id: member, context })
+}
+
+/// Lists the members, as of the last entry that this member has applied.
+pub(super) fn list(cluster: &Cluster) -> Response {
+    let members = cluster.members().cloned().collect();
+    Response::MemberList(MemberListResponse { header: ResponseHeader::default(), members })
+}
+
+/// Returns the response to a change that has been applied.
+fn changed(cluster: &Cluster, change: MemberChange) -> Response {
+    use MemberChange::*;
+    let (header, members) = (ResponseHeader::default(), cluster.members().cloned().collect());
+    match change {
+        Added(member) => Response::MemberAdd(MemberAddResponse { header, member, members }),
+        Promoted(_) => Response::MemberPromote(MemberPromoteResponse { header, members }),
+        Updated(_) => Response::MemberUpdate(MemberUpdateResponse { header, members }),
+        Removed(_) => Response::MemberRemove(MemberRemoveResponse { header, members }),
     }
 }
 
 fn enough(
     cx: &mut Cx<'_>,
-    action: &MemberRequest,
+    action: MemberRequest,
     member: NodeId,
     started: Started,
 ) -> Result<(), RpcError> {
@@ -312,28 +286,13 @@ fn enough(
         return Ok(());
     }
     let Started { started, quorum } = started;
-    cx.trace(|| trace::Membership::NotEnoughStarted {
-        action: action.clone(),
-        member,
-        started,
-        quorum,
-    });
+    cx.trace(|| trace::Membership::NotEnoughStarted { action, member, started, quorum });
     Err(RpcError::MemberNotEnoughStarted)
 }
 
-fn healthy(
-    cx: &mut Cx<'_>,
-    action: &MemberRequest,
-    member: NodeId,
-    (active, needed): (u64, u64),
-) -> Result<(), RpcError> {
-    if active >= needed {
-        return Ok(());
-    }
-    cx.trace(|| trace::Membership::Unhealthy { action: action.clone(), member, active, needed });
-    Err(RpcError::ClusterUnhealthy)
-}
-
+/// The time between applying its own removal and stopping. Etcd waits this long so that the removed member can still help to
+/// commit.
+const STOP_DELAY: Time = Time::from_ms(1000);
 /// Etcd `HealthInterval`.
 pub const HEALTH_INTERVAL: Time = Time::from_ms(5000);
 /// Etcd `readyPercent`, 0.9: the share of the leader's log that a learner must have.

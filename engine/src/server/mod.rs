@@ -5,8 +5,14 @@
 //!
 //! The path of a write: [`validate`] (is it allowed?) → [`propose`] (into raft) → [`raft_loop`] (WAL, peers) → commit → [`apply`]
 //! (into the store) → reply. A linearizable read asks for the commit index instead ([`read`]) and waits until that index is
-//! applied; [`read_mode`] has three other ways. Membership changes go through the log too: [`membership`] proposes them, and
+//! applied; [`read_mode`] has three other ways. Membership changes go through the log too: [`membership`] checks them, and
 //! [`cluster`] applies them.
+//!
+//! # Parts
+//!
+//! [`read`], [`lease`], [`watch`], [`membership`], `forward` and `leader_move` each own their state and don't know the server. Their
+//! methods take what they need, put their effects into the context (`cx`), and return what another part has to do. [`EtcdServer`]
+//! joins them: for inputs and timers in [`etcd_server`], for requests in `v3_server`, and for committed entries in `apply_entry`.
 //!
 //! # What blocks what
 //!
@@ -34,6 +40,7 @@
 pub mod address;
 mod applied;
 pub mod apply;
+mod apply_chain;
 mod apply_entry;
 pub mod bootstrap;
 pub mod cluster;
@@ -53,11 +60,11 @@ mod forward;
 pub mod gauges;
 pub mod ids;
 pub mod input;
+mod leader_move;
 pub mod lease;
 pub mod member;
 pub mod membership;
 pub mod messages;
-mod pending;
 pub mod propose;
 pub mod raft_loop;
 pub mod read;
@@ -77,6 +84,7 @@ pub mod txn;
 pub mod upkeep;
 mod v2_request;
 mod v2store;
+mod v3_server;
 pub mod validate;
 mod validate_txn;
 pub mod version;
@@ -87,6 +95,7 @@ pub use address::{client_url, machine_of_peer_url, peer_url};
 pub use bootstrap::{ClusterState, ServerConfig};
 pub use cluster::{Cluster, MemberChange};
 pub use codec::{CodecError, InternalRaftRequest};
+use cx::Cx;
 pub use entry_data::EntryData;
 pub use error::{Code, RpcError};
 pub use etcd_server::EtcdServer;
@@ -95,17 +104,16 @@ pub use forward::Forwarded;
 pub use gauges::Gauges;
 pub use input::{DiskError, Effect, Fatal, Input, Output, ReplyTo};
 pub use member::{Member, cluster_id};
-pub use membership::LeaderMove;
 pub use messages::*;
-pub use pending::Waiter;
 pub use propose::{Parked, Proposal};
 pub use read_mode::ReadMode;
 pub use restore::{Restore, Restored, restore};
 pub use rpc::{Request, Response};
 pub use rules::{Rule, Rules};
-pub use server_proposals::{EarlyRequest, ServerProposal, ServerRequest};
+pub use server_proposals::{ServerProposal, ServerRequest};
 pub use snapshot::Snapshots;
 pub use snapshot_transfer::snapshot_time;
+pub use timeouts::Waiter;
 pub use token::{DiskToken, Timer, TimerToken, Write};
 pub use trace::Trace;
 pub use txn::{Compare, Operand, RequestOp, ResponseOp, TxnRequest, TxnResponse};

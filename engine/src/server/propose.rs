@@ -1,15 +1,23 @@
 //! Proposing entries for the log, after `server/etcdserver/v3_server.go`, `processInternalRaftRequestOnce`, and `server.go`,
 //! `configure`.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::failure::{Failure, taken};
-use super::input::{Fatal, ReplyTo};
-use super::pending::Waiter;
-use super::trace::{self, Trace};
-use super::{Request, RpcError, codec, validate};
-use crate::base::{Bytes, Index, NONE};
-use crate::raft::EntryType;
+use super::bootstrap::REQUEST_BASE;
+use super::failure::{Failure, refused, taken};
+use super::timeouts::GiveUp;
+use super::trace::{self, TimeoutReason, Trace};
+use super::{Cx, EtcdServer, Fatal, ReplyTo, Request, RpcError, Waiter, codec, validate};
+use crate::base::{Bytes, Index, NONE, Time, message::encode};
+use crate::raft::{ConfChange, EntryType};
+use std::collections::BTreeMap;
+
+/// The proposals that haven't been applied yet.
+#[derive(Clone, Default, Hash, Debug)]
+pub(super) struct Proposals {
+    /// The clients that are waiting for their entry to be applied, by request ID.
+    waiting: BTreeMap<u64, Proposal>,
+    /// The entries that are waiting for a leader, including the server's own.
+    parked: Vec<Parked>,
+}
 
 /// A write or a configuration change that hasn't been answered yet.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -28,7 +36,34 @@ pub struct Parked {
     pub data: Bytes,
 }
 
+impl Proposals {
+    /// Removes the client that is waiting for this entry, stops its timer and returns it.
+    pub fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ReplyTo> {
+        Some(self.waiting.remove(&request_id)?.waiter.end(cx))
+    }
+
+    /// Keeps an entry until there's a leader.
+    pub fn park(&mut self, entry: Parked) {
+        self.parked.push(entry);
+    }
+
+    /// Drops an entry that is waiting for a leader. Returns false if there's no such entry.
+    pub fn unpark(&mut self, request_id: u64) -> bool {
+        self.parked.extract_if(.., |parked| parked.request_id == request_id).count() > 0
+    }
+}
+
 impl EtcdServer {
+    /// Returns the writes that are waiting for their entry to be applied, by request ID.
+    pub fn proposals(&self) -> &BTreeMap<u64, Proposal> {
+        &self.proposals.waiting
+    }
+
+    /// Returns the writes that are waiting for a leader.
+    pub fn parked(&self) -> &[Parked] {
+        &self.proposals.parked
+    }
+
     /// Proposes a request that goes through the log, or returns the reason why it's refused.
     pub(super) fn propose(
         &mut self,
@@ -40,36 +75,51 @@ impl EtcdServer {
         if committed > self.applied.reported.0 + MAX_GAP_BETWEEN_APPLY_AND_COMMIT {
             return Err(RpcError::TooManyRequests.into());
         }
-        let request_id = self.ids.next_id();
+        let request_id = cx.next_id();
         let data = codec::encode(request_id, request).ok_or(RpcError::NotCapable)?;
         validate::check_size(&data)?;
         let bytes = data.len() as u64;
         let entry = Parked { request_id, entry_type: EntryType::Normal, data };
-        self.submit(cx, to, entry, || match request.has_no_side_effect() {
+        let proposed = match request.has_no_side_effect() {
             true => trace::Read::ReadProposed { request_id, bytes }.into(),
             false => trace::Propose::Proposed { request_id, bytes }.into(),
-        })
+        };
+        self.submit(cx, to, entry, proposed)
+    }
+
+    /// Proposes a membership change (etcd `configure`).
+    pub(super) fn configure(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        change: ConfChange,
+    ) -> Result<(), Failure> {
+        let (request_id, kind, member) = (cx.next_id(), change.change_type, change.node_id);
+        let data = Bytes::from(encode(&ConfChange { id: request_id, ..change }));
+        let entry = Parked { request_id, entry_type: EntryType::ConfChange, data };
+        let proposed = trace::Membership::ConfChangeProposed { request_id, kind, member };
+        self.submit(cx, to, entry, proposed.into())
     }
 
     /// Passes an entry to raft, or keeps it until there's a leader. The answer comes when the entry is applied.
-    pub(super) fn submit(
+    fn submit(
         &mut self,
         cx: &mut Cx<'_>,
         to: ReplyTo,
         entry: Parked,
-        proposed: impl FnOnce() -> Trace,
+        proposed: Trace,
     ) -> Result<(), Failure> {
         let request_id = entry.request_id;
         // etcd's own limit only applies to writes; a configuration change waits until its client's deadline (`configure`)
         let most = (entry.entry_type == EntryType::Normal).then_some(self.request_timeout);
-        let waiter = self.wait(cx, to, most);
-        self.pending.proposals.insert(request_id, Proposal { waiter, index: 0 });
+        let waiter = cx.wait(to, most);
+        self.proposals.waiting.insert(request_id, Proposal { waiter, index: 0 });
         if self.node.raft.lead == NONE {
             cx.trace(|| trace::Propose::ProposalWaits { request_id });
-            self.pending.parked.push(entry);
+            self.proposals.park(entry);
             return Ok(());
         }
-        cx.trace(proposed);
+        cx.trace(|| proposed);
         self.hand_to_raft(cx, entry)
     }
 
@@ -80,14 +130,12 @@ impl EtcdServer {
                 // etcd never learns that raft has dropped a membership change (`node.ProposeConfChange`)
                 return Ok(());
             }
-            if let Some(proposal) = self.pending.proposals.remove(&request_id) {
-                proposal.waiter.end(cx);
-            }
+            self.proposals.end(cx, request_id);
             return Err(RpcError::ProposalDropped.into());
         }
         if self.is_leader() {
             let index = self.node.raft.raft_log.last_index();
-            if let Some(proposal) = self.pending.proposals.get_mut(&request_id) {
+            if let Some(proposal) = self.proposals.waiting.get_mut(&request_id) {
                 proposal.index = index;
             }
         }
@@ -96,23 +144,51 @@ impl EtcdServer {
 
     /// Proposes the entries that were waiting for a leader (etcd node.go: `propc` is nil without a leader).
     pub(super) fn propose_parked(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        for entry in std::mem::take(&mut self.pending.parked) {
-            if let Some(own) = self.pending.own.get(&entry.request_id).map(|proposal| proposal.own)
-            {
-                self.hand_own_to_raft(cx, entry, own)?;
+        for entry in std::mem::take(&mut self.proposals.parked) {
+            if let Some(own) = self.own_proposals().get(&entry.request_id) {
+                self.hand_own_to_raft(cx, entry, own.own)?;
                 continue;
             }
-            let Some(proposal) = self.pending.proposals.get(&entry.request_id) else { continue };
+            let Some(proposal) = self.proposals.waiting.get(&entry.request_id) else { continue };
             let (reply_to, request_id) = (proposal.waiter.reply_to, entry.request_id);
             let bytes = entry.data.len() as u64;
             cx.trace(|| trace::Propose::Proposed { request_id, bytes });
-            match self.hand_to_raft(cx, entry) {
-                Ok(()) => {}
-                Err(Failure::Refused(error)) => cx.answer(reply_to, Err(error)),
-                Err(Failure::Fatal(fatal)) => return Err(fatal),
+            if let Err(error) = refused(self.hand_to_raft(cx, entry))? {
+                cx.answer(reply_to, Err(error));
             }
         }
         Ok(())
+    }
+
+    /// Ends a client's wait for its entry. An entry that raft already has may still be applied, but no client gets the answer.
+    /// Returns `None` if the waiter isn't here.
+    pub(super) fn give_up_proposal(&mut self, cx: &mut Cx<'_>, end: GiveUp) -> Option<()> {
+        let left = self.proposals.waiting.extract_if(.., |_, p| end.is_for(&p.waiter)).next();
+        let (request_id, Proposal { waiter, .. }) = left?;
+        let (since, why) = (waiter.since, self.reason_of_timeout(cx, waiter.since));
+        let was_parked = self.proposals.unpark(request_id);
+        cx.trace(|| match (was_parked, end) {
+            (true, _) => trace::Propose::ProposalLeft { request_id },
+            (false, GiveUp::TimedOut(_)) => {
+                trace::Propose::RequestTimedOut { request_id, since, why }
+            }
+            (false, GiveUp::Cancelled(..)) => trace::Propose::ProposalForsaken { request_id },
+        });
+        end.end(cx, waiter, if was_parked { RpcError::DeadlineExceeded } else { why.error() });
+        Some(())
+    }
+
+    /// Returns the reason why a proposal made at `since` hasn't come back, as far as this member can tell. Either a leader failed
+    /// around that time, or the connection to the current leader was lost.
+    pub(super) fn reason_of_timeout(&self, cx: &Cx<'_>, since: Time) -> TimeoutReason {
+        let elections = self.request_timeout.since(REQUEST_BASE);
+        let about_then = |elected: &Time| since < *elected && *elected < since + elections;
+        if let Some(elected) = self.lead_elected.filter(about_then) {
+            return TimeoutReason::LeaderFailed { elected };
+        }
+        let (lead, cluster) = (self.node.raft.lead, &self.applied.cluster);
+        let connected = lead == NONE || self.membership.reaches_leader(cx, cluster, lead, since);
+        if connected { TimeoutReason::Unknown } else { TimeoutReason::ConnectionLost { lead } }
     }
 }
 

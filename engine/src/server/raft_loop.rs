@@ -4,11 +4,8 @@
 //! disk is still writing them, because sending them promises nothing. A follower mustn't answer before its disk has written the
 //! entries, because its answer is a promise that must survive a crash.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::input::{DiskError, Effect, Fatal};
-use super::token::{DiskToken, Write};
-use super::{Failpoint, trace};
+use super::{Cx, DiskError, DiskToken, Effect, EtcdServer, Failpoint, Fatal};
+use super::{LeaseKeepAliveRequest, Request, RpcError, Write, trace};
 use crate::base::{NONE, Time};
 use crate::raft::Ready;
 use crate::raft::message::{Entry, Message};
@@ -42,7 +39,11 @@ impl EtcdServer {
         let leader_changed =
             ready.soft_state.as_ref().is_some_and(|state| state.lead != self.known_leader);
         for state in std::mem::take(&mut ready.read_states) {
-            self.read_index_known(cx, state.index, &state.context)?;
+            let applied = self.applied.index;
+            if let Some(expired) = self.reads.index_known(cx, &self.node, &state, applied) {
+                self.revoke(cx, expired)?;
+                self.serve_confirmed(cx)?;
+            }
         }
         if leader_changed {
             self.leader_changed(cx)?;
@@ -61,7 +62,7 @@ impl EtcdServer {
                 cx.trace(|| trace::Fsync::SentBeforeFsync { messages });
             }
             cx.reach(Failpoint::RaftBeforeLeaderSend);
-            self.observe_heartbeats(cx, &messages);
+            self.contention.observe_heartbeats(cx, &messages);
             send(cx, std::mem::take(&mut messages));
         }
 
@@ -73,7 +74,7 @@ impl EtcdServer {
         cx.reach(Failpoint::RaftBeforeSave);
         let (state, traces) = (ready.hard_state.as_ref(), &mut cx.out.traces);
         let full = self.wal.save(state, &ready.entries, durable_first, &mut ops, traces);
-        let token = self.next_token(Write::Log);
+        let token = cx.next_token(Write::Log);
         if !ops.is_empty() {
             cx.effect(Effect::Disk(token, ops));
         }
@@ -101,20 +102,15 @@ impl EtcdServer {
     /// Handles a finished disk write.
     pub(super) fn disk_done(&mut self, cx: &mut Cx<'_>, token: DiskToken) -> Result<(), Fatal> {
         match token.what {
-            Write::Log => self.log_written(cx, token),
-            Write::SnapshotFile => {
-                self.snapshot_file_written(cx);
-                Ok(())
-            }
-            Write::SnapshotRecord => self.snapshot_saved(cx),
-            Write::ReceivedDatabase => self.snapshot_stored(cx, token),
-            Write::Batch => {
-                self.batch_written(cx, token);
-                Ok(())
-            }
-            Write::NewDatabase => self.defrag_written(cx, token),
-            Write::Names => Ok(()),
+            Write::Log => self.log_written(cx, token)?,
+            Write::SnapshotFile => self.snapshot_file_written(cx),
+            Write::SnapshotRecord => self.snapshot_saved(cx)?,
+            Write::ReceivedDatabase => self.snapshot_stored(cx, token)?,
+            Write::Batch => self.batch_written(cx, token),
+            Write::NewDatabase => self.defrag_written(cx, token)?,
+            Write::Names => {}
         }
+        Ok(())
     }
 
     /// Continues with everything that had to wait until the log was on the disk.
@@ -208,14 +204,20 @@ impl EtcdServer {
         if lead == self.id {
             self.lead_elected = Some(cx.now);
         } else {
-            self.demote_lessor(cx);
+            for (id, to) in self.leases.demote(cx, &mut self.applied.lessor) {
+                let renewal = LeaseKeepAliveRequest { id, require_leader: false };
+                self.forwards.forward(cx, lead, to, Request::LeaseKeepAlive(renewal));
+            }
         }
         cx.trace(|| trace::Leader::LeaderChanged { id, before, lead, term });
         // while there's no leader, the reads keep waiting
         if lead != NONE {
-            self.fail_reads_leader_changed(cx)?;
+            self.reads.fail_round(cx, &mut self.node, RpcError::LeaderChanged)?;
         }
-        self.leader_changed_for_forwards(cx)?;
+        for (_, waited) in self.forwards.leader_changed(cx, lead) {
+            let (to, request) = waited.end(cx);
+            self.request(cx, to, request)?;
+        }
         if lead != NONE {
             self.propose_parked(cx)?;
         }
@@ -237,7 +239,7 @@ impl EtcdServer {
             }
             self.apply_entry(cx, entry)?;
             (self.applied.index, self.applied.term) = (entry.index, entry.term);
-            self.applied.reported = (entry.index, entry.term);
+            (self.applied.reported, cx.reported_term) = ((entry.index, entry.term), entry.term);
         }
         if !entries.is_empty() {
             self.serve_confirmed(cx)?;

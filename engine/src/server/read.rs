@@ -5,18 +5,13 @@
 //! round serves all reads that arrived before the round began. Later reads wait for the next round, because another write may
 //! have been acknowledged in between.
 
-use super::apply::Reasons;
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::failure::{Failure, fault, refused};
-use super::input::{Effect, Fatal, ReplyTo};
-use super::pending::Waiter;
-use super::token::{Timer, TimerToken};
-use super::trace;
-use super::{RangeRequest, ReadMode, Request, RpcError};
-use crate::base::{Index, Peer, Time};
+use super::failure::fault;
+use super::timeouts::GiveUp;
+use super::{Cx, Fatal, ReplyTo, Request, RpcError, Timer, TimerToken, Waiter, trace};
+use crate::base::{Index, Time};
 use crate::lease::LeaseId;
 use crate::raft::message::{context_bytes, context_of};
+use crate::raft::{RawNode, ReadState, Role};
 
 /// A read that hasn't been answered yet.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -33,36 +28,49 @@ pub struct ReadRound {
     pub context: u64,
     pub reads: Vec<PendingRead>,
     /// Expired leases that this member revokes if the answer shows that it still leads.
-    pub expired: Vec<LeaseId>,
+    expired: Vec<LeaseId>,
     /// When this timer expires, the member asks again.
-    pub retry: TimerToken,
+    retry: TimerToken,
     /// When this timer expires, the round fails with all its reads (etcd's `errorTimer` in `requestCurrentIndex`).
-    pub end: TimerToken,
+    end: TimerToken,
 }
 
 /// All linearizable reads at one member.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct ReadQueue {
+pub struct Reads {
     /// Reads that are waiting for the next round.
-    pub queued: Vec<PendingRead>,
-    /// Expired leases that are waiting for the next round ([`ReadRound::expired`]).
-    pub expired: Vec<LeaseId>,
+    queued: Vec<PendingRead>,
+    /// Expired leases that are waiting for the next round.
+    expired: Vec<LeaseId>,
     /// The current round, which is waiting for the leader's answer.
-    pub round: Option<ReadRound>,
+    round: Option<ReadRound>,
     /// Reads that know their index and are waiting until it's applied.
-    pub confirmed: Vec<(Index, PendingRead)>,
+    confirmed: Vec<(Index, PendingRead)>,
     /// The index that must be applied before the next round begins. Like etcd, one loop asks, waits, answers and then asks again.
-    pub applying: Option<Index>,
+    applying: Option<Index>,
 }
 
-impl ReadRound {
-    fn stop_timers(&self, cx: &mut Cx<'_>) {
-        cx.effect(Effect::StopTimer(self.retry));
-        cx.effect(Effect::StopTimer(self.end));
+impl Reads {
+    /// Returns the reads that are waiting for the next round.
+    pub fn queued(&self) -> &[PendingRead] {
+        &self.queued
     }
-}
 
-impl ReadQueue {
+    /// Returns the round that is waiting for the leader's answer.
+    pub fn round(&self) -> Option<&ReadRound> {
+        self.round.as_ref()
+    }
+
+    /// Returns the reads that are waiting until their index is applied.
+    pub fn confirmed(&self) -> &[(Index, PendingRead)] {
+        &self.confirmed
+    }
+
+    /// Returns the index that must be applied before the next round begins.
+    pub fn applying(&self) -> Option<Index> {
+        self.applying
+    }
+
     /// Returns true if this lease is revoked as soon as the member knows that it still leads.
     pub fn will_revoke(&self, id: LeaseId) -> bool {
         let asked = self.round.as_ref().map_or(&[][..], |round| &round.expired);
@@ -70,216 +78,158 @@ impl ReadQueue {
     }
 
     /// Returns true if the loop is waiting for the leader's answer or for an index to be applied.
-    pub(super) fn is_busy(&self) -> bool {
+    fn is_busy(&self) -> bool {
         self.round.is_some() || self.applying.is_some()
     }
 
-    /// Removes and returns the first read that is no longer waiting.
-    pub(super) fn take(&mut self, is_over: impl Fn(&Waiter) -> bool) -> Option<PendingRead> {
-        let is_late = |read: &mut PendingRead| is_over(&read.waiter);
-        let asked = self.round.as_mut().map(|round| &mut round.reads);
-        for reads in [Some(&mut self.queued), asked].into_iter().flatten() {
-            if let Some(read) = reads.extract_if(.., is_late).next() {
-                return Some(read);
-            }
-        }
-        let confirmed = self.confirmed.extract_if(.., |(_, read)| is_late(read)).next();
-        confirmed.map(|(_, read)| read)
-    }
-}
-
-impl EtcdServer {
-    /// Handles a read. A serializable read is answered at once from this member's current state.
-    pub(super) fn read(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        request: RangeRequest,
-    ) -> Result<(), Failure> {
-        let (serializable, request) = (request.serializable, Request::Range(request));
-        if serializable {
-            return Ok(self.serve_read(cx, to, &request, 0, false)?);
-        }
-        match (self.read_mode, to.caller) {
-            // Another member thought that this one was the leader, but it no longer is.
-            (_, Peer::Member(_)) if !self.is_leader() => Err(RpcError::LeaderChanged.into()),
-            (ReadMode::Log, _) => self.propose(cx, to, &request),
-            (ReadMode::Forward, Peer::Client(_)) if !self.is_leader() => {
-                self.forward(cx, to, request);
-                Ok(())
-            }
-            (ReadMode::Forward | ReadMode::ReadIndex | ReadMode::Lease, _) => {
-                Ok(self.queue_read(cx, to, request)?)
-            }
-        }
-    }
-
     /// Queues a request until a read index is known.
-    pub(super) fn queue_read(
+    pub(super) fn queue(
         &mut self,
         cx: &mut Cx<'_>,
+        node: &mut RawNode,
         to: ReplyTo,
         request: Request,
     ) -> Result<(), Fatal> {
-        let waiter = self.wait(cx, to, None);
-        self.pending.reads.queued.push(PendingRead { waiter, request });
-        let reads = &self.pending.reads;
-        if reads.is_busy() {
-            let asking = reads.round.as_ref().map_or(0, |round| round.reads.len());
-            let behind = (asking + reads.confirmed.len()) as u64;
+        self.queued.push(PendingRead { waiter: cx.wait(to, None), request });
+        if self.is_busy() {
+            let asking = self.round.as_ref().map_or(0, |round| round.reads.len());
+            let behind = (asking + self.confirmed.len()) as u64;
             cx.trace(|| trace::Read::ReadQueued { behind });
         }
-        self.begin_read_round(cx)
+        self.begin_round(cx, node)
     }
 
-    /// Begins the next round, unless one is under way or no read is waiting. A round continues even if all its reads have given
-    /// up.
-    pub(super) fn begin_read_round(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let waiting = &mut self.pending.reads;
-        if waiting.is_busy() || waiting.queued.is_empty() && waiting.expired.is_empty() {
-            return Ok(());
-        }
-        let reads = std::mem::take(&mut waiting.queued);
-        let expired = std::mem::take(&mut waiting.expired);
-        let context = self.ids.next_id();
-        cx.trace(|| trace::Read::ReadIndexAsked { context, reads: reads.len() as u64 });
-        let retry = self.set_timer(cx, Timer::RetryReadIndex, READ_INDEX_RETRY);
-        let end = self.set_timer(cx, Timer::EndReadIndex, self.request_timeout);
-        self.pending.reads.round = Some(ReadRound { context, reads, expired, retry, end });
-        self.ask_read_index(context)
+    /// Keeps expired leases until a round shows that this member still leads (etcd `ensureLeadership`).
+    pub(super) fn ensure_leadership(
+        &mut self,
+        cx: &mut Cx<'_>,
+        node: &mut RawNode,
+        expired: Vec<LeaseId>,
+    ) -> Result<(), Fatal> {
+        cx.trace(|| trace::Read::LeadershipAsked { leases: expired.len() as u64 });
+        self.expired.extend(expired);
+        self.begin_round(cx, node)
     }
 
-    /// Asks the leader for its commit index. Without a leader, raft drops the request and traces that. The retry timer asks
-    /// again.
-    fn ask_read_index(&mut self, context: u64) -> Result<(), Fatal> {
-        fault(self.node.read_index(context_bytes(context)))
-    }
-
-    /// Handles an index that raft has confirmed.
-    pub(super) fn read_index_known(
+    /// Keeps a request until the entry at `index` is applied (etcd `waitAppliedIndex`).
+    pub(super) fn wait_for(
         &mut self,
         cx: &mut Cx<'_>,
         index: Index,
-        context: &[u8],
-    ) -> Result<(), Fatal> {
-        let mine = |round: &mut ReadRound| context_of(context) == Some(round.context);
-        let Some(round) = self.pending.reads.round.take_if(mine) else {
-            return Ok(()); // the answer to an earlier attempt: etcd ignores it as out of date
-        };
-        round.stop_timers(cx);
-        let (context, applied) = (round.context, self.applied.index);
-        cx.trace(|| trace::Read::ReadIndexKnown { context, index, applied });
-        self.pending.reads.applying = Some(index);
-        self.pending.reads.confirmed.extend(round.reads.into_iter().map(|read| (index, read)));
-        self.revoke_if_leader(cx, round.expired)?;
-        self.serve_confirmed(cx)
-    }
-
-    /// Answers the reads whose index is applied, then begins a round for the reads that have arrived since.
-    pub(super) fn serve_confirmed(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let applied = self.applied.index;
-        self.pending.reads.applying.take_if(|index| *index <= applied);
-        let confirmed = &mut self.pending.reads.confirmed;
-        let ready: Vec<_> = confirmed.extract_if(.., |(index, _)| *index <= applied).collect();
-        for (index, read) in ready {
-            let to = read.waiter.end(cx);
-            self.serve_read(cx, to, &read.request, index, true)?;
-        }
-        self.begin_read_round(cx)
-    }
-
-    /// Answers a request once this member has applied everything that it knows to be committed (etcd `waitAppliedIndex`).
-    pub(super) fn when_applied(
-        &mut self,
-        cx: &mut Cx<'_>,
         to: ReplyTo,
         request: Request,
-    ) -> Result<(), Fatal> {
-        let committed = self.node.raft.raft_log.committed;
-        if committed <= self.applied.index {
-            return self.serve_read(cx, to, &request, committed, true);
-        }
-        let waiter = self.wait(cx, to, Some(APPLY_TIMEOUT));
-        self.pending.reads.confirmed.push((committed, PendingRead { waiter, request }));
-        Ok(())
+    ) {
+        let waiter = cx.wait(to, Some(APPLY_TIMEOUT));
+        self.confirmed.push((index, PendingRead { waiter, request }));
     }
 
-    pub(super) fn serve_read(
+    /// Begins the next round, unless one is under way or no read is waiting. A round continues even if all its reads have given
+    /// up. Without a leader, raft drops the question and traces that. The retry timer asks again.
+    pub(super) fn begin_round(&mut self, cx: &mut Cx<'_>, node: &mut RawNode) -> Result<(), Fatal> {
+        if self.is_busy() || self.queued.is_empty() && self.expired.is_empty() {
+            return Ok(());
+        }
+        let reads = std::mem::take(&mut self.queued);
+        let expired = std::mem::take(&mut self.expired);
+        let context = cx.next_id();
+        cx.trace(|| trace::Read::ReadIndexAsked { context, reads: reads.len() as u64 });
+        let retry = cx.set_timer(Timer::RetryReadIndex, READ_INDEX_RETRY);
+        let end = cx.set_timer(Timer::EndReadIndex, cx.request_timeout);
+        self.round = Some(ReadRound { context, reads, expired, retry, end });
+        fault(node.read_index(context_bytes(context)))
+    }
+
+    /// Asks the leader again, because the answer may have been lost.
+    pub(super) fn retry(&mut self, cx: &mut Cx<'_>, node: &mut RawNode) -> Result<(), Fatal> {
+        let Some(round) = &mut self.round else { return Ok(()) };
+        cx.trace(|| trace::Read::ReadIndexRetried { context: round.context });
+        round.retry = cx.set_timer(Timer::RetryReadIndex, READ_INDEX_RETRY);
+        fault(node.read_index(context_bytes(round.context)))
+    }
+
+    /// Ends the round with an index that raft has confirmed, and returns the expired leases that this member may now revoke.
+    /// Returns `None` for the answer to an earlier round, which etcd ignores as out of date.
+    pub(super) fn index_known(
         &mut self,
         cx: &mut Cx<'_>,
-        to: ReplyTo,
-        request: &Request,
-        needed: Index,
-        linearizable: bool,
+        node: &RawNode,
+        state: &ReadState,
+        applied: Index,
+    ) -> Option<Vec<LeaseId>> {
+        let round =
+            self.round.take_if(|round| context_of(&state.context) == Some(round.context))?;
+        round.stop_timers(cx);
+        let (context, index) = (round.context, state.index);
+        cx.trace(|| trace::Read::ReadIndexKnown { context, index, applied });
+        self.applying = Some(index);
+        self.confirmed.extend(round.reads.into_iter().map(|read| (index, read)));
+        if node.raft.role != Role::Leader {
+            ignore_expired(cx, node, &round.expired, None);
+            return Some(Vec::new());
+        }
+        Some(round.expired)
+    }
+
+    /// Removes and returns the reads whose index is applied.
+    pub(super) fn take_applied(&mut self, applied: Index) -> Vec<(Index, PendingRead)> {
+        self.applying.take_if(|index| *index <= applied);
+        self.confirmed.extract_if(.., |(index, _)| *index <= applied).collect()
+    }
+
+    /// Fails the round with all its reads, because it has timed out or because the leader has changed.
+    pub(super) fn fail_round(
+        &mut self,
+        cx: &mut Cx<'_>,
+        node: &mut RawNode,
+        error: RpcError,
     ) -> Result<(), Fatal> {
-        if let Request::LeaseKeepAlive(_) | Request::LeaseTimeToLive(_) = request {
-            return self.answer_of_lease(cx, to, request);
-        }
-        if let Request::MemberPromote(promote) = request {
-            let done = self.member_promote(cx, to, request, promote.id);
-            return self.settle(cx, to, done);
-        }
-        let is_of_members = matches!(request, Request::MemberList(_));
-        if self.defrag.is_under_way() && !is_of_members {
-            self.hold_read(cx, to, request, (needed, linearizable));
-            return Ok(());
-        }
-        let applied = self.applied.index;
-        cx.trace(|| trace::Read::ReadServed { applied, needed, linearizable });
-        if is_of_members {
-            let response = self.members_response();
-            self.reply(cx, to, Ok(response));
-            return Ok(());
-        }
-        let mut reasons = Reasons::new(cx.out.traces.on);
-        let done = self.applied.read(request, &mut reasons);
-        reasons.give(&mut cx.out.traces);
-        self.reply(cx, to, refused(done)?);
-        Ok(())
-    }
-
-    /// Fails the reads that are waiting for the old leader's answer, because the leader has changed.
-    pub(super) fn fail_reads_leader_changed(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let Some(round) = self.pending.reads.round.take() else { return Ok(()) };
-        cx.trace(|| trace::Read::ReadFailedLeaderChanged { reads: round.reads.len() as u64 });
-        self.fail_round(cx, round, &RpcError::LeaderChanged)
-    }
-
-    /// Fails a round that has waited too long.
-    pub(super) fn end_read_round(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let Some(round) = self.pending.reads.round.take() else { return Ok(()) };
+        let Some(round) = self.round.take() else { return Ok(()) };
         let (context, reads) = (round.context, round.reads.len() as u64);
-        let timeout = self.request_timeout;
-        cx.trace(|| trace::Read::ReadIndexTimedOut { context, reads, timeout });
-        self.fail_round(cx, round, &RpcError::Timeout)
-    }
-
-    fn fail_round(
-        &mut self,
-        cx: &mut Cx<'_>,
-        round: ReadRound,
-        error: &RpcError,
-    ) -> Result<(), Fatal> {
+        let (timed_out, timeout) = (error == RpcError::Timeout, cx.request_timeout);
+        cx.trace(|| match timed_out {
+            true => trace::Read::ReadIndexTimedOut { context, reads, timeout },
+            false => trace::Read::ReadFailedLeaderChanged { reads },
+        });
         round.stop_timers(cx);
         for read in round.reads {
             let to = read.waiter.end(cx);
             cx.answer(to, Err(error.clone()));
         }
-        self.ignore_expired(cx, &round.expired, Some(error));
-        self.begin_read_round(cx)
+        // etcd gives up on the leases at the same moment as the round, but their own deadline began first
+        let error = if timed_out { RpcError::DeadlineExceeded } else { error };
+        ignore_expired(cx, node, &round.expired, Some(error));
+        self.begin_round(cx, node)
     }
 
-    /// Asks the leader again, because the answer may have been lost.
-    pub(super) fn retry_read_index(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let Some(context) = self.pending.reads.round.as_ref().map(|round| round.context) else {
-            return Ok(());
+    /// Ends the wait of a read. Returns `None` if the waiter isn't here.
+    pub(super) fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
+        let is_it = |read: &mut PendingRead| why.is_for(&read.waiter);
+        let PendingRead { waiter, request } = (self.queued.extract_if(.., is_it).next())
+            .or_else(|| self.round.as_mut()?.reads.extract_if(.., is_it).next())
+            .or_else(|| Some(self.confirmed.extract_if(.., |(_, read)| is_it(read)).next()?.1))?;
+        let waited = cx.now.since(waiter.since);
+        cx.trace(|| trace::Read::ReadLeft { waited });
+        let error = match request.is_for_leader() {
+            true => RpcError::TimeoutWaitAppliedIndex,
+            false => RpcError::DeadlineExceeded,
         };
-        cx.trace(|| trace::Read::ReadIndexRetried { context });
-        let again = self.set_timer(cx, Timer::RetryReadIndex, READ_INDEX_RETRY);
-        if let Some(round) = &mut self.pending.reads.round {
-            round.retry = again;
-        }
-        self.ask_read_index(context)
+        why.end(cx, waiter, error);
+        Some(())
+    }
+}
+
+impl ReadRound {
+    fn stop_timers(&self, cx: &mut Cx<'_>) {
+        cx.stop_timer(Some(self.retry));
+        cx.stop_timer(Some(self.end));
+    }
+}
+
+/// Leaves expired leases to the leader, because this member can't confirm that it still leads.
+fn ignore_expired(cx: &mut Cx<'_>, node: &RawNode, expired: &[LeaseId], error: Option<RpcError>) {
+    if !expired.is_empty() {
+        let (leases, lead) = (expired.len() as u64, node.raft.lead);
+        cx.trace(|| trace::Read::RevokeIgnored { leases, lead, error });
     }
 }
 

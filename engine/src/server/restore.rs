@@ -9,8 +9,8 @@ use crate::base::message::encode;
 use crate::base::order::sort_by_key;
 use crate::base::{Bytes, DiskOp, NodeId, Sink, Term};
 use crate::mvcc::Revision;
+use crate::raft::ConfChangeType;
 use crate::raft::message::{ConfState, Entry, EntryType, HardState, Snapshot, SnapshotMetadata};
-use crate::raft::{ConfChange, ConfChangeType};
 use crate::wal::{Metadata, Trace, Wal};
 use crate::{snap, wal};
 use std::collections::BTreeMap;
@@ -112,10 +112,7 @@ fn snapshot(members: &[Member], index: u64) -> Snapshot {
 }
 
 fn joins(index: u64, member: &Member) -> Entry {
-    let context = Bytes::from(member.change_json().as_str());
-    let change =
-        ConfChange { id: 0, change_type: ConfChangeType::AddNode, node_id: member.id, context };
-    let data = Bytes::from(encode(&change));
+    let data = Bytes::from(encode(&member.conf_change(ConfChangeType::AddNode)));
     Entry { term: TERM, index, entry_type: EntryType::ConfChange, data }
 }
 

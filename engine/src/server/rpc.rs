@@ -262,6 +262,12 @@ impl Request {
         matches!(self, Request::Range(_))
     }
 
+    /// Returns true if only the leader can answer. Other members ask every new leader until the answer is final.
+    pub(super) fn is_for_leader(&self) -> bool {
+        use Request::*;
+        matches!(self, LeaseKeepAlive(_) | LeaseTimeToLive(_) | MemberPromote(_))
+    }
+
     /// Returns true if the responses come on a stream, which stays open until one side ends it.
     pub fn is_stream(&self) -> bool {
         matches!(self, Request::Watch(_) | Request::LeaseKeepAlive(_))

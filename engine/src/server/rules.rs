@@ -96,7 +96,11 @@ impl Default for Rules {
 impl Rules {
     /// Switches one rule on or off.
     pub fn set(&mut self, rule: Rule, on: bool) {
-        *match rule {
+        *self.switch(rule) = on;
+    }
+
+    fn switch(&mut self, rule: Rule) -> &mut bool {
+        match rule {
             Rule::PreVote => &mut self.pre_vote,
             Rule::CheckQuorum => &mut self.check_quorum,
             Rule::VoteLease => &mut self.vote_lease,
@@ -106,22 +110,13 @@ impl Rules {
             Rule::LeaseFullTtl => &mut self.lease_full_ttl,
             Rule::WatchCatchUp => &mut self.watch_catch_up,
             Rule::LockFencing => &mut self.lock_fencing,
-        } = on;
+        }
     }
 
     /// Returns true if a rule is on.
     pub fn is_on(&self, rule: Rule) -> bool {
-        match rule {
-            Rule::PreVote => self.pre_vote,
-            Rule::CheckQuorum => self.check_quorum,
-            Rule::VoteLease => self.vote_lease,
-            Rule::CommitCurrentTerm => self.commit_current_term,
-            Rule::PersistBeforeAnswer => self.persist_before_answer,
-            Rule::ReadIndex => self.read_index,
-            Rule::LeaseFullTtl => self.lease_full_ttl,
-            Rule::WatchCatchUp => self.watch_catch_up,
-            Rule::LockFencing => self.lock_fencing,
-        }
+        let mut rules = *self;
+        *rules.switch(rule)
     }
 
     /// Returns the rules that are off.

@@ -5,22 +5,14 @@
 //! its data is never older than its start. These entries are in the log just as in etcd's: after three members have started, the
 //! log has 8 entries.
 
-use super::address::client_url;
-use super::codec;
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
 use super::failure::taken;
-use super::input::{Fatal, ReplyTo};
-use super::pending::Waiter;
-use super::propose::Parked;
-use super::token::{Timer, TimerToken};
-use super::trace;
-use super::v2_request::{MemberAttributes, V2Put, V2Request};
-use super::version::ClusterVersion;
-use super::{CompactionRequest, LeaseRevokeRequest, Request, RpcError};
-use crate::base::{Bytes, Index, NONE, Peer, Time};
+use super::timeouts::GiveUp;
+use super::{ClusterVersion, Cx, EtcdServer, Fatal, MemberAttributes, Parked, ReplyTo, Request};
+use super::{RpcError, Timer, TimerToken, V2Put, V2Request, Waiter, client_url, codec, trace};
+use crate::base::{Bytes, Index, NONE, Time};
 use crate::lease::LeaseId;
 use crate::raft::EntryType;
+use std::collections::BTreeMap;
 
 /// The content of a server's own proposal.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -43,66 +35,102 @@ pub enum ServerRequest {
 pub struct ServerProposal {
     pub own: ServerRequest,
     pub since: Time,
-    pub(super) timer: TimerToken,
+    timer: TimerToken,
 }
 
-/// A request that arrived before this process had published its name.
-#[derive(Clone, PartialEq, Hash, Debug)]
-pub struct EarlyRequest {
-    pub waiter: Waiter,
-    pub request: Request,
+/// The server's own proposals that haven't been applied yet, and the clients that are waiting for the first of them.
+#[derive(Clone, Default, Hash, Debug)]
+pub(super) struct ServerProposals {
+    /// The proposals by request ID.
+    waiting: BTreeMap<u64, ServerProposal>,
+    /// Requests that arrived before this process had published its name.
+    early: Vec<(Waiter, Request)>,
+}
+
+impl ServerProposals {
+    /// Removes a proposal, stops its timer and returns it.
+    pub fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ServerProposal> {
+        self.waiting.remove(&request_id).inspect(|own| cx.stop_timer(Some(own.timer)))
+    }
+
+    /// Keeps a request until this process serves clients.
+    pub fn keep_early(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: Request) {
+        cx.trace(|| trace::Publish::NotReadyToServe);
+        self.early.push((cx.wait(to, None), request));
+    }
+
+    /// Drops an early request. Etcd's listener hasn't accepted its connection yet, so there's no one to answer. Returns `None` if
+    /// the waiter isn't here.
+    pub fn give_up_early(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
+        let (waiter, _) = self.early.extract_if(.., |(waiter, _)| why.is_for(waiter)).next()?;
+        if let GiveUp::Cancelled(..) = why {
+            waiter.end(cx);
+        }
+        Some(())
+    }
 }
 
 impl EtcdServer {
     /// Returns true if this process serves clients.
     pub fn is_ready(&self) -> bool {
-        self.ready
+        self.membership.is_published()
+    }
+
+    /// Returns the server's own proposals, by request ID.
+    pub fn own_proposals(&self) -> &BTreeMap<u64, ServerProposal> {
+        &self.own.waiting
+    }
+
+    /// Pretends that this member has just proposed to revoke a lease.
+    #[cfg(test)]
+    pub(crate) fn pretend_to_revoke(&mut self, id: LeaseId, since: Time) {
+        let timer = TimerToken { number: 0, what: Timer::EndOwn(0) };
+        self.own.waiting.insert(7, ServerProposal { own: ServerRequest::Revoke(id), since, timer });
     }
 
     /// Publishes this member's name and client addresses.
     pub(super) fn publish(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.propose_own(cx, ServerRequest::Publish)
+        let (name, client_urls) = (self.machine.to_string(), vec![client_url(self.machine)]);
+        let attributes = MemberAttributes { member: self.id, name, client_urls };
+        self.propose_v2(cx, ServerRequest::Publish, V2Put::Attributes(attributes))
     }
 
-    /// Proposes a request of the server's own, or keeps it until there's a leader.
-    pub(super) fn propose_own(&mut self, cx: &mut Cx<'_>, own: ServerRequest) -> Result<(), Fatal> {
-        let request_id = self.ids.next_id();
-        let put = match own {
-            ServerRequest::Publish => V2Put::Attributes(MemberAttributes {
-                member: self.id,
-                name: self.machine.to_string(),
-                client_urls: vec![client_url(self.machine)],
-            }),
-            ServerRequest::Version(version) => V2Put::Version(version),
-            ServerRequest::Revoke(id) => {
-                let revoke = Request::LeaseRevoke(LeaseRevokeRequest { id });
-                return self.submit_own(cx, own, request_id, codec::encode(request_id, &revoke));
-            }
-            ServerRequest::Compact { revision } => {
-                let compact = Request::Compact(CompactionRequest { revision, physical: false });
-                return self.submit_own(cx, own, request_id, codec::encode(request_id, &compact));
-            }
-            ServerRequest::Checkpoint { .. } => return Ok(()),
-        };
-        let data = V2Request { id: request_id, put }.encode();
-        self.submit_own(cx, own, request_id, Some(data))
+    /// Proposes a request to the old store on the server's own account.
+    pub(super) fn propose_v2(
+        &mut self,
+        cx: &mut Cx<'_>,
+        own: ServerRequest,
+        put: V2Put,
+    ) -> Result<(), Fatal> {
+        let id = cx.next_id();
+        self.submit_own(cx, own, id, V2Request { id, put }.encode())
     }
 
-    /// Does the same with the encoded request.
-    pub(super) fn submit_own(
+    /// Proposes a request on the server's own account.
+    pub(super) fn propose_own(
+        &mut self,
+        cx: &mut Cx<'_>,
+        own: ServerRequest,
+        request: &Request,
+    ) -> Result<(), Fatal> {
+        let id = cx.next_id();
+        codec::encode(id, request).map_or(Ok(()), |data| self.submit_own(cx, own, id, data))
+    }
+
+    /// Passes an entry to raft, or keeps it until there's a leader.
+    fn submit_own(
         &mut self,
         cx: &mut Cx<'_>,
         own: ServerRequest,
         request_id: u64,
-        data: Option<Bytes>,
+        data: Bytes,
     ) -> Result<(), Fatal> {
-        let Some(data) = data else { return Ok(()) };
-        let timer = self.set_timer(cx, Timer::EndOwn(request_id), self.request_timeout);
-        self.pending.own.insert(request_id, ServerProposal { own, since: cx.now, timer });
+        let timer = cx.set_timer(Timer::EndOwn(request_id), self.request_timeout);
+        self.own.waiting.insert(request_id, ServerProposal { own, since: cx.now, timer });
         let entry = Parked { request_id, entry_type: EntryType::Normal, data };
         if self.node.raft.lead == NONE {
             cx.trace(|| trace::Publish::OwnWaits { request_id, own });
-            self.pending.parked.push(entry);
+            self.proposals.park(entry);
             return Ok(());
         }
         self.hand_own_to_raft(cx, entry, own)
@@ -117,37 +145,33 @@ impl EtcdServer {
         let request_id = entry.request_id;
         cx.trace(|| trace::Publish::OwnProposed { request_id, own });
         let is_taken = taken(self.node.propose_entry(entry.entry_type, entry.data))?;
-        match own {
-            // etcd ignores raft's answer to these two and waits until they time out
-            ServerRequest::Publish | ServerRequest::Version(_) => Ok(()),
-            _ if is_taken => Ok(()),
-            _ => self.own_failed(cx, request_id, |_, _| RpcError::ProposalDropped),
+        // etcd ignores raft's answer to these two and waits until they time out
+        if is_taken || matches!(own, ServerRequest::Publish | ServerRequest::Version(_)) {
+            return Ok(());
         }
+        self.own_failed(cx, request_id, Some(RpcError::ProposalDropped))
     }
 
-    /// Gives up one of the server's own proposals. If it was to publish the member, the server tries again.
-    pub(super) fn own_timed_out(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Result<(), Fatal> {
-        self.pending.parked.retain(|parked| parked.request_id != request_id);
-        self.own_failed(cx, request_id, |server, since| server.reason_of_timeout(since).error())
-    }
-
-    /// Handles a failed proposal of the server's own. `error` gets the time of the proposal and returns the reason.
-    fn own_failed(
+    /// Gives up one of the server's own proposals. Without a `refusal`, it has timed out. If it was to publish the member, the
+    /// server tries again.
+    pub(super) fn own_failed(
         &mut self,
         cx: &mut Cx<'_>,
         request_id: u64,
-        error: impl FnOnce(&EtcdServer, Time) -> RpcError,
+        refusal: Option<RpcError>,
     ) -> Result<(), Fatal> {
-        let failed = self.pending.own.remove(&request_id);
-        let Some(ServerProposal { own, since, timer }) = failed else { return Ok(()) };
-        self.stop_timer(cx, timer);
-        let error = error(self, since);
+        self.proposals.unpark(request_id);
+        let failed = self.own.end(cx, request_id);
+        let Some(ServerProposal { own, since, .. }) = failed else { return Ok(()) };
+        let error = refusal.unwrap_or_else(|| self.reason_of_timeout(cx, since).error());
         let why = error.clone();
         cx.trace(|| trace::Publish::OwnTimedOut { request_id, own, since, error: why });
         match own {
             ServerRequest::Publish => self.publish(cx)?,
             ServerRequest::Compact { revision } => self.auto_compacted(cx, revision, None),
-            ServerRequest::Checkpoint { renewed: Some(id) } => self.renewal_failed(cx, id, error),
+            ServerRequest::Checkpoint { renewed: Some(id) } => {
+                self.leases.checkpoint_failed(cx, id, &error)
+            }
             ServerRequest::Version(_)
             | ServerRequest::Revoke(_)
             | ServerRequest::Checkpoint { renewed: None } => {}
@@ -167,47 +191,29 @@ impl EtcdServer {
                 cx.trace(|| trace::Publish::Published { index, member });
                 self.applied.cluster.set_attributes(member, name, client_urls);
             }
-            V2Put::Version(version) => self.apply_version(cx, index, version),
+            V2Put::Version(version) => {
+                let before = self.applied.cluster.version();
+                cx.trace(|| trace::Version::Set { index, before, version });
+                self.applied.cluster.set_version(version);
+            }
             V2Put::Other => {}
         }
-        let Some(ServerProposal { own, timer, .. }) = self.pending.own.remove(&request.id) else {
-            return Ok(());
-        };
-        self.stop_timer(cx, timer);
-        match own {
-            ServerRequest::Publish => self.serve(cx),
-            ServerRequest::Version(version) => {
-                cx.trace(|| trace::Version::Updated { version });
-                Ok(())
-            }
-            // these are normal requests and never arrive as this kind of entry
-            ServerRequest::Revoke(_)
-            | ServerRequest::Checkpoint { .. }
-            | ServerRequest::Compact { .. } => Ok(()),
+        let own = self.own.end(cx, request.id).map(|proposal| proposal.own);
+        if let Some(ServerRequest::Version(version)) = own {
+            cx.trace(|| trace::Version::Updated { version });
         }
+        if own == Some(ServerRequest::Publish) { self.serve(cx) } else { Ok(()) }
     }
 
     /// Starts to serve clients, beginning with the requests that arrived early.
     fn serve(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.ready = true;
-        let early = std::mem::take(&mut self.pending.early);
+        self.membership.published();
+        let early = std::mem::take(&mut self.own.early);
         cx.trace(|| trace::Publish::ReadyToServe { waiting: early.len() as u64 });
-        for EarlyRequest { waiter, request } in early {
+        for (waiter, request) in early {
             let to = waiter.end(cx);
             self.request(cx, to, request)?;
         }
         Ok(())
-    }
-
-    /// Returns true if a request must wait until clients are served. Etcd's listener is open from the start, but doesn't accept
-    /// client connections yet. Requests from members are answered at once.
-    pub(super) fn is_early(&self, to: ReplyTo) -> bool {
-        !self.ready && matches!(to.caller, Peer::Client(_))
-    }
-
-    pub(super) fn keep_early(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: Request) {
-        cx.trace(|| trace::Publish::NotReadyToServe);
-        let waiter = self.wait(cx, to, None);
-        self.pending.early.push(EarlyRequest { waiter, request });
     }
 }

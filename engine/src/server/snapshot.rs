@@ -15,7 +15,7 @@
 
 use super::cx::Cx;
 use super::etcd_server::EtcdServer;
-use super::input::{Effect, Fatal};
+use super::input::Fatal;
 use super::snapshot_transfer::Transfers;
 use super::token::Write;
 use super::{Failpoint, trace};
@@ -90,8 +90,7 @@ impl EtcdServer {
         let mut ops = Vec::new();
         put_file(&saving.path, std::mem::take(file), &mut ops);
         saving.step = SnapshotStage::Disk;
-        let token = self.next_token(Write::SnapshotFile);
-        cx.effect(Effect::Disk(token, ops));
+        cx.write(Write::SnapshotFile, ops);
     }
 
     /// Adds the snapshot's record to the log, because the `.snap` file is safe.
@@ -100,8 +99,7 @@ impl EtcdServer {
         cx.reach(Failpoint::RaftBeforeWalSaveSnapshot);
         let mut ops = Vec::new();
         self.wal.save_snapshot(&saving.record, &mut ops, &mut cx.out.traces);
-        let token = self.next_token(Write::SnapshotRecord);
-        cx.effect(Effect::Disk(token, ops));
+        cx.write(Write::SnapshotRecord, ops);
     }
 
     /// Completes a snapshot. Raft may now drop the entries that it covers.
@@ -142,8 +140,7 @@ impl EtcdServer {
             cx.trace(|| trace::Snapshot::Purged { path: path.clone() });
         }
         let ops = paths.into_iter().map(|path| DiskOp::Remove { path }).collect();
-        let token = self.next_token(Write::Names);
-        cx.effect(Effect::Disk(token, ops));
+        cx.write(Write::Names, ops);
     }
 
     /// Returns the configuration as of the last applied entry.

@@ -169,7 +169,7 @@ impl EtcdServer {
     /// Handles a leader's snapshot. Its database must be safe on the disk first.
     pub(super) fn receive_snapshot(&mut self, cx: &mut Cx<'_>, message: Box<Message>, db: Bytes) {
         let Some(snapshot) = &message.snapshot else { return };
-        let (index, token) = (snapshot.metadata.index, self.next_token(Write::ReceivedDatabase));
+        let (index, token) = (snapshot.metadata.index, cx.next_token(Write::ReceivedDatabase));
         let (from, bytes) = (message.from, db.len() as u64);
         cx.trace(|| trace::Snapshot::SnapshotReceiving { from, index, bytes });
         let temporary = format!("{}tmp{}", snap::DIR, token.number);
@@ -232,14 +232,12 @@ impl EtcdServer {
         let db = db.ok_or_else(|| failed(no_database()))?;
         let backend = Backend::open(&db).map_err(|error| failed(error.to_string()))?;
         let rename = DiskOp::Rename { from: snap::db_name(index), to: snap::DB.into() };
-        let token = self.next_token(Write::Names);
-        cx.effect(Effect::Disk(token, vec![rename]));
+        cx.write(Write::Names, vec![rename]);
         let mut reasons = Sink::new(cx.out.traces.on);
         self.applied.restore_store(backend, cx.clock, &mut reasons)?;
         cx.out.traces.give(&mut reasons);
         self.database_replaced(cx);
-        self.watches.watchable.restore();
-        self.catch_up_later(cx);
+        self.watches.restore(cx);
         self.compact_rows(cx);
         self.applied.cluster = cluster_of(snapshot)?;
         (self.applied.index, self.applied.term, self.snapshots.last) = (index, term, index);

@@ -247,49 +247,42 @@ impl Applier<'_> {
             let mut response = TxnResponse { succeeded: way.succeeded, ..Default::default() };
             for op in request.way(way.succeeded) {
                 if let RequestOp::Range(range) = op {
-                    response.responses.push(ResponseOp::Range(apply::range(
-                        read,
-                        range,
-                        &mut self.reasons.store,
-                    )?));
+                    let found = apply::range(read, range, &mut self.reasons.store)?;
+                    response.responses.push(ResponseOp::Range(found));
                 }
             }
             response.header.revision = read.revision();
             return Ok(response);
         }
-        let mut txn = self.store.write(&mut self.reasons.store);
-        let mut response = carry_out(&mut txn, request, &way)?;
-        response.header.revision = txn.read().revision();
-        let events = txn.end();
-        self.changed(events);
+        let mut response = self.write(|txn| carry_out(txn, request, &way))?;
+        response.header.revision = self.store.revision();
         Ok(response)
     }
 
-    /// Checks that every operation on the path can succeed (etcd `checkRequests`): first all puts, then all reads.
+    /// Checks that every operation on the path can succeed (etcd `checkRequests`).
     fn check(&self, request: &TxnRequest, way: &TxnPath) -> Result<(), Failure> {
         let mut ops = Vec::new();
         on_the_way(request, way, &mut ops);
-        if !request.is_read_only() {
-            for op in &ops {
-                if let RequestOp::Put(put) = op {
-                    self.check_put(put)?;
-                }
-            }
-        }
-        let (now, first) = (self.store.revision(), self.store.compact_revision());
+        let mut reads = Ok(());
         for op in ops {
-            match op {
-                RequestOp::Range(range) if range.revision == 0 => {}
-                RequestOp::Range(range) if range.revision > now => {
-                    return Err(RpcError::FutureRev.into());
-                }
-                RequestOp::Range(range) if range.revision < first => {
-                    return Err(RpcError::Compacted.into());
-                }
-                _ => {}
+            if let RequestOp::Put(put) = op
+                && (reads.is_ok() || self.release.checks_puts_first)
+            {
+                self.check_put(put)?;
+            } else if let RequestOp::Range(range) = op {
+                reads = reads.and(self.check_range(range));
             }
         }
-        Ok(())
+        Ok(reads?)
+    }
+
+    fn check_range(&self, range: &RangeRequest) -> Result<(), RpcError> {
+        match range.revision {
+            0 => Ok(()),
+            revision if revision > self.store.revision() => Err(RpcError::FutureRev),
+            revision if revision < self.store.compact_revision() => Err(RpcError::Compacted),
+            _ => Ok(()),
+        }
     }
 
     fn check_put(&self, put: &PutRequest) -> Result<(), Failure> {
@@ -300,10 +293,7 @@ impl Applier<'_> {
                 return Err(RpcError::KeyNotFound.into());
             }
         }
-        if put.lease != 0 && self.lessor.lookup(put.lease).is_none() {
-            return Err(RpcError::LeaseNotFound.into());
-        }
-        Ok(())
+        self.check_lease(put.lease)
     }
 }
 
@@ -311,17 +301,13 @@ impl Applier<'_> {
 fn on_the_way<'a>(request: &'a TxnRequest, way: &TxnPath, ops: &mut Vec<&'a RequestOp>) {
     let mut nested = way.nested.iter();
     for op in request.way(way.succeeded) {
-        match (op, op_txn(op).and_then(|_| nested.next())) {
-            (RequestOp::Txn(inner), Some(way)) => on_the_way(inner, way, ops),
-            _ => ops.push(op),
+        if let RequestOp::Txn(inner) = op
+            && let Some(way) = nested.next()
+        {
+            on_the_way(inner, way, ops);
+        } else {
+            ops.push(op);
         }
-    }
-}
-
-fn op_txn(op: &RequestOp) -> Option<&TxnRequest> {
-    match op {
-        RequestOp::Txn(txn) => Some(txn),
-        _ => None,
     }
 }
 
@@ -340,8 +326,12 @@ fn decide(
     let succeeded = failed.is_none();
     let compares = request.compare.len() as u64;
     decisions.push(|| trace::Apply::TxnDecided { compares, failed });
-    let nested = request.way(succeeded).iter().filter_map(op_txn);
-    let nested = nested.map(|txn| decide(read, txn, decisions)).collect::<Result<_, _>>()?;
+    let mut nested = Vec::new();
+    for op in request.way(succeeded) {
+        if let RequestOp::Txn(inner) = op {
+            nested.push(decide(read, inner, decisions)?);
+        }
+    }
     Ok(TxnPath { succeeded, nested })
 }
 
@@ -389,18 +379,16 @@ fn carry_out(
 
 impl Compare {
     fn holds(&self, kv: &KeyValue) -> bool {
-        let number = |of: Option<i64>, with: i64| with.cmp(&of.unwrap_or(0));
-        let operand = self.operand.as_ref();
-        let order = match (self.target, operand) {
-            (VERSION, Some(Operand::Version(n))) => number(Some(*n), kv.version),
-            (CREATE, Some(Operand::CreateRevision(n))) => number(Some(*n), kv.create_revision),
-            (MOD, Some(Operand::ModRevision(n))) => number(Some(*n), kv.mod_revision),
-            (LEASE, Some(Operand::Lease(n))) => number(Some(*n), kv.lease),
+        let order = match (self.target, &self.operand) {
+            (VERSION, Some(Operand::Version(n))) => kv.version.cmp(n),
+            (CREATE, Some(Operand::CreateRevision(n))) => kv.create_revision.cmp(n),
+            (MOD, Some(Operand::ModRevision(n))) => kv.mod_revision.cmp(n),
+            (LEASE, Some(Operand::Lease(n))) => kv.lease.cmp(n),
             (VALUE, Some(Operand::Value(value))) => kv.value.cmp(value),
-            (VERSION, _) => number(None, kv.version),
-            (CREATE, _) => number(None, kv.create_revision),
-            (MOD, _) => number(None, kv.mod_revision),
-            (LEASE, _) => number(None, kv.lease),
+            (VERSION, _) => kv.version.cmp(&0),
+            (CREATE, _) => kv.create_revision.cmp(&0),
+            (MOD, _) => kv.mod_revision.cmp(&0),
+            (LEASE, _) => kv.lease.cmp(&0),
             (VALUE, _) => kv.value.cmp(&Bytes::new()),
             _ => Ordering::Equal,
         };

@@ -1,12 +1,8 @@
 //! The maintenance that a server does by itself, and the loop that compacts old revisions, after `api/v3compactor/periodic.go`
 //! and `revision.go`. Every member runs the loop, but only the leader requests compactions.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::input::Fatal;
-use super::server_proposals::ServerRequest;
-use super::token::{Timer, TimerToken};
-use super::trace;
+use super::{CompactionRequest, Cx, EtcdServer, Fatal, Request, ServerRequest};
+use super::{Timer, TimerToken, trace};
 use crate::base::Time;
 use std::collections::VecDeque;
 
@@ -108,7 +104,7 @@ impl EtcdServer {
             let surplus = self.compactor.revisions.len().saturating_sub(kept);
             self.compactor.revisions.drain(..surplus);
         }
-        self.compactor.timer = Some(self.set_timer(cx, Timer::AutoCompact, interval));
+        self.compactor.timer = Some(cx.set_timer(Timer::AutoCompact, interval));
     }
 
     /// Requests a compaction if one is due and this member is the leader.
@@ -117,7 +113,10 @@ impl EtcdServer {
         let revision = self.applied.store.revision();
         let due = if self.is_leader() { self.compactor.due(cx.clock, revision) } else { None };
         match due {
-            Some(revision) => self.propose_own(cx, ServerRequest::Compact { revision })?,
+            Some(revision) => {
+                let request = Request::Compact(CompactionRequest { revision, physical: false });
+                self.propose_own(cx, ServerRequest::Compact { revision }, &request)?;
+            }
             None => self.auto_compact_later(cx),
         }
         Ok(())

@@ -94,7 +94,7 @@ impl V2Request {
                 (V2, Value::Bytes(request)) => return V2Request::decode(request),
                 (VERSION_SET, Value::Bytes(set)) => {
                     let version =
-                        text_in(set, 1).and_then(|text| ClusterVersion::from_semver(&text));
+                        texts_in(set, 1).first().and_then(|text| ClusterVersion::from_semver(text));
                     put = Some(version.map_or(V2Put::Other, V2Put::Version));
                 }
                 (ATTRIBUTES_SET, Value::Bytes(set)) => {
@@ -108,12 +108,12 @@ impl V2Request {
     }
 }
 
-/// Returns the text in a field of a message.
-fn text_in(message: &[u8], wanted: u32) -> Option<String> {
-    Fields::new(message).flatten().find_map(|(number, value)| match value {
-        Value::Bytes(bytes) if number == wanted => Some(String::from_utf8_lossy(bytes).into()),
-        _ => None,
-    })
+/// Returns the texts in a field of a message.
+fn texts_in(message: &[u8], wanted: u32) -> Vec<String> {
+    let fields = Fields::new(message).flatten();
+    let texts =
+        fields.filter(|(number, value)| *number == wanted && matches!(value, Value::Bytes(_)));
+    texts.map(|(_, text)| String::from_utf8_lossy(text.bytes()).into()).collect()
 }
 
 impl MemberAttributes {
@@ -124,14 +124,8 @@ impl MemberAttributes {
             match field? {
                 (1, id) => own.member = id.uint(),
                 (2, Value::Bytes(attributes)) => {
-                    own.name = text_in(attributes, 1).unwrap_or_default();
-                    let urls = Fields::new(attributes).flatten().filter(|(number, _)| *number == 2);
-                    own.client_urls = urls
-                        .filter_map(|(_, value)| match value {
-                            Value::Bytes(url) => Some(String::from_utf8_lossy(url).into()),
-                            _ => None,
-                        })
-                        .collect();
+                    own.name = texts_in(attributes, 1).first().cloned().unwrap_or_default();
+                    own.client_urls = texts_in(attributes, 2);
                 }
                 _ => {}
             }

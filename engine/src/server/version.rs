@@ -7,13 +7,7 @@
 //! All members run the same version here, so the leader only checks which members can be reached, and the check takes no time.
 //! Left out: downgrades, and members with different versions.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::input::Fatal;
-use super::member::Member;
-use super::server_proposals::ServerRequest;
-use super::token::Timer;
-use super::trace;
+use super::{Cx, EtcdServer, Fatal, ServerRequest, V2Put, trace};
 pub use crate::base::release::ClusterVersion;
 use crate::base::{NodeId, Time};
 
@@ -28,33 +22,13 @@ pub struct Silent {
 }
 
 impl EtcdServer {
-    /// Schedules a check of the cluster version, because the leader has applied the first entry of its term. Further checks
-    /// follow regularly.
-    pub(super) fn watch_version(&mut self, cx: &mut Cx<'_>) {
-        if self.is_leader() {
-            if let Some(timer) = self.version_timer.take() {
-                self.stop_timer(cx, timer);
-            }
-            self.version_timer = Some(self.set_timer(cx, Timer::MonitorVersions, Time(0)));
-        }
-    }
-
-    /// Decides on the cluster version, if this member is the leader.
+    /// Decides on the cluster version, if this member is the leader. Further checks follow regularly.
     pub(super) fn decide_version(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.version_timer = None;
+        let unknown = self.membership.check_versions(cx, &self.applied.cluster);
         if !self.is_leader() {
             return Ok(());
         }
         let current = self.applied.cluster.version();
-        let is_silent = |id: NodeId| id != self.id && !self.connections.contains_key(&id);
-        let silent = |member: &Member| Silent {
-            member: member.id,
-            peer_url: member.peer_urls.first().cloned().unwrap_or_default(),
-            refused: self.refused.contains(&member.id),
-        };
-        let members = self.applied.cluster.members();
-        let unknown: Vec<Silent> =
-            members.filter(|member| is_silent(member.id)).map(silent).collect();
         let decided = match (unknown.is_empty(), current) {
             (true, _) => Some(self.release.cluster_version),
             (false, None) => Some(ClusterVersion::LEAST),
@@ -65,18 +39,10 @@ impl EtcdServer {
             cx.trace(|| trace::Version::Decided { current, decided, unknown });
         }
         if let Some(version) = decided {
-            self.propose_own(cx, ServerRequest::Version(version))?;
+            self.propose_v2(cx, ServerRequest::Version(version), V2Put::Version(version))?;
         }
-        self.version_timer =
-            Some(self.set_timer(cx, Timer::MonitorVersions, MONITOR_VERSION_INTERVAL));
+        self.membership.check_versions_later(cx, MONITOR_VERSION_INTERVAL);
         Ok(())
-    }
-
-    /// Sets the cluster version from the entry at `index`.
-    pub(super) fn apply_version(&mut self, cx: &mut Cx<'_>, index: u64, version: ClusterVersion) {
-        let before = self.applied.cluster.version();
-        cx.trace(|| trace::Version::Set { index, before, version });
-        self.applied.cluster.set_version(version);
     }
 }
 

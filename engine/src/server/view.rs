@@ -1,16 +1,10 @@
 //! The parts of a member's state that others may read: the simulator, the observers and the page.
 
-use super::cluster::Cluster;
-use super::etcd_server::EtcdServer;
-use super::forward::Forwarded;
-use super::membership::LeaderMove;
-use super::propose::{Parked, Proposal};
 use super::raft_loop::InFsync;
-use super::read::ReadQueue;
-use super::read_mode::ReadMode;
-use super::rules::Rules;
-use super::server_proposals::{EarlyRequest, ServerProposal};
-use crate::base::{Index, NONE, NodeId, Release, Term, Time};
+use super::read::Reads;
+use super::watch::Watches;
+use super::{Cluster, EtcdServer, Forwarded, ReadMode, Rules};
+use crate::base::{Index, NONE, NodeId, Release, Term};
 use crate::lease::Lessor;
 use crate::mvcc::Store;
 use crate::raft::{RawNode, Role};
@@ -61,16 +55,6 @@ impl EtcdServer {
         &mut self.applied.store
     }
 
-    /// Pretends that this member has just proposed to revoke a lease.
-    #[cfg(test)]
-    pub(crate) fn pretend_to_revoke(&mut self, id: crate::lease::LeaseId, now: Time) {
-        let (own, timer) = (
-            super::ServerRequest::Revoke(id),
-            super::token::TimerToken { number: 0, what: crate::server::Timer::EndOwn(0) },
-        );
-        self.pending.own.insert(7, ServerProposal { own, since: now, timer });
-    }
-
     /// Pretends that the entries up to `index` were applied.
     #[cfg(test)]
     pub(crate) fn set_applied(&mut self, index: Index) {
@@ -95,11 +79,6 @@ impl EtcdServer {
     /// Returns the index of the last applied entry.
     pub fn applied(&self) -> Index {
         self.applied.index
-    }
-
-    /// Returns the term of the last applied entry.
-    pub fn applied_term(&self) -> Term {
-        self.applied.term
     }
 
     /// Returns the consistent index of the database when this process loaded it. The database already contains the effects of all
@@ -128,24 +107,9 @@ impl EtcdServer {
         self.node.raft.raft_log.stable_index()
     }
 
-    /// Returns the writes that are waiting for their entry to be applied, by request ID.
-    pub fn proposals(&self) -> &BTreeMap<u64, Proposal> {
-        &self.pending.proposals
-    }
-
-    /// Returns the writes that are waiting for a leader.
-    pub fn parked(&self) -> &[Parked] {
-        &self.pending.parked
-    }
-
     /// Returns the requests that are waiting for another member's answer, by request ID.
     pub fn forwards(&self) -> &BTreeMap<u64, Forwarded> {
-        &self.pending.forwards
-    }
-
-    /// Returns the server's own proposals, by request ID.
-    pub fn own_proposals(&self) -> &BTreeMap<u64, ServerProposal> {
-        &self.pending.own
+        self.forwards.all()
     }
 
     /// Returns the cluster's members, as of the last entry that this member has applied.
@@ -153,19 +117,9 @@ impl EtcdServer {
         &self.applied.cluster
     }
 
-    /// Returns the leader transfers that clients are waiting for.
-    pub fn moves(&self) -> &[LeaderMove] {
-        &self.pending.moves
-    }
-
-    /// Returns the requests that arrived before this process was ready to serve clients.
-    pub fn early(&self) -> &[EarlyRequest] {
-        &self.pending.early
-    }
-
-    /// Returns the time when this member applied its own removal. It stops soon after that.
-    pub fn removed_at(&self) -> Option<Time> {
-        self.removed_at
+    /// Returns all watch streams of this member.
+    pub fn watches(&self) -> &Watches {
+        &self.watches
     }
 
     /// Returns the safety rules in force on this member.
@@ -179,7 +133,7 @@ impl EtcdServer {
     }
 
     /// Returns the reads that are waiting.
-    pub fn reads(&self) -> &ReadQueue {
-        &self.pending.reads
+    pub fn reads(&self) -> &Reads {
+        &self.reads
     }
 }

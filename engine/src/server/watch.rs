@@ -5,28 +5,20 @@
 //! that each has received ([`Watchable`]). This file adds the response headers, and the previous values of the keys if the client
 //! asked for them.
 
-use super::cx::Cx;
-use super::etcd_server::EtcdServer;
-use super::failure::Failure;
-use super::input::{Effect, ReplyTo};
-use super::messages::{ResponseHeader, WatchResponse};
-use super::messages::{WatchCreateRequest, WatchRequest, WatchSay};
-use super::token::{Timer, TimerToken};
-use super::trace;
-use super::validate::MAX_REQUEST_BYTES;
-use super::{Response, RpcError};
+use super::messages::{ResponseHeader, WatchCreateRequest, WatchRequest, WatchResponse, WatchSay};
+use super::{Cx, MAX_MESSAGE_BYTES, ReplyTo, Response, RpcError, Timer, TimerToken, trace};
 use crate::base::small::{SmallMap, SmallSet};
-use crate::base::{NONE, Peer, RequestId, Sink, Time};
+use crate::base::{Peer, RequestId, Sink, Time};
 use crate::mvcc::watchable::ALL;
 use crate::mvcc::watcher::{StreamId, WatcherResponse};
-use crate::mvcc::{Event, KeyRange, RangeOptions, Watchable, Watched, Wish};
+use crate::mvcc::{Event, KeyRange, KeyValue, RangeOptions, Store, Watchable, Watched, Wish};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// All watch streams of a process.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
 pub struct Watches {
-    pub watchable: Watchable,
+    watchable: Watchable,
     streams: SmallMap<StreamId, ServerStream>,
     /// The stream that belongs to each request.
     by_request: SmallMap<(Peer, RequestId), StreamId>,
@@ -51,43 +43,42 @@ pub struct ServerStream {
     /// Queued responses about created and cancelled watchers.
     control: VecDeque<WatchResponse>,
     /// How many more bytes the client can take.
-    pub window: i64,
+    window: i64,
 }
 
-impl EtcdServer {
-    /// Handles a client's messages on a watch stream. The first ones open the stream.
-    pub(super) fn watch(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        request: WatchRequest,
-    ) -> Result<(), Failure> {
-        let id = match self.watches.by_request.get(&(to.caller, to.request)) {
-            Some(id) => *id,
-            None if request.require_leader && self.node.raft.lead == NONE => {
-                return Err(RpcError::NoLeader.into());
-            }
-            None => self.open_stream(to, request.require_leader),
-        };
-        for say in request.says {
-            match say {
-                WatchSay::Create(create) => self.create_watcher(cx, id, &create),
-                WatchSay::Cancel { watch_id } => self.cancel_watcher(cx, id, watch_id),
-                WatchSay::Progress => {
-                    let revision = self.applied.store.revision();
-                    self.watches.watchable.progress(id, ALL, revision);
-                }
-            }
-        }
-        self.watches.watchable.look_at(id);
-        self.pump(cx);
-        self.catch_up_later(cx);
-        Ok(())
+/// The member's settings that new watchers depend on.
+pub(super) struct WatchConfig {
+    pub progress_interval: Time,
+    /// The rule `watch-catch-up`.
+    pub catch_up: bool,
+}
+
+impl Watches {
+    /// Returns the watchers of all streams.
+    pub fn watchable(&self) -> &Watchable {
+        &self.watchable
     }
 
-    fn open_stream(&mut self, to: ReplyTo, require_leader: bool) -> StreamId {
-        let id = self.watches.watchable.open();
-        self.watches.by_request.insert((to.caller, to.request), id);
+    /// Returns the streams, each with its ID in the store.
+    pub fn streams(&self) -> impl Iterator<Item = (StreamId, &ServerStream)> {
+        self.streams.iter().map(|(id, stream)| (*id, stream))
+    }
+
+    /// Returns the stream of a request, and opens it if these are its first messages.
+    pub(super) fn open(
+        &mut self,
+        to: ReplyTo,
+        require_leader: bool,
+        has_leader: bool,
+    ) -> Result<StreamId, RpcError> {
+        if let Some(id) = self.by_request.get(&(to.caller, to.request)) {
+            return Ok(*id);
+        }
+        if require_leader && !has_leader {
+            return Err(RpcError::NoLeader);
+        }
+        let id = self.watchable.open();
+        self.by_request.insert((to.caller, to.request), id);
         let stream = ServerStream {
             to,
             require_leader,
@@ -98,277 +89,246 @@ impl EtcdServer {
             control: VecDeque::new(),
             window: WINDOW,
         };
-        self.watches.streams.insert(id, stream);
-        id
+        self.streams.insert(id, stream);
+        Ok(id)
     }
 
-    fn create_watcher(&mut self, cx: &mut Cx<'_>, id: StreamId, create: &WatchCreateRequest) {
-        let revision = self.applied.store.revision();
-        let wish = Wish {
-            watched: Watched::new(&create.key, &create.range_end),
-            start_revision: create.start_revision,
-            no_put: create.no_put,
-            no_delete: create.no_delete,
-            watch_id: create.watch_id,
-        };
-        let catch_up = self.rules.watch_catch_up;
-        let made = self.watches.watchable.watch(id, wish, revision, catch_up);
-        let watch_id = made.unwrap_or(ALL);
-        let (start, refused) = (create.start_revision, made.err());
-        cx.trace(|| trace::Watch::WatcherCreated { watch_id, start, revision, refused });
-        let Some(stream) = self.watches.streams.get_mut(&id) else { return };
-        if made.is_ok() {
-            if create.progress_notify {
-                stream.progress.insert(watch_id, true);
-            }
-            if create.prev_kv {
-                stream.prev_kv.insert(watch_id);
-            }
-            if create.fragment {
-                stream.fragment.insert(watch_id);
+    /// Handles a client's messages on a stream (etcd `recvLoop`).
+    pub(super) fn receive(
+        &mut self,
+        cx: &mut Cx<'_>,
+        store: &Store,
+        id: StreamId,
+        request: WatchRequest,
+        config: &WatchConfig,
+    ) {
+        let Some(stream) = self.streams.get_mut(&id) else { return };
+        let revision = store.revision();
+        for say in request.says {
+            match say {
+                WatchSay::Create(create) => {
+                    let made = self.watchable.watch(id, wish(&create), revision, config.catch_up);
+                    let (watch_id, refused) = (made.unwrap_or(ALL), made.err());
+                    let start = create.start_revision;
+                    cx.trace(|| trace::Watch::WatcherCreated {
+                        watch_id,
+                        start,
+                        revision,
+                        refused,
+                    });
+                    if made.is_ok() {
+                        stream.remember(watch_id, &create);
+                    }
+                    stream.control.push_back(WatchResponse {
+                        created: true,
+                        canceled: refused.is_some(),
+                        cancel_reason: refused.map(|why| why.text().into()).unwrap_or_default(),
+                        ..response(revision, watch_id)
+                    });
+                    if create.progress_notify && stream.progress_timer.is_none() {
+                        let timer =
+                            cx.set_timer(Timer::WatchProgress(id), config.progress_interval);
+                        stream.progress_timer = Some(timer);
+                    }
+                }
+                WatchSay::Cancel { watch_id } => {
+                    if self.watchable.cancel(id, watch_id) {
+                        cx.trace(|| trace::Watch::WatcherCancelled { watch_id });
+                        stream.forget(watch_id);
+                        let last = WatchResponse { canceled: true, ..response(revision, watch_id) };
+                        stream.control.push_back(last);
+                    }
+                }
+                WatchSay::Progress => self.watchable.progress(id, ALL, revision),
             }
         }
-        stream.control.push_back(WatchResponse {
-            header: ResponseHeader { revision, ..Default::default() },
-            watch_id,
-            created: true,
-            canceled: refused.is_some(),
-            cancel_reason: refused.map(|why| why.text().into()).unwrap_or_default(),
-            ..WatchResponse::default()
-        });
-        if create.progress_notify && stream.progress_timer.is_none() {
-            let timer = self.set_timer(cx, Timer::WatchProgress(id), self.progress_interval);
-            if let Some(stream) = self.watches.streams.get_mut(&id) {
-                stream.progress_timer = Some(timer);
-            }
-        }
-    }
-
-    fn cancel_watcher(&mut self, cx: &mut Cx<'_>, id: StreamId, watch_id: i64) {
-        if !self.watches.watchable.cancel(id, watch_id) {
-            return;
-        }
-        cx.trace(|| trace::Watch::WatcherCancelled { watch_id });
-        let revision = self.applied.store.revision();
-        let Some(stream) = self.watches.streams.get_mut(&id) else { return };
-        stream.forget(watch_id);
-        stream.control.push_back(WatchResponse {
-            header: ResponseHeader { revision, ..Default::default() },
-            watch_id,
-            canceled: true,
-            ..WatchResponse::default()
-        });
+        self.watchable.look_at(id);
+        self.flush(cx, store);
     }
 
     /// Passes changes of the store on to the watchers.
-    pub(super) fn notify(&mut self, cx: &mut Cx<'_>, events: &[Event]) {
-        if self.watches.streams.is_empty() || events.is_empty() {
-            return;
+    pub(super) fn notify(&mut self, cx: &mut Cx<'_>, store: &Store, events: &[Event]) {
+        if !self.streams.is_empty() && !events.is_empty() {
+            self.watchable.notify(store.revision(), events);
+            self.flush(cx, store);
         }
-        let revision = self.applied.store.revision();
-        self.watches.watchable.notify(revision, events);
-        self.pump(cx);
+    }
+
+    /// Lets all watchers catch up with a store that came with a snapshot.
+    pub(super) fn restore(&mut self, cx: &mut Cx<'_>) {
+        self.watchable.restore();
         self.catch_up_later(cx);
-    }
-
-    /// Sends queued responses on all streams whose client has room for them.
-    pub(super) fn pump(&mut self, cx: &mut Cx<'_>) {
-        for id in self.watches.watchable.take_ready() {
-            while let Some(stream) = self.watches.streams.get_mut(&id)
-                && stream.window > 0
-            {
-                if let Some(response) = stream.control.pop_front() {
-                    self.push_watch(cx, id, response);
-                    continue;
-                }
-                let Some(told) = self.watches.watchable.next(id) else { break };
-                self.tell_watcher(cx, id, told);
-            }
-        }
-    }
-
-    fn tell_watcher(&mut self, cx: &mut Cx<'_>, id: StreamId, told: WatcherResponse) {
-        let WatcherResponse { watch_id, events, revision, compact_revision } = told;
-        let mut events = Rc::unwrap_or_clone(events);
-        let Some(stream) = self.watches.streams.get_mut(&id) else { return };
-        if !events.is_empty() && stream.progress.contains_key(&watch_id) {
-            stream.progress.insert(watch_id, false);
-        }
-        if compact_revision != 0 {
-            cx.trace(|| trace::Watch::WatcherCompacted { watch_id, compact_revision });
-        } else if !events.is_empty() {
-            let (count, client) = (events.len() as u64, stream.to.caller);
-            cx.trace(|| trace::Watch::EventsSent { client, watch_id, events: count, revision });
-        }
-        let (with_previous, in_parts) =
-            (stream.prev_kv.contains(&watch_id), stream.fragment.contains(&watch_id));
-        if with_previous {
-            events.iter_mut().filter(|event| !event.is_create()).for_each(|event| {
-                event.prev_kv = self.before(event);
-            });
-        }
-        let response = WatchResponse {
-            header: ResponseHeader { revision, ..Default::default() },
-            watch_id,
-            canceled: compact_revision != 0,
-            compact_revision,
-            events,
-            ..WatchResponse::default()
-        };
-        if !in_parts {
-            return self.push_watch(cx, id, response);
-        }
-        fragments(response).into_iter().for_each(|part| self.push_watch(cx, id, part));
-    }
-
-    /// Returns the key as it was before the event, unless that revision is compacted.
-    fn before(&self, event: &Event) -> Option<crate::mvcc::KeyValue> {
-        let revision = event.kv.mod_revision - 1;
-        let options = RangeOptions { revision, ..RangeOptions::default() };
-        let key = KeyRange::One(&event.kv.key);
-        self.applied.store.read().range(key, options, &mut Sink::off()).ok()?.kvs.pop()
-    }
-
-    fn push_watch(&mut self, cx: &mut Cx<'_>, id: StreamId, response: WatchResponse) {
-        let Some(stream) = self.watches.streams.get_mut(&id) else { return };
-        stream.window -= response.size() as i64;
-        let to = stream.to;
-        self.reply(cx, to, Ok(Response::Watch(response)));
     }
 
     /// Handles a client's report that it has read `bytes` and has room for as many again.
     pub(super) fn window_grows(
         &mut self,
         cx: &mut Cx<'_>,
-        caller: Peer,
-        id: RequestId,
+        store: &Store,
+        request: (Peer, RequestId),
         bytes: u64,
     ) {
-        let Some(id) = self.watches.by_request.get(&(caller, id)).copied() else { return };
-        if let Some(stream) = self.watches.streams.get_mut(&id) {
+        let Some(id) = self.by_request.get(&request).copied() else { return };
+        if let Some(stream) = self.streams.get_mut(&id) {
             stream.window += bytes as i64;
         }
-        self.watches.watchable.look_at(id);
-        self.pump(cx);
-    }
-
-    /// Starts the timers of the loops that help slow watchers, if there are any such watchers.
-    pub(super) fn catch_up_later(&mut self, cx: &mut Cx<'_>) {
-        if self.watches.sync.is_none() && !self.watches.watchable.unsynced().is_empty() {
-            let after = self.until_next(cx, SYNC_INTERVAL);
-            self.watches.sync = Some(self.set_timer(cx, Timer::SyncWatchers, after));
-        }
-        if self.watches.victims.is_none() && !self.watches.watchable.victims().is_empty() {
-            let victims = self.watches.watchable.victims().len() as u64;
-            cx.trace(|| trace::Watch::ClientTooSlow { victims });
-            self.watches.victims = Some(self.set_timer(cx, Timer::MoveVictims, VICTIMS_INTERVAL));
-        }
+        self.watchable.look_at(id);
+        self.send_queued(cx, store);
     }
 
     /// Lets watchers that started in the past catch up (`syncWatchersLoop`).
-    pub(super) fn sync_watchers(&mut self, cx: &mut Cx<'_>) {
-        self.watches.sync = None;
-        let revision = self.applied.store.revision();
-        let before = self.watches.watchable.unsynced().len() as u64;
-        while self.watches.watchable.sync(&self.applied.store) {}
-        let left = self.watches.watchable.unsynced().len() as u64;
+    pub(super) fn sync(&mut self, cx: &mut Cx<'_>, store: &Store) {
+        self.sync = None;
+        let before = self.watchable.unsynced().len() as u64;
+        while self.watchable.sync(store) {}
+        let (left, revision) = (self.watchable.unsynced().len() as u64, store.revision());
         cx.trace(|| trace::Watch::CaughtUp { watchers: before - left, left, revision });
-        self.pump(cx);
-        self.catch_up_later(cx);
+        self.flush(cx, store);
     }
 
     /// Tries again to serve watchers whose client was too slow to take their events (`syncVictimsLoop`).
-    pub(super) fn move_victims(&mut self, cx: &mut Cx<'_>) {
-        self.watches.victims = None;
-        self.watches.watchable.move_victims(self.applied.store.revision());
-        self.pump(cx);
-        self.catch_up_later(cx);
+    pub(super) fn move_victims(&mut self, cx: &mut Cx<'_>, store: &Store) {
+        self.victims = None;
+        self.watchable.move_victims(store.revision());
+        self.flush(cx, store);
     }
 
     /// Sends a progress notification to watchers that asked for it and haven't received events for a while.
-    pub(super) fn tell_progress(&mut self, cx: &mut Cx<'_>, id: StreamId) {
-        let timer = self.set_timer(cx, Timer::WatchProgress(id), self.progress_interval);
-        let Some(stream) = self.watches.streams.get_mut(&id) else { return };
+    pub(super) fn progress(&mut self, cx: &mut Cx<'_>, store: &Store, id: StreamId, every: Time) {
+        let timer = cx.set_timer(Timer::WatchProgress(id), every);
+        let Some(stream) = self.streams.get_mut(&id) else { return };
         stream.progress_timer = Some(timer);
-        let revision = self.applied.store.revision();
         for (watch_id, due) in &mut stream.progress {
             if std::mem::replace(due, true) {
-                self.watches.watchable.progress(id, *watch_id, revision);
+                self.watchable.progress(id, *watch_id, store.revision());
             }
         }
-        self.pump(cx);
-        self.catch_up_later(cx);
+        self.flush(cx, store);
     }
 
     /// Closes a stream, because its client is gone or because this member can't serve it any more. Returns false if there's no
     /// such stream.
-    pub(super) fn close_stream(
-        &mut self,
-        cx: &mut Cx<'_>,
-        caller: Peer,
-        request: RequestId,
-    ) -> bool {
-        let Some(id) = self.watches.by_request.remove(&(caller, request)) else { return false };
-        if let Some(timer) = self.watches.streams.remove(&id).and_then(|s| s.progress_timer) {
-            self.stop_timer(cx, timer);
-        }
-        self.watches.watchable.close(id);
+    pub(super) fn close(&mut self, cx: &mut Cx<'_>, caller: Peer, request: RequestId) -> bool {
+        let Some(id) = self.by_request.remove(&(caller, request)) else { return false };
+        cx.stop_timer(self.streams.remove(&id).and_then(|stream| stream.progress_timer));
+        self.watchable.close(id);
         true
     }
 
-    /// Looks for a leader once per election timeout. If there's none three times in a row, streams that need one end
-    /// (`v3rpc/interceptor.go`, `monitorLeader`).
-    pub(super) fn look_for_leader(&mut self, cx: &mut Cx<'_>) {
-        let looks = cx.clock.since(self.begun).us() / self.election_timeout.us();
-        if looks == self.leaderless.0 {
-            return;
-        }
-        let times = if self.node.raft.lead == NONE { self.leaderless.1 + 1 } else { 0 };
-        self.leaderless = (looks, times);
-        if times >= 3 {
-            self.end_streams_without_leader(cx);
+    /// Ends all streams that need a leader.
+    pub(super) fn leader_lost(&mut self, cx: &mut Cx<'_>) {
+        let all = self.streams.values().filter(|stream| stream.require_leader);
+        for to in all.map(|stream| stream.to).collect::<Vec<_>>() {
+            self.close(cx, to.caller, to.request);
+            cx.answer(to, Err(RpcError::NoLeader));
         }
     }
 
-    /// Ends all streams that need a leader. Clients continue lease keepalives at another member, but etcdctl's watches are over.
-    pub(super) fn end_streams_without_leader(&mut self, cx: &mut Cx<'_>) {
-        let all = self.watches.streams.values().filter(|stream| stream.require_leader);
-        let all: Vec<ReplyTo> = all.map(|stream| stream.to).collect();
-        for to in all {
-            self.close_stream(cx, to.caller, to.request);
-            cx.effect(Effect::Reply(to, Err(RpcError::NoLeader)));
-        }
-        for to in std::mem::take(&mut self.leases.streams).into_values() {
-            self.cancel(cx, to.caller, to.request);
-            cx.effect(Effect::Reply(to, Err(RpcError::NoLeader)));
+    /// Sends what can be sent now, and schedules the rest.
+    fn flush(&mut self, cx: &mut Cx<'_>, store: &Store) {
+        self.send_queued(cx, store);
+        self.catch_up_later(cx);
+    }
+
+    /// Sends queued responses on all streams whose client has room for them (etcd `sendLoop`).
+    fn send_queued(&mut self, cx: &mut Cx<'_>, store: &Store) {
+        for id in self.watchable.take_ready() {
+            let Some(stream) = self.streams.get_mut(&id) else { continue };
+            while stream.window > 0 {
+                if let Some(response) = stream.control.pop_front() {
+                    stream.send(cx, response);
+                    continue;
+                }
+                let Some(next) = self.watchable.next(id) else { break };
+                stream.send_events(cx, store, next);
+            }
         }
     }
 
-    /// Returns all watch streams of this member.
-    pub fn watches(&self) -> &Watches {
-        &self.watches
-    }
-}
-
-impl Watches {
-    /// Returns the streams, each with its ID in the store.
-    pub fn streams(&self) -> impl Iterator<Item = (StreamId, &ServerStream)> {
-        self.streams.iter().map(|(id, stream)| (*id, stream))
+    /// Starts the timers of the loops that help slow watchers, if there are any such watchers.
+    fn catch_up_later(&mut self, cx: &mut Cx<'_>) {
+        if self.sync.is_none() && !self.watchable.unsynced().is_empty() {
+            self.sync = Some(cx.set_loop_timer(Timer::SyncWatchers, SYNC_INTERVAL));
+        }
+        if self.victims.is_none() && !self.watchable.victims().is_empty() {
+            let victims = self.watchable.victims().len() as u64;
+            cx.trace(|| trace::Watch::ClientTooSlow { victims });
+            self.victims = Some(cx.set_timer(Timer::MoveVictims, VICTIMS_INTERVAL));
+        }
     }
 }
 
 impl ServerStream {
+    fn remember(&mut self, watch_id: i64, create: &WatchCreateRequest) {
+        if create.progress_notify {
+            self.progress.insert(watch_id, true);
+        }
+        if create.prev_kv {
+            self.prev_kv.insert(watch_id);
+        }
+        if create.fragment {
+            self.fragment.insert(watch_id);
+        }
+    }
+
     fn forget(&mut self, watch_id: i64) {
         self.progress.remove(&watch_id);
         self.prev_kv.remove(&watch_id);
         self.fragment.remove(&watch_id);
     }
+
+    fn send_events(&mut self, cx: &mut Cx<'_>, store: &Store, next: WatcherResponse) {
+        let WatcherResponse { watch_id, events, revision, compact_revision } = next;
+        let (mut events, canceled) = (Rc::unwrap_or_clone(events), compact_revision != 0);
+        if !events.is_empty() && self.progress.contains_key(&watch_id) {
+            self.progress.insert(watch_id, false);
+        }
+        if canceled {
+            cx.trace(|| trace::Watch::WatcherCompacted { watch_id, compact_revision });
+        } else if !events.is_empty() {
+            let (count, client) = (events.len() as u64, self.to.caller);
+            cx.trace(|| trace::Watch::EventsSent { client, watch_id, events: count, revision });
+        }
+        if self.prev_kv.contains(&watch_id) {
+            for event in events.iter_mut().filter(|event| !event.is_create()) {
+                event.prev_kv = key_before(store, event);
+            }
+        }
+        let whole =
+            WatchResponse { canceled, compact_revision, events, ..response(revision, watch_id) };
+        if !self.fragment.contains(&watch_id) {
+            return self.send(cx, whole);
+        }
+        fragments(whole).into_iter().for_each(|part| self.send(cx, part));
+    }
+
+    fn send(&mut self, cx: &mut Cx<'_>, response: WatchResponse) {
+        self.window -= response.size() as i64;
+        cx.reply(self.to, Ok(Response::Watch(response)));
+    }
+}
+
+fn wish(create: &WatchCreateRequest) -> Wish {
+    let WatchCreateRequest { start_revision, no_put, no_delete, watch_id, .. } = *create;
+    let watched = Watched::new(&create.key, &create.range_end);
+    Wish { watched, start_revision, no_put, no_delete, watch_id }
+}
+
+/// Returns an empty response for one watcher.
+fn response(revision: i64, watch_id: i64) -> WatchResponse {
+    WatchResponse { header: ResponseHeader::at(revision), watch_id, ..WatchResponse::default() }
+}
+
+/// Returns the key as it was before the event, unless that revision is compacted.
+fn key_before(store: &Store, event: &Event) -> Option<KeyValue> {
+    let options = RangeOptions { revision: event.kv.mod_revision - 1, ..RangeOptions::default() };
+    store.read().range(KeyRange::One(&event.kv.key), options, &mut Sink::off()).ok()?.kvs.pop()
 }
 
 impl WatchResponse {
     /// Returns the approximate size of the response in bytes.
     pub fn size(&self) -> usize {
-        let kv = |kv: &crate::mvcc::KeyValue| kv.key.len() + kv.value.len() + FIELDS_BYTES;
+        let kv = |kv: &KeyValue| kv.key.len() + kv.value.len() + FIELDS_BYTES;
         let event = |event: &Event| kv(&event.kv) + event.prev_kv.as_ref().map_or(0, kv);
         FIELDS_BYTES + self.events.iter().map(event).sum::<usize>()
     }
@@ -376,7 +336,7 @@ impl WatchResponse {
 
 /// Splits a response with several events into parts that aren't too large (etcd `sendFragments`).
 fn fragments(whole: WatchResponse) -> Vec<WatchResponse> {
-    if whole.size() < MESSAGE_MAX || whole.events.len() < 2 {
+    if whole.size() < MAX_MESSAGE_BYTES as usize || whole.events.len() < 2 {
         return vec![whole];
     }
     let empty = WatchResponse { events: Vec::new(), ..whole.clone() };
@@ -384,7 +344,7 @@ fn fragments(whole: WatchResponse) -> Vec<WatchResponse> {
     for event in whole.events {
         let part = parts.last_mut().expect("there is one from the beginning");
         part.events.push(event);
-        if part.events.len() > 1 && part.size() >= MESSAGE_MAX {
+        if part.events.len() > 1 && part.size() >= MAX_MESSAGE_BYTES as usize {
             let next = part.events.pop();
             part.fragment = true;
             parts.push(WatchResponse { events: next.into_iter().collect(), ..empty.clone() });
@@ -395,8 +355,6 @@ fn fragments(whole: WatchResponse) -> Vec<WatchResponse> {
 
 /// The maximum number of bytes in flight to a client that hasn't read them yet (HTTP/2's initial window).
 pub const WINDOW: i64 = 65_535;
-/// Etcd's `--max-request-bytes`, plus gRPC's overhead.
-const MESSAGE_MAX: usize = MAX_REQUEST_BYTES as usize + 512 * 1024;
 /// An estimate for the numeric fields.
 const FIELDS_BYTES: usize = 24;
 /// How often etcd's `syncWatchersLoop` runs.

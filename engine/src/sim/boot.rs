@@ -50,16 +50,9 @@ impl World {
         let (machine, out) = (&mut self.machines[id.place()], &mut self.out);
         let clock = machine.clock(now);
         let times = (now, clock);
-        let started = match machine.config.state {
-            _ if !files.is_empty() => {
-                EtcdServer::restart(&machine.config, times, rng, &files, &mut ops, out)
-            }
-            ClusterState::New => {
-                Ok(EtcdServer::bootstrap(&machine.config, times, rng, &mut ops, out))
-            }
-            ClusterState::Existing => {
-                Ok(EtcdServer::join(&machine.config, times, rng, &mut ops, out))
-            }
+        let started = match files.is_empty() {
+            true => Ok(EtcdServer::bootstrap(&machine.config, times, rng, &mut ops, out)),
+            false => EtcdServer::restart(&machine.config, times, rng, &files, &mut ops, out),
         };
         let written = machine
             .write(&ops)

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen, server: &EtcdServer) -> Answer {
     let text = &seen.words.answers;
-    let watchers = |server: &EtcdServer| server.watches().watchable.watchers().count();
+    let watchers = |server: &EtcdServer| server.watches().watchable().watchers().count();
     let here = watchers(server);
     if here > 0 {
         return Answer::calm(text.watchers(here));

@@ -70,7 +70,7 @@ impl WatchView {
     /// Reads the watchers of one member.
     pub fn new(server: &EtcdServer) -> WatchView {
         let (store, watches) = (server.store(), server.watches());
-        let watchable = &watches.watchable;
+        let watchable = watches.watchable();
         let group = |id: WatcherId, watcher: &Watcher| match watcher.is_victim {
             true => Group::Victim,
             false if watchable.synced().contains(id) => Group::Synced,

@@ -1,6 +1,7 @@
 //! Every rule under which the page files a decision has its words, and there are no words without a rule. The compiler checks
 //! that the other languages have the same ones.
 
+use engine::sim::What;
 use std::{collections::BTreeSet, fs, path::Path};
 
 /// Collects quoted texts that look like the name of a rule. Names of etcd's functions look the same.
@@ -21,10 +22,19 @@ fn quoted_in(folder: &Path, names: &mut BTreeSet<String>) {
     }
 }
 
+/// Decisions that are always filed under a rule with another name.
+const FILED_ELSEWHERE: &str = "\
+    AppliedConfChange AppliedConfChangeV2 FastForwarded KeyPut LeaderChanged LeaderMoved LearnerMeasured OwnProposed \
+    OwnTimedOut OwnWaits ReadIndexKnown ReadModeSwitched ReadServed Refused RequestEnded RestoreStarted Restored \
+    RuleSwitched Saved SnapshotHandled SnapshotNotNeeded SnapshotReported SnapshotSendEnded StableIsSnapshot StableMismatch \
+    StableMissing TimeoutNowSent TimeoutNowSentAtOnce TxnDecided WatcherCreated";
+
 #[test]
 fn every_rule_has_its_words() {
     let mut named: BTreeSet<String> =
         ["SwitchedOn", "SwitchedOff", "ReadsSwitched"].map(String::from).into();
+    let has_own_rule = |name: &&&str| !FILED_ELSEWHERE.split(' ').any(|other| other == **name);
+    named.extend(What::VARIANTS.iter().filter(has_own_rule).map(|name| name.to_string()));
     quoted_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/explain"), &mut named);
     let text = include_str!("../src/text/en/rules.txt");
     let said = text.lines().filter_map(|line| line.split_once(" = "));

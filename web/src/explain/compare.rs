@@ -5,7 +5,7 @@ use engine::insight::dropped::ClientOutcome;
 use engine::raft::message::MessageType;
 use engine::raft::{Entry, ProgressBrief};
 use engine::sim::ClientId;
-use std::fmt::Display;
+use std::{cmp::Ordering, fmt::Display};
 
 /// Two values that were compared, or one that mattered by itself.
 #[derive(Clone, PartialEq, Debug)]
@@ -229,13 +229,19 @@ fn alone(name: Operand, value: Value) -> Compared {
     Compared { name, value, with: None }
 }
 
-/// Returns `<`, `=` or `>`.
-pub(super) fn relation(a: u64, b: u64) -> &'static str {
-    match a.cmp(&b) {
-        std::cmp::Ordering::Less => "<",
-        std::cmp::Ordering::Equal => "=",
-        std::cmp::Ordering::Greater => ">",
-    }
+/// Creates two numbers that were compared, with `<`, `=` or `>` between them.
+pub(super) fn ordered(name: Operand, value: u64, other: u64, other_name: Operand) -> Compared {
+    let relation = match value.cmp(&other) {
+        Ordering::Less => "<",
+        Ordering::Equal => "=",
+        Ordering::Greater => ">",
+    };
+    two(name, value, relation, other, other_name)
+}
+
+/// Creates the ID of a request, in hex as etcd logs it.
+pub(super) fn request(id: u64) -> Compared {
+    one(Operand::Request, format!("{id:x}"))
 }
 
 /// Formats an entry's index and term.

@@ -6,28 +6,23 @@ use engine::lease::{LeaseId, Trace};
 
 pub(super) fn explain(trace: &Trace) -> Parts {
     use Trace::*;
-    match trace {
-        Granted { id, asked, ttl } if asked < ttl => by_rule(
-            "GrantedLonger",
-            vec![lease(*id), two(Operand::AskedTtl, asked, "<", ttl, Operand::LeastTtl)],
-        ),
-        Granted { id, ttl, .. } => by_rule("Granted", vec![lease(*id), one(Operand::Ttl, ttl)]),
-        Revoked { id, keys } => {
-            by_rule("Revoked", vec![lease(*id), one(Operand::KeysDeleted, keys)])
+    let mut rule = trace.variant();
+    let compared = match trace {
+        Granted { id, asked, ttl } if asked < ttl => {
+            rule = "GrantedLonger";
+            vec![lease(*id), two(Operand::AskedTtl, asked, "<", ttl, Operand::LeastTtl)]
         }
-        Renewed { id, ttl } => by_rule("Renewed", vec![lease(*id), one(Operand::Ttl, ttl)]),
+        Granted { id, ttl, .. } | Renewed { id, ttl } => vec![lease(*id), one(Operand::Ttl, ttl)],
+        Revoked { id, keys } => vec![lease(*id), one(Operand::KeysDeleted, keys)],
         Promoted { leases, extend } => {
-            by_rule("Promoted", vec![one(Operand::Leases, leases), one(Operand::Extended, extend)])
+            vec![one(Operand::Leases, leases), one(Operand::Extended, extend)]
         }
-        PromotedWithoutTtl { leases } => {
-            by_rule("PromotedWithoutTtl", vec![one(Operand::Leases, leases)])
+        PromotedWithoutTtl { leases } | Demoted { leases } | Checkpointed { leases } => {
+            vec![one(Operand::Leases, leases)]
         }
-        Demoted { leases } => by_rule("Demoted", vec![one(Operand::Leases, leases)]),
-        Expired { id, since } => {
-            by_rule("Expired", vec![lease(*id), one(Operand::Exceeded, since)])
-        }
-        Checkpointed { leases } => by_rule("Checkpointed", vec![one(Operand::Leases, leases)]),
-    }
+        Expired { id, since } => vec![lease(*id), one(Operand::Exceeded, since)],
+    };
+    by_rule(rule, compared)
 }
 
 fn lease(id: LeaseId) -> super::compare::Compared {

@@ -1,10 +1,10 @@
 //! Why things happened: the rule behind each decision of the engine, the values that were compared,
 //! and where the paper and etcd's source describe the rule.
 //!
-//! A decision is a typed value of the engine. Each subject has a file with an exhaustive match that
-//! gives every decision its rule, values and sources, so a new decision doesn't compile until it
-//! has all three. This module holds only what doesn't depend on a language; `text/en/rules.txt` has
-//! the title and the sentence of every rule.
+//! A decision is a typed value of the engine. Each subject has an exhaustive match that gives every
+//! decision its values, so a new decision doesn't compile until it has them. Its rule has the decision's own name, unless its
+//! arm chooses another. This module holds only what doesn't depend on a language; `text/en/rules.txt` has the title and the
+//! sentence of every rule, and `sources.txt` its sources.
 
 pub mod alike;
 pub mod compare;

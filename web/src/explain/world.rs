@@ -7,58 +7,52 @@ use engine::sim::trace::{Client, Machine, Network};
 
 pub(super) fn client(trace: &Client) -> Parts {
     use Client::*;
-    match trace {
-        RequestBegun { request, .. } => {
-            by_rule("RequestBegun", vec![one(Operand::Request, request)])
+    let mut rule = trace.variant();
+    let compared = match trace {
+        RequestBegun { request, .. } => vec![one(Operand::Request, request)],
+        CommandEnded { command, code, .. } => {
+            vec![one(Operand::Request, command), one(Operand::ExitCode, code)]
         }
-        CommandEnded { command, code, .. } => by_rule(
-            "CommandEnded",
-            vec![one(Operand::Request, command), one(Operand::ExitCode, code)],
-        ),
         LoadEnded { result, .. } => {
             let mut compared = vec![one(Operand::Answered, result.answered())];
             let slowest = result.percentile(99).map(|time| one(Operand::Slowest, time));
             compared.extend(slowest);
-            by_rule("LoadEnded", compared)
+            compared
         }
-        Connected { member, .. } => by_rule("Connected", vec![at(Operand::Member, *member)]),
-        ConnectionRefused { member, after, .. } => by_rule(
-            "ConnectionRefused",
-            vec![at(Operand::Member, *member), one(Operand::Wait, after)],
-        ),
-        Disconnected { member, .. } => by_rule("Disconnected", vec![at(Operand::Member, *member)]),
-        RequestSent { request, member, .. } => by_rule(
-            "RequestSent",
-            vec![one(Operand::Request, request), at(Operand::Member, *member)],
-        ),
+        Connected { member, .. } | Disconnected { member, .. } => {
+            vec![at(Operand::Member, *member)]
+        }
+        ConnectionRefused { member, after, .. } => {
+            vec![at(Operand::Member, *member), one(Operand::Wait, after)]
+        }
+        RequestSent { request, member, .. } => {
+            vec![one(Operand::Request, request), at(Operand::Member, *member)]
+        }
         RequestEnded { request, error: None, .. } => {
-            by_rule("ClientAnswered", vec![one(Operand::Request, request)])
+            rule = "ClientAnswered";
+            vec![one(Operand::Request, request)]
         }
         RequestEnded { request, error: Some(error), .. } => {
-            by_rule("Failed", vec![one(Operand::Request, request), one(Operand::Error, error)])
+            rule = "Failed";
+            vec![one(Operand::Request, request), one(Operand::Error, error)]
         }
         RetryPlanned { request, after, .. } => {
-            by_rule("RetryPlanned", vec![one(Operand::Request, request), one(Operand::Wait, after)])
+            vec![one(Operand::Request, request), one(Operand::Wait, after)]
         }
-    }
+    };
+    by_rule(rule, compared)
 }
 
 pub(super) fn network(trace: &Network) -> Parts {
     use Network::*;
-    match trace {
-        PacketDropped { packet, .. } => {
-            by_rule("PacketDropped", vec![one(Operand::Message, packet)])
+    let compared = match trace {
+        PacketDropped { packet, .. } => vec![one(Operand::Message, packet)],
+        PeerActive { peer } | PeerInactive { peer, .. } => vec![who(Operand::Member, *peer)],
+        ClusterIdMismatch { peer, theirs, ours } | IgnoredByPeer { peer, theirs, ours } => {
+            vec![who(Operand::Member, *peer), clusters(*theirs, *ours)]
         }
-        PeerActive { peer } => by_rule("PeerActive", vec![who(Operand::Member, *peer)]),
-        PeerInactive { peer, .. } => by_rule("PeerInactive", vec![who(Operand::Member, *peer)]),
-        ClusterIdMismatch { peer, theirs, ours } => by_rule(
-            "ClusterIdMismatch",
-            vec![who(Operand::Member, *peer), clusters(*theirs, *ours)],
-        ),
-        IgnoredByPeer { peer, theirs, ours } => {
-            by_rule("IgnoredByPeer", vec![who(Operand::Member, *peer), clusters(*theirs, *ours)])
-        }
-    }
+    };
+    by_rule(trace.variant(), compared)
 }
 
 /// Compares the IDs of two different clusters.
@@ -69,45 +63,43 @@ fn clusters(theirs: u64, ours: u64) -> Compared {
 
 pub(super) fn machine(trace: &Machine) -> Parts {
     use Machine::*;
-    match trace {
+    let mut rule = trace.variant();
+    let compared = match trace {
         Died(fatal) => {
-            let reason = vec![one(Operand::Reason, fatal)];
-            match fatal {
-                Fatal::Removed => by_rule("Removed", reason),
-                Fatal::Start(_) => by_rule("NotStarted", reason),
-                Fatal::Disk { error, .. } => {
-                    let rule = match error {
-                        DiskError::Io => "DiskFailed",
-                        DiskError::NoSpace => "DiskFull",
-                    };
-                    by_rule(rule, reason)
-                }
+            rule = match fatal {
+                Fatal::Removed => "Removed",
+                Fatal::Start(_) => "NotStarted",
+                Fatal::Disk { error: DiskError::Io, .. } => "DiskFailed",
+                Fatal::Disk { error: DiskError::NoSpace, .. } => "DiskFull",
                 Fatal::Wal(_)
                 | Fatal::Raft(_)
                 | Fatal::Backend(_)
                 | Fatal::RowLost { .. }
-                | Fatal::BadEntry { .. } => by_rule("Died", reason),
-            }
+                | Fatal::BadEntry { .. } => "Died",
+            };
+            vec![one(Operand::Reason, fatal)]
         }
-        CrashLost { bytes } => by_rule("CrashLost", vec![one(Operand::Bytes, bytes)]),
-        PowerFailed { at } => by_rule("PowerFailed", vec![one(Operand::Failpoint, at.name())]),
-        BitFlipped { path, offset } => {
-            by_rule("BitFlipped", vec![one(Operand::File, path), one(Operand::Offset, offset)])
+        CrashLost { bytes } => vec![one(Operand::Bytes, bytes)],
+        PowerFailed { at } => vec![one(Operand::Failpoint, at.name())],
+        BitFlipped { path, offset } => vec![one(Operand::File, path), one(Operand::Offset, offset)],
+        Paused => vec![],
+        Resumed { owed } => vec![one(Operand::Owed, owed)],
+        ClockSet { per_mille: 0 } => {
+            rule = "ClockStopped";
+            vec![]
         }
-        Paused => by_rule("Paused", vec![]),
-        Resumed { owed } => by_rule("Resumed", vec![one(Operand::Owed, owed)]),
-        ClockSet { per_mille: 0 } => by_rule("ClockStopped", vec![]),
         ClockSet { per_mille } => {
             let rate = format!("{}.{} %", per_mille / 10, per_mille % 10);
-            by_rule("ClockSet", vec![one(Operand::ClockRate, rate)])
+            vec![one(Operand::ClockRate, rate)]
         }
-        DiskRestored { file } => by_rule("DiskRestored", vec![one(Operand::File, file)]),
+        DiskRestored { file } => vec![one(Operand::File, file)],
         DiskReplaced { bytes, state } => {
-            let rule = match state {
+            rule = match state {
                 ClusterState::Existing => "DiskReplaced",
                 ClusterState::New => "DiskReplacedAsNew",
             };
-            by_rule(rule, vec![one(Operand::Bytes, bytes)])
+            vec![one(Operand::Bytes, bytes)]
         }
-    }
+    };
+    by_rule(rule, compared)
 }

@@ -6,40 +6,31 @@ use engine::raft::trace::Append;
 
 pub(super) fn explain(trace: &Append) -> Parts {
     use Append::*;
-    match trace {
-        SendPaused { to, progress: p, .. } => by_rule("SendPaused", progress(*to, p)),
-        AppendAccepted { prev, last, from, .. } => by_rule(
-            "AppendAccepted",
-            vec![
-                who(Operand::Leader, *from),
-                one(Operand::EntryBefore, place(prev.index, prev.term)),
-                one(Operand::Last, last),
-            ],
-        ),
+    let compared = match trace {
+        SendPaused { to, progress: p, .. }
+        | ProgressDecreased { to, progress: p, .. }
+        | PeerUnreachable { to, progress: p, .. } => progress(*to, p),
+        AppendAccepted { prev, last, from, .. } => vec![
+            who(Operand::Leader, *from),
+            one(Operand::EntryBefore, place(prev.index, prev.term)),
+            one(Operand::Last, last),
+        ],
         AppendStale { prev, committed, .. } => {
-            by_rule("AppendStale", vec![two(Operand::Index, prev, "<", committed, Operand::Commit)])
+            vec![two(Operand::Index, prev, "<", committed, Operand::Commit)]
         }
-        AppendRejected { ours, prev, .. } => by_rule(
-            "AppendRejected",
-            vec![
-                two(Operand::TermEntryMessage, prev.term, "≠", ours, Operand::TermEntryHere),
-                one(Operand::Index, prev.index),
-            ],
-        ),
-        AppendRejectionReceived { hint, hint_term, from, index, .. } => by_rule(
-            "AppendRejectionReceived",
-            vec![
-                who(Operand::Member, *from),
-                one(Operand::RefusedIndex, index),
-                one(Operand::Hint, format!("{hint} · {hint_term}")),
-            ],
-        ),
-        ProgressDecreased { to, progress: p, .. } => by_rule("ProgressDecreased", progress(*to, p)),
-        ReplicateStarted { to, matched, .. } => by_rule(
-            "ReplicateStarted",
-            vec![who(Operand::Member, *to), one(Operand::MatchIndex, matched)],
-        ),
-        PeerUnreachable { to, progress: p, .. } => by_rule("PeerUnreachable", progress(*to, p)),
-        NoProgress { from, .. } => by_rule("NoProgress", vec![who(Operand::Member, *from)]),
-    }
+        AppendRejected { ours, prev, .. } => vec![
+            two(Operand::TermEntryMessage, prev.term, "≠", ours, Operand::TermEntryHere),
+            one(Operand::Index, prev.index),
+        ],
+        AppendRejectionReceived { hint, hint_term, from, index, .. } => vec![
+            who(Operand::Member, *from),
+            one(Operand::RefusedIndex, index),
+            one(Operand::Hint, format!("{hint} · {hint_term}")),
+        ],
+        ReplicateStarted { to, matched, .. } => {
+            vec![who(Operand::Member, *to), one(Operand::MatchIndex, matched)]
+        }
+        NoProgress { from, .. } => vec![who(Operand::Member, *from)],
+    };
+    by_rule(trace.variant(), compared)
 }

@@ -6,16 +6,12 @@ use engine::raft::trace::Membership;
 
 pub(super) fn explain(trace: &Membership) -> Parts {
     use Membership::*;
-    match trace {
-        SwitchedConfig { config, .. } => {
-            by_rule("SwitchedConfig", vec![one(Operand::Members, config)])
+    let compared = match trace {
+        SwitchedConfig { config, .. } | LeavingJoint { config } => {
+            vec![one(Operand::Members, config)]
         }
-        ConfChangeIgnored { why, .. } => {
-            by_rule("ConfChangeIgnored", vec![one(Operand::Reason, why)])
-        }
-        LeavingJoint { config } => by_rule("LeavingJoint", vec![one(Operand::Members, config)]),
-        NotLeavingJoint { error, .. } => {
-            by_rule("NotLeavingJoint", vec![one(Operand::Reason, error)])
-        }
-    }
+        ConfChangeIgnored { why, .. } => vec![one(Operand::Reason, why)],
+        NotLeavingJoint { error, .. } => vec![one(Operand::Reason, error)],
+    };
+    by_rule(trace.variant(), compared)
 }

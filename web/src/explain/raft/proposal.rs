@@ -6,23 +6,17 @@ use engine::raft::trace::Proposal;
 
 pub(super) fn explain(trace: &Proposal) -> Parts {
     use Proposal::*;
-    match trace {
-        ProposalWithoutLeader { term, .. } => {
-            by_rule("ProposalWithoutLeader", vec![one(Operand::Term, term)])
+    let compared = match trace {
+        ProposalWithoutLeader { term, .. } => vec![one(Operand::Term, term)],
+        ForwardingDisabled { lead, .. } => vec![who(Operand::Leader, *lead)],
+        ProposalForwarded { lead, count, .. } => {
+            vec![who(Operand::Leader, *lead), one(Operand::Entries, count)]
         }
-        ForwardingDisabled { lead, .. } => {
-            by_rule("ForwardingDisabled", vec![who(Operand::Leader, *lead)])
-        }
-        ProposalForwarded { lead, count, .. } => by_rule(
-            "ProposalForwarded",
-            vec![who(Operand::Leader, *lead), one(Operand::Entries, count)],
-        ),
-        ProposalDuringTransfer { to, .. } => {
-            by_rule("ProposalDuringTransfer", vec![who(Operand::Member, *to)])
-        }
-        UncommittedTooLarge { .. } => by_rule("UncommittedTooLarge", vec![]),
+        ProposalDuringTransfer { to, .. } => vec![who(Operand::Member, *to)],
+        UncommittedTooLarge { .. } => vec![],
         EntriesAppended { first, last, .. } => {
-            by_rule("EntriesAppended", vec![one(Operand::Entries, format!("{first}–{last}"))])
+            vec![one(Operand::Entries, format!("{first}–{last}"))]
         }
-    }
+    };
+    by_rule(trace.variant(), compared)
 }

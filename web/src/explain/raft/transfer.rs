@@ -6,22 +6,19 @@ use engine::raft::trace::Transfer;
 
 pub(super) fn explain(trace: &Transfer) -> Parts {
     use Transfer::*;
-    match trace {
-        TransferStarted { to, .. } => by_rule("TransferStarted", vec![who(Operand::Member, *to)]),
-        TransferAborted { to, .. } => by_rule("TransferAborted", vec![who(Operand::Member, *to)]),
-        TransferRepeated { to, .. } => by_rule("TransferRepeated", vec![who(Operand::Member, *to)]),
-        TransferToSelf { .. } => by_rule("TransferToSelf", vec![]),
-        TransferToLearner { .. } => by_rule("TransferToLearner", vec![]),
-        TransferWithoutLeader { .. } => by_rule("TransferWithoutLeader", vec![]),
-        TimeoutNowSent { to, .. } => by_rule("SuccessorTold", vec![who(Operand::Member, *to)]),
-        TimeoutNowSentAtOnce { to, .. } => {
-            by_rule("SuccessorTold", vec![who(Operand::Member, *to)])
+    let mut rule = trace.variant();
+    let compared = match trace {
+        TransferStarted { to, .. } | TransferAborted { to, .. } | TransferRepeated { to, .. } => {
+            vec![who(Operand::Member, *to)]
         }
-        TimeoutNowReceived { from, .. } => {
-            by_rule("TimeoutNowReceived", vec![who(Operand::Member, *from)])
+        TransferToSelf { .. } | TransferToLearner { .. } | TransferWithoutLeader { .. } => vec![],
+        TimeoutNowSent { to, .. } | TimeoutNowSentAtOnce { to, .. } => {
+            rule = "SuccessorTold";
+            vec![who(Operand::Member, *to)]
         }
-        TimeoutNowIgnored { from, .. } => {
-            by_rule("TimeoutNowIgnored", vec![who(Operand::Member, *from)])
+        TimeoutNowReceived { from, .. } | TimeoutNowIgnored { from, .. } => {
+            vec![who(Operand::Member, *from)]
         }
-    }
+    };
+    by_rule(rule, compared)
 }

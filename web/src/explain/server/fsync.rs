@@ -6,21 +6,14 @@ use engine::server::trace::Fsync;
 
 pub(super) fn explain(trace: &Fsync) -> Parts {
     use Fsync::*;
-    match trace {
-        SentBeforeFsync { messages } => {
-            by_rule("SentBeforeFsync", vec![one(Operand::Messages, messages)])
+    let compared = match trace {
+        SentBeforeFsync { messages }
+        | HeldUntilFsync { messages }
+        | AnsweredBeforeFsync { messages } => vec![one(Operand::Messages, messages)],
+        ReleasedByFsync { messages, stable } => {
+            vec![one(Operand::Messages, messages), one(Operand::Stable, stable)]
         }
-        HeldUntilFsync { messages } => {
-            by_rule("HeldUntilFsync", vec![one(Operand::Messages, messages)])
-        }
-        ReleasedByFsync { messages, stable } => by_rule(
-            "ReleasedByFsync",
-            vec![one(Operand::Messages, messages), one(Operand::Stable, stable)],
-        ),
-        AnsweredBeforeFsync { messages } => {
-            by_rule("AnsweredBeforeFsync", vec![one(Operand::Messages, messages)])
-        }
-        TickWaits { since } => by_rule("TickWaits", vec![one(Operand::SaveBegan, since)]),
-        TickDropped { since } => by_rule("TickDropped", vec![one(Operand::SaveBegan, since)]),
-    }
+        TickWaits { since } | TickDropped { since } => vec![one(Operand::SaveBegan, since)],
+    };
+    by_rule(trace.variant(), compared)
 }

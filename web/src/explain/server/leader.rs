@@ -6,23 +6,26 @@ use engine::{base::NONE, server::trace::Leader};
 
 pub(super) fn explain(trace: &Leader) -> Parts {
     use Leader::*;
-    match trace {
+    let mut rule = trace.variant();
+    let compared = match trace {
         LeaderChanged { lead, term, .. } => {
             let term = one(Operand::Term, term);
             if *lead == NONE {
-                by_rule("LeaderLost", vec![term])
+                rule = "LeaderLost";
+                vec![term]
             } else {
-                by_rule("LeaderKnown", vec![who(Operand::Leader, *lead), term])
+                rule = "LeaderKnown";
+                vec![who(Operand::Leader, *lead), term]
             }
         }
-        HeartbeatLate { to, exceeded } => by_rule(
-            "HeartbeatLate",
-            vec![who(Operand::Member, *to), one(Operand::Exceeded, exceeded)],
-        ),
-        LeaderMoveAsked { to } => by_rule("LeaderMoveAsked", vec![who(Operand::Leader, *to)]),
-        LeaderMoved { to, done, took } => by_rule(
-            if *done { "Moved" } else { "NotMoved" },
-            vec![who(Operand::Leader, *to), one(Operand::Wait, took)],
-        ),
-    }
+        HeartbeatLate { to, exceeded } => {
+            vec![who(Operand::Member, *to), one(Operand::Exceeded, exceeded)]
+        }
+        LeaderMoveAsked { to } => vec![who(Operand::Leader, *to)],
+        LeaderMoved { to, done, took } => {
+            rule = if *done { "Moved" } else { "NotMoved" };
+            vec![who(Operand::Leader, *to), one(Operand::Wait, took)]
+        }
+    };
+    by_rule(rule, compared)
 }

@@ -1,41 +1,33 @@
 //! Explains decisions about membership changes at the server: the rule, the values behind it, and the sources.
 
-use crate::explain::compare::{Operand, each, one, two, who};
+use crate::explain::compare::{Operand, each, one, request, two, who};
 use crate::explain::rule::{Parts, by_rule};
 use Membership::*;
 use engine::{raft::ConfChangeType, server::trace::Membership};
 
 pub(super) fn explain(trace: &Membership) -> Parts {
-    match trace {
-        ConfChangeProposed { request_id, kind, member } => by_rule(
-            "ConfChangeProposed",
-            vec![
-                one(Operand::Request, format!("{request_id:x}")),
-                who(Operand::Member, *member),
-                one(Operand::Change, format!("{kind:?}")),
-            ],
-        ),
+    let mut rule = trace.variant();
+    let compared = match trace {
+        ConfChangeProposed { request_id, kind, member } => vec![
+            request(*request_id),
+            who(Operand::Member, *member),
+            one(Operand::Change, format!("{kind:?}")),
+        ],
         ConfChangeV2Proposed { change } => {
             let changes = change.changes.iter();
             let all = changes.map(|c| (c.node_id, format!("{:?}", c.change_type)));
-            by_rule("ConfChangeV2Proposed", vec![each(Operand::Change, all.collect())])
+            vec![each(Operand::Change, all.collect())]
         }
-        NotEnoughStarted { member, started, quorum, .. } => by_rule(
-            "NotEnoughStarted",
-            vec![
-                two(Operand::MembersStarted, started, "<", quorum, Operand::Quorum),
-                who(Operand::Member, *member),
-            ],
-        ),
-        Unhealthy { member, active, needed, .. } => by_rule(
-            "Unhealthy",
-            vec![
-                two(Operand::MembersConnected, active, "<", needed, Operand::Needed),
-                who(Operand::Member, *member),
-            ],
-        ),
-        LearnerMeasured { member, matched, leader, ready } => by_rule(
-            if *ready { "LearnerReady" } else { "LearnerNotReady" },
+        NotEnoughStarted { member, started, quorum, .. } => vec![
+            two(Operand::MembersStarted, started, "<", quorum, Operand::Quorum),
+            who(Operand::Member, *member),
+        ],
+        Unhealthy { member, active, needed, .. } => vec![
+            two(Operand::MembersConnected, active, "<", needed, Operand::Needed),
+            who(Operand::Member, *member),
+        ],
+        LearnerMeasured { member, matched, leader, ready } => {
+            rule = if *ready { "LearnerReady" } else { "LearnerNotReady" };
             vec![
                 two(
                     Operand::MatchIndex,
@@ -45,42 +37,36 @@ pub(super) fn explain(trace: &Membership) -> Parts {
                     Operand::NineTenths,
                 ),
                 who(Operand::Member, *member),
-            ],
-        ),
-        AppliedConfChange { index, kind, member, promoted, .. } => by_rule(
-            applied(*kind, *promoted),
+            ]
+        }
+        AppliedConfChange { index, kind, member, promoted, .. } => {
+            rule = applied(*kind, *promoted);
             vec![
                 one(Operand::Index, index),
                 who(Operand::Member, *member),
                 one(Operand::Change, format!("{kind:?}")),
-            ],
-        ),
-        ConfChangeInvalid { index, member, error } => by_rule(
-            "ConfChangeInvalid",
-            vec![
-                one(Operand::Index, index),
-                who(Operand::Member, *member),
-                one(Operand::Reason, error),
-            ],
-        ),
-        AppliedConfChangeV2 { index, config } => by_rule(
-            if config.voters.is_joint() { "JointEntered" } else { "ConfigurationChanged" },
-            vec![one(Operand::Index, index), one(Operand::Members, config)],
-        ),
+            ]
+        }
+        ConfChangeInvalid { index, member, error } => vec![
+            one(Operand::Index, index),
+            who(Operand::Member, *member),
+            one(Operand::Reason, error),
+        ],
+        AppliedConfChangeV2 { index, config } => {
+            rule = if config.voters.is_joint() { "JointEntered" } else { "ConfigurationChanged" };
+            vec![one(Operand::Index, index), one(Operand::Members, config)]
+        }
         ConfChangeV2Rejected { index, error } => {
             let reason = error.as_ref().map(|error| one(Operand::Reason, error));
-            by_rule(
-                "ConfChangeV2Rejected",
-                [one(Operand::Index, index)].into_iter().chain(reason).collect(),
-            )
+            [one(Operand::Index, index)].into_iter().chain(reason).collect()
         }
-        RemovedSelf { index } => by_rule("RemovedSelf", vec![one(Operand::Index, index)]),
-        RejectedRemoved { from, kind } => by_rule(
-            "RejectedRemoved",
-            vec![who(Operand::Member, *from), one(Operand::Message, kind)],
-        ),
-        ToldRemoved { from } => by_rule("ToldRemoved", vec![who(Operand::Member, *from)]),
-    }
+        RemovedSelf { index } => vec![one(Operand::Index, index)],
+        RejectedRemoved { from, kind } => {
+            vec![who(Operand::Member, *from), one(Operand::Message, kind)]
+        }
+        ToldRemoved { from } => vec![who(Operand::Member, *from)],
+    };
+    by_rule(rule, compared)
 }
 
 fn applied(kind: ConfChangeType, promoted: bool) -> &'static str {

@@ -1,44 +1,36 @@
 //! Explains decisions about requests on their way into the log: the rule, the values behind it, and the sources.
 
 use super::refusal;
-use crate::explain::compare::{Compared, Operand, one, who};
+use crate::explain::compare::{Operand, one, request, who};
 use crate::explain::rule::{Parts, Rule, by_rule};
 use engine::server::trace::{Propose, TimeoutReason};
 
 pub(super) fn explain(trace: &Propose) -> Parts {
     use Propose::*;
-    match trace {
+    let mut rule = trace.variant();
+    let compared = match trace {
         Refused { error } => {
-            (Rule::Of("ProposalRefused"), vec![one(Operand::Reason, error)], refusal::cites(error))
+            let reason = vec![one(Operand::Reason, error)];
+            return (Rule::Of("ProposalRefused"), reason, refusal::cites(error));
         }
-        Proposed { request_id, bytes } => by_rule(
-            "Proposed",
-            vec![one(Operand::Request, format!("{request_id:x}")), one(Operand::Bytes, bytes)],
-        ),
-        ProposalWaits { request_id } => {
-            by_rule("ProposalWaits", vec![one(Operand::Request, format!("{request_id:x}"))])
-        }
-        ProposalLeft { request_id } => {
-            by_rule("ProposalLeft", vec![one(Operand::Request, format!("{request_id:x}"))])
-        }
-        ProposalForsaken { request_id } => {
-            by_rule("ProposalForsaken", vec![one(Operand::Request, format!("{request_id:x}"))])
-        }
+        Proposed { request_id, bytes } => vec![request(*request_id), one(Operand::Bytes, bytes)],
+        ProposalWaits { request_id }
+        | ProposalLeft { request_id }
+        | ProposalForsaken { request_id } => vec![request(*request_id)],
         RequestTimedOut { since, why, .. } => {
-            let since = |others: Option<Compared>| {
-                [one(Operand::ProposedAt, since)].into_iter().chain(others).collect()
-            };
+            let since = one(Operand::ProposedAt, since);
             match why {
-                TimeoutReason::Unknown => by_rule("RequestTimedOut", since(None)),
+                TimeoutReason::Unknown => vec![since],
                 TimeoutReason::LeaderFailed { elected } => {
-                    let elected = one(Operand::LeaderElected, elected);
-                    by_rule("LeaderFailed", since(Some(elected)))
+                    rule = "LeaderFailed";
+                    vec![since, one(Operand::LeaderElected, elected)]
                 }
                 TimeoutReason::ConnectionLost { lead } => {
-                    let lead = who(Operand::LeaderKnown, *lead);
-                    by_rule("ConnectionLost", since(Some(lead)))
+                    rule = "ConnectionLost";
+                    vec![since, who(Operand::LeaderKnown, *lead)]
                 }
             }
         }
-    }
+    };
+    by_rule(rule, compared)
 }

@@ -1,6 +1,6 @@
 //! Explains what a server proposes by itself: the rule, and the values behind it.
 
-use crate::explain::compare::{Operand, one, who};
+use crate::explain::compare::{Operand, one, request, who};
 use crate::explain::rule::{Parts, by_rule};
 use engine::server::{ServerRequest, trace::Publish};
 
@@ -38,23 +38,28 @@ const TIMED_OUT: [&str; 5] = [
 
 pub(super) fn explain(trace: &Publish) -> Parts {
     use Publish::*;
-    let request = |id: &u64| one(Operand::Request, format!("{id:x}"));
-    match trace {
-        NotReadyToServe => by_rule("NotReadyToServe", vec![]),
-        OwnWaits { request_id, own } => by_rule(about(own, WAITS), vec![request(request_id)]),
-        OwnProposed { request_id, own } => by_rule(about(own, PROPOSED), vec![request(request_id)]),
+    let mut rule = trace.variant();
+    let compared = match trace {
+        NotReadyToServe => vec![],
+        OwnWaits { request_id, own } => {
+            rule = about(own, WAITS);
+            vec![request(*request_id)]
+        }
+        OwnProposed { request_id, own } => {
+            rule = about(own, PROPOSED);
+            vec![request(*request_id)]
+        }
         OwnTimedOut { request_id, own, since, error } => {
-            let error = one(Operand::Error, error);
-            let compared = vec![request(request_id), one(Operand::ProposedAt, since), error];
-            by_rule(about(own, TIMED_OUT), compared)
+            rule = about(own, TIMED_OUT);
+            vec![request(*request_id), one(Operand::ProposedAt, since), one(Operand::Error, error)]
         }
-        AutoCompacted { revision, took } => by_rule(
-            "AutoCompacted",
-            vec![one(Operand::Revision, revision), one(Operand::Took, took)],
-        ),
+        AutoCompacted { revision, took } => {
+            vec![one(Operand::Revision, revision), one(Operand::Took, took)]
+        }
         Published { index, member } => {
-            by_rule("Published", vec![one(Operand::Index, index), who(Operand::Member, *member)])
+            vec![one(Operand::Index, index), who(Operand::Member, *member)]
         }
-        ReadyToServe { waiting } => by_rule("ReadyToServe", vec![one(Operand::Waiting, waiting)]),
-    }
+        ReadyToServe { waiting } => vec![one(Operand::Waiting, waiting)],
+    };
+    by_rule(rule, compared)
 }

@@ -6,24 +6,27 @@ use engine::{base::NodeId, server::trace::Version};
 
 pub(super) fn explain(trace: &Version) -> Parts {
     use Version::*;
-    match trace {
+    let mut rule = trace.variant();
+    let compared = match trace {
         Decided { decided, unknown, .. } => {
             let members: Vec<NodeId> = unknown.iter().map(|silent| silent.member).collect();
             let silent = several(Operand::NotHeardFrom, &members);
             match decided {
-                Some(version) if unknown.is_empty() => {
-                    by_rule("Decided", vec![one(Operand::Version, version)])
-                }
+                Some(version) if unknown.is_empty() => vec![one(Operand::Version, version)],
                 Some(version) => {
-                    let values = vec![one(Operand::Version, version), silent];
-                    by_rule("DecidedWithoutAll", values)
+                    rule = "DecidedWithoutAll";
+                    vec![one(Operand::Version, version), silent]
                 }
-                None => by_rule("Unknown", vec![silent]),
+                None => {
+                    rule = "Unknown";
+                    vec![silent]
+                }
             }
         }
         Set { index, version, .. } => {
-            by_rule("Set", vec![one(Operand::Index, index), one(Operand::Version, version)])
+            vec![one(Operand::Index, index), one(Operand::Version, version)]
         }
-        Updated { version } => by_rule("Updated", vec![one(Operand::Version, version)]),
-    }
+        Updated { version } => vec![one(Operand::Version, version)],
+    };
+    by_rule(rule, compared)
 }

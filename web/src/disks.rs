@@ -28,10 +28,8 @@ impl DisksProps {
     pub fn new(view: &View, on: &Callback<Msg>) -> DisksProps {
         let frame = &view.frame;
         let members = frame.members.iter().map(|member| (member.id, member.role != Role::Crashed));
-        let first = match view.selection {
-            Selection::Member(id) => Some(id),
-            _ => frame.leader().map(|leader| leader.id),
-        };
+        let selected = if let Selection::Member(id) = view.selection { Some(id) } else { None };
+        let first = selected.or(frame.leader().map(|leader| leader.id));
         DisksProps { words: view.words, members: members.collect(), first, on: on.clone() }
     }
 }

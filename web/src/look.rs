@@ -1,13 +1,13 @@
 //! What the visitor has opened, chosen and set on the page.
 
 use crate::{
-    browser, dom,
+    browser,
     files::Opened,
     inspect::Tab,
     lanes::LanesLook,
     language,
     lesson::Lessons,
-    msg::{Dialog, Msg, Pane, Selection, Theme},
+    msg::{Dialog, Pane, Selection, Theme},
     panes::{Panes, Width},
     present::{inspect::Options, news::News, notice::Notice},
     stage::geometry::Room,
@@ -72,30 +72,12 @@ impl Look {
         self.lessons.place() + &panes + &language::place(self.words)
     }
 
-    /// Handles messages that only change how things look, and returns any other message.
-    pub fn change(&mut self, msg: Msg) -> Option<Msg> {
-        match msg {
-            Msg::Follow(moment) => self.follow(moment),
-            Msg::Inspect(tab) => self.inspect(tab),
-            Msg::InspectAt(options) => self.options = options,
-            Msg::Pane(pane) => {
-                self.panes.toggle(pane, Width::now());
-                if self.own_panes.is_none() {
-                    self.panes.store();
-                }
-            }
-            Msg::AsTable => self.as_table = !self.as_table,
-            Msg::Lanes(msg) => self.lanes.change(msg),
-            Msg::Theme(theme) => self.change_theme(theme),
-            Msg::Present => {
-                self.presenting = !self.presenting;
-                dom::mark_root("data-present", self.presenting.then_some(""));
-            }
-            Msg::Dialog(dialog) => self.dialog = dialog,
-            Msg::Resize(room) => self.room = room,
-            msg => return Some(msg),
+    /// Opens or closes a pane. The browser remembers it, unless a lesson has arranged the panes.
+    pub fn toggle(&mut self, pane: Pane) {
+        self.panes.toggle(pane, Width::now());
+        if self.own_panes.is_none() {
+            self.panes.store();
         }
-        None
     }
 
     /// Opens the panes that a lesson's step needs. The visitor's own panes return at the end of the lesson.

@@ -2,7 +2,7 @@
 //! something large asks here first.
 
 use engine::{
-    script::{Command, run::Output},
+    script::{Command, member_action::MemberAction, run::Output},
     server::Request,
     sim::{Action, World},
     snap,
@@ -39,14 +39,28 @@ pub fn can_start(database: u64) -> bool {
 
 /// Returns how many bytes a command needs at its peak. Small databases count as 0.
 fn copied_by(command: &Command, world: &World) -> u64 {
-    let copies = match command {
-        Command::Call { call, .. } if matches!(call.request, Request::Defragment(_)) => 4,
-        Command::Call { call, .. } if matches!(call.request, Request::Snapshot(_)) => 3,
-        Command::Act(Action::Restart { .. }) => COPIES_OF_START,
-        _ => return 0,
-    };
+    let copies = copies(command);
+    if copies == 0 {
+        return 0;
+    }
     let largest = world.machines().map(|machine| machine.disk.written(snap::DB)).max().unwrap_or(0);
     if largest < LARGE { 0 } else { copies * largest }
+}
+
+/// Returns how many copies of a database a command makes.
+fn copies(command: &Command) -> u64 {
+    if let Command::Call { call, .. } = command {
+        if let Request::Defragment(_) = call.request {
+            return 4;
+        }
+        return if let Request::Snapshot(_) = call.request { 3 } else { 0 };
+    }
+    let restarts = matches!(
+        command,
+        Command::Act(Action::Restart { .. })
+            | Command::Member { action: MemberAction::Restart, .. }
+    );
+    if restarts { COPIES_OF_START } else { 0 }
 }
 
 /// How many copies of a database a start needs: its file, pages, rows, and what the timeline keeps of them. Measured with a
@@ -55,3 +69,14 @@ const COPIES_OF_START: u64 = 5;
 /// Smaller databases aren't checked. Most are smaller, and asking for memory takes time.
 const LARGE: u64 = 1 << 20;
 const SPARE: u64 = 32 << 20;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn restarting_all_members_needs_room_like_restarting_one() {
+        let copies_of = |line| copies(&engine::script::parse(line).unwrap().unwrap());
+        assert_eq!(["restart n1", "restart all", "crash all"].map(copies_of), [5, 5, 0]);
+    }
+}

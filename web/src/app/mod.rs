@@ -2,6 +2,7 @@
 //! Between two moments the application does nothing: packets move by themselves (see [`crate::stage::packets`]), and a timer
 //! wakes it when the next event is due.
 
+mod change;
 mod keep;
 mod open;
 
@@ -21,7 +22,7 @@ use crate::{
     present::{
         frame::Frame,
         headline::headline,
-        notice::{Notice, Noticed, Source},
+        notice::{Notice, Source},
         path,
     },
     slots::Slots,
@@ -34,7 +35,7 @@ use crate::{
     view::View,
 };
 use engine::{
-    script::{Command, open::Opening},
+    script::open::Opening,
     sim::{MomentId, PacketId, Scenario},
 };
 use gloo_events::EventListener;
@@ -186,10 +187,8 @@ impl Component for App {
         let clock = Clock { now: self.frame.now, room: dom::clock_ms(), rate, still };
         self.packets.show(&layer, &self.frame, &self.layout, clock);
         self.packets.follow(&self.followed(&lab));
-        self.packets.select(match lab.selection {
-            Selection::Packet(id) => Some(id),
-            _ => None,
-        });
+        let selected = if let Selection::Packet(id) = lab.selection { Some(id) } else { None };
+        self.packets.select(selected);
     }
 
     fn view(&self, _ctx: &Context<App>) -> Html {
@@ -207,74 +206,6 @@ impl Component for App {
 }
 
 impl App {
-    fn change(&mut self, msg: Msg) {
-        if matches!(msg, Msg::Run(_) | Msg::Type(..)) {
-            lesson::acted(&mut self.lab.borrow_mut(), &mut self.look);
-        }
-        if msg == Msg::Remember {
-            return self.save_now();
-        }
-        let lab = self.lab.clone();
-        let (mut lab, look) = (lab.borrow_mut(), &mut self.look);
-        match msg {
-            Msg::Wake | Msg::Refresh => {}
-            Msg::Toggle if lab.playback.playing => lab.pause(),
-            Msg::Toggle | Msg::Play => lab.play(),
-            Msg::ToAnswer(block) => lab.run_to_answer(block),
-            Msg::Pause => lab.pause(),
-            Msg::Back => lab.back(),
-            Msg::Forward => lab.forward(),
-            Msg::Tour(msg) => tour::change(msg, &mut lab, look),
-            Msg::Lesson(msg) => lesson::change(msg, &mut lab, look, &self.on),
-            Msg::Explain(moment) => {
-                lab.seek(moment);
-                look.explain();
-            }
-            Msg::StepOf(moment) => lab.to_next_step(moment),
-            Msg::Seek(moment) => lab.seek(moment),
-            Msg::SeekTime(at) => lab.seek_time(at),
-            Msg::Speed(speed) => lab.set_speed(speed),
-            Msg::PauseWhen(when) => lab.playback.pause_when = when,
-            Msg::Run(command) => {
-                lab.run(command);
-                if lab.drops().is_some() {
-                    look.dialog = None; // the dialog would cover the question
-                }
-            }
-            Msg::Type(terminal, line) => lab.type_line(terminal, &line),
-            Msg::Clear(terminal) => lab.said.clear(terminal),
-            Msg::OpenTerminal => lab.open_terminal(),
-            Msg::CloseTerminal(terminal) => lab.close_terminal(terminal),
-            Msg::Cancel(block) => lab.cancel(block),
-            Msg::ActInPast => lab.act_in_past(),
-            Msg::Stay => lab.stay(),
-            Msg::Escape => escape(&mut lab, look),
-            Msg::Prompt => to_prompt(look),
-            Msg::NewCluster(members) => {
-                look.member = None;
-                let scenario = Scenario { members, seed: dom::seed(), ..Scenario::default() };
-                lab.run(Command::Cluster(scenario));
-            }
-            Msg::Select(selection) => select(selection, &mut lab, look),
-            Msg::Language(code) => browser::load_language(code, &self.on),
-            Msg::Speak(words) => {
-                let is_other = words.code() != look.words.code();
-                (lab.words, look.words) = (words, words);
-                if is_other {
-                    browser::speak(words);
-                    lesson::change(LessonMsg::Retell, &mut lab, look, &self.on);
-                }
-            }
-            Msg::Begin(at) => files::begin(at, &mut lab, look),
-            Msg::Restore(client, path) => files::restore(client, &path, &mut lab, look),
-            msg => {
-                if let Some(msg) = look.change(msg) {
-                    self.keep_or_open(msg, &mut lab);
-                }
-            }
-        }
-    }
-
     /// Advances virtual time to now, and sets the timer for the next event.
     fn wake(&mut self) {
         if self.go_on_opening() {
@@ -375,36 +306,6 @@ impl App {
             headline: headline(&self.frame, &lab.marks(), excused),
             fresh: !lab.has_deeds(),
         }
-    }
-}
-
-/// Handles a click on the stage. A click on a member may answer the tour's question.
-fn select(selection: Selection, lab: &mut Lab, look: &mut Look) {
-    if let Selection::Member(id) = selection {
-        if tour::guess(id, lab, look) {
-            return;
-        }
-        look.show_member(id);
-    }
-    lab.select(selection);
-}
-
-/// Moves the focus to the prompt: at once, or as soon as nothing covers it.
-fn to_prompt(look: &mut Look) {
-    look.panes.uncover();
-    dom::focus("#terminal input");
-    Timeout::new(0, || _ = dom::focus("#terminal input")).forget();
-}
-
-/// Closes whatever was opened last, when Esc is pressed.
-fn escape(lab: &mut Lab, look: &mut Look) {
-    let opens = |notice: &mut Notice| matches!(notice.what, Noticed::Opening { .. });
-    if look.lessons.term.take().is_some() || look.notice.take_if(|it| !opens(it)).is_some() {
-        return;
-    }
-    match lab.selection {
-        Selection::Nothing => look.panes.uncover(),
-        _ => lab.select(Selection::Nothing),
     }
 }
 

@@ -72,7 +72,7 @@ impl App {
                 lesson::close(&mut lab, &mut self.look);
                 match source {
                     Source::Before(id) => lab.is_back(id),
-                    _ => lab.recognize(),
+                    Source::Link | Source::File(_) => lab.recognize(),
                 }
                 lab.recall();
                 drop(lab);

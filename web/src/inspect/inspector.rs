@@ -86,10 +86,9 @@ fn header_row(props: &InspectorProps) -> Html {
             <button class="quiet small" aria-pressed={shown.to_string()} {onclick}>{ other.to_string() }</button>
         }
     });
-    let state = match role {
-        Role::Crashed => words.stage.role(*role).to_string(),
-        role => words.inspect.in_term(words.stage.role(*role), *term),
-    };
+    let name = words.stage.role(*role);
+    let state =
+        if *role == Role::Crashed { name.into() } else { words.inspect.in_term(name, *term) };
     html! {
         <header class={classes!("member-head", term_class(*term))}>
             <h2 title={format!("{member:x}")} data-verbatim="title">{ id.to_string() }</h2>

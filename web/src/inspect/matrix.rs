@@ -274,9 +274,8 @@ fn matrix_cell(props: &RowProps, index: u64, cell: Cell) -> Html {
     let here = *chosen == Some(index);
     let committed_word = if committed { text.committed } else { text.not_committed };
     let durable_word = if durable { text.durable } else { text.not_durable };
-    let content = row.contents.iter().find(|(at, _)| *at == index).map(|(_, it)| match it {
-        EntryContent::Empty => text.no_op.to_string(),
-        it => content::entry(*words, it),
+    let content = row.contents.iter().find(|(at, _)| *at == index).map(|(_, it)| {
+        if *it == EntryContent::Empty { text.no_op.into() } else { content::entry(*words, it) }
     });
     let label = text.cell(term, row.id, index, committed_word, durable_word);
     let label = content.iter().fold(label, |label, content| format!("{label}: {content}"));

@@ -95,7 +95,8 @@ fn value(words: Words, measure: Measure, value: Option<f64>) -> String {
     match measure {
         Measure::CommitLatency => words.metrics.ms(&format!("{value:.1}")),
         Measure::Puts => words.metrics.per_second(&format!("{value:.0}")),
-        _ => format!("{value:.0}"),
+        Measure::Behind | Measure::SlowWatchers | Measure::PendingEvents => format!("{value:.0}"),
+        Measure::Leases | Measure::Revision | Measure::Rows => format!("{value:.0}"),
     }
 }
 

@@ -149,10 +149,10 @@ pub(super) fn kind_class(kind: RecordKind) -> &'static str {
 }
 
 fn short(words: Words, record: &Record) -> String {
-    match &record.content {
-        RecordContent::Entry { index, .. } => words.wal.entry_short(*index),
-        _ => words.wal.kinds_short(record.kind()).to_string(),
+    if let RecordContent::Entry { index, .. } = record.content {
+        return words.wal.entry_short(index);
     }
+    words.wal.kinds_short(record.kind()).to_string()
 }
 
 fn label(words: Words, view: &WalView, record: &Record) -> String {

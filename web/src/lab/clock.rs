@@ -216,11 +216,13 @@ impl Lab {
                 self.marks.update(&self.timeline);
                 let cursor = self.timeline.cursor();
                 let mark = self.marks.last_in(cursor.saturating_sub(1), cursor);
-                mark.is_some_and(|mark| match mark.what {
-                    News::Elected { .. } => when == PauseWhen::LeaderElected,
-                    News::Crashed { .. } => when == PauseWhen::Crashed,
-                    News::Dropped { .. } => when == PauseWhen::Dropped,
-                    _ => false,
+                mark.is_some_and(|mark| {
+                    matches!(
+                        (when, &mark.what),
+                        (PauseWhen::LeaderElected, News::Elected { .. })
+                            | (PauseWhen::Crashed, News::Crashed { .. })
+                            | (PauseWhen::Dropped, News::Dropped { .. })
+                    )
                 })
             }
         }

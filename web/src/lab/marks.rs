@@ -2,8 +2,9 @@
 
 use crate::{present::news::News, timeline::Mark};
 use engine::{
-    raft, script, server,
-    sim::{Action, Event, Meaning, Moment, MomentId, What, trace},
+    raft::{self, trace::Log, trace::Role},
+    script, server,
+    sim::{Action, Event, Meaning, Moment, MomentId, Trace, What, trace::Machine},
     timeline::Timeline,
 };
 use std::rc::Rc;
@@ -55,23 +56,22 @@ fn mark(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<Mark> {
     if let Event::Act { action, .. } = moment.event {
         return made(news(&timeline.acts().get(action as usize)?.action));
     }
-    moment.traces.iter().find_map(|trace| match &trace.what {
-        What::Server(server::Trace::Raft(raft::Trace::Role(raft::trace::Role::BecameLeader {
-            term,
-            ..
-        }))) => made(News::Elected { member: trace.member, term: *term }),
-        What::Server(server::Trace::Raft(raft::Trace::Role(raft::trace::Role::SteppedDown {
-            ..
-        }))) => made(News::SteppedDown { member: trace.member }),
-        What::Server(server::Trace::Raft(raft::Trace::Log(raft::trace::Log::ConflictFound {
-            index,
-            ..
-        }))) => made(News::Dropped { member: trace.member, index: *index }),
-        What::Machine(trace::Machine::Died(_) | trace::Machine::PowerFailed { .. }) => {
-            made(News::Crashed { member: trace.member })
-        }
-        _ => None,
-    })
+    made(moment.traces.iter().find_map(news_of_decision)?)
+}
+
+fn news_of_decision(&Trace { member, ref what, .. }: &Trace) -> Option<News> {
+    if let What::Machine(Machine::Died(_) | Machine::PowerFailed { .. }) = what {
+        return Some(News::Crashed { member });
+    }
+    let What::Server(server::Trace::Raft(raft)) = what else { return None };
+    if let raft::Trace::Role(Role::BecameLeader { term, .. }) = *raft {
+        return Some(News::Elected { member, term });
+    }
+    if let raft::Trace::Log(Log::ConflictFound { index, .. }) = *raft {
+        return Some(News::Dropped { member, index });
+    }
+    matches!(raft, raft::Trace::Role(Role::SteppedDown { .. }))
+        .then_some(News::SteppedDown { member })
 }
 
 fn news(action: &Action) -> News {

@@ -11,9 +11,8 @@ use engine::{
 pub(super) fn before_first_election(scenario: Scenario) -> Timeline {
     let mut timeline = Timeline::new(scenario);
     // the timer that ends first starts the first election
-    let timers = no_leader(timeline.world()).facts.into_iter().filter_map(|fact| match fact {
-        Fact::Timer { ms, .. } => Some(Time::from_ms(ms)),
-        _ => None,
+    let timers = no_leader(timeline.world()).facts.into_iter().filter_map(|fact| {
+        if let Fact::Timer { ms, .. } = fact { Some(Time::from_ms(ms)) } else { None }
     });
     let first = timers.min().unwrap_or_default();
     timeline.advance(first.since(LEAD));

@@ -257,10 +257,8 @@ fn label(at: &Geometry, band: &Band, (x, y): (f64, f64), room: f64, words: Words
     let leads = band.state == MemberState::Leader && at.lane >= LANE_LOW;
     let down = matches!(band.state, MemberState::Crashed | MemberState::Removed);
     let (x, room) = if leads { (x + 19.0, room - 19.0) } else { (x + 2.0, room - 2.0) };
-    let long = match band.state {
-        MemberState::Crashed | MemberState::Removed => words.lanes.state(band.state).to_string(),
-        _ => words.stage.term(band.term),
-    };
+    let long =
+        if down { words.lanes.state(band.state).into() } else { words.stage.term(band.term) };
     let text = match () {
         () if band.term == 0 && !down => String::new(),
         () if breadth(&long) <= room => long,

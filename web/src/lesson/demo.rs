@@ -76,13 +76,10 @@ impl Component for Demo {
     }
 
     fn update(&mut self, ctx: &Context<Demo>, happened: Happened) -> bool {
-        let figure = match happened {
-            Happened::Seen(true) => self.figure.get_or_insert_with(|| Figure::new(ctx.props())),
-            _ => match &mut self.figure {
-                Some(figure) => figure,
-                None => return false,
-            },
-        };
+        if let Happened::Seen(true) = happened {
+            self.figure.get_or_insert_with(|| Figure::new(ctx.props()));
+        }
+        let Some(figure) = &mut self.figure else { return false };
         match happened {
             Happened::Wake => {}
             Happened::Seen(true) => figure.lab.play(),
@@ -176,7 +173,7 @@ impl Figure {
                     false => Action::Crash { member },
                 })
             }
-            _ => return,
+            Selection::Nothing | Selection::Packet(_) | Selection::Client(_) => return,
         };
         self.lab.run(command);
     }

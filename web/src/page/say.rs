@@ -110,13 +110,13 @@ fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callbac
         };
         button(text.why, None, msg)
     });
-    let skip = match headline {
-        Headline::Past { .. } => Some(button(words.page.to_now, None, Msg::Seek(head))),
-        Headline::AsksForVotes { .. } | Headline::NoLeader { .. } => {
-            let run = Msg::Type(FIRST, UNTIL_LEADER.into());
-            Some(button(words.page.to_leader, Some(UNTIL_LEADER), run))
-        }
-        _ => None,
+    let skip = if let Headline::Past { .. } = headline {
+        Some(button(words.page.to_now, None, Msg::Seek(head)))
+    } else {
+        let is_leaderless =
+            matches!(headline, Headline::AsksForVotes { .. } | Headline::NoLeader { .. });
+        let run = Msg::Type(FIRST, UNTIL_LEADER.into());
+        is_leaderless.then(|| button(words.page.to_leader, Some(UNTIL_LEADER), run))
     };
     // after a look at the past, time is paused, so this button starts it again
     let is_stopped = !view.playback.playing

@@ -10,7 +10,7 @@ use engine::base::small::SmallMap;
 use engine::{
     base::{MachineId, Name, Time},
     client::{Call, bytes_as_told},
-    raft::message::{Message, MessageType},
+    raft::message::Message,
     script::print,
     server::{Member, Response},
     sim::{Body, Client, Event, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer, World},
@@ -212,21 +212,19 @@ fn members(world: &World, members: &[Member]) -> String {
 }
 
 fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
+    let class = Class::for_kind(packet.kind());
     let refusal = |name: &str| (true, name.to_string(), "✗".to_string(), None);
     let (refuses, name, brief, term) = match &packet.body {
         Body::Raft(message) | Body::Snapshot { message, .. } => {
             // a pre-vote carries a term that no member is in yet, so its colour comes from the
             // sender's own term
-            let term = match message.msg_type {
-                MessageType::PreVote | MessageType::PreVoteResp => {
-                    world.server_of(message.from).map(|server| server.term())
-                }
-                _ => Some(message.term),
-            };
-            let term = term.filter(|term| *term > 0);
-            (message.reject, message.msg_type.to_string(), raft_brief(message), term)
+            let is_pre_vote = matches!(class, Class::PreVote | Class::PreVoteAnswer);
+            let sender = || world.server_of(message.from).map(|server| server.term());
+            let term =
+                if is_pre_vote { sender() } else { Some(message.term) }.filter(|term| *term > 0);
+            (message.reject, message.msg_type.to_string(), raft_brief(class, message), term)
         }
-        Body::Request { request, .. } => {
+        Body::Request { request, .. } | Body::Say { request, .. } => {
             (false, request.name().to_string(), request.verb().to_string(), None)
         }
         Body::Reply { result: Ok(response), .. } | Body::Push { response, .. } => {
@@ -237,9 +235,7 @@ fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
         Body::Refused { .. } | Body::Connected { incarnation: None, .. } => {
             refusal("connection refused")
         }
-        Body::Say { request, .. } => {
-            (false, request.name().to_string(), request.verb().to_string(), None)
-        }
+
         Body::Window { .. } => (false, "WINDOW_UPDATE".to_string(), "…".to_string(), None),
         Body::Closed { .. } => refusal("connection closed"),
         Body::Cancel { .. } => refusal("RST_STREAM"),
@@ -249,14 +245,11 @@ fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
         }
     };
     let Packet { id, from, to, sent, due, .. } = *packet;
-    let class = Class::for_kind(packet.kind());
-    let carries = match &packet.body {
-        Body::Snapshot { db, .. } => db.len() as u64,
-        _ => 0,
-    };
+    let carries = if let Body::Snapshot { db, .. } = &packet.body { db.len() as u64 } else { 0 };
     PacketView { id, from, to, sent, due, class, refuses, term, name, brief, held, carries }
 }
 
+#[expect(clippy::wildcard_enum_match_arm, reason = "a new response shows its fields")]
 fn response_brief(world: &World, response: &Response) -> String {
     match response {
         Response::Put(_) => "OK".to_string(),
@@ -293,25 +286,25 @@ fn plain(response: &Response) -> String {
 }
 
 /// Describes a Raft message with symbols that need no translation.
-fn raft_brief(message: &Message) -> String {
-    use MessageType as M;
+fn raft_brief(class: Class, message: &Message) -> String {
     let verdict = if message.reject { "✗" } else { "✓" };
-    match message.msg_type {
-        M::App => match (message.entries.first(), message.entries.last()) {
+    match class {
+        Class::Append => match (message.entries.first(), message.entries.last()) {
             (Some(first), Some(last)) if first.index < last.index => {
                 format!("+{}–{}", first.index, last.index)
             }
             (Some(only), _) => format!("+{}", only.index),
             _ => String::new(),
         },
-        M::AppResp => format!("{verdict}{}", message.index),
-        M::Vote | M::PreVote => "?".to_string(),
-        M::VoteResp | M::PreVoteResp => verdict.to_string(),
-        M::Heartbeat | M::HeartbeatResp => {
+        Class::AppendAnswer => format!("{verdict}{}", message.index),
+        Class::Vote | Class::PreVote => "?".to_string(),
+        Class::VoteAnswer | Class::PreVoteAnswer => verdict.to_string(),
+        Class::Heartbeat | Class::HeartbeatAnswer => {
             message.read_number().map(|number| format!("ctx {number}")).unwrap_or_default()
         }
-        M::ReadIndexResp => message.index.to_string(),
-        _ => String::new(),
+        Class::ReadIndexAnswer => message.index.to_string(),
+        Class::ReadIndex | Class::Proposal | Class::Snapshot | Class::Other => String::new(),
+        Class::Request | Class::Reply | Class::Refusal => String::new(),
     }
 }
 

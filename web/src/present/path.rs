@@ -80,6 +80,7 @@ impl FollowedPath {
 }
 
 /// Returns true if a step is about this decision.
+#[expect(clippy::wildcard_enum_match_arm, reason = "only a few of all decisions are steps")]
 fn decides(step: &StepKind, trace: &Trace) -> bool {
     use StepKind as S;
     use raft::trace::{Append, Log, Proposal, Read};

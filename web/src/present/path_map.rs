@@ -72,10 +72,11 @@ impl PathMap {
         }
         let client = match path.what {
             Followed::Request { client, .. } => Some(Peer::Client(client)),
-            _ => path.steps.iter().find_map(|step| match step.what {
-                StepKind::Told { client, .. } => Some(client),
-                _ => None,
-            }),
+            Followed::Events { .. } | Followed::Expiry { .. } => {
+                path.steps.iter().find_map(|step| {
+                    if let StepKind::Told { client, .. } = step.what { Some(client) } else { None }
+                })
+            }
         };
         let machine = world.machine(home);
         PathMap {
@@ -111,9 +112,8 @@ impl Figures {
 /// Returns the member that handles the request or event. If several have received a request, that's
 /// the latest one.
 fn home(path: &Path) -> Option<MachineId> {
-    let taken_in = |what: &StepKind| match *what {
-        StepKind::Arrived { member, .. } => Some(member),
-        _ => None,
+    let taken_in = |what: &StepKind| {
+        if let StepKind::Arrived { member, .. } = *what { Some(member) } else { None }
     };
     match path.what {
         Followed::Request { .. } => {

@@ -2,7 +2,7 @@
 
 use engine::{
     base::{Index, Term, Time},
-    server::{self, trace::Boot, trace::Publish, trace::Snapshot},
+    server::{Trace, trace::Boot, trace::Publish, trace::Snapshot},
     sim::{Machine, What},
     timeline::Timeline,
     wal,
@@ -61,29 +61,23 @@ impl StartView {
         let mut committed = None;
         for trace in mine {
             let What::Server(trace) = &trace.what else { continue };
-            match trace {
-                server::Trace::Snapshot(Snapshot::SnapshotBroken { path, .. }) => {
-                    steps.push(StartStep::BrokenSnapshot { path: path.clone() });
+            if let Trace::Snapshot(Snapshot::SnapshotBroken { path, .. }) = trace {
+                steps.push(StartStep::BrokenSnapshot { path: path.clone() });
+            } else if let Trace::Snapshot(Snapshot::SnapshotLoaded { index, term, .. }) = *trace {
+                steps.push(StartStep::Snapshot { index, term });
+            } else if let Trace::Wal(wal::Trace::Repaired { offset, dropped, .. }) = *trace {
+                steps.push(StartStep::Repaired { offset, dropped });
+            } else if let Trace::Wal(wal::Trace::Opened { entries, last, commit, .. }) = *trace {
+                steps.push(StartStep::Log { entries, last, commit });
+            } else if let Trace::Boot(boot) = trace {
+                match *boot {
+                    Boot::Booted { .. } | Boot::Joining => steps.push(StartStep::New),
+                    Boot::Restarted { commit, .. } => committed = Some(commit),
+                    Boot::ForcedAlone { commit, removed, .. } => {
+                        steps.push(StartStep::Alone { removed });
+                        committed = Some(commit);
+                    }
                 }
-                server::Trace::Snapshot(Snapshot::SnapshotLoaded { index, term, .. }) => {
-                    steps.push(StartStep::Snapshot { index: *index, term: *term });
-                }
-                server::Trace::Wal(wal::Trace::Repaired { offset, dropped, .. }) => {
-                    steps.push(StartStep::Repaired { offset: *offset, dropped: *dropped });
-                }
-                server::Trace::Wal(wal::Trace::Opened { entries, last, commit, .. }) => {
-                    let (entries, last, commit) = (*entries, *last, *commit);
-                    steps.push(StartStep::Log { entries, last, commit });
-                }
-                server::Trace::Boot(Boot::Booted { .. } | Boot::Joining) => {
-                    steps.push(StartStep::New)
-                }
-                server::Trace::Boot(Boot::Restarted { commit, .. }) => committed = Some(*commit),
-                server::Trace::Boot(Boot::ForcedAlone { commit, removed, .. }) => {
-                    steps.push(StartStep::Alone { removed: *removed });
-                    committed = Some(*commit);
-                }
-                _ => {}
             }
         }
         if let (Some(commit), Some(server)) = (committed, &machine.server) {
@@ -92,7 +86,7 @@ impl StartView {
         let later = timeline.moments().iter().skip(machine.started as usize);
         let serves = later.take(SOON).find(|moment| {
             let ready = |what: &What| {
-                matches!(what, What::Server(server::Trace::Publish(Publish::ReadyToServe { .. })))
+                matches!(what, What::Server(Trace::Publish(Publish::ReadyToServe { .. })))
             };
             moment.traces.iter().any(|trace| trace.member == machine.id && ready(&trace.what))
         });

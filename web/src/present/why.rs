@@ -7,7 +7,7 @@ use crate::explain::{
     rule::Rule,
 };
 use engine::{
-    base::{Index, MachineId, NONE, NOWHERE, Name, Names, Time},
+    base::{Index, MachineId, NOWHERE, Name, Names, Time},
     insight::{
         self, Answer, Question,
         causes::Silence,
@@ -75,16 +75,14 @@ pub struct Cause {
 impl Happened {
     /// Returns what happened at this moment of a timeline.
     pub fn at(timeline: &Timeline, moment: &Moment) -> Happened {
-        let action = match moment.event {
-            Event::Act { action, .. } => timeline.acts().get(action as usize),
-            _ => None,
-        };
-        let peer = match moment.event {
-            Event::Unreachable { peer, .. } | Event::SnapshotStatus { peer, .. } => peer,
-            _ => NONE,
-        };
-        let peer = timeline.world().name(peer);
-        Happened { event: moment.event, action: action.map(|act| act.action.clone()), peer }
+        let mut happened = Happened { event: moment.event, ..Happened::default() };
+        if let Event::Act { action, .. } = moment.event {
+            happened.action = timeline.acts().get(action as usize).map(|act| act.action.clone());
+        }
+        if let Event::Unreachable { peer, .. } | Event::SnapshotStatus { peer, .. } = moment.event {
+            happened.peer = timeline.world().name(peer);
+        }
+        happened
     }
 }
 
@@ -240,10 +238,7 @@ fn causes(timeline: &Timeline, id: MomentId) -> Vec<Cause> {
     for cause in between {
         let Some(moment) = timeline.moment(cause.moment) else { continue };
         // each tick of a clock is caused by the tick before it, so repeated ticks are left out
-        let tick = match moment.event {
-            Event::Tick { member } => Some(member),
-            _ => None,
-        };
+        let tick = if let Event::Tick { member } = moment.event { Some(member) } else { None };
         let repeated = tick.is_some() && tick == ticking;
         ticking = tick;
         if repeated || links.len() >= CAUSES {

@@ -85,18 +85,18 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let up = view.role != Role::Crashed;
     let mut actions = match view.standing {
         Standing::Awaited => vec![act(stage.start, Action::Start { member })],
-        _ if view.paused => vec![
+        Standing::Member | Standing::Removed if view.paused => vec![
             act(stage.resume, Action::Resume { member }),
             act(stage.crash, Action::Crash { member }),
         ],
-        _ if up => vec![
+        Standing::Member | Standing::Removed if up => vec![
             act(stage.crash, Action::Crash { member }),
             match frame.is_isolated(member) {
                 true => act(stage.heal_all, Action::Heal),
                 false => act(stage.isolate, Action::Isolate { member }),
             },
         ],
-        _ => vec![
+        Standing::Member | Standing::Removed => vec![
             act(stage.restart, Action::Restart { member }),
             act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }),
         ],

@@ -48,10 +48,8 @@ fn wire(props: &LinksProps, link: &LinkView) -> Html {
         return Html::default();
     };
     let cut = link.cut_ab || link.cut_ba;
-    let selected = match props.selected {
-        Selection::Link(x, y) => (x, y) == (link.a, link.b) || (y, x) == (link.a, link.b),
-        _ => false,
-    };
+    let both_ways = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)];
+    let selected = both_ways.contains(&props.selected);
     let leads = |peer| props.leader.is_some_and(|leader| peer == Peer::Member(leader));
     let class = classes!(
         "link",

@@ -110,9 +110,9 @@ impl Packets {
         let there: SmallSet<PacketId> = gather(frame.packets.iter().map(|view| view.id));
         self.nodes.retain(|id, _| there.contains(id));
         for view in &frame.packets {
-            let way = match view.class {
-                Class::Snapshot => layout.way_apart(view.from, view.to),
-                _ => layout.way(view.from, view.to),
+            let way = match view.class == Class::Snapshot {
+                true => layout.way_apart(view.from, view.to),
+                false => layout.way(view.from, view.to),
             };
             let Some(way) = way else { continue };
             match self.nodes.get_mut(&view.id) {

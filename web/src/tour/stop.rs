@@ -197,11 +197,9 @@ impl Tour {
 /// Returns the moment at which the newest write after `since` was answered, and how long that took.
 fn written(timeline: &Timeline, since: MomentId) -> Option<(MomentId, Time)> {
     let mut writes = begun(timeline).take_while(|begun| begun.id > since);
-    let written = writes.find(|begun| match &begun.what {
-        Followed::Request { client, number, request: Request::Put(_) } => {
-            timeline.outcome(*client, *number).is_some_and(|outcome| outcome.is_ok())
-        }
-        _ => false,
+    let written = writes.find(|begun| {
+        let Followed::Request { client, number, request } = &begun.what else { return false };
+        matches!((request, timeline.outcome(*client, *number)), (Request::Put(_), Some(Ok(_))))
     })?;
     let path = follow(timeline, written);
     Some((path.steps.last()?.moment, path.took))

@@ -16,12 +16,12 @@ use engine::{
         faults::Fault,
         spans::{FLIGHT, MemberState, SentRequest, Spans},
     },
-    raft,
+    raft::{self, trace::Log},
     script::{Command, TERMINAL, print},
-    server,
+    server::{self, trace::Apply},
     sim::{
         Action, ClientId, Event, Loss, Moment, MomentId, Packet, PacketId, PacketKind, Peer, What,
-        trace,
+        trace::Network,
     },
     timeline::Timeline,
 };
@@ -211,13 +211,11 @@ impl LanesView {
 
 impl FaultSpan {
     fn new(fault: &Fault) -> FaultSpan {
-        let line = match Command::from(&fault.action) {
-            Command::Link { action, from, to, .. } => {
-                Command::Link { action, from, to, both: fault.both }.to_string()
-            }
-            command => command.to_string(),
-        };
-        FaultSpan { fault: fault.clone(), line }
+        let mut command = Command::from(&fault.action);
+        if let Command::Link { both, .. } = &mut command {
+            *both = fault.both;
+        }
+        FaultSpan { fault: fault.clone(), line: command.to_string() }
     }
 }
 
@@ -275,38 +273,41 @@ impl Collector<'_> {
             return;
         }
         for trace in &moment.traces {
-            let applied = match &trace.what {
-                What::Server(server::Trace::Raft(
-                    raft::Trace::Log(raft::trace::Log::CommitAdvanced { .. })
-                    | raft::Trace::Log(raft::trace::Log::CommitLearned { .. }),
-                )) => false,
-                What::Server(server::Trace::Apply(server::trace::Apply::Applied { .. })) => true,
-                _ => continue,
-            };
-            self.ticks.push((Peer::Member(trace.member), Tick { at, applied }));
+            let What::Server(what) = &trace.what else { continue };
+            let applied = matches!(what, server::Trace::Apply(Apply::Applied { .. }));
+            let committed = matches!(
+                what,
+                server::Trace::Raft(raft::Trace::Log(
+                    Log::CommitAdvanced { .. } | Log::CommitLearned { .. }
+                ))
+            );
+            if applied || committed {
+                self.ticks.push((Peer::Member(trace.member), Tick { at, applied }));
+            }
         }
     }
 
     fn line(&self, id: MomentId, moment: &Moment) -> Option<Line> {
         let at = moment.at;
-        let (packet, from, to, kind, cause, end) = match moment.event {
-            Event::Deliver { packet, from, to, kind } => {
-                (packet, from, to, kind, moment.cause, End::Arrived { moment: id, at })
-            }
-            Event::Lost { packet, from, to, kind, why } => {
-                (packet, from, to, kind, moment.cause, End::Lost { moment: id, at, why })
-            }
-            Event::Act { .. } => moment.traces.iter().find_map(|trace| match trace.what {
-                What::Network(trace::Network::PacketDropped { packet, from, to, kind, sent }) => {
-                    let end = End::Lost { moment: id, at, why: Loss::Dropped };
-                    Some((packet, from, to, kind, sent, end))
-                }
-                _ => None,
-            })?,
-            _ => return None,
+        let line = |packet, from, to, kind, cause, end| {
+            let sent = self.timeline.moment(cause)?.at;
+            Some(Line { packet, from, to, kind, cause, sent, end, term: self.term(from, cause) })
         };
-        let sent = self.timeline.moment(cause)?.at;
-        Some(Line { packet, from, to, kind, cause, sent, end, term: self.term(from, cause) })
+        let lost = |why| End::Lost { moment: id, at, why };
+        if let Event::Deliver { packet, from, to, kind } = moment.event {
+            return line(packet, from, to, kind, moment.cause, End::Arrived { moment: id, at });
+        }
+        if let Event::Lost { packet, from, to, kind, why } = moment.event {
+            return line(packet, from, to, kind, moment.cause, lost(why));
+        }
+        let Event::Act { .. } = moment.event else { return None };
+        moment.traces.iter().find_map(|trace| {
+            let What::Network(dropped) = &trace.what else { return None };
+            let Network::PacketDropped { packet, from, to, kind, sent } = *dropped else {
+                return None;
+            };
+            line(packet, from, to, kind, sent, lost(Loss::Dropped))
+        })
     }
 
     fn term(&self, from: Peer, cause: MomentId) -> Option<Term> {

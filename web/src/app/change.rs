@@ -1,0 +1,170 @@
+//! What each message does to the lab and to the page.
+
+use super::App;
+use crate::{
+    browser, dom,
+    files::{self, is_lesson},
+    lab::Lab,
+    lesson::{self, LessonMsg},
+    look::Look,
+    msg::{Dialog, Msg, Selection},
+    present::notice::{Notice, Noticed, Source},
+    tour,
+};
+use engine::{script::Command, sim::Scenario};
+use gloo_timers::callback::Timeout;
+
+impl App {
+    pub(super) fn change(&mut self, msg: Msg) {
+        if msg == Msg::Remember {
+            return self.save_now(); // it borrows the lab itself
+        }
+        let lab = self.lab.clone();
+        if matches!(msg, Msg::Run(_) | Msg::Type(..)) {
+            lesson::acted(&mut lab.borrow_mut(), &mut self.look);
+        }
+        self.handle(msg, &mut lab.borrow_mut());
+    }
+
+    fn handle(&mut self, msg: Msg, lab: &mut Lab) {
+        match msg {
+            Msg::Wake | Msg::Refresh | Msg::Remember => {}
+            Msg::Toggle if lab.playback.playing => lab.pause(),
+            Msg::Toggle | Msg::Play => lab.play(),
+            Msg::ToAnswer(block) => lab.run_to_answer(block),
+            Msg::Pause => lab.pause(),
+            Msg::Back => lab.back(),
+            Msg::Forward => lab.forward(),
+            Msg::Tour(msg) => tour::change(msg, lab, &mut self.look),
+            Msg::Lesson(msg) => lesson::change(msg, lab, &mut self.look, &self.on),
+            Msg::Explain(moment) => {
+                lab.seek(moment);
+                self.look.explain();
+            }
+            Msg::StepOf(moment) => lab.to_next_step(moment),
+            Msg::Seek(moment) => lab.seek(moment),
+            Msg::SeekTime(at) => lab.seek_time(at),
+            Msg::Speed(speed) => lab.set_speed(speed),
+            Msg::PauseWhen(when) => lab.playback.pause_when = when,
+            Msg::Run(command) => {
+                lab.run(command);
+                if lab.drops().is_some() {
+                    self.look.dialog = None; // the dialog would cover the question
+                }
+            }
+            Msg::Type(terminal, line) => lab.type_line(terminal, &line),
+            Msg::Clear(terminal) => lab.said.clear(terminal),
+            Msg::OpenTerminal => lab.open_terminal(),
+            Msg::CloseTerminal(terminal) => lab.close_terminal(terminal),
+            Msg::Cancel(block) => lab.cancel(block),
+            Msg::ActInPast => lab.act_in_past(),
+            Msg::Stay => lab.stay(),
+            Msg::Escape => escape(lab, &mut self.look),
+            Msg::Prompt => to_prompt(&mut self.look),
+            Msg::NewCluster(members) => {
+                self.look.member = None;
+                let scenario = Scenario { members, seed: dom::seed(), ..Scenario::default() };
+                lab.run(Command::Cluster(scenario));
+            }
+            Msg::Select(selection) => select(selection, lab, &mut self.look),
+            Msg::Language(code) => browser::load_language(code, &self.on),
+            Msg::Speak(words) => {
+                let is_other = words.code() != self.look.words.code();
+                (lab.words, self.look.words) = (words, words);
+                if is_other {
+                    browser::speak(words);
+                    lesson::change(LessonMsg::Retell, lab, &mut self.look, &self.on);
+                }
+            }
+            Msg::Begin(at) => files::begin(at, lab, &mut self.look),
+            Msg::Restore(client, path) => files::restore(client, &path, lab, &mut self.look),
+            Msg::Follow(moment) => self.look.follow(moment),
+            Msg::Inspect(tab) => self.look.inspect(tab),
+            Msg::InspectAt(options) => self.look.options = options,
+            Msg::Pane(pane) => self.look.toggle(pane),
+            Msg::AsTable => self.look.as_table = !self.look.as_table,
+            Msg::Lanes(msg) => self.look.lanes.change(msg),
+            Msg::Theme(theme) => self.look.change_theme(theme),
+            Msg::Present => {
+                self.look.presenting = !self.look.presenting;
+                dom::mark_root("data-present", self.look.presenting.then_some(""));
+            }
+            Msg::Dialog(dialog) => self.look.dialog = dialog,
+            Msg::Resize(room) => self.look.room = room,
+            Msg::Dismiss => {
+                self.look.notice = None;
+                self.opening = None;
+            }
+            Msg::Fade(old) => {
+                self.look.notice = self.look.notice.take().filter(|notice| *notice != old)
+            }
+            Msg::Tell(notice) => self.look.notice = Some(notice),
+            Msg::BringBack(None) => lab.runs.offered = None,
+            Msg::BringBack(Some(id)) => match lab.bring_back(id) {
+                Some(text) => self.open(Source::Before(id), &text),
+                None => lesson::close(lab, &mut self.look),
+            },
+            Msg::Save => match lab.to_share() {
+                Err(why) => self.look.notice = Some(Notice { what: why, bad: true }),
+                Ok(text) => browser::save(&text),
+            },
+            Msg::Share | Msg::Embed => match lab.to_link().map(|link| link + &self.look.place()) {
+                Err(why) => self.look.notice = Some(Notice { what: why, bad: true }),
+                Ok(link) if msg == Msg::Embed => {
+                    browser::share_frame(&link, self.look.words, &self.on)
+                }
+                Ok(link) => browser::share(&link, &self.on),
+            },
+            Msg::SaveLesson => browser::save_lesson(self.look.words, lab.timeline()),
+            Msg::Keep(keep) => {
+                browser::keep(keep, lab.timeline(), &self.look.options.journal, &self.on);
+            }
+            Msg::Choose { folder } => browser::choose(folder, &self.on),
+            Msg::Files(msg) => {
+                self.look.dialog = Some(Dialog::Files);
+                self.look.files =
+                    files::change(msg, lab.timeline().world(), self.look.files.take());
+            }
+            Msg::Load(name, text) => {
+                self.look.dialog = None;
+                if is_lesson(&name, &text) {
+                    self.on.emit(Msg::Lesson(LessonMsg::Own(name, text)));
+                } else {
+                    self.open(Source::File(name), &text);
+                }
+            }
+            Msg::Fragment => self.load_fragment(lab),
+        }
+    }
+}
+
+/// Handles a click on the stage. A click on a member may answer the tour's question.
+fn select(selection: Selection, lab: &mut Lab, look: &mut Look) {
+    if let Selection::Member(id) = selection {
+        if tour::guess(id, lab, look) {
+            return;
+        }
+        look.show_member(id);
+    }
+    lab.select(selection);
+}
+
+/// Moves the focus to the prompt: at once, or as soon as nothing covers it.
+fn to_prompt(look: &mut Look) {
+    look.panes.uncover();
+    dom::focus("#terminal input");
+    Timeout::new(0, || _ = dom::focus("#terminal input")).forget();
+}
+
+/// Closes whatever was opened last, when Esc is pressed.
+fn escape(lab: &mut Lab, look: &mut Look) {
+    let opens = |notice: &mut Notice| matches!(notice.what, Noticed::Opening { .. });
+    if look.lessons.term.take().is_some() || look.notice.take_if(|it| !opens(it)).is_some() {
+        return;
+    }
+    if lab.selection == Selection::Nothing {
+        look.panes.uncover();
+    } else {
+        lab.select(Selection::Nothing);
+    }
+}

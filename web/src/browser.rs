@@ -29,20 +29,15 @@ use yew::prelude::*;
 /// Listens to the browser's events. The keys work everywhere except where the visitor is typing.
 pub fn listen(on: &Callback<Msg>) -> Vec<EventListener> {
     let keys = on.clone();
-    let on_key = EventListener::new_with_options(
-        &dom::window(),
-        "keydown",
-        gloo_events::EventListenerOptions::enable_prevent_default(),
-        move |event| {
-            let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
-            if let Some(msg) = key(event) {
-                event.prevent_default();
-                keys.emit(msg);
-            } else if !event.default_prevented() && !is_typing(event) {
-                pass_on(event);
-            }
-        },
-    );
+    let on_key = intercept("keydown", move |event| {
+        let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
+        if let Some(msg) = key(event) {
+            event.prevent_default();
+            keys.emit(msg);
+        } else if !event.default_prevented() && !is_typing(event) {
+            pass_on(event);
+        }
+    });
     let fragment = on.clone();
     let on_fragment = EventListener::new(&dom::window(), "hashchange", move |_| {
         fragment.emit(Msg::Fragment);
@@ -50,32 +45,29 @@ pub fn listen(on: &Callback<Msg>) -> Vec<EventListener> {
     vec![on_key, on_fragment, over(), dropped(on), pasted(on), pressed(), twice()]
 }
 
+/// Listens to an event of the window, with the right to prevent what the browser would do.
+fn intercept(name: &'static str, handle: impl FnMut(&Event) + 'static) -> EventListener {
+    let options = gloo_events::EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&dom::window(), name, options, handle)
+}
+
 /// Asks before the page closes if that would lose a run that the browser can't keep. Everything else is saved before the page
 /// closes.
 pub fn ask_before_leaving(lab: &Rc<RefCell<Lab>>, on: &Callback<Msg>) -> [EventListener; 2] {
     let (lab, on) = (lab.clone(), on.clone());
-    let options = gloo_events::EventListenerOptions::enable_prevent_default();
-    let asks =
-        EventListener::new_with_options(&dom::window(), "beforeunload", options, move |event| {
-            if lab.try_borrow().is_ok_and(|lab| lab.is_fleeting()) {
-                event.prevent_default();
-            }
-        });
+    let asks = intercept("beforeunload", move |event| {
+        if lab.try_borrow().is_ok_and(|lab| lab.is_fleeting()) {
+            event.prevent_default();
+        }
+    });
     let goes = EventListener::new(&dom::window(), "pagehide", move |_| on.emit(Msg::Remember));
     [asks, goes]
 }
 
 /// Passes keys that presentation remotes send to the page around this one. Otherwise, a frame in a slide would swallow them.
 fn pass_on(event: &web_sys::KeyboardEvent) {
-    let window = dom::window();
-    let Some(outside) = window.parent().ok().flatten().filter(|outside| *outside != window) else {
-        return;
-    };
     if CLICKER.contains(&event.key().as_str()) {
-        let said = js_sys::Object::new();
-        let _ = js_sys::Reflect::set(&said, &"etcdscope".into(), &"key".into());
-        let _ = js_sys::Reflect::set(&said, &"key".into(), &event.key().into());
-        let _ = outside.post_message(&said, "*");
+        dom::post_to_parent(&[("etcdscope", "key".into()), ("key", event.key().into())]);
     }
 }
 
@@ -90,8 +82,7 @@ fn is_typing(event: &web_sys::KeyboardEvent) -> bool {
 
 /// Keeps the focus where it was when a button is clicked. Space then still plays and pauses, and doesn't repeat the click.
 fn pressed() -> EventListener {
-    let options = gloo_events::EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&dom::window(), "mousedown", options, |event| {
+    intercept("mousedown", |event| {
         if button(event).is_some() {
             event.prevent_default();
         }
@@ -120,14 +111,13 @@ fn button(event: &Event) -> Option<web_sys::Element> {
 
 /// Stops the browser from opening dropped files itself, which would replace this page.
 fn over() -> EventListener {
-    let options = gloo_events::EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&dom::window(), "dragover", options, Event::prevent_default)
+    intercept("dragover", Event::prevent_default)
 }
 
 /// Opens files that were dropped on the page.
 fn dropped(on: &Callback<Msg>) -> EventListener {
-    let (on, options) = (on.clone(), gloo_events::EventListenerOptions::enable_prevent_default());
-    EventListener::new_with_options(&dom::window(), "drop", options, move |event| {
+    let on = on.clone();
+    intercept("drop", move |event| {
         event.prevent_default();
         let data =
             event.dyn_ref::<web_sys::DragEvent>().and_then(web_sys::DragEvent::data_transfer);
@@ -172,13 +162,14 @@ fn opened(given: Given) -> Msg {
     match given {
         Given::Reading(progress) => Msg::Files(FilesMsg::Reading(progress)),
         Given::Refused(why) => Msg::Files(FilesMsg::Refused(why)),
-        Given::Read(files) => match &files[..] {
-            [file] => match only_text(file) {
-                Some(text) => Msg::Load(file.0.clone(), text),
-                None => Msg::Files(FilesMsg::Chosen(files)),
-            },
-            _ => Msg::Files(FilesMsg::Chosen(files)),
-        },
+        Given::Read(files) => {
+            if let [file] = &files[..]
+                && let Some(text) = only_text(file)
+            {
+                return Msg::Load(file.0.clone(), text);
+            }
+            Msg::Files(FilesMsg::Chosen(files))
+        }
     }
 }
 

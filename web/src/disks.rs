@@ -4,6 +4,7 @@ use crate::{
     msg::{Msg, Selection},
     present::frame::Role,
     text::Words,
+    ui::send,
     view::View,
 };
 use engine::{
@@ -105,7 +106,7 @@ fn action_button(
     verbatim: bool,
 ) -> Html {
     let title = command.to_string();
-    let onclick = on.reform(move |_: MouseEvent| Msg::Run(command.clone()));
+    let onclick = send(on, Msg::Run(command));
     let translate = verbatim.then_some("no");
     html! {
         <li>

@@ -36,6 +36,22 @@ pub fn svg(name: &str, attributes: &[(&str, &str)]) -> Option<Element> {
     Some(element)
 }
 
+/// Creates a JavaScript object with these fields.
+pub fn object(fields: &[(&str, JsValue)]) -> js_sys::Object {
+    let object = js_sys::Object::new();
+    for (name, value) in fields {
+        let _ = js_sys::Reflect::set(&object, &(*name).into(), value);
+    }
+    object
+}
+
+/// Sends an object to the page around this one, if this page is in a frame.
+pub fn post_to_parent(fields: &[(&str, JsValue)]) {
+    if let Some(parent) = window().parent().ok().flatten().filter(|parent| *parent != window()) {
+        let _ = parent.post_message(&object(fields), "*");
+    }
+}
+
 /// Puts one element into another.
 pub fn put(parent: &Element, child: Element) {
     let _ = parent.append_child(&child);

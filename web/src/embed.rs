@@ -6,7 +6,7 @@
 
 use crate::{address, dom, lesson::LessonMsg, msg::Msg};
 use gloo_events::EventListener;
-use js_sys::{Object, Reflect};
+use js_sys::Reflect;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::Callback;
 
@@ -68,21 +68,13 @@ pub struct LessonPlace {
 
 /// Reports the reader's place to the outer page, if there is one.
 pub fn tell(place: &LessonPlace) {
-    let window = dom::window();
-    let Some(parent) = window.parent().ok().flatten().filter(|parent| *parent != window) else {
-        return;
-    };
-    let (message, said) = (Object::new(), Object::new());
-    let set = |name: &str, value: JsValue| drop(Reflect::set(&said, &name.into(), &value));
+    let mut fields = Vec::new();
     if let Some((lesson, step, steps)) = &place.lesson {
-        set("lesson", lesson.into());
-        set("step", (*step as u32).into());
-        set("steps", (*steps as u32).into());
+        fields.push(("lesson", lesson.into()));
+        fields.extend([("step", (*step).into()), ("steps", (*steps).into())]);
     }
-    set("moment", place.moment.into());
-    set("last", place.last.into());
-    let _ = Reflect::set(&message, &NAME.into(), &said);
-    let _ = parent.post_message(&message, "*");
+    fields.extend([("moment", place.moment.into()), ("last", place.last.into())]);
+    dom::post_to_parent(&[(NAME, dom::object(&fields).into())]);
 }
 
 const NAME: &str = "etcdscope";

@@ -1,7 +1,7 @@
 //! The bar at the top: lessons, the cluster, faults, safety rules, sharing, language, and a menu for everything else.
 
 use crate::{
-    language,
+    dom, language,
     lesson::{self, LessonMsg},
     msg::{Dialog, Msg, Theme},
     present::suggest::partition,
@@ -9,7 +9,7 @@ use crate::{
     ui::{
         icon,
         menu::{Group, Item, Menu},
-        save,
+        save, send,
     },
 };
 use engine::{
@@ -51,7 +51,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <a class="skip" href="#terminal" onclick={on.reform(to_prompt)}>{ page.skip }</a>
             <div class="brand" translate="no">{ icon::logo() }<b>{ page.name }</b></div>
             <button class="pill" title={words.lesson.all} onclick={lessons}
-                onpointerenter={on.reform(|_| Msg::Lesson(LessonMsg::Load))}>
+                onpointerenter={send(on, Msg::Lesson(LessonMsg::Load))}>
                 { icon::book() }<span class="word">{ words.lesson.all }</span>
             </button>
             <Menu label={page.cluster} icon={icon::nodes()} groups={sizes(props)} />
@@ -59,7 +59,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <span class="grow"></span>
             { checks(props) }
             if !props.fresh {
-                <button class="pill share" title={page.share_title} onclick={on.reform(|_| Msg::Share)}>
+                <button class="pill share" title={page.share_title} onclick={send(on, Msg::Share)}>
                     { icon::share() }<span class="word">{ page.share }</span>
                 </button>
             }
@@ -82,7 +82,7 @@ fn languages(words: Words, on: &Callback<Msg>) -> Html {
         html! {
             <button class="pill language" lang={code} translate="no" title={name}
                 onpointerenter={move |_| language::reach_for(code)}
-                onclick={on.reform(move |_| Msg::Language(code))}>{ sign }</button>
+                onclick={send(on, Msg::Language(code))}>{ sign }</button>
         }
     });
     html! { <>{ for buttons }</> }
@@ -98,7 +98,7 @@ fn to_prompt(event: MouseEvent) -> Msg {
 }
 
 fn item(on: &Callback<Msg>, label: impl Into<String>, msg: Msg) -> Item {
-    let on = on.reform(move |()| msg.clone());
+    let on = send(on, msg);
     Item { label: label.into(), hint: String::new(), chosen: false, lang: None, on }
 }
 
@@ -135,12 +135,9 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
 
 /// Formats day and time as usual in the page's language; `at` is in milliseconds since 1970.
 fn date(words: Words, at: f64) -> String {
-    let options = js_sys::Object::new();
-    for (name, how) in
-        [("month", "short"), ("day", "numeric"), ("hour", "2-digit"), ("minute", "2-digit")]
-    {
-        let _ = js_sys::Reflect::set(&options, &name.into(), &how.into());
-    }
+    let options =
+        [("month", "short"), ("day", "numeric"), ("hour", "2-digit"), ("minute", "2-digit")];
+    let options = dom::object(&options.map(|(name, how)| (name, how.into())));
     js_sys::Date::new(&at.into()).to_locale_string(words.code(), &options).into()
 }
 
@@ -209,7 +206,7 @@ fn checks(props: &HeaderProps) -> Html {
         0 => ("good", icon::tick(), words.page.checks_hold(all)),
         _ => ("bad", icon::warning(), words.page.checks_broken.to_string()),
     };
-    let onclick = on.reform(|_| Msg::Dialog(Some(Dialog::Checks)));
+    let onclick = send(on, Msg::Dialog(Some(Dialog::Checks)));
     html! {
         <button class={classes!("checks", class)} title={words.page.checks_title} {onclick}>
             { sign }<span class="word">{ text }</span>

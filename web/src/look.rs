@@ -54,7 +54,7 @@ impl Look {
             panes: Panes::stored(),
             own_panes: None,
             as_table: false,
-            lanes: LanesLook::new(),
+            lanes: LanesLook::default(),
             theme: browser::stored_theme(),
             presenting: false,
             dialog: None,

@@ -3,8 +3,9 @@
 
 use crate::{
     msg::{Dialog, Msg},
+    stage::actions::command_button,
     text::Words,
-    ui::icon,
+    ui::{icon, send},
     view::View,
 };
 use engine::{
@@ -22,15 +23,15 @@ pub fn line(view: &View, on: &Callback<Msg>) -> Html {
         html! {
             <span class="part" key={rule.name()}>
                 <b>{ text.off }</b>{ " " }{ text.rule(rule).0 }{ " " }
-                { action(on, text.switch_on, command) }
+                { command_button("action small", text.switch_on.into(), command, on) }
             </span>
         }
     });
     let other = frame.reads != ReadMode::default();
     let reads = text.reads(frame.reads.name());
     let quiet = frame.rules.off().next().is_none() && !other;
-    let rules = on.reform(|_| Msg::Dialog(Some(Dialog::Rules)));
-    let proof = on.reform(|_| Msg::Dialog(Some(Dialog::Checks)));
+    let rules = send(on, Msg::Dialog(Some(Dialog::Rules)));
+    let proof = send(on, Msg::Dialog(Some(Dialog::Checks)));
     let broken = view.violations.last();
     html! {
         <>
@@ -67,7 +68,7 @@ pub fn dialog(view: &View, on: &Callback<Msg>) -> Html {
             <li key={rule.name()} class={classes!((!is_on).then_some("off"))}>
                 <button role="switch" aria-checked={is_on.to_string()} {disabled}
                     title={command.to_string()} data-verbatim="title"
-                    onclick={on.reform(move |_| Msg::Run(command.clone()))}>
+                    onclick={send(on, Msg::Run(command))}>
                     <span class="knob" aria-hidden="true"></span>{ name }
                 </button>
                 <p>{ guards }</p>
@@ -98,14 +99,8 @@ fn way(words: Words, view: &View, mode: ReadMode, on: &Callback<Msg>) -> Html {
     html! {
         <li key={mode.name()}>
             <button aria-pressed={chosen.to_string()} {disabled} title={command.to_string()} translate="no"
-                onclick={on.reform(move |_| Msg::Run(command.clone()))}>{ mode.name() }</button>
+                onclick={send(on, Msg::Run(command))}>{ mode.name() }</button>
             <p>{ words.safety.how(mode) }</p>
         </li>
     }
-}
-
-fn action(on: &Callback<Msg>, label: &'static str, command: Command) -> Html {
-    let title = command.to_string();
-    let onclick = on.reform(move |_| Msg::Run(command.clone()));
-    html! { <button class="action small" {title} data-verbatim="title" {onclick}>{ label }</button> }
 }

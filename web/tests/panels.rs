@@ -7,6 +7,7 @@ use engine::{
     base::{MachineId, Name, Time},
     client::Stream,
     insight::waiting::Wait,
+    raft::ProgressState,
     raft::message::MessageType,
     server::{RangeRequest, Request},
     sim::{Action, Event, PacketKind},
@@ -22,7 +23,7 @@ use web::{
     present::{
         entry::EntryContent,
         frame::Role,
-        group::{Count, Group, PeerProgress, Sending, Tally, VoterHalf, WaitingRead},
+        group::{Count, Group, PeerProgress, Tally, VoterHalf, WaitingRead},
         inspect::{Header, Options},
         news::News,
         raft::{Leading, LogEntry, RaftView, Timers},
@@ -170,7 +171,7 @@ fn names<const N: usize>(machines: [u64; N]) -> Vec<Name> {
     machines.map(name).to_vec()
 }
 
-fn peer(id: u64, sending: Sending, matched: u64, inflight: u64) -> PeerProgress {
+fn peer(id: u64, sending: ProgressState, matched: u64, inflight: u64) -> PeerProgress {
     PeerProgress {
         id: name(id),
         learner: false,
@@ -180,7 +181,7 @@ fn peer(id: u64, sending: Sending, matched: u64, inflight: u64) -> PeerProgress 
         inflight: (matched + 1..=matched + inflight).collect(),
         inflight_max: 256,
         full: false,
-        paused: sending == Sending::Probe,
+        paused: sending == ProgressState::Probe,
         snapshot: 0,
         active: id != 1,
     }
@@ -230,11 +231,11 @@ fn leader() -> RaftView {
         },
         leading: Some(Leading {
             peers: vec![
-                peer(1, Sending::Probe, 22, 0),
-                peer(2, Sending::Probe, 24, 0),
-                peer(3, Sending::Replicate, 28, 1),
-                peer(4, Sending::Replicate, 29, 0),
-                peer(5, Sending::Replicate, 27, 2),
+                peer(1, ProgressState::Probe, 22, 0),
+                peer(2, ProgressState::Probe, 24, 0),
+                peer(3, ProgressState::Replicate, 28, 1),
+                peer(4, ProgressState::Replicate, 29, 0),
+                peer(5, ProgressState::Replicate, 27, 2),
             ],
             reads: vec![WaitingRead {
                 context: "00000000000000a7".into(),

@@ -5,6 +5,7 @@ use crate::render::{has, header, inspector, led, preview, run};
 use engine::{
     base::{MachineId, Time},
     raft::EntryType,
+    raft::ProgressState,
     script::parse,
     sim::Scenario,
     timeline::Timeline,
@@ -15,7 +16,6 @@ use web::{
     present::{
         entry::EntryContent,
         frame::Role,
-        group::Sending,
         inspect::Options,
         matrix::{COLUMNS, Cell, EntryAtMember, MatrixView},
         raft::{RaftView, Reached},
@@ -234,18 +234,18 @@ fn a_member_far_behind_is_sent_a_snapshot_and_its_log_begins_after_it() {
     let mut snapshot = 0;
     for _ in 0..4000 {
         let peer = peer(&timeline);
-        if peer.sending == Sending::Snapshot {
+        if peer.sending == ProgressState::Snapshot {
             snapshot = peer.snapshot;
             assert!(peer.paused, "{peer:?}");
         }
-        if snapshot > 0 && peer.sending == Sending::Replicate {
+        if snapshot > 0 && peer.sending == ProgressState::Replicate {
             break;
         }
         timeline.step();
     }
     assert!(snapshot > 10, "no snapshot was sent");
     run(&mut timeline, &format!("put after v --endpoints={leader}\nrun 1s"));
-    assert_eq!(peer(&timeline).sending, Sending::Replicate);
+    assert_eq!(peer(&timeline).sending, ProgressState::Replicate);
     let view = matrix(&timeline, leader, &Options::default());
     let row = &view.rows[other.place()];
     // the server sends its current state, which may be later than the snapshot that raft asked for

@@ -6,6 +6,7 @@ use crate::render::{has, inspector, preview};
 use engine::base::message::decode;
 use engine::{
     base::{Bytes, MachineId, Name, Names, NodeId, Rng},
+    raft::ProgressState,
     raft::{
         ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, ConfState, Config,
         EntryType, HardState, MemoryStorage, Message, MessageType, RawNode, Snapshot,
@@ -16,7 +17,6 @@ use std::rc::Rc;
 use web::{
     inspect::{Panel, Tab},
     present::{
-        group::Sending,
         inspect::{Header, Options},
         raft::RaftView,
     },
@@ -263,9 +263,9 @@ fn progress_says_why_nothing_is_sent() {
     let view = group.view(1);
     let leading = view.leading.clone().expect("it leads");
     let [_, two, three, four] = leading.peers.as_slice() else { panic!("{leading:?}") };
-    assert_eq!((two.sending, two.full, two.paused), (Sending::Replicate, true, true));
+    assert_eq!((two.sending, two.full, two.paused), (ProgressState::Replicate, true, true));
     assert_eq!(two.inflight, [view.commit + 1, view.commit + 2, view.commit + 3]);
-    assert_eq!((three.sending, three.snapshot), (Sending::Snapshot, applied));
+    assert_eq!((three.sending, three.snapshot), (ProgressState::Snapshot, applied));
     assert!(four.learner);
     assert_eq!((view.first, view.snapshot.index), (applied, applied));
     assert_eq!(leading.uncommitted, 5);

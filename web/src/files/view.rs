@@ -6,7 +6,10 @@ use crate::{
     present::{frame::Frame, notice::Refusal},
     reading::Progress,
     text::{Words, size},
-    ui::table::{Column, scrolling},
+    ui::{
+        send,
+        table::{Column, scrolling},
+    },
 };
 use engine::{
     base::{MachineId, quote::lossy},
@@ -18,7 +21,7 @@ use yew::prelude::*;
 /// The dialog's content.
 pub fn files(words: Words, frame: &Frame, open: Option<&Opened>, on: &Callback<Msg>) -> Html {
     let text = &words.files;
-    let choose = |folder: bool| on.reform(move |_: MouseEvent| Msg::Choose { folder });
+    let choose = |folder: bool| send(on, Msg::Choose { folder });
     let members = frame.ids(false);
     let disks = members.iter().map(|member| (member.to_string(), FileHome::Disk(*member)));
     let saved = frame.saved.iter();
@@ -26,8 +29,7 @@ pub fn files(words: Words, frame: &Frame, open: Option<&Opened>, on: &Callback<M
     let places: Vec<(String, FileHome)> = disks.chain(saved).collect();
     let each = |of: fn(FileHome) -> FilesMsg| {
         let buttons = places.iter().map(move |(name, place)| {
-            let place = place.clone();
-            let onclick = on.reform(move |_| Msg::Files(of(place.clone())));
+            let onclick = send(on, Msg::Files(of(place.clone())));
             html! { <button {onclick} translate="no">{ name }</button> }
         });
         buttons.collect::<Html>()
@@ -39,7 +41,7 @@ pub fn files(words: Words, frame: &Frame, open: Option<&Opened>, on: &Callback<M
             <p class="row">
                 <button class="primary" onclick={choose(false)}>{ text.choose }</button>
                 <button onclick={choose(true)}>{ text.folder }</button>
-                <button class="sample" onclick={on.reform(|_| Msg::Files(FilesMsg::Sample))}>
+                <button class="sample" onclick={send(on, Msg::Files(FilesMsg::Sample))}>
                     { text.sample }
                 </button>
             </p>
@@ -64,8 +66,7 @@ pub fn files(words: Words, frame: &Frame, open: Option<&Opened>, on: &Callback<M
 
 /// A button that restores all members from a saved file.
 fn restore(client: ClientId, name: &str, on: &Callback<Msg>) -> Html {
-    let path = name.to_string();
-    let onclick = on.reform(move |_| Msg::Restore(client, path.clone()));
+    let onclick = send(on, Msg::Restore(client, name.to_string()));
     html! { <button {onclick} translate="no">{ name.to_string() }</button> }
 }
 
@@ -84,7 +85,7 @@ fn waiting(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     html! {
         <p class="row reading">
             <label>{ text.reading }{ " " }<progress value={read} max={size} /></label>
-            <button onclick={on.reform(|_| Msg::Files(FilesMsg::Stop))}>{ text.stop }</button>
+            <button onclick={send(on, Msg::Files(FilesMsg::Stop))}>{ text.stop }</button>
         </p>
     }
 }
@@ -113,7 +114,7 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
                 if !name.is_empty() { <h3><code translate="no">{ name.clone() }</code></h3> }
                 if found.can_begin() {
                     <p class="begin">
-                        <button class="primary" onclick={on.reform(move |_| Msg::Begin(at))}>
+                        <button class="primary" onclick={send(on, Msg::Begin(at))}>
                             { text.begin }
                         </button>
                         { text.begin_hint }
@@ -124,8 +125,7 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
         }
     });
     let texts = texts.iter().map(|(name, content)| {
-        let load = Msg::Load(name.clone(), content.clone());
-        let onclick = on.reform(move |_: MouseEvent| load.clone());
+        let onclick = send(on, Msg::Load(name.clone(), content.clone()));
         html! { <button {onclick} translate="no">{ name.clone() }</button> }
     });
     html! {
@@ -134,7 +134,7 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
             { for each }
             if !unknown.is_empty() { <p class="remark">{ text.unknown(unknown.len()) }</p> }
             if !members.is_empty() {
-                <p><button class="save-report" onclick={on.reform(|_| Msg::Files(FilesMsg::SaveReport))}>
+                <p><button class="save-report" onclick={send(on, Msg::Files(FilesMsg::SaveReport))}>
                     { text.save }
                 </button></p>
             }

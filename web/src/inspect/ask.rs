@@ -3,7 +3,7 @@
 use crate::{
     present::{inspect::Options, why::WhyView},
     text::Words,
-    ui::icon,
+    ui::{icon, send},
 };
 use engine::base::Name;
 use engine::insight::{Answer, Question, waiting::Wait};
@@ -20,7 +20,7 @@ pub(super) fn panel(
     let chip = |question: &Question| {
         let next = Options { ask: Some(question.clone()), ..options.clone() };
         let pressed = asked.is_some_and(|(asked, _)| asked == question);
-        let onclick = go.reform(move |_| next.clone());
+        let onclick = send(go, next);
         html! {
             <button class="chip" aria-pressed={pressed.to_string()} {onclick}>
                 { words.question(question) }

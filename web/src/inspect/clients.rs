@@ -8,12 +8,12 @@ use crate::{
         scrollback::FIRST,
     },
     text::{Span, Words},
+    ui::send,
 };
 use engine::{
     base::{NOWHERE, Time},
     sim::ClientId,
 };
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {
@@ -43,9 +43,8 @@ pub(super) fn ClientsPanel(props: &PanelProps<ClientsView>) -> Html {
 fn one(words: Words, view: &ClientsView, client: &ClientRow, on: &Callback<Msg>) -> Html {
     let text = &words.clients;
     let button = |label: &'static str, line: String| {
-        let title = line.clone();
-        let onclick = on.reform(move |_| Msg::Type(FIRST, line.clone()));
-        html! { <button {title} data-verbatim="title" {onclick}>{ label }</button> }
+        let onclick = send(on, Msg::Type(FIRST, line.clone()));
+        html! { <button title={line} data-verbatim="title" {onclick}>{ label }</button> }
     };
     let hinders = client
         .hinders()
@@ -109,10 +108,7 @@ fn GiveWork(props: &PanelProps<ClientsView>) -> Html {
         Callback::from(move |at: usize| work.set(Work::ALL[at]))
     };
     let line = work.line(client, *rate, *keys);
-    let start = {
-        let line = line.clone();
-        on.reform(move |_| Msg::Type(FIRST, line.clone()))
-    };
+    let start = send(on, Msg::Type(FIRST, line.clone()));
     html! {
         <details class="give">
             <summary>{ text.give }</summary>
@@ -147,14 +143,8 @@ fn pick(label: &'static str, all: &[String], at: usize, on: Callback<usize>) -> 
     let options = all.iter().enumerate().map(|(place, name)| {
         html! { <option value={place.to_string()} selected={place == at}>{ name }</option> }
     });
-    let most = all.len();
-    let onchange = Callback::from(move |event: Event| {
-        let select = event.target().and_then(|it| it.dyn_into::<web_sys::HtmlSelectElement>().ok());
-        if let Some(place) = select.and_then(|select| select.value().parse().ok())
-            && place < most
-        {
-            on.emit(place);
-        }
+    let onchange = on.reform(|event: Event| {
+        event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index() as usize
     });
     html! { <label>{ label }<select {onchange}>{ for options }</select></label> }
 }

@@ -10,8 +10,8 @@ use crate::{
     },
     stage::member::term_class,
     text::Words,
-    ui::icon,
     ui::table::scrolling,
+    ui::{icon, set},
 };
 use yew::prelude::*;
 
@@ -96,10 +96,7 @@ fn cell(
     looked_at: &UseStateHandle<Option<u64>>,
 ) -> Html {
     let index = entry.index;
-    let onclick = {
-        let looked_at = looked_at.clone();
-        Callback::from(move |_| looked_at.set(Some(index)))
-    };
+    let onclick = set(looked_at, Some(index));
     // the visible text comes first, so that people who use voice control can say what they see
     let state = words.raft.reached(view.reached(index));
     let (term, what) = (words.raft.term_short(entry.term), content::entry(words, &entry.content));

@@ -4,6 +4,7 @@ use super::{content, wal::kind_class};
 use crate::{
     present::wal::{FieldValue, OpenRecord, RecordKind},
     text::Words,
+    ui::set,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -54,16 +55,12 @@ fn fields(
     chosen: &UseStateHandle<usize>,
 ) -> Html {
     let rows = record.fields.iter().enumerate().map(|(at, field)| {
-        let pick = {
-            let chosen = chosen.clone();
-            Callback::from(move |()| chosen.set(at))
-        };
         let pressed = (marked == Some(&field.bytes) && **chosen == at).to_string();
         html! {
             <li>
                 <button class="field" style={format!("--depth:{}", field.depth)}
-                    aria-pressed={pressed} onclick={pick.reform(|_| ())}
-                    onmouseenter={pick.reform(|_| ())} onfocus={pick.reform(|_| ())}>
+                    aria-pressed={pressed} onclick={set(chosen, at)}
+                    onmouseenter={set(chosen, at)} onfocus={set(chosen, at)}>
                     <span translate="no">{ field.name }</span>{ value(words, &field.value) }
                 </button>
             </li>

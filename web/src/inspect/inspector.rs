@@ -11,6 +11,7 @@ use crate::{
     text::Words,
     ui::{
         pager::{PagerButton, pager},
+        send,
         tabs::{Tabs, tab_id},
     },
 };
@@ -80,8 +81,8 @@ fn header_row(props: &InspectorProps) -> Html {
     };
     let Header { id, member, role, term } = header;
     let others = members.iter().map(|other| {
-        let (shown, other) = (other == id, *other);
-        let onclick = on.reform(move |_: MouseEvent| Msg::Select(Selection::Member(other)));
+        let shown = other == id;
+        let onclick = send(on, Msg::Select(Selection::Member(*other)));
         html! {
             <button class="quiet small" aria-pressed={shown.to_string()} {onclick}>{ other.to_string() }</button>
         }
@@ -163,8 +164,7 @@ pub(super) fn heading(
 /// The switch between picture and table, without a heading.
 pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> Html {
     let tables = options.tables;
-    let next = Options { tables: !tables, ..options.clone() };
-    let onclick = go.reform(move |_| next.clone());
+    let onclick = send(go, Options { tables: !tables, ..options.clone() });
     let label = if tables { words.inspect.as_picture } else { words.inspect.as_table };
     html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
 }
@@ -179,7 +179,7 @@ pub(super) fn window(
 ) -> Html {
     let step = |name: &'static str, target: Option<Options>| PagerButton {
         name,
-        on: target.map(|target| go.reform(move |()| target.clone())),
+        on: target.map(|target| send(go, target)),
     };
     let (older, newer) = (step(words.inspect.older, older), step(words.inspect.newer, newer));
     pager(label, older, newer)

@@ -8,7 +8,10 @@ use crate::{
         inspect::Options,
         journal::{JournalLine, JournalOptions, JournalView},
     },
-    ui::pager::{PagerButton, pager},
+    ui::{
+        pager::{PagerButton, pager},
+        send,
+    },
 };
 use engine::insight::journal::{Level, form::Form};
 use wasm_bindgen::JsCast;
@@ -64,7 +67,7 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
 
 fn line(at: usize, line: &JournalLine, (named, reached): (bool, bool), on: &Callback<Msg>) -> Html {
     let moment = line.moment;
-    let onclick = on.reform(move |_| Msg::Seek(moment));
+    let onclick = send(on, Msg::Seek(moment));
     let class = match line.level {
         Level::Debug => "debug",
         Level::Info => "info",
@@ -101,14 +104,11 @@ fn tools(props: &PanelProps<JournalView>) -> Html {
     let PanelProps { words, options, go, on, view, .. } = props;
     let (text, chosen) = (&words.journal, &options.journal);
     let to = |journal: JournalOptions| Options { journal, ..options.clone() };
-    let press = |journal: JournalOptions| {
-        let next = to(journal);
-        go.reform(move |_: MouseEvent| next.clone())
-    };
+    let press = |journal| send(go, to(journal));
     let everybody = JournalOptions { everybody: !chosen.everybody, to: None, ..chosen.clone() };
     let other = if chosen.form == Form::Json { Form::Console } else { Form::Json };
     let form = JournalOptions { form: other, ..chosen.clone() };
-    let keep = |keep: Keep| on.reform(move |_: MouseEvent| Msg::Keep(keep));
+    let keep = |keep: Keep| send(on, Msg::Keep(keep));
     html! {
         <div class="journal-tools" role="group" aria-label={text.filters}>
             <button class="quiet" aria-pressed={chosen.everybody.to_string()}
@@ -129,8 +129,7 @@ fn level(props: &PanelProps<JournalView>) -> Html {
     let PanelProps { words, options, go, .. } = props;
     let (before, go) = (options.clone(), go.clone());
     let onchange = Callback::from(move |event: Event| {
-        let target = event.target().and_then(|it| it.dyn_into::<web_sys::HtmlSelectElement>().ok());
-        let name = target.map(|select| select.value()).unwrap_or_default();
+        let name = event.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
         if let Some(level) = Level::ALL.into_iter().find(|level| level.name() == name) {
             let journal = JournalOptions { level, to: None, ..before.journal.clone() };
             go.emit(Options { journal, ..before.clone() });
@@ -152,8 +151,7 @@ fn search(props: &PanelProps<JournalView>) -> Html {
     let PanelProps { words, options, go, .. } = props;
     let (before, go) = (options.clone(), go.clone());
     let oninput = Callback::from(move |event: InputEvent| {
-        let target = event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
-        let text = target.map(|input| input.value()).unwrap_or_default();
+        let text = event.target_unchecked_into::<web_sys::HtmlInputElement>().value();
         let journal = JournalOptions { text, to: None, ..before.journal.clone() };
         go.emit(Options { journal, ..before.clone() });
     });
@@ -170,8 +168,7 @@ fn window(props: &PanelProps<JournalView>) -> Html {
     let PanelProps { words, view, options, go, .. } = props;
     let to = |to| {
         let journal = JournalOptions { to, ..options.journal.clone() };
-        let next = Options { journal, ..options.clone() };
-        go.reform(move |()| next.clone())
+        send(go, Options { journal, ..options.clone() })
     };
     let older = PagerButton { name: words.inspect.older, on: view.older.map(|id| to(Some(id))) };
     let newest = PagerButton { name: words.journal.newest, on: view.is_old.then(|| to(None)) };

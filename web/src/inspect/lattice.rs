@@ -7,6 +7,7 @@ use crate::{
         storage::{Generation, KeyRow, StorageView, Write},
     },
     text::Words,
+    ui::{send, set, use_element},
 };
 use engine::base::small::SmallMap;
 use std::rc::Rc;
@@ -59,21 +60,14 @@ pub fn Lattice(props: &LatticeProps) -> Html {
     let words = *words;
     let text = &words.storage;
     let at_write = use_state(|| None::<(usize, i64, i64)>);
-    let scroller = use_node_ref();
-    {
-        // on a narrow screen, keep the cursor's revision visible
-        let (scroller, x) = (scroller.clone(), LEFT + (view.at - view.from).max(0) * STEP);
-        use_effect_with((view.at, view.from), move |_| {
-            if let Some(scroller) = scroller.cast::<web_sys::Element>() {
-                let (width, left) = (scroller.client_width(), scroller.scroll_left());
-                let x = i32::try_from(x).unwrap_or(0);
-                let width = width - NAMES as i32;
-                if x + 40 > left + width || x < left {
-                    scroller.set_scroll_left(x + 60 - width);
-                }
-            }
-        });
-    }
+    // on a narrow screen, keep the cursor's revision visible
+    let scroller = use_element((view.at, view.from), |scroller, (at, from)| {
+        let x = i32::try_from(LEFT + (at - from).max(0) * STEP).unwrap_or(0);
+        let (width, left) = (scroller.client_width() - NAMES as i32, scroller.scroll_left());
+        if x + 40 > left + width || x < left {
+            scroller.set_scroll_left(x + 60 - width);
+        }
+    });
     let place = LatticeArea { from: view.from, to: view.to, rows: view.keys.len() as i64 };
     let onkeydown = cursor_keys(view, options, go);
     let pick = {
@@ -127,8 +121,7 @@ fn columns(
     // long numbers take up several columns, so only some are shown; the chosen one always is
     let apart = (view.to.to_string().len() as i64 * DIGIT + 6 + STEP - 1) / STEP;
     let columns = (view.from..=view.to).map(|revision| {
-        let next = Options { read_at: Some(revision), ..options.clone() };
-        let onclick = go.reform(move |_| next.clone());
+        let onclick = send(go, Options { read_at: Some(revision), ..options.clone() });
         let (x, chosen) = (place.x(revision), revision == view.at);
         html! {
             <g class={classes!("column", chosen.then_some("chosen"))} {onclick}>
@@ -240,13 +233,8 @@ fn key_row(
             <>
                 { capsule(place, y, generation) }
                 { for generation.writes.iter().map(|write| {
-                    let spot = (at, write.main, write.sub);
-                    let over = {
-                        let at_write = at_write.clone();
-                        Callback::from(move |_: MouseEvent| at_write.set(Some(spot)))
-                    };
-                    let main = write.main;
-                    let onclick = pick.reform(move |_: MouseEvent| main);
+                    let over = set(at_write, Some((at, write.main, write.sub)));
+                    let onclick = send(pick, write.main);
                     mark(place, y, write, describe(words, &row.key, write), [over, onclick])
                 }) }
             </>
@@ -332,7 +320,6 @@ fn shortened(key: &str) -> String {
     if key.chars().count() <= 11 {
         return key.to_string();
     }
-    let tail: Vec<char> = key.chars().rev().take(10).collect();
-    let tail: String = tail.into_iter().rev().collect();
+    let tail: String = key.chars().skip(key.chars().count() - 10).collect();
     format!("…{tail}")
 }

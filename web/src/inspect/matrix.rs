@@ -13,7 +13,7 @@ use crate::{
     },
     stage::member::term_class,
     text::Words,
-    ui::icon,
+    ui::{icon, send, use_element},
 };
 use engine::base::MachineId;
 use std::rc::Rc;
@@ -50,32 +50,20 @@ pub(super) fn answer(seen: &Seen) -> Answer {
 pub(super) fn MatrixPanel(props: &PanelProps<MatrixView>) -> Html {
     let PanelProps { words, view, options, go, .. } = props;
     let (words, text) = (*words, &props.words.logs);
-    let place = use_node_ref();
     let follows = use_mut_ref(Follows::default);
-    {
-        let (place, follows) = (place.clone(), follows.clone());
-        use_effect_with((view.to, columns(view), options.logs_to), move |_| {
-            if let Some(place) = place.cast::<web_sys::Element>() {
-                follows.borrow_mut().grown(&place);
-            }
-        });
-    }
-    let onscroll = {
-        let place = place.clone();
-        Callback::from(move |_: Event| {
-            if let Some(place) = place.cast::<web_sys::Element>() {
-                follows.borrow_mut().scrolled(&place);
-            }
-        })
-    };
+    let grows = follows.clone();
+    let shown = (view.to, columns(view), options.logs_to);
+    let place = use_element(shown, move |place, _| grows.borrow_mut().grown(&place));
+    let onscroll = Callback::from(move |event: Event| {
+        follows.borrow_mut().scrolled(&event.target_unchecked_into());
+    });
     if view.last == 0 {
         return html! { <p class="empty">{ text.empty }</p> };
     }
     let width = format!("--cell: {}px", cell_width(view));
     let stop = tab_stop(view);
     let chosen = view.picked.as_ref().map(|picked| (picked.member, picked.index));
-    let all = Options { logs_to: Some(view.last), ..options.clone() };
-    let unfold = go.reform(move |_: MouseEvent| all.clone());
+    let unfold = send(go, Options { logs_to: Some(view.last), ..options.clone() });
     let to_index = |logs_to| Options { logs_to, ..options.clone() };
     let rows = view.rows.iter().map(|row| {
         html! {
@@ -285,12 +273,7 @@ fn matrix_cell(props: &RowProps, index: u64, cell: Cell) -> Html {
         committed.then_some("committed"),
         (!durable).then_some("volatile"),
     );
-    let onclick = {
-        let (id, go, options) = (row.id, go.clone(), options.clone());
-        Callback::from(move |_: MouseEvent| {
-            go.emit(Options { entry: Some((id, index)), ..options.clone() });
-        })
-    };
+    let onclick = send(go, Options { entry: Some((row.id, index)), ..options.clone() });
     html! {
         <button {class} {onclick} id={format!("cell-{}-{index}", row.id)} aria-label={label}
             aria-pressed={(here && *pressed).to_string()} tabindex={if here { "0" } else { "-1" }}>

@@ -7,7 +7,7 @@ use crate::{
         metrics::{Chart, Measure, MetricsView, Stretch},
     },
     text::{Span, Words},
-    ui::table::scrolling,
+    ui::{send, table::scrolling},
 };
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
     let stretches = Stretch::ALL.iter().map(|stretch| {
         let next = Options { stretch: *stretch, ..options.clone() };
         let pressed = options.stretch == *stretch;
-        let onclick = go.reform(move |_| next.clone());
+        let onclick = send(go, next);
         html! { <button aria-pressed={pressed.to_string()} {onclick}>{ text.stretch(*stretch) }</button> }
     });
     let on_point = {

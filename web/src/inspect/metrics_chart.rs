@@ -3,6 +3,7 @@
 use crate::{
     msg::Msg,
     present::metrics::{Chart, MetricsView},
+    ui::use_element,
 };
 use plotters::drawing::IntoDrawingArea;
 use plotters::{
@@ -36,19 +37,13 @@ const MARGIN: i32 = 3;
 #[component]
 pub(super) fn Plot(props: &PlotProps) -> Html {
     let PlotProps { label, view, chart, look, on_point, on } = props;
-    let canvas = use_node_ref();
-    {
-        let canvas = canvas.clone();
-        let shown = (view.from, view.to, view.looks.clone(), chart.clone());
-        use_effect_with(shown, move |(from, to, looks, chart)| {
-            if let Some(canvas) = canvas.cast::<HtmlCanvasElement>() {
-                let seconds = |time: engine::base::Time| time.us() as f64 / 1e6;
-                let times: Vec<f64> = looks.iter().map(|(at, _)| seconds(*at)).collect();
-                // if the browser can't draw, the numbers next to the chart are still there
-                let _ = draw(canvas, chart, &times, (seconds(*from), seconds(*to)));
-            }
-        });
-    }
+    let shown = (view.from, view.to, view.looks.clone(), chart.clone());
+    let canvas = use_element(shown, |canvas, (from, to, looks, chart)| {
+        let seconds = |time: engine::base::Time| time.us() as f64 / 1e6;
+        let times: Vec<f64> = looks.iter().map(|(at, _)| seconds(*at)).collect();
+        // if the browser can't draw, the numbers next to the chart are still there
+        let _ = draw(canvas.unchecked_into(), chart, &times, (seconds(*from), seconds(*to)));
+    });
     let under = {
         let view = view.clone();
         move |event: &MouseEvent| {

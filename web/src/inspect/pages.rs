@@ -8,7 +8,10 @@ use crate::{
         pages::{Cell, CrashState, MetaState, OpenPage, PAGES, PagesView, Row},
     },
     text::{Words, size},
-    ui::table::{plain, scrolling},
+    ui::{
+        send,
+        table::{plain, scrolling},
+    },
 };
 use engine::{base::Index, bolt::PageKind, server::EtcdServer};
 use yew::prelude::*;
@@ -127,8 +130,7 @@ fn label(words: Words, cell: &Cell) -> String {
 
 fn choosing(id: u64, options: &Options, go: &Callback<Options>) -> Callback<MouseEvent> {
     let page = Some(id).filter(|id| options.page != Some(*id));
-    let next = Options { page, ..options.clone() };
-    go.reform(move |_| next.clone())
+    send(go, Options { page, ..options.clone() })
 }
 
 fn page(words: Words, cell: &Cell, options: &Options, go: &Callback<Options>) -> Html {

@@ -9,7 +9,7 @@ use crate::{
         path::{FollowedPath, PathView},
     },
     text::{Span, Words, span},
-    ui::icon,
+    ui::{icon, send},
 };
 use engine::{
     client::Call,
@@ -103,8 +103,7 @@ fn choices(props: &PanelProps<PathView>, path: &Path) -> Html {
     let newest = view.choices.iter().find(is_request).map(|begun| begun.id);
     let chip = |choice: &Begun| {
         let followed = (Some(choice.id) != newest).then_some(choice.id);
-        let next = Options { followed, ..options.clone() };
-        let onclick = go.reform(move |_| next.clone());
+        let onclick = send(go, Options { followed, ..options.clone() });
         let pressed = choice.id == path.id;
         let text = words.followed(&choice.what);
         html! {
@@ -134,15 +133,14 @@ fn stops(
     let before = moments().rfind(|moment| *moment < here);
     let after = moments().find(|moment| *moment > here);
     let button = |label: &'static str, target: Option<u32>, sign: Html| {
-        let onclick = seek.reform(move |_| target.unwrap_or_default());
+        let onclick = send(seek, target.unwrap_or_default());
         html! {
             <button class="quiet" disabled={target.is_none()} {onclick} aria-label={label}>
                 { sign }
             </button>
         }
     };
-    let id = path.id;
-    let go_on = on.reform(move |_| Msg::StepOf(id));
+    let go_on = send(on, Msg::StepOf(path.id));
     html! {
         <div class="steps">
             { button(words.path.earlier, before, icon::left()) }
@@ -167,8 +165,7 @@ fn row(
     seek: &Callback<u32>,
 ) -> Html {
     let (title, detail) = words.step(&step.what);
-    let moment = step.moment;
-    let onclick = seek.reform(move |_| moment);
+    let onclick = send(seek, step.moment);
     // a decision that isn't a step of its own is described in etcd's words
     let verbatim = matches!(step.what, StepKind::Link { .. }).then_some("no");
     let hint = step.later.then_some(words.path.later);

@@ -3,7 +3,7 @@
 use crate::{
     present::path_map::{MapPlace, Module, PathMap},
     text::Words,
-    ui::table::scrolling,
+    ui::{send, table::scrolling},
 };
 use engine::{base::Name, insight::path::Path};
 use yew::prelude::*;
@@ -138,8 +138,7 @@ impl Badges<'_> {
         let one = |(at, stop): (usize, &usize)| {
             let step = &self.path.steps[*stop];
             let x = x - 21 * (shown.len() - 1 - at) as i32;
-            let moment = step.moment;
-            let onclick = self.seek.reform(move |_| moment);
+            let onclick = send(self.seek, step.moment);
             let class = classes!(
                 "stop",
                 step.later.then_some("later"),

@@ -3,12 +3,13 @@
 use super::group;
 use crate::{
     present::{
-        group::{PeerProgress, Sending},
+        group::PeerProgress,
         raft::{Leading, RaftView},
     },
     text::Words,
     ui::table::scrolling,
 };
+use engine::raft::ProgressState;
 use yew::prelude::*;
 
 /// A small bar that shows `value` as a part of `whole`.
@@ -67,11 +68,11 @@ fn row(words: Words, view: &RaftView, peer: &PeerProgress) -> Html {
 }
 
 /// The state as an icon with etcd's word for it.
-fn state(words: Words, sending: Sending) -> Html {
+fn state(words: Words, sending: ProgressState) -> Html {
     let (class, word, d) = match sending {
-        Sending::Probe => ("chip probe", "Probe", "M1 6H5M7 6H9M10.5 6H11"),
-        Sending::Replicate => ("chip replicate", "Replicate", "M1 2L5 6L1 10M6 2L10 6L6 10"),
-        Sending::Snapshot => ("chip snapshot", "Snapshot", "M3 1H9L12 6L9 11H3L0 6Z"),
+        ProgressState::Probe => ("chip probe", "Probe", "M1 6H5M7 6H9M10.5 6H11"),
+        ProgressState::Replicate => ("chip replicate", "Replicate", "M1 2L5 6L1 10M6 2L10 6L6 10"),
+        ProgressState::Snapshot => ("chip snapshot", "Snapshot", "M3 1H9L12 6L9 11H3L0 6Z"),
     };
     html! {
         <span {class} translate="no" title={words.raft.sending_hint(sending)}>

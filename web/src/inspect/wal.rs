@@ -11,8 +11,8 @@ use crate::{
         wal::{Record, RecordContent, RecordKind, SegmentView, WalView},
     },
     text::Words,
-    ui::icon,
     ui::table::{plain, scrolling},
+    ui::{icon, send, use_element},
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -94,7 +94,7 @@ fn chip(props: &PanelProps<WalView>, segment: &SegmentView) -> Html {
     html! {
         <li><button class={classes!("quiet", segment.released.then_some("released"))} {title}
             aria-pressed={(*segment == view.segment).to_string()}
-            onclick={go.reform(move |_: MouseEvent| next.clone())}>
+            onclick={send(go, next)}>
             { text.segment_short(segment.seq, segment.index.max(1)) }</button></li>
     }
 }
@@ -107,13 +107,13 @@ fn head(props: &PanelProps<WalView>) -> Html {
     let PanelProps { words, view, options, go, on, .. } = props;
     let (text, dumped) = (&words.wal, options.wal_dump);
     let next = Options { wal_dump: !dumped, ..options.clone() };
-    let (press, member) = (go.reform(move |_: MouseEvent| next.clone()), view.member);
+    let (press, member) = (send(go, next), view.member);
     html! {
         <div class="part-head">
             <h3>{ text.segment }</h3>
             if dumped {
                 <button class="quiet" id="wal-copy" title={text.copy_title}
-                    onclick={on.reform(move |_: MouseEvent| Msg::Keep(Keep::CopyWal(member)))}>
+                    onclick={send(on, Msg::Keep(Keep::CopyWal(member)))}>
                     { text.copy }
                 </button>
             } else {
@@ -167,8 +167,7 @@ fn label(words: Words, view: &WalView, record: &Record) -> String {
 fn opening(props: &PanelProps<WalView>, number: usize) -> Callback<MouseEvent> {
     let PanelProps { view, options, go, .. } = props;
     let segment = Some(view.segment.seq);
-    let next = Options { segment, record: Some(number), ..options.clone() };
-    go.reform(move |_| next.clone())
+    send(go, Options { segment, record: Some(number), ..options.clone() })
 }
 
 /// The width in pixels, and whether it was shortened. Records are drawn to scale until one would fill the panel.
@@ -183,16 +182,10 @@ const RECORD_WIDTH_MAX: u64 = 220;
 fn Ribbon(props: &PanelProps<WalView>) -> Html {
     let PanelProps { words, view, options, .. } = props;
     let words = *words;
-    let place = use_node_ref();
-    {
-        // the newest records and the fsync line are at the right end
-        let place = place.clone();
-        use_effect_with((view.segment.written, options.wal_to), move |_| {
-            if let Some(place) = place.cast::<web_sys::Element>() {
-                place.set_scroll_left(place.scroll_width());
-            }
-        });
-    }
+    // the newest records and the fsync line are at the right end
+    let place = use_element((view.segment.written, options.wal_to), |place, _| {
+        place.set_scroll_left(place.scroll_width());
+    });
     let first_lost = view.first_lost();
     let line = || html! { <li class="fsync-line" aria-label={words.wal.line}></li> };
     let records = view.records.iter().enumerate().map(|(at, record)| {

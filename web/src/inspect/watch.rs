@@ -2,6 +2,7 @@
 
 use super::{Answer, PanelProps, Seen, heading};
 use crate::{
+    present::entry::short,
     present::watch::{Group, RangeNode, WatchView, WatcherRow},
     text::{Words, names},
     ui::table::scrolling,
@@ -79,7 +80,7 @@ fn axis(words: Words, view: &WatchView) -> Html {
             <g class={classes!("watcher", class(watcher.group))} key={label.clone()}>
                 <title>{ label.clone() }</title>
                 <text x="0" y={(y + 4).to_string()} translate="no">
-                    { format!("{} {}", watcher.client, cut(&watcher.keys)) }
+                    { format!("{} {}", watcher.client, short(&watcher.keys, 11)) }
                 </text>
                 <line x1={LEFT.to_string()} x2={at.to_string()} y1={y.to_string()}
                     y2={y.to_string()} />
@@ -119,11 +120,6 @@ fn class(group: Group) -> &'static str {
         Group::Unsynced => "unsynced",
         Group::Victim => "victim",
     }
-}
-
-fn cut(keys: &str) -> String {
-    let short: String = keys.chars().take(11).collect();
-    if short.len() < keys.len() { format!("{short}…") } else { short }
 }
 
 fn table(words: Words, view: &WatchView) -> Html {

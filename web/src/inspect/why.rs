@@ -15,7 +15,7 @@ use crate::{
         why::{Cause, WhyView},
     },
     text::{Exact, Words},
-    ui::icon,
+    ui::{icon, send},
 };
 use engine::base::{NONE, NOWHERE, Names, NodeId};
 use engine::insight::journal::{Level, LogLine};
@@ -74,7 +74,7 @@ fn steps(words: Words, view: &WhyView, props: &PanelProps<WhyView>) -> Html {
     let PanelProps { options, go, on, .. } = props;
     let text = &words.why;
     let button = |label: Html, target: Option<u32>| {
-        let onclick = on.reform(move |_| Msg::Seek(target.unwrap_or_default()));
+        let onclick = send(on, Msg::Seek(target.unwrap_or_default()));
         html! { <button class="quiet" disabled={target.is_none()} {onclick}>{ label }</button> }
     };
     let (before, after) = match view.member {
@@ -86,7 +86,7 @@ fn steps(words: Words, view: &WhyView, props: &PanelProps<WhyView>) -> Html {
         <div class="steps">
             { button(html! { <>{ icon::left() }{ before }</> }, view.before) }
             <button class="quiet" aria-pressed={options.everybody.to_string()}
-                onclick={go.reform(move |_| next.clone())}>{ text.everybody }</button>
+                onclick={send(go, next)}>{ text.everybody }</button>
             { button(html! { <>{ after }{ icon::right() }</> }, view.after) }
         </div>
     }
@@ -211,8 +211,7 @@ fn listed(words: Words, values: impl Iterator<Item = Html>) -> Html {
 fn causes(words: Words, causes: &[Cause], on: &Callback<Msg>) -> Html {
     let text = &words.why;
     let rows = causes.iter().map(|cause| {
-        let moment = cause.moment;
-        let onclick = on.reform(move |_| Msg::Seek(moment));
+        let onclick = send(on, Msg::Seek(cause.moment));
         let happened = words.happened(&cause.happened);
         let said = match (&cause.silence, &cause.decided) {
             (Some(silence), _) => words.silence(silence),

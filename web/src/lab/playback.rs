@@ -21,7 +21,7 @@ pub static SPEEDS: [Speed; 9] = [
 pub const DEFAULT_SPEED: usize = 3;
 
 /// Whether and how fast virtual time passes.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
 pub struct Playback {
     pub playing: bool,
     /// Index into [`SPEEDS`].
@@ -39,16 +39,7 @@ pub struct Playback {
 
 impl Playback {
     pub fn new(playing: bool) -> Playback {
-        let pause_when = PauseWhen::Never;
-        Playback {
-            playing,
-            speed: DEFAULT_SPEED,
-            pause_when,
-            rush: None,
-            replay: None,
-            paused_by: None,
-            anchor: None,
-        }
+        Playback { playing, speed: DEFAULT_SPEED, ..Playback::default() }
     }
 
     /// Returns how many virtual milliseconds pass per real one. Infinite means full speed.

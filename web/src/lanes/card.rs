@@ -4,7 +4,13 @@ use super::{
     LanesMsg,
     detail::{Decided, Detail, name},
 };
-use crate::{msg::Msg, present::message::Class, stage::member::term_class, text::Words, ui::icon};
+use crate::{
+    msg::Msg,
+    present::message::Class,
+    stage::member::term_class,
+    text::Words,
+    ui::{icon, send},
+};
 use engine::base::NOWHERE;
 use engine::sim::{MomentId, PacketKind};
 use yew::prelude::*;
@@ -13,11 +19,11 @@ pub(super) fn card(words: Words, detail: &Detail, on: &Callback<Msg>) -> Html {
     let text = &words.lanes;
     let hue = detail.term.map_or("no-term", term_class);
     let seek = |moment: MomentId, label: &str| {
-        let onclick = on.reform(move |_: MouseEvent| Msg::Seek(moment));
+        let onclick = send(on, Msg::Seek(moment));
         let title = text.go(moment);
         html! { <button class="go" {title} {onclick}>{ label }</button> }
     };
-    let let_go = on.reform(|_: MouseEvent| Msg::Lanes(LanesMsg::Choose(None)));
+    let let_go = send(on, Msg::Lanes(LanesMsg::Choose(None)));
     let term = detail.term.map(|term| words.stage.term(term));
     html! {
         <aside class={classes!("lanes-card", hue)} aria-label={text.detail} tabindex="0">
@@ -28,8 +34,7 @@ pub(super) fn card(words: Words, detail: &Detail, on: &Callback<Msg>) -> Html {
                         { detail.line.from.to_string() }{ " → " }{ detail.line.to.to_string() }
                     </span>
                 </h3>
-                <button class="quiet icon" aria-label={text.close} title={text.close}
-                    onclick={let_go}>{ icon::cross() }</button>
+                { icon::button(text.close, icon::cross(), let_go) }
             </header>
             <dl>
                 <dt>{ words.signs.what }</dt><dd>{ what(words, detail.line.class()) }</dd>

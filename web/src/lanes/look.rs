@@ -49,8 +49,8 @@ pub struct Scene {
     pub follows: bool,
 }
 
-impl LanesLook {
-    pub fn new() -> LanesLook {
+impl Default for LanesLook {
+    fn default() -> LanesLook {
         LanesLook {
             size: (0, 0),
             table: false,
@@ -61,7 +61,9 @@ impl LanesLook {
             last: Time(0),
         }
     }
+}
 
+impl LanesLook {
     pub fn change(&mut self, msg: LanesMsg) {
         match msg {
             LanesMsg::Size(width, height) => self.size = (width, height),
@@ -128,11 +130,5 @@ impl Scene {
         let mut places = chosen.into_iter().chain([self.view.now]);
         let seen = places.find(|at| window.contains(*at));
         window.zoomed(seen.map_or(0.5, |at| window.part(at)), factor)
-    }
-}
-
-impl Default for LanesLook {
-    fn default() -> LanesLook {
-        LanesLook::new()
     }
 }

@@ -17,7 +17,7 @@ use crate::{
     dom,
     msg::{Msg, Pane},
     text::{Words, span},
-    ui::{icon, save::save_png, splitter::Splitter},
+    ui::{icon, save::save_png, send, splitter::Splitter},
 };
 use picture::{Geometry, Layer, Shape, draw, file_name};
 use pointer::Hand;
@@ -80,14 +80,8 @@ pub fn Lanes(props: &LanesProps) -> Html {
 fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
     let LanesProps { words, on, .. } = props;
     let (text, window) = (&words.lanes, scene.view.window);
-    let say = |msg: LanesMsg| on.reform(move |_: MouseEvent| Msg::Lanes(msg.clone()));
-    let button = |label: &'static str, sign: Html, msg: LanesMsg| {
-        html! {
-            <button class="quiet icon" aria-label={label} title={label} onclick={say(msg)}>
-                { sign }
-            </button>
-        }
-    };
+    let say = |msg: LanesMsg| send(on, Msg::Lanes(msg));
+    let button = |label, sign, msg| icon::button(label, sign, say(msg));
     let (saved, words) = (scene.clone(), *words);
     let save = Callback::from(move |_: MouseEvent| {
         let file = svg::file(&saved.view, FILE_WIDTH, words);
@@ -126,7 +120,7 @@ fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
             </button>
             <button class="quiet small png" translate="no" title={text.save_title} onclick={png}>{ "PNG" }</button>
             <button class="quiet icon lanes-hide" aria-label={text.hide} title={text.hide}
-                onclick={on.reform(|_| Msg::Pane(Pane::Lanes))}>{ icon::cross() }</button>
+                onclick={send(on, Msg::Pane(Pane::Lanes))}>{ icon::cross() }</button>
         </div>
     }
 }

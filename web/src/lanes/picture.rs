@@ -3,6 +3,7 @@
 use super::axis::axis;
 use super::symbols::{CROWN, class, cross, mark, state_class};
 use crate::{
+    present::entry::short,
     present::{
         lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan, Window},
         message::Class,
@@ -309,7 +310,7 @@ fn requests(view: &LanesView, at: &Geometry) -> Vec<Shape> {
                 let (class, d) = ("request-end".into(), cross(to, y));
                 shapes.push(Shape::Path { class, d });
             }
-            let text = short(line);
+            let text = short(line, TEXT_MAX);
             if from >= free && from + breadth(&text) < at.width {
                 free = from + breadth(&text) + 8.0;
                 let class = format!("asked {state}");
@@ -337,7 +338,7 @@ fn faults(view: &LanesView, at: &Geometry) -> Vec<Shape> {
             let (class, title) = (fault_class(fault.reach).to_string(), line.clone());
             shapes.push(Shape::Rect { class, x, y, width, height, title });
         }
-        let text = short(line);
+        let text = short(line, TEXT_MAX);
         // the names of faults that began before the window are placed one after the other
         let x = x.max(free);
         if x < to && x + breadth(&text) < at.width {
@@ -423,14 +424,6 @@ fn over(view: &LanesView, at: &Geometry, chosen: Option<PacketId>) -> Vec<Shape>
         shapes.push(Shape::Path { class: "playhead".into(), d });
     }
     shapes
-}
-
-/// Cuts a command so that it fits next to others.
-fn short(text: &str) -> String {
-    match text.char_indices().nth(TEXT_MAX) {
-        None => text.to_string(),
-        Some((end, _)) => format!("{}…", &text[..end]),
-    }
 }
 
 /// Returns the approximate width of a text.

@@ -5,7 +5,10 @@ use crate::{
     msg::Msg,
     present::lanes::{FaultSpan, Line, RequestSpan},
     text::{Exact, Words},
-    ui::table::{plain, table},
+    ui::{
+        send,
+        table::{plain, table},
+    },
 };
 use engine::{base::Time, insight::spans::Answered, sim::Peer};
 use std::rc::Rc;
@@ -77,8 +80,7 @@ fn row<const N: usize>(head: Html, cells: [Html; N]) -> Html {
 }
 
 fn message(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
-    let chosen = *line;
-    let choose = on.reform(move |_: MouseEvent| Msg::Lanes(LanesMsg::Choose(Some(chosen))));
+    let choose = send(on, Msg::Lanes(LanesMsg::Choose(Some(*line))));
     let term = line.term.map_or("–".to_string(), |term| term.to_string());
     html! {
         <tr>

@@ -10,7 +10,7 @@ use crate::{
     dom, language,
     msg::{Dialog, Msg},
     text::Words,
-    ui::icon,
+    ui::{icon, send, set},
 };
 use engine::lesson::Lesson;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     if lessons.lost {
-        let again = on.reform(|_: MouseEvent| Msg::Lesson(LessonMsg::Load));
+        let again = send(on, Msg::Lesson(LessonMsg::Load));
         return html! {
             <p role="alert">{ text.lost }{ " " }<button onclick={again}>{ text.again }</button></p>
         };
@@ -64,8 +64,7 @@ fn Catalogue(CatalogueProps { words, all, asks, on }: &CatalogueProps) -> Html {
     let first = std::iter::once((None, text.all.to_string(), lessons));
     let shelves = first.chain(shelves).map(|(name, title, count)| {
         let is_open = *shelf == name;
-        let shelf = shelf.clone();
-        let onclick = Callback::from(move |_: MouseEvent| shelf.set(name.clone()));
+        let onclick = set(&shelf, name);
         html! {
             <button class="shelf" aria-pressed={is_open.to_string()} {onclick}>
                 { title }<small>{ count }</small>
@@ -81,7 +80,7 @@ fn Catalogue(CatalogueProps { words, all, asks, on }: &CatalogueProps) -> Html {
                 { results(*words, all, &sought, on) }
             } else if *asks {
                 <p>
-                    <button onclick={on.reform(|_| Msg::Dialog(Some(Dialog::Files)))}>{ text.ask_files }</button>
+                    <button onclick={send(on, Msg::Dialog(Some(Dialog::Files)))}>{ text.ask_files }</button>
                 </p>
             } else {
                 <div class="shelves">{ for shelves }</div>
@@ -145,8 +144,7 @@ fn entries(words: Words, collection: &Rc<Lesson>, on: &Callback<Msg>) -> Html {
 }
 
 fn open(lesson: &Rc<Lesson>, step: usize, on: &Callback<Msg>) -> Callback<MouseEvent> {
-    let lesson = lesson.clone();
-    on.reform(move |_| Msg::Lesson(LessonMsg::Open(lesson.clone(), step)))
+    send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), step)))
 }
 
 fn row(title: &str, about: Html, onclick: Callback<MouseEvent>) -> Html {

@@ -11,7 +11,7 @@ use crate::{
     dom, embed,
     msg::{Dialog, Msg},
     text::Words,
-    ui::icon,
+    ui::{icon, send},
 };
 use engine::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
 use std::rc::Rc;
@@ -53,16 +53,14 @@ fn Panel(props: &PanelProps) -> Html {
     });
     // in our own collections, readers look up a single step instead of reading one after the other
     let is_looked_up = lesson.apart && reading.is_ours;
-    let say = |msg: LessonMsg| on.reform(move |_: MouseEvent| Msg::Lesson(msg.clone()));
+    let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
         <section class="lesson" aria-label={lesson.title.clone()}>
             <header>
                 <b>{ lesson.title.clone() }</b>
                 if !is_looked_up { { place(*words, reading) } }
-                <button class="quiet icon" aria-label={text.to_step} title={text.to_step}
-                    onclick={say(LessonMsg::Again)}>{ icon::again() }</button>
-                <button class="quiet icon" aria-label={text.leave} title={text.leave}
-                    onclick={say(LessonMsg::Leave)}>{ icon::cross() }</button>
+                { icon::button(text.to_step, icon::again(), say(LessonMsg::Again)) }
+                { icon::button(text.leave, icon::cross(), say(LessonMsg::Leave)) }
             </header>
             <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
                 <h2>{ step.title.clone() }</h2>
@@ -135,7 +133,7 @@ fn place(words: Words, reading: &Reading) -> Html {
 /// The buttons: back, one for each step, and next.
 fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
-    let say = |msg: LessonMsg| on.reform(move |_: MouseEvent| Msg::Lesson(msg.clone()));
+    let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
         let label = text.step(at + 1, &step.title);
         let current = (at == reading.step).then_some("step");
@@ -161,8 +159,8 @@ fn ways_back(words: Words, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     html! {
         <nav>
-            <button onclick={on.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ text.all }</button>
-            <button class="primary" onclick={on.reform(|_| Msg::Lesson(LessonMsg::Leave))}>
+            <button onclick={send(on, Msg::Dialog(Some(Dialog::Lessons)))}>{ text.all }</button>
+            <button class="primary" onclick={send(on, Msg::Lesson(LessonMsg::Leave))}>
                 { text.done_here }
             </button>
         </nav>
@@ -172,12 +170,10 @@ fn ways_back(words: Words, on: &Callback<Msg>) -> Html {
 /// Explains a term below the text in which it occurs.
 fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> Html {
     let (text, step) = (&words.lesson, &lesson.steps[at]);
-    let (lesson, close) = (lesson.clone(), text.close_term);
-    let show = on.reform(move |_| Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
+    let show = send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
     html! {
         <aside class="meaning" role="status">
-            <button class="quiet icon" aria-label={close} title={close}
-                onclick={on.reform(|_| Msg::Lesson(LessonMsg::Term(None)))}>{ icon::cross() }</button>
+            { icon::button(text.close_term, icon::cross(), send(on, Msg::Lesson(LessonMsg::Term(None)))) }
             <h3>{ step.title.clone() }</h3>
             { for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }
             <button class="quiet" onclick={show}>{ text.show_term }</button>
@@ -223,7 +219,7 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
                 Some(false) => Some("false"),
             }
         );
-        let onclick = on.reform(move |_: MouseEvent| Msg::Lesson(LessonMsg::Bet(at)));
+        let onclick = send(on, Msg::Lesson(LessonMsg::Bet(at)));
         // explain only the answers that came true and the one that the reader chose
         let after = came.filter(|came| *came || bet).map(|_| paragraph(words, &choice.after, on));
         html! {
@@ -244,7 +240,7 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
             <h3>{ still(&predict.question) }</h3>
             <ul>{ for choices }</ul>
             if reading.came.is_none() {
-                <button class="see primary" onclick={on.reform(|_: MouseEvent| Msg::Lesson(LessonMsg::See))}>
+                <button class="see primary" onclick={send(on, Msg::Lesson(LessonMsg::See))}>
                     { if reading.is_shown() { text.skip } else { text.see } }
                 </button>
             }
@@ -266,7 +262,7 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
         }
     });
     let all = goal.marks.len();
-    let say = |msg: LessonMsg| on.reform(move |_: MouseEvent| Msg::Lesson(msg.clone()));
+    let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
         <section class={classes!("card-in", "goal", done.then_some("done"))}
             aria-label={text.goal}>
@@ -285,7 +281,7 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
                 }
             } else {
                 { for goal.after.iter().map(|pieces| paragraph(words, pieces, on)) }
-                <button class="quiet" title={text.answer_hint} onclick={on.reform(|_| Msg::Share)}>
+                <button class="quiet" title={text.answer_hint} onclick={send(on, Msg::Share)}>
                     { text.answer }
                 </button>
             }

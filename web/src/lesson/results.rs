@@ -5,7 +5,11 @@ use super::{
     pieces::still,
     search::{Results, SearchHit, search},
 };
-use crate::{msg::Msg, text::Words, ui::icon};
+use crate::{
+    msg::Msg,
+    text::Words,
+    ui::{icon, send},
+};
 use engine::lesson::Lesson;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -37,8 +41,7 @@ fn result(words: Words, found: &SearchHit, on: &Callback<Msg>) -> Html {
     if found.lesson.apart {
         return entry(words, &found.lesson, found.step, &found.sentence, on);
     }
-    let lesson = found.lesson.clone();
-    let onclick = on.reform(move |_: MouseEvent| Msg::Lesson(LessonMsg::Open(lesson.clone(), 0)));
+    let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), 0)));
     html! {
         <button {onclick}>
             <b>{ found.title().to_string() }</b>
@@ -56,8 +59,8 @@ pub(super) fn entry(
     sentence: &str,
     on: &Callback<Msg>,
 ) -> Html {
-    let (text, step, lesson) = (&words.lesson, &collection.steps[at], collection.clone());
-    let show = on.reform(move |_| Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
+    let (text, step) = (&words.lesson, &collection.steps[at]);
+    let show = send(on, Msg::Lesson(LessonMsg::Open(collection.clone(), at)));
     html! {
         <details class="entry-card">
             <summary>

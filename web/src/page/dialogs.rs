@@ -8,7 +8,7 @@ use crate::{
     rules,
     stage::signs,
     tour::TourMsg,
-    ui::{self, icon},
+    ui::{self, icon, send},
     view::View,
 };
 use engine::check::Property;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
-    let on_close = on.reform(|()| Msg::Dialog(None));
+    let on_close = send(on, Msg::Dialog(None));
     let (title, body) = match view.look.dialog {
         None => return Html::default(),
         Some(Dialog::Help) => (page.help, help(view, on)),
@@ -63,8 +63,8 @@ fn help(view: &View, on: &Callback<Msg>) -> Html {
             <p>{ text.lead }</p>
             <p class="row">
                 <button title={view.words.headline.doors[0].1}
-                    onclick={on.reform(|_| Msg::Tour(TourMsg::Begin))}>{ page.help_tour }</button>
-                <button onclick={on.reform(|_| Msg::Dialog(Some(Dialog::Signs)))}>
+                    onclick={send(on, Msg::Tour(TourMsg::Begin))}>{ page.help_tour }</button>
+                <button onclick={send(on, Msg::Dialog(Some(Dialog::Signs)))}>
                     { page.signs }
                 </button>
             </p>
@@ -94,7 +94,7 @@ fn checks(view: &View, on: &Callback<Msg>) -> Html {
         let proof = broken.map(|violation| {
             let moment = violation.moment;
             let at = words.page.checks_proof(moment);
-            let onclick = on.reform(move |_| Msg::Explain(moment));
+            let onclick = send(on, Msg::Explain(moment));
             html! {
                 <><button class="quiet" {onclick}>{ at }</button>
                     <pre translate="no">{ words.engine(&violation.proof) }</pre></>

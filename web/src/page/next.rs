@@ -4,8 +4,9 @@ use crate::{
     lesson,
     msg::{Dialog, Msg},
     present::suggest::{self, Try},
+    stage::actions::command_button,
     tour::TourMsg,
-    ui::icon,
+    ui::{icon, send},
     view::View,
 };
 use yew::prelude::*;
@@ -23,14 +24,12 @@ pub(super) fn next(view: &View, on: &Callback<Msg>) -> Html {
             Try::Partition => text.try_partition.to_string(),
             Try::Heal => text.try_heal.to_string(),
         };
-        let title = command.to_string();
-        let onclick = on.reform(move |_| Msg::Run(command.clone()));
-        html! { <button class="link try" {title} data-verbatim="title" {onclick}>{ label }</button> }
+        command_button("link try", label.into(), command, on)
     });
     let ways: Vec<Html> = ways.collect();
     // in the same order as `text.doors`
     let ways_in = [
-        on.reform(|_| Msg::Tour(TourMsg::Begin)),
+        send(on, Msg::Tour(TourMsg::Begin)),
         lesson::library(on, Dialog::Lessons),
         lesson::library(on, Dialog::Ask),
     ];

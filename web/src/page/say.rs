@@ -10,6 +10,7 @@ use crate::{
     },
     text::names,
     tour,
+    ui::send,
     view::View,
 };
 use yew::prelude::*;
@@ -99,7 +100,7 @@ fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callbac
     let (words, head) = (view.words, view.frame.head);
     let text = &words.headline;
     let button = |label: &'static str, title: Option<&'static str>, msg: Msg| {
-        let onclick = on.reform(move |_: MouseEvent| msg.clone());
+        let onclick = send(on, msg);
         let verbatim = title.map(|_| "title");
         html! { <button class="link" {title} data-verbatim={verbatim} {onclick}>{ label }</button> }
     };

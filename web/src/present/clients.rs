@@ -1,5 +1,6 @@
 //! The clients of the cluster: what each one does, what hinders it, and the command lines that change that.
 
+use super::entry::short;
 use engine::{
     base::{MachineId, Time},
     script::print,
@@ -77,10 +78,10 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
         let waits = client.requests_of(number).last();
         Job {
             number,
-            line: shorten(&line),
+            line: short(&line, TEXT),
             sent: running.load(),
             asks: waits.map(|waits| waits.member).filter(|member| members.contains(member)),
-            said: shorten(&said),
+            said: short(&said, TEXT),
         }
     });
     ClientRow {
@@ -89,13 +90,6 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
         slower: network.slower(me),
         is_cut: !members.is_empty() && members.iter().all(is_cut),
         jobs: jobs.collect(),
-    }
-}
-
-fn shorten(text: &str) -> String {
-    match text.char_indices().nth(TEXT) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_string(),
     }
 }
 

@@ -108,13 +108,14 @@ pub enum Standing {
 }
 
 /// A member's role, which decides its shape on the stage.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub enum Role {
     Follower,
     PreCandidate,
     Candidate,
     Leader,
     /// The member's process isn't running.
+    #[default]
     Crashed,
 }
 
@@ -131,7 +132,7 @@ impl Role {
 }
 
 /// One member.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, Default, PartialEq, Debug)]
 pub struct MemberView {
     pub id: MachineId,
     /// The member's ID in etcd, while `id` is its machine's.

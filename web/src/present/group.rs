@@ -73,21 +73,12 @@ pub struct Transfer {
     pub last: Index,
 }
 
-/// How a leader sends to a peer.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Sending {
-    #[default]
-    Probe,
-    Replicate,
-    Snapshot,
-}
-
 /// What a leader knows about one member.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct PeerProgress {
     pub id: Name,
     pub learner: bool,
-    pub sending: Sending,
+    pub sending: ProgressState,
     pub matched: Index,
     pub next: Index,
     /// The last index of each append that was sent and isn't answered yet.
@@ -173,11 +164,7 @@ pub fn peers(raft: &Raft, names: &Names) -> Vec<PeerProgress> {
     let all = raft.tracker.progress.iter().map(|(id, progress)| PeerProgress {
         id: names.name(*id),
         learner: progress.is_learner,
-        sending: match progress.state {
-            ProgressState::Probe => Sending::Probe,
-            ProgressState::Replicate => Sending::Replicate,
-            ProgressState::Snapshot => Sending::Snapshot,
-        },
+        sending: progress.state,
         matched: progress.matched,
         next: progress.next,
         inflight: progress.inflights.indexes().collect(),

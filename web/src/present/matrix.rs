@@ -269,11 +269,8 @@ fn place(log: &Log, index: Index, term: Term) -> EntryAtMember {
         _ if index < log.first() => EntryAtMember::Snapshot,
         None => EntryAtMember::Missing,
         Some(other) if other.term != term => EntryAtMember::Other(other.term),
-        Some(_) => EntryAtMember::Same(match index {
-            i if i <= marks.applied => Reached::Applied,
-            i if i <= marks.commit => Reached::Committed,
-            i if i <= marks.stable => Reached::Saved,
-            _ => Reached::Volatile,
-        }),
+        Some(_) => {
+            EntryAtMember::Same(Reached::new(index, [marks.applied, marks.commit, marks.stable]))
+        }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::frame::{EntryState, EntryView, MemberView, Role, Standing};
 use engine::{
-    base::{Index, MachineId, Name, NodeId},
+    base::{Index, MachineId, NodeId},
     server::EtcdServer,
     sim::{Machine, World},
 };
@@ -32,23 +32,7 @@ fn is_learner(world: &World, id: NodeId) -> bool {
 
 /// Describes a member without a process.
 fn absent(id: MachineId, member: NodeId, (standing, learner): (Standing, bool)) -> MemberView {
-    MemberView {
-        id,
-        member,
-        standing,
-        learner,
-        paused: false,
-        role: Role::Crashed,
-        term: 0,
-        vote: Name::default(),
-        lead: Name::default(),
-        commit: 0,
-        applied: 0,
-        last: 0,
-        crash: None,
-        timer: None,
-        log: Vec::new(),
-    }
+    MemberView { id, member, standing, learner, ..MemberView::default() }
 }
 
 fn member(world: &World, machine: &Machine) -> MemberView {

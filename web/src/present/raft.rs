@@ -98,6 +98,17 @@ pub enum Reached {
 /// Entries of the log shown at once.
 pub const ENTRIES: u64 = 16;
 
+impl Reached {
+    pub fn new(index: Index, [applied, commit, stable]: [Index; 3]) -> Reached {
+        match index {
+            i if i <= applied => Reached::Applied,
+            i if i <= commit => Reached::Committed,
+            i if i <= stable => Reached::Saved,
+            _ => Reached::Volatile,
+        }
+    }
+}
+
 impl RaftView {
     /// Reads the state of a machine's process, or returns None while it's down. `log_to` is the
     /// last entry shown.
@@ -160,12 +171,7 @@ impl RaftView {
 
     /// Returns how far the entry at `index` has come at this member.
     pub fn reached(&self, index: Index) -> Reached {
-        match index {
-            i if i <= self.applied => Reached::Applied,
-            i if i <= self.commit => Reached::Committed,
-            i if i <= self.stable => Reached::Saved,
-            _ => Reached::Volatile,
-        }
+        Reached::new(index, [self.applied, self.commit, self.stable])
     }
 }
 

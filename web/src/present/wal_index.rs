@@ -77,6 +77,14 @@ mod tests {
         wal::{Metadata, RecordView, Trace, Wal, inspect},
     };
 
+    fn empty_log() -> (Disk, Wal) {
+        let (mut disk, mut ops) = (Disk::default(), Vec::new());
+        let metadata = Metadata { node_id: 1, cluster_id: 2 };
+        let wal = Wal::create(metadata, 64_000_000, &mut ops, &mut Sink::<Trace>::off());
+        ops.iter().for_each(|op| disk.apply(op));
+        (disk, wal)
+    }
+
     /// Appends entries. Some are so large that they cross chunks.
     fn grow(disk: &mut Disk, wal: &mut Wal, rng: &mut Rng, entries: u64) {
         let mut ops = Vec::<DiskOp>::new();
@@ -106,14 +114,7 @@ mod tests {
     #[test]
     fn it_agrees_with_reading_all_whatever_is_shown_next() {
         let mut rng = Rng::stream(7, "wal", 1);
-        let (mut disk, mut ops) = (Disk::default(), Vec::new());
-        let mut wal = Wal::create(
-            Metadata { node_id: 1, cluster_id: 2 },
-            64_000_000,
-            &mut ops,
-            &mut Sink::<Trace>::off(),
-        );
-        ops.iter().for_each(|op| disk.apply(op));
+        let (mut disk, mut wal) = empty_log();
         let path = wal.path().to_string();
         let mut index = WalIndex::default();
         let (mut past, mut damaged) = (Vec::new(), 0);
@@ -144,14 +145,7 @@ mod tests {
     #[test]
     fn what_was_read_is_not_read_again() {
         let mut rng = Rng::stream(7, "wal", 2);
-        let (mut disk, mut ops) = (Disk::default(), Vec::new());
-        let mut wal = Wal::create(
-            Metadata { node_id: 1, cluster_id: 2 },
-            64_000_000,
-            &mut ops,
-            &mut Sink::<Trace>::off(),
-        );
-        ops.iter().for_each(|op| disk.apply(op));
+        let (mut disk, mut wal) = empty_log();
         let path = wal.path().to_string();
         grow(&mut disk, &mut wal, &mut rng, 2000);
         let mut index = WalIndex::default();

@@ -5,6 +5,7 @@ use crate::{
     msg::{Msg, Pane, Selection},
     present::frame::{Frame, MemberView, PacketView, Role, Standing},
     text::{Span, Words, size},
+    ui::{icon, send},
 };
 use engine::{
     base::Time,
@@ -202,15 +203,15 @@ pub struct ActionBarProps {
 pub fn ActionBar(props: &ActionBarProps) -> Html {
     let ActionBarProps { words, offer, on } = props;
     let buttons = offer.actions.iter().map(|action| {
-        let (command, line) = (action.command.clone(), action.command.to_string());
-        let onclick = on.reform(move |_| Msg::Run(command.clone()));
+        let line = action.command.to_string();
+        let onclick = send(on, Msg::Run(action.command.clone()));
         html! {
             <button key={line.clone()} class="action" title={line} data-verbatim="title" {onclick}>
                 { action.label }
             </button>
         }
     });
-    let let_go = on.reform(|_| Msg::Select(Selection::Nothing));
+    let let_go = send(on, Msg::Select(Selection::Nothing));
     let label = words.stage.actions(&offer.title);
     html! {
         <div class="actions" role="toolbar" aria-label={label}>
@@ -220,13 +221,23 @@ pub fn ActionBar(props: &ActionBarProps) -> Html {
             <span class="parts">{ for buttons }
                 if !offer.id.is_empty() {
                     // on a narrow screen, selecting a member keeps the cluster visible, so this button opens the inspector
-                    <button class="action look-inside" onclick={on.reform(|_| Msg::Pane(Pane::Inside))}>
+                    <button class="action look-inside" onclick={send(on, Msg::Pane(Pane::Inside))}>
                         { words.stage.look_inside }
                     </button>
                 }
             </span>
-            <button class="quiet icon" aria-label={words.stage.deselect}
-                title={words.stage.deselect} onclick={let_go}>{ crate::ui::icon::cross() }</button>
+            { icon::button(words.stage.deselect, icon::cross(), let_go) }
         </div>
     }
+}
+
+/// A button that runs a command. Its tooltip shows the command as you would type it.
+pub fn command_button(
+    class: &'static str,
+    label: Html,
+    command: Command,
+    on: &Callback<Msg>,
+) -> Html {
+    let (title, onclick) = (command.to_string(), send(on, Msg::Run(command)));
+    html! { <button {class} {title} data-verbatim="title" {onclick}>{ label }</button> }
 }

@@ -42,7 +42,7 @@ pub struct LinkLine {
 }
 
 impl LinkLine {
-    fn straight(from: Point, to: Point) -> LinkLine {
+    pub fn straight(from: Point, to: Point) -> LinkLine {
         LinkLine { from, to, bend: None }
     }
 

@@ -1,7 +1,7 @@
 //! What connects the members: wires, and the sheets under groups that can't reach each other.
 
 use super::{
-    geometry::{Layout, Point},
+    geometry::{Layout, LinkLine, Point},
     member::{click, press},
 };
 use crate::{
@@ -68,7 +68,7 @@ fn wire(props: &LinksProps, link: &LinkView) -> Html {
     };
     let is_button = label.is_some();
     let select = Msg::Select(Selection::Link(link.a, link.b));
-    let whole = line(a, b);
+    let whole = LinkLine::straight(a, b).path();
     html! {
         <g key={format!("{from}{to}")} {class} role={is_button.then_some("button")}
             tabindex={is_button.then_some("0")} aria-label={label}
@@ -84,19 +84,16 @@ fn wire(props: &LinksProps, link: &LinkView) -> Html {
     }
 }
 
-fn line(a: Point, b: Point) -> String {
-    format!("M{:.1} {:.1} L{:.1} {:.1}", a.x, a.y, b.x, b.y)
-}
-
 /// A wire with a gap in the middle.
 fn torn(a: Point, b: Point) -> Html {
     let (left, right) = (a.towards(b, 0.43), b.towards(a, 0.43));
+    let d = [LinkLine::straight(a, left).path(), LinkLine::straight(b, right).path()].join(" ");
     let end = |at: Point| {
         html! { <circle class="torn" cx={format!("{:.1}", at.x)} cy={format!("{:.1}", at.y)} r="2.5" /> }
     };
     html! {
         <>
-            <path class="wire" d={format!("{} {}", line(a, left), line(b, right))} />
+            <path class="wire" {d} />
             { end(left) }{ end(right) }
         </>
     }

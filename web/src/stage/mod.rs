@@ -22,6 +22,7 @@ use crate::{
         message::Class,
     },
     text::Words,
+    ui::send,
 };
 use engine::sim::Peer;
 use geometry::Layout;
@@ -58,7 +59,7 @@ pub fn Stage(props: &StageProps) -> Html {
     html! {
         <section class="stage" aria-label={words.stage.title}>
             <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
-                onclick={on.reform(|_| Msg::Select(Selection::Nothing))}>
+                onclick={send(on, Msg::Select(Selection::Nothing))}>
                 if *as_table {
                     <table::StageTable words={*words} frame={frame.clone()} {on} />
                 } else {

@@ -151,21 +151,14 @@ impl Packets {
             if !close {
                 said.insert((view.from, view.to), view.sent);
             }
-            if node.close != close {
-                node.close = close;
-                let _ = node.element.class_list().toggle_with_force("close", close);
-            }
+            set_class(&node.element, "close", &mut node.close, close);
         }
     }
 
     /// Marks the selected packet.
     pub fn select(&mut self, selected: Option<PacketId>) {
         for (id, node) in &mut self.nodes {
-            let chosen = selected == Some(*id);
-            if node.selected != chosen {
-                node.selected = chosen;
-                let _ = node.element.class_list().toggle_with_force("selected", chosen);
-            }
+            set_class(&node.element, "selected", &mut node.selected, selected == Some(*id));
         }
     }
 
@@ -173,11 +166,7 @@ impl Packets {
     pub fn follow(&mut self, followed: &[PacketId]) {
         let followed: SmallSet<PacketId> = gather(followed.iter().copied());
         for (id, node) in &mut self.nodes {
-            let mine = followed.contains(id);
-            if node.followed != mine {
-                node.followed = mine;
-                let _ = node.element.class_list().toggle_with_force("followed", mine);
-            }
+            set_class(&node.element, "followed", &mut node.followed, followed.contains(id));
         }
     }
 
@@ -261,8 +250,8 @@ impl Node {
             return;
         }
         self.way = way;
-        if let (Some(flight), Some(frames)) = (&self.flight, keyframes(way)) {
-            let _ = flight.effect.set_keyframes(Some(&frames));
+        if let Some(flight) = &self.flight {
+            let _ = flight.effect.set_keyframes(Some(&keyframes(way)));
         }
     }
 
@@ -291,7 +280,7 @@ impl Flight {
         let effect =
             KeyframeEffect::new_with_opt_element_and_keyframes_and_keyframe_effect_options(
                 Some(element),
-                Some(&keyframes(way)?),
+                Some(&keyframes(way)),
                 &options,
             )
             .ok()?;
@@ -317,18 +306,23 @@ impl Flight {
 
 /// The animation's frames: the packet moves during the first half of the time and stays at its destination during the second
 /// half.
-fn keyframes(way: LinkLine) -> Option<js_sys::Object> {
+fn keyframes(way: LinkLine) -> js_sys::Object {
     let points = way.points();
     let last = points.len().saturating_sub(1).max(1) as f64;
     let moving = points.iter().enumerate().map(|(at, point)| (at as f64 / last / 2.0, *point));
     let frames = js_sys::Array::new();
     for (offset, at) in moving.chain([(1.0, way.to)]) {
-        let frame = js_sys::Object::new();
-        js_sys::Reflect::set(&frame, &"transform".into(), &translate(at).into()).ok()?;
-        js_sys::Reflect::set(&frame, &"offset".into(), &offset.into()).ok()?;
-        frames.push(&frame);
+        frames
+            .push(&dom::object(&[("transform", translate(at).into()), ("offset", offset.into())]));
     }
-    Some(frames.into())
+    frames.into()
+}
+
+/// Adds or removes a class. `has` remembers it, so the browser is only called for a change.
+fn set_class(element: &Element, class: &str, has: &mut bool, wanted: bool) {
+    if std::mem::replace(has, wanted) != wanted {
+        let _ = element.class_list().toggle_with_force(class, wanted);
+    }
 }
 
 fn translate(at: Point) -> String {

@@ -1,7 +1,7 @@
 //! The stage as tables: the same frame, with the same actions.
 
 use super::{
-    actions::{ActionButton, offer},
+    actions::{ActionButton, command_button, offer},
     member::{state_word, term_class},
     signs::picture,
 };
@@ -9,7 +9,10 @@ use crate::{
     msg::{Msg, Selection},
     present::frame::{Frame, MemberView, PacketView, Role},
     text::{Words, span},
-    ui::table::{Column, plain, table},
+    ui::{
+        send,
+        table::{Column, plain, table},
+    },
 };
 use engine::base::{NONE, Name};
 use std::rc::Rc;
@@ -91,7 +94,7 @@ fn member_row(words: Words, frame: &Frame, view: &MemberView, on: &Callback<Msg>
             view.last.to_string(),
         ]
     };
-    let select = on.reform(move |_| Msg::Select(selection));
+    let select = send(on, Msg::Select(selection));
     let all = (cells.len() + 1).to_string();
     html! {
         <>
@@ -130,9 +133,7 @@ fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Ms
 fn actions(words: Words, frame: &Frame, selection: Selection, on: &Callback<Msg>) -> Html {
     let all = offer(words, frame, selection).map(|offer| offer.actions).unwrap_or_default();
     let buttons = all.into_iter().map(|ActionButton { label, command }| {
-        let title = command.to_string();
-        let onclick = on.reform(move |_| Msg::Run(command.clone()));
-        html! { <button class="action small" {title} data-verbatim="title" {onclick}>{ label }</button> }
+        command_button("action small", label.into(), command, on)
     });
     html! { <span class="row">{ for buttons }</span> }
 }

@@ -6,8 +6,9 @@ use crate::{
     msg::Msg,
     present::scrollback::{Block, FIRST, Scrollback, TerminalId},
     text::Words,
-    ui::icon,
+    ui::{icon, use_element},
 };
+use std::ops::Range;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -28,15 +29,12 @@ pub(super) struct PromptProps {
 #[component]
 pub(super) fn Prompt(props: &PromptProps) -> Html {
     let edit = use_state(Edit::default);
-    let field = use_node_ref();
-    {
-        // visitors open another terminal to type in it
-        let (field, is_first) = (field.clone(), props.terminal == FIRST);
-        use_effect_with((), move |()| {
-            let field = field.cast::<web_sys::HtmlElement>().filter(|_| !is_first);
-            field.into_iter().for_each(|field| _ = field.focus());
-        });
-    }
+    // visitors open another terminal to type in it
+    let field = use_element(props.terminal != FIRST, |field, is_another| {
+        if *is_another {
+            let _ = field.unchecked_into::<web_sys::HtmlElement>().focus();
+        }
+    });
     let list = format!("term-options-{}", props.terminal);
     let option = |at: usize| format!("term-option-{}-{at}", props.terminal);
     let words = props.words;
@@ -110,12 +108,14 @@ fn on_paste(edit: &UseStateHandle<Edit>) -> Callback<Event> {
         let text = event.clipboard_data().and_then(|data| data.get_data("text").ok());
         let Some(text) = text.filter(|text| text.trim_end().contains(['\n', '\r'])) else { return };
         event.prevent_default();
-        let input: web_sys::HtmlInputElement = event.target_unchecked_into();
-        let place = |at: Option<u32>| at.unwrap_or(u32::MAX) as usize;
-        let start = place(input.selection_start().ok().flatten());
-        let end = place(input.selection_end().ok().flatten());
-        edit.set(edit.pasted(start..end, &text));
+        edit.set(edit.pasted(selection(&event.target_unchecked_into()), &text));
     })
+}
+
+/// Returns the selected part of a field, in UTF-16 units.
+fn selection(input: &web_sys::HtmlInputElement) -> Range<usize> {
+    let place = |at: Option<u32>| at.unwrap_or(u32::MAX) as usize;
+    place(input.selection_start().ok().flatten())..place(input.selection_end().ok().flatten())
 }
 
 /// Handles the keys that aren't letters.
@@ -169,9 +169,7 @@ fn on_key(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Callback<Keyboard
 /// Handles the editing keys of a shell. Returns false for any other key.
 fn shell_key(event: &KeyboardEvent, edit: &mut Edit, commands: &[&str]) -> bool {
     let input: web_sys::HtmlInputElement = event.target_unchecked_into();
-    let place = |at: Option<u32>| at.unwrap_or(u32::MAX) as usize;
-    let start = place(input.selection_start().ok().flatten());
-    let end = place(input.selection_end().ok().flatten());
+    let Range { start, end } = selection(&input);
     match event.key().as_str() {
         key @ ("u" | "w") => {
             let cursor = edit.erase(end, key == "w");

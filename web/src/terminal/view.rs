@@ -6,7 +6,7 @@ use crate::{
     msg::Msg,
     present::scrollback::{FIRST, Line, Owed, Scrollback, TERMINALS_MAX, TerminalId},
     text::Words,
-    ui::icon,
+    ui::{icon, send, use_element},
 };
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -57,7 +57,7 @@ pub fn Terminals(props: &TerminalsProps) -> Html {
             <div class="tools">
                 <button class="another icon quiet" aria-label={text.open} title={text.open}
                     disabled={props.open.len() >= TERMINALS_MAX}
-                    onclick={props.on.reform(|_| Msg::OpenTerminal)}>{ icon::plus() }</button>
+                    onclick={send(&props.on, Msg::OpenTerminal)}>{ icon::plus() }</button>
                 <Width words={props.words} />
             </div>
         </div>
@@ -78,16 +78,8 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
     let lines: Vec<&Rc<Line>> = props.back.lines_of(number).collect();
     let pending: Vec<&Owed> =
         props.pending.iter().filter(|owed| owed.block.terminal == number).collect();
-    let log = use_node_ref();
-    {
-        let log = log.clone();
-        let end = (lines.last().map(|line| line.id), pending.len());
-        use_effect_with(end, move |_| {
-            if let Some(log) = log.cast::<web_sys::Element>() {
-                show_newest(&log);
-            }
-        });
-    }
+    let end = (lines.last().map(|line| line.id), pending.len());
+    let log = use_element(end, |log, _| show_newest(&log));
     let mut asked = None;
     let rows = lines.iter().enumerate().map(|(at, line)| {
         if line.id == line.block.line {
@@ -110,8 +102,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
             if number != FIRST {
                 <header>
                     <span>{ name }</span>
-                    <button class="icon quiet" aria-label={text.close} title={text.close}
-                        onclick={props.on.reform(move |_| Msg::CloseTerminal(number))}>{ icon::cross() }</button>
+                    { icon::button(text.close, icon::cross(), send(&props.on, Msg::CloseTerminal(number))) }
                 </header>
             }
             <div class="lines" ref={log} role="log" aria-label={text.log} tabindex="0">
@@ -149,7 +140,7 @@ fn show_newest(log: &web_sys::Element) {
 
 fn welcome(words: Words, on: &Callback<Msg>) -> Html {
     let examples = EXAMPLES.iter().map(|example| {
-        let onclick = on.reform(|_| Msg::Type(FIRST, example.to_string()));
+        let onclick = send(on, Msg::Type(FIRST, example.to_string()));
         html! { <li><button {onclick}><code translate="no">{ *example }</code></button></li> }
     });
     html! {
@@ -189,17 +180,17 @@ fn waiting(props: &TerminalsProps, owed: &Owed, asked: Option<u32>) -> Html {
                 <span class="then">{ text.then }{ " " }<code translate="no">{ owed.then.join("; ") }</code></span>
             }
             if paused {
-                <button onclick={props.on.reform(|_| Msg::Play)}>{ text.play }</button>
+                <button onclick={send(&props.on, Msg::Play)}>{ text.play }</button>
             }
             if !owed.goes_on {
-                <button class="answer" onclick={props.on.reform(move |_| Msg::ToAnswer(block))}>
+                <button class="answer" onclick={send(&props.on, Msg::ToAnswer(block))}>
                     { text.to_the_answer }
                 </button>
             }
             if let Some(moment) = asked {
-                <button onclick={props.on.reform(move |_| Msg::Follow(moment))}>{ text.why_waits }</button>
+                <button onclick={send(&props.on, Msg::Follow(moment))}>{ text.why_waits }</button>
             }
-            <button class="cancel" onclick={props.on.reform(move |_| Msg::Cancel(block))}>
+            <button class="cancel" onclick={send(&props.on, Msg::Cancel(block))}>
                 { if owed.goes_on { text.end } else { text.cancel } }
             </button>
         </div>

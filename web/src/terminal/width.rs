@@ -4,7 +4,7 @@
 use crate::{
     dom,
     text::Words,
-    ui::{icon, splitter::Splitter},
+    ui::{icon, set, splitter::Splitter},
 };
 use yew::prelude::*;
 
@@ -18,10 +18,7 @@ pub(super) fn Width(props: &WidthProps) -> Html {
     let text = &props.words.terminal;
     let whole = use_state(|| false);
     use_effect_with(*whole, |whole| dom::mark_root("data-terminal", whole.then_some("whole")));
-    let toggle = {
-        let whole = whole.clone();
-        Callback::from(move |_| whole.set(!*whole))
-    };
+    let toggle = set(&whole, !*whole);
     let (label, sign) = match *whole {
         false => (text.whole_room, icon::expand()),
         true => (text.less_room, icon::shrink()),

@@ -13,6 +13,7 @@ use crate::{
     ui::{
         icon,
         menu::{Group, Item, Menu},
+        send,
     },
 };
 use engine::{base::Time, sim::MomentId};
@@ -50,7 +51,7 @@ pub enum Speed {
 pub fn Transport(props: &TransportProps) -> Html {
     let TransportProps { words, moment, head, on, .. } = props;
     let time = &words.time;
-    let say = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
+    let say = |msg: Msg| send(on, msg);
     let (word, sign) = match props.playback.playing {
         true => (time.pause, icon::pause()),
         false => (time.play, icon::play()),
@@ -62,8 +63,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <span class="steps">
                     <button class="quiet icon" aria-label={time.back} title={time.back}
                         disabled={*moment == 0} onclick={say(Msg::Back)}>{ icon::back() }</button>
-                    <button class="quiet icon" aria-label={time.forward} title={time.forward}
-                        onclick={say(Msg::Forward)}>{ icon::forward() }</button>
+                    { icon::button(time.forward, icon::forward(), say(Msg::Forward)) }
                 </span>
             }
             <span class="when mono" aria-hidden="true" title={time.position(*moment, *head, Span(props.now))}>
@@ -90,7 +90,7 @@ fn switches(props: &TransportProps) -> Vec<Html> {
         let is_on = panes.is_seen(pane, *width);
         html! {
             <button id={format!("switch-{}", panes::name(pane))} class="quiet" title={name}
-                aria-pressed={is_on.to_string()} onclick={on.reform(move |_| Msg::Pane(pane))}>
+                aria-pressed={is_on.to_string()} onclick={send(on, Msg::Pane(pane))}>
                 { icon::pane(pane) }<span class="word">{ name }</span>
             </button>
         }
@@ -109,7 +109,7 @@ fn speeds(props: &TransportProps) -> Html {
         Speed::Max => time.fastest.to_string(),
     };
     let item = |label: String, chosen: bool, msg: Msg| {
-        let on = on.reform(move |()| msg.clone());
+        let on = send(on, msg);
         Item { label, hint: String::new(), chosen, lang: None, on }
     };
     let speeds = SPEEDS.iter().enumerate();

@@ -4,6 +4,7 @@ use crate::{
     msg::Msg,
     present::news::News,
     text::{Span, Words},
+    ui::send,
 };
 use engine::{base::Time, sim::MomentId};
 use std::rc::Rc;
@@ -77,7 +78,7 @@ fn Marks(props: &MarksProps) -> Html {
         };
         let label = super::say(props.words, &mark.what);
         let moment = mark.moment;
-        let onclick = props.on.reform(move |_| Msg::Seek(moment));
+        let onclick = send(&props.on, Msg::Seek(moment));
         html! {
             // ticks are for the mouse; with the keyboard, visitors move the slider, and the journal lists the events
             <i key={format!("{moment}{class}")} class={classes!("mark", class, hue)}

@@ -6,7 +6,7 @@ use crate::{
     msg::Msg,
     present::frame::Frame,
     text::{Span, Words},
-    ui::icon,
+    ui::{icon, send},
 };
 use engine::base::MachineId;
 use std::rc::Rc;
@@ -47,7 +47,7 @@ fn Bar(props: &BarProps) -> Html {
             <div aria-live="polite"><h1>{ title }</h1><p class="more">{ more }</p></div>
             <p class="row">
                 { way_on(props) }
-                <button class="quiet" onclick={on.reform(|_| Msg::Tour(TourMsg::End))}>
+                <button class="quiet" onclick={send(on, Msg::Tour(TourMsg::End))}>
                     { icon::cross() }{ text.end }
                 </button>
             </p>
@@ -114,6 +114,6 @@ fn way_on(props: &BarProps) -> Html {
         (StopState::Asks, Stop::Both) => (text.both_do, TourMsg::Do(None)),
         (StopState::Asks, Stop::Heal) => (text.heal_do, TourMsg::Do(None)),
     };
-    let onclick = props.on.reform(move |_: MouseEvent| Msg::Tour(msg.clone()));
+    let onclick = send(&props.on, Msg::Tour(msg));
     html! { <button class="primary" {onclick}>{ label }</button> }
 }

@@ -21,7 +21,7 @@ use engine::{
 };
 
 /// The visitor's place in the tour.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Tour {
     pub stop: Stop,
     pub state: StopState,
@@ -39,9 +39,10 @@ pub struct Tour {
 }
 
 /// The progress within a stop.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub enum StopState {
     /// The stop asks the visitor to do something.
+    #[default]
     Asks,
     /// The action was carried out, and time passes.
     Runs,

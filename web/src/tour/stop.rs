@@ -20,8 +20,9 @@ use engine::{
 };
 
 /// The stops in their order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Stop {
+    #[default]
     Vote,
     Write,
     Crash,
@@ -52,17 +53,7 @@ impl Stop {
 impl Tour {
     /// The first stop, in the cluster as it is.
     pub fn new(lab: &Lab) -> Tour {
-        let nobody = MachineId::default();
-        let mut tour = Tour {
-            stop: Stop::Vote,
-            state: StopState::Asks,
-            guess: None,
-            old: nobody,
-            new: nobody,
-            took: Time(0),
-            timers: Vec::new(),
-            since: 0,
-        };
+        let mut tour = Tour::default();
         tour.enter(Stop::Vote, lab);
         tour
     }

@@ -1,5 +1,7 @@
 //! A selected text for the visitor to copy.
 
+use crate::ui::use_element;
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -10,12 +12,10 @@ pub struct ByHandProps {
 
 #[component]
 pub fn ByHand(ByHandProps { name, url }: &ByHandProps) -> Html {
-    let field = use_node_ref();
-    use_effect_with((field.clone(), url.clone()), |(field, _)| {
-        if let Some(field) = field.cast::<web_sys::HtmlInputElement>() {
-            let _ = field.focus();
-            field.select();
-        }
+    let field = use_element(url.clone(), |field, _| {
+        let field: web_sys::HtmlInputElement = field.unchecked_into();
+        let _ = field.focus();
+        field.select();
     });
     html! { <input class="by-hand mono" ref={field} readonly=true aria-label={*name} value={url.clone()} /> }
 }

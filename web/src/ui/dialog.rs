@@ -1,6 +1,6 @@
 //! A dialog over the page. The browser's own `dialog` element keeps the focus inside and closes on Escape.
 
-use crate::dom;
+use crate::{dom, ui::icon};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -32,9 +32,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
         <dialog ref={whole} class="dialog" aria-label={props.title} {oncancel}>
             <header>
                 <h2>{ props.title }</h2>
-                <button class="quiet icon" {onclick} aria-label={props.close} title={props.close}>
-                    { super::icon::cross() }
-                </button>
+                { icon::button(props.close, icon::cross(), onclick) }
             </header>
             <div class="dialog-body" tabindex="-1">{ props.children.clone() }</div>
         </dialog>

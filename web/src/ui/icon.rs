@@ -12,6 +12,11 @@ fn icon(d: &'static str, filled: bool) -> Html {
     }
 }
 
+/// A button that shows only an icon. Its name is also its tooltip.
+pub fn button(name: &'static str, icon: Html, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button class="quiet icon" aria-label={name} title={name} {onclick}>{ icon }</button> }
+}
+
 /// Declares a function for each icon, with its path in a square of 20 by 20.
 macro_rules! icons {
     ($filled:literal: $($name:ident $d:literal)*) => {

@@ -3,6 +3,7 @@
 pub mod ask;
 pub mod by_hand;
 pub mod dialog;
+mod event;
 pub mod icon;
 pub mod menu;
 pub mod pager;
@@ -11,3 +12,5 @@ pub mod save;
 pub mod splitter;
 pub mod table;
 pub mod tabs;
+
+pub use event::{send, set, use_element};

@@ -1,6 +1,6 @@
 //! A row of tabs. The Tab key reaches the chosen one; the arrow keys, Home and End reach the others.
 
-use crate::dom;
+use crate::{dom, ui::send};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +28,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
     let TabsProps { class, name, id, panel, labels, around, chosen, on } = props;
     let onkeydown = keys(id.clone(), labels.len(), *chosen, on.clone());
     let buttons = labels.iter().enumerate().map(|(at, label)| {
-        let onclick = on.reform(move |_| at);
+        let onclick = send(on, at);
         let selected = at == *chosen;
         let [before, after] = around.get(at).cloned().unwrap_or_default();
         html! {

@@ -1,12 +1,10 @@
 //! The Raft panel.
 
-use crate::{
-    present::{group::Sending, raft::Reached},
-    words,
-};
+use crate::{present::raft::Reached, words};
 use engine::{
     base::{Index, Name, Term},
     raft::ConfChangeType,
+    raft::ProgressState,
 };
 
 words! {
@@ -112,14 +110,14 @@ words! {
         learner: "learner";
         state: "state";
         state_hint: "How the leader sends messages to this member.";
-        sending_hint(Sending): {
+        sending_hint(ProgressState): {
             Probe => "Probe: the leader doesn’t know yet how far this log matches its own. It sends one \
                 message at a time, and the answer shows where to continue.",
             Replicate => "Replicate: the logs match. The leader sends message after message without waiting for answers.",
             Snapshot => "Snapshot: the log no longer has the entries that this member needs, so a snapshot is on its way.",
         };
         /// Why the leader sends nothing more for now. `index` is the snapshot's.
-        paused(Sending; index: Index): {
+        paused(ProgressState; index: Index): {
             Probe => "waits for the answer to its probe",
             Replicate => "waits because the window is full",
             Snapshot => "waits for the snapshot at {index}",

@@ -8,12 +8,10 @@
 
 pub mod alike;
 pub mod compare;
-pub mod lease;
-pub mod mvcc;
 pub mod raft;
 pub mod rule;
 pub mod server;
-pub mod wal;
+pub mod storage;
 pub mod world;
 
 use compare::Compared;

@@ -1,45 +1,349 @@
-//! Explains a server's decisions, with one file per subject. Decisions of Raft, the log and the
-//! store have their own files.
+//! Explains a server's decisions, with one function for each subject. Requests, Raft and the storage have files of their own.
 
-mod apply;
-mod boot;
-mod database;
-mod forward;
-mod fsync;
-mod leader;
-mod membership;
-mod propose;
-mod publish;
-mod read;
 mod refusal;
-mod snapshot;
-mod switch;
-mod version;
-mod watch;
+mod requests;
 
-use super::{lease, mvcc, raft, rule::Parts, wal};
-use engine::server::Trace;
+use super::compare::{Operand, each, one, place, request, several, two, who, yes_no};
+use super::rule::{Parts, Rule, by_rule, sources};
+use super::{raft, storage};
+use engine::base::{NONE, NodeId};
+use engine::raft::ConfChangeType;
+use engine::server::trace::{
+    Boot, Database, Fsync, Leader, Membership, Publish, Snapshot, Switch, Version,
+};
+use engine::server::{ServerRequest, Trace};
 
 /// Returns the rule, the values and the sources of a server's decision.
 pub(super) fn explain(trace: &Trace) -> Parts {
     match trace {
         Trace::Raft(trace) => raft::explain(trace),
-        Trace::Wal(trace) => wal::explain(trace),
-        Trace::Mvcc(trace) => mvcc::explain(trace),
-        Trace::Lease(trace) => lease::explain(trace),
-        Trace::Boot(trace) => boot::explain(trace),
-        Trace::Propose(trace) => propose::explain(trace),
-        Trace::Fsync(trace) => fsync::explain(trace),
-        Trace::Apply(trace) => apply::explain(trace),
-        Trace::Read(trace) => read::explain(trace),
-        Trace::Forward(trace) => forward::explain(trace),
-        Trace::Membership(trace) => membership::explain(trace),
-        Trace::Leader(trace) => leader::explain(trace),
-        Trace::Publish(trace) => publish::explain(trace),
-        Trace::Version(trace) => version::explain(trace),
-        Trace::Watch(trace) => watch::explain(trace),
-        Trace::Snapshot(trace) => snapshot::explain(trace),
-        Trace::Database(trace) => database::explain(trace),
-        Trace::Switch(trace) => switch::explain(trace),
+        Trace::Wal(trace) => storage::wal(trace),
+        Trace::Mvcc(trace) => storage::mvcc(trace),
+        Trace::Lease(trace) => storage::lease(trace),
+        Trace::Boot(trace) => boot(trace),
+        Trace::Propose(trace) => requests::propose(trace),
+        Trace::Fsync(trace) => fsync(trace),
+        Trace::Apply(trace) => requests::apply(trace),
+        Trace::Read(trace) => requests::read(trace),
+        Trace::Forward(trace) => requests::forward(trace),
+        Trace::Membership(trace) => membership(trace),
+        Trace::Leader(trace) => leader(trace),
+        Trace::Publish(trace) => publish(trace),
+        Trace::Version(trace) => version(trace),
+        Trace::Watch(trace) => requests::watch(trace),
+        Trace::Snapshot(trace) => snapshot(trace),
+        Trace::Database(trace) => database(trace),
+        Trace::Switch(trace) => switch(trace),
+    }
+}
+
+fn boot(trace: &Boot) -> Parts {
+    use Boot::*;
+    let compared = match trace {
+        Booted { members } => vec![one(Operand::Members, members)],
+        Restarted { term, commit, last, .. } => {
+            vec![one(Operand::Term, term), one(Operand::Commit, commit), one(Operand::Last, last)]
+        }
+        ForcedAlone { commit, dropped, removed, .. } => vec![
+            one(Operand::Commit, commit),
+            one(Operand::Discarded, dropped),
+            one(Operand::RemovedMembers, removed),
+        ],
+        Joining => vec![],
+    };
+    by_rule(trace.variant(), compared)
+}
+
+fn fsync(trace: &Fsync) -> Parts {
+    use Fsync::*;
+    let compared = match trace {
+        SentBeforeFsync { messages }
+        | HeldUntilFsync { messages }
+        | AnsweredBeforeFsync { messages } => vec![one(Operand::Messages, messages)],
+        ReleasedByFsync { messages, stable } => {
+            vec![one(Operand::Messages, messages), one(Operand::Stable, stable)]
+        }
+        TickWaits { since } | TickDropped { since } => vec![one(Operand::SaveBegan, since)],
+    };
+    by_rule(trace.variant(), compared)
+}
+
+fn membership(trace: &Membership) -> Parts {
+    use Membership::*;
+    let mut rule = trace.variant();
+    let compared = match trace {
+        ConfChangeProposed { request_id, kind, member } => vec![
+            request(*request_id),
+            who(Operand::Member, *member),
+            one(Operand::Change, format!("{kind:?}")),
+        ],
+        ConfChangeV2Proposed { change } => {
+            let changes = change.changes.iter();
+            let all = changes.map(|c| (c.node_id, format!("{:?}", c.change_type)));
+            vec![each(Operand::Change, all.collect())]
+        }
+        NotEnoughStarted { member, started, quorum, .. } => vec![
+            two(Operand::MembersStarted, started, "<", quorum, Operand::Quorum),
+            who(Operand::Member, *member),
+        ],
+        Unhealthy { member, active, needed, .. } => vec![
+            two(Operand::MembersConnected, active, "<", needed, Operand::Needed),
+            who(Operand::Member, *member),
+        ],
+        LearnerMeasured { member, matched, leader, ready } => {
+            rule = if *ready { "LearnerReady" } else { "LearnerNotReady" };
+            vec![
+                two(
+                    Operand::MatchIndex,
+                    matched,
+                    if *ready { "≥" } else { "<" },
+                    format!("90 % · {leader}"),
+                    Operand::NineTenths,
+                ),
+                who(Operand::Member, *member),
+            ]
+        }
+        AppliedConfChange { index, kind, member, promoted, .. } => {
+            rule = applied(*kind, *promoted);
+            vec![
+                one(Operand::Index, index),
+                who(Operand::Member, *member),
+                one(Operand::Change, format!("{kind:?}")),
+            ]
+        }
+        ConfChangeInvalid { index, member, error } => vec![
+            one(Operand::Index, index),
+            who(Operand::Member, *member),
+            one(Operand::Reason, error),
+        ],
+        AppliedConfChangeV2 { index, config } => {
+            rule = if config.voters.is_joint() { "JointEntered" } else { "ConfigurationChanged" };
+            vec![one(Operand::Index, index), one(Operand::Members, config)]
+        }
+        ConfChangeV2Rejected { index, error } => {
+            let reason = error.as_ref().map(|error| one(Operand::Reason, error));
+            [one(Operand::Index, index)].into_iter().chain(reason).collect()
+        }
+        RemovedSelf { index } => vec![one(Operand::Index, index)],
+        RejectedRemoved { from, kind } => {
+            vec![who(Operand::Member, *from), one(Operand::Message, kind)]
+        }
+        ToldRemoved { from } => vec![who(Operand::Member, *from)],
+    };
+    by_rule(rule, compared)
+}
+
+fn applied(kind: ConfChangeType, promoted: bool) -> &'static str {
+    match kind {
+        ConfChangeType::AddLearnerNode => "LearnerAdded",
+        ConfChangeType::AddNode if promoted => "LearnerPromoted",
+        ConfChangeType::RemoveNode => "MemberRemoved",
+        ConfChangeType::AddNode | ConfChangeType::UpdateNode => "MemberChanged",
+    }
+}
+
+/// Explains which member the server takes for the leader.
+fn leader(trace: &Leader) -> Parts {
+    use Leader::*;
+    let mut rule = trace.variant();
+    let compared = match trace {
+        LeaderChanged { lead, term, .. } => {
+            let term = one(Operand::Term, term);
+            if *lead == NONE {
+                rule = "LeaderLost";
+                vec![term]
+            } else {
+                rule = "LeaderKnown";
+                vec![who(Operand::Leader, *lead), term]
+            }
+        }
+        HeartbeatLate { to, exceeded } => {
+            vec![who(Operand::Member, *to), one(Operand::Exceeded, exceeded)]
+        }
+        LeaderMoveAsked { to } => vec![who(Operand::Leader, *to)],
+        LeaderMoved { to, done, took } => {
+            rule = if *done { "Moved" } else { "NotMoved" };
+            vec![who(Operand::Leader, *to), one(Operand::Wait, took)]
+        }
+    };
+    by_rule(rule, compared)
+}
+
+/// Chooses the rule's name for what is proposed: the member's name, the cluster's version, the end
+/// of a lease, the remaining time of leases, or a compaction.
+fn about(
+    own: &ServerRequest,
+    [publish, version, revoke, checkpoint, compact]: [&'static str; 5],
+) -> &'static str {
+    match own {
+        ServerRequest::Publish => publish,
+        ServerRequest::Version(_) => version,
+        ServerRequest::Revoke(_) => revoke,
+        ServerRequest::Checkpoint { .. } => checkpoint,
+        ServerRequest::Compact { .. } => compact,
+    }
+}
+
+const WAITS: [&str; 5] =
+    ["PublishWaits", "VersionWaits", "RevokeWaits", "CheckpointWaits", "CompactionWaits"];
+const PROPOSED: [&str; 5] = [
+    "PublishProposed",
+    "VersionProposed",
+    "RevokeProposed",
+    "CheckpointProposed",
+    "CompactionProposed",
+];
+const TIMED_OUT: [&str; 5] = [
+    "PublishTimedOut",
+    "VersionTimedOut",
+    "RevokeTimedOut",
+    "CheckpointTimedOut",
+    "CompactionTimedOut",
+];
+
+/// Explains what a server proposes by itself.
+fn publish(trace: &Publish) -> Parts {
+    use Publish::*;
+    let mut rule = trace.variant();
+    let compared = match trace {
+        NotReadyToServe => vec![],
+        OwnWaits { request_id, own } => {
+            rule = about(own, WAITS);
+            vec![request(*request_id)]
+        }
+        OwnProposed { request_id, own } => {
+            rule = about(own, PROPOSED);
+            vec![request(*request_id)]
+        }
+        OwnTimedOut { request_id, own, since, error } => {
+            rule = about(own, TIMED_OUT);
+            vec![request(*request_id), one(Operand::ProposedAt, since), one(Operand::Error, error)]
+        }
+        AutoCompacted { revision, took } => {
+            vec![one(Operand::Revision, revision), one(Operand::Took, took)]
+        }
+        Published { index, member } => {
+            vec![one(Operand::Index, index), who(Operand::Member, *member)]
+        }
+        ReadyToServe { waiting } => vec![one(Operand::Waiting, waiting)],
+    };
+    by_rule(rule, compared)
+}
+
+fn version(trace: &Version) -> Parts {
+    use Version::*;
+    let mut rule = trace.variant();
+    let compared = match trace {
+        Decided { decided, unknown, .. } => {
+            let members: Vec<NodeId> = unknown.iter().map(|silent| silent.member).collect();
+            let silent = several(Operand::NotHeardFrom, &members);
+            match decided {
+                Some(version) if unknown.is_empty() => vec![one(Operand::Version, version)],
+                Some(version) => {
+                    rule = "DecidedWithoutAll";
+                    vec![one(Operand::Version, version), silent]
+                }
+                None => {
+                    rule = "Unknown";
+                    vec![silent]
+                }
+            }
+        }
+        Set { index, version, .. } => {
+            vec![one(Operand::Index, index), one(Operand::Version, version)]
+        }
+        Updated { version } => vec![one(Operand::Version, version)],
+    };
+    by_rule(rule, compared)
+}
+
+fn snapshot(trace: &Snapshot) -> Parts {
+    use Snapshot::*;
+    let mut rule = trace.variant();
+    let compared = match trace {
+        SnapshotTriggered { applied, last, count } => {
+            let since = applied.saturating_sub(*last);
+            vec![two(Operand::SinceSnapshot, since, ">", count, Operand::SnapshotCount)]
+        }
+        SnapshotTaken { index } => vec![one(Operand::Index, index)],
+        RaftLogCompacted { index, snapshot } => {
+            vec![two(Operand::FirstKept, index + 1, "≤", snapshot, Operand::SnapshotIndex)]
+        }
+        CompactionSkipped { in_flight } => vec![one(Operand::SnapshotsInFlight, in_flight)],
+        Purged { path } | SnapshotOrphan { path } => vec![one(Operand::File, path)],
+        SnapshotSending { to, index, bytes } => vec![
+            who(Operand::Member, *to),
+            one(Operand::SnapshotIndex, index),
+            one(Operand::Bytes, bytes),
+        ],
+        SnapshotSendEnded { to, index, failed } => {
+            rule = if *failed { "SendFailed" } else { "Arrived" };
+            vec![who(Operand::Member, *to), one(Operand::SnapshotIndex, index)]
+        }
+        SnapshotReceiving { from, index, bytes } => vec![
+            who(Operand::Leader, *from),
+            one(Operand::SnapshotIndex, index),
+            one(Operand::Bytes, bytes),
+        ],
+        SnapshotStored { from, index } => {
+            vec![who(Operand::Leader, *from), one(Operand::SnapshotIndex, index)]
+        }
+        SnapshotApplied { index, term, applied, revision } => vec![
+            one(Operand::Snapshot, place(*index, *term)),
+            two(Operand::SnapshotIndex, index, ">", applied, Operand::Applied),
+            one(Operand::Revision, revision),
+        ],
+        SnapshotLoaded { index, term, consistent, .. } => vec![
+            one(Operand::Snapshot, place(*index, *term)),
+            two(Operand::Consistent, consistent, "≥", index, Operand::SnapshotIndex),
+        ],
+        SnapshotBroken { path, error } => {
+            vec![one(Operand::File, path), one(Operand::Reason, error)]
+        }
+        EntrySkipped { index, consistent, .. } => {
+            vec![two(Operand::Index, index, "≤", consistent, Operand::Consistent)]
+        }
+    };
+    by_rule(rule, compared)
+}
+
+fn database(trace: &Database) -> Parts {
+    let compared = match trace {
+        Database::BatchCommitting { txid, changes, pages, index } => vec![
+            one(Operand::Transaction, txid),
+            one(Operand::Changes, changes),
+            one(Operand::Pages, pages),
+            one(Operand::Consistent, index),
+        ],
+        Database::MetaWriting { txid, meta } => {
+            vec![one(Operand::Transaction, txid), one(Operand::MetaPage, meta)]
+        }
+        Database::BatchCommitted { txid, index } => {
+            vec![one(Operand::Transaction, txid), one(Operand::Consistent, index)]
+        }
+        Database::DefragStarted { size, in_use } => {
+            vec![two(Operand::FileSize, size, "≥", in_use, Operand::InUse)]
+        }
+        Database::ReadStalled | Database::DefragFailed => vec![],
+        Database::CopySent { bytes } => vec![one(Operand::Bytes, bytes)],
+        Database::DefragFinished { before: (before, _), size, took, .. } => vec![
+            two(Operand::FileSize, size, "≤", before, Operand::SizeBefore),
+            one(Operand::Took, took),
+        ],
+    };
+    by_rule(trace.variant(), compared)
+}
+
+/// Explains rules and read modes that are switched from outside.
+fn switch(trace: &Switch) -> Parts {
+    match trace {
+        Switch::RuleSwitched { rule, on } => (
+            Rule::Switched { rule: *rule, on: *on },
+            vec![one(Operand::SafetyRule, rule.name()), yes_no(Operand::SwitchedOn, *on)],
+            sources(rule.name()),
+        ),
+        Switch::ReadModeSwitched { mode } => {
+            (Rule::Reads(*mode), vec![one(Operand::Reads, mode.name())], sources("ReadsSwitched"))
+        }
     }
 }

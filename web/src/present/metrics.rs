@@ -182,7 +182,7 @@ impl Chart {
     /// Returns the top of the chart's scale: 1, 2 or 5 times a power of ten, and never below the highest value.
     pub fn top(&self) -> f64 {
         let most = self.range().map_or(1.0, |(_, most)| most).max(1.0);
-        let unit = 10f64.powf(most.log10().floor());
+        let unit = 10u64.pow((most as u64).ilog10()) as f64;
         [1.0, 2.0, 5.0, 10.0].map(|n| n * unit).into_iter().find(|top| *top >= most).unwrap_or(most)
     }
 }

@@ -1,7 +1,11 @@
 //! What to try next: one command for the prompt, and two alternatives.
 
 use super::frame::Frame;
-use engine::{base::MachineId, script::Command, sim::Action};
+use engine::{
+    base::{MachineId, order},
+    script::Command,
+    sim::Action,
+};
 
 /// What an alternative does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,7 +57,7 @@ pub fn partition(leader: MachineId, members: &[MachineId], learners: &[MachineId
     let few = (members.len().saturating_sub(1) / 2).clamp(1, members.len().max(1));
     let (with, against) = ring.split_at(few.min(ring.len()));
     let mut groups = vec![with.to_vec(), [against, learners].concat()];
-    groups.iter_mut().for_each(|group| group.sort_unstable());
+    groups.iter_mut().for_each(|group| order::sort(group));
     Command::Act(Action::Partition { groups })
 }
 

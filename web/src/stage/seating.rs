@@ -6,7 +6,10 @@
 use super::geometry::Point;
 use crate::present::frame::Seat;
 use engine::base::MachineId;
-use std::f64::consts::{FRAC_PI_2, TAU};
+use std::{
+    f64::consts::{FRAC_PI_2, TAU},
+    sync::LazyLock,
+};
 
 /// How much is drawn.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -185,8 +188,8 @@ impl Seating {
 struct Ring {
     centre: Point,
     half: (f64, f64),
-    /// The exponent of the curve: 2 is an ellipse, and larger values reach further into the corners.
-    power: f64,
+    /// One of [`OUTLINES`].
+    outline: &'static [Point],
     /// How far the first member is from the top, as a part of the distance between two members.
     turn: f64,
     /// The distance of learners from each other's middle inside the ring.
@@ -206,16 +209,16 @@ impl Ring {
         let across = (width / 2.0 - aside).max(0.0);
         let round = across.min((down * 1.25).max(190.0));
         let apart = form.disc() + form.gap / 2.0;
-        let powers: &[f64] = if members < 4 { &[2.0] } else { &[2.0, 2.6, 3.4, 5.0] };
-        let ring = move |half, power, turn| Ring { centre, half, power, turn, apart };
-        let tried = powers.iter().flat_map(move |power| {
+        let outlines = if members < 4 { &OUTLINES[..1] } else { &OUTLINES[..] };
+        let ring = move |half, outline, turn| Ring { centre, half, outline, turn, apart };
+        let tried = outlines.iter().flat_map(move |outline| {
             [0.0, 0.5, 0.25].into_iter().flat_map(move |turn| {
                 DRAWN_IN.into_iter().map(move |(part, of_height)| {
-                    ring((across * part, down * of_height), *power, turn)
+                    ring((across * part, down * of_height), outline, turn)
                 })
             })
         });
-        let plain = [1.0, 0.9, 0.8].map(|part| ring((round * part, down), 2.0, 0.0));
+        let plain = [1.0, 0.9, 0.8].map(|part| ring((round * part, down), &OUTLINES[0], 0.0));
         plain.into_iter().chain(tried)
     }
 
@@ -247,15 +250,11 @@ impl Ring {
         if count == 1 {
             return vec![self.centre];
         }
-        let corner = |n: usize| {
-            let (sin, cos) = (n as f64 / STEPS as f64 * TAU - FRAC_PI_2).sin_cos();
-            let bent = |part: f64| part.abs().powf(2.0 / self.power).copysign(part);
-            Point {
-                x: self.centre.x + self.half.0 * bent(cos),
-                y: self.centre.y + self.half.1 * bent(sin),
-            }
+        let corner = |at: &Point| Point {
+            x: self.centre.x + self.half.0 * at.x,
+            y: self.centre.y + self.half.1 * at.y,
         };
-        let corners: Vec<Point> = (0..=STEPS).map(corner).collect();
+        let corners: Vec<Point> = self.outline.iter().map(corner).collect();
         let sides = corners.windows(2).map(|side| side[0].distance(side[1]));
         let whole: f64 = sides.clone().sum();
         let (mut sides, mut passed) = (sides.enumerate(), 0.0);
@@ -272,6 +271,20 @@ impl Ring {
         };
         (0..count).map(place).collect()
     }
+}
+
+/// The corners of the curves around (0, 0), by their exponent: 2 is a circle, and larger ones reach further into the corners.
+static OUTLINES: LazyLock<[Vec<Point>; 4]> = LazyLock::new(|| [2.0, 2.6, 3.4, 5.0].map(outline));
+
+fn outline(exponent: f64) -> Vec<Point> {
+    // the browser's functions, because Rust's would add 8 KB to the download
+    #[cfg(target_arch = "wasm32")]
+    use js_sys::Math::{cos, pow, sin};
+    #[cfg(not(target_arch = "wasm32"))]
+    let (cos, pow, sin) = (f64::cos, f64::powf, f64::sin);
+    let bent = |part: f64| pow(part.abs(), 2.0 / exponent).copysign(part);
+    let angles = (0..=STEPS).map(|n| n as f64 / STEPS as f64 * TAU - FRAC_PI_2);
+    angles.map(|angle| Point { x: bent(cos(angle)), y: bent(sin(angle)) }).collect()
 }
 
 /// The parts of the width and the height that a smaller ring keeps, the smallest change first.

@@ -7,6 +7,7 @@ mod lessons;
 mod mutants;
 mod page;
 mod policy;
+mod repack;
 mod report;
 mod setup;
 mod shipped;

@@ -94,12 +94,8 @@ fn slim(staging: &Path) -> Outcome {
     };
     let (at, glue_at) = (place("_bg.wasm")?, place(".js")?);
     let program = fs::read(&at).map_err(|e| format!("{}: {e}", at.display()))?;
-    let mut program = shipped::slim(&program).ok_or("the program isn't WebAssembly")?;
     let glue = fs::read_to_string(&glue_at).map_err(|e| format!("{}: {e}", glue_at.display()))?;
-    let mut glue = shipped::unindented(&glue).into_bytes();
-    let mut hashes = Vec::new();
-    shipped::renumber(&mut glue, &mut hashes);
-    shipped::renumber(&mut program, &mut hashes);
+    let (program, glue) = shipped::slim(&program, &glue)?;
     fs::write(&at, program).map_err(|e| format!("{}: {e}", at.display()))?;
     fs::write(&glue_at, glue).map_err(|e| format!("{}: {e}", glue_at.display()))
 }

@@ -158,12 +158,17 @@ fn save_parts(name: &str, parts: &js_sys::Array, mime: &str) -> Option<()> {
     options.set_type(mime);
     let blob = web_sys::Blob::new_with_buffer_source_sequence_and_options(parts, &options).ok()?;
     let url = web_sys::Url::create_object_url_with_blob(&blob).ok()?;
-    let link = document().create_element("a").ok()?;
-    let link: web_sys::HtmlAnchorElement = link.dyn_into().ok()?;
-    link.set_href(&url);
+    download(name, &url)?;
+    web_sys::Url::revoke_object_url(&url).ok()
+}
+
+/// Lets the browser save what a URL holds as a file of this name.
+pub fn download(name: &str, url: &str) -> Option<()> {
+    let link: web_sys::HtmlAnchorElement = document().create_element("a").ok()?.unchecked_into();
+    link.set_href(url);
     link.set_download(name);
     link.click();
-    web_sys::Url::revoke_object_url(&url).ok()
+    Some(())
 }
 
 /// Copies a text to the clipboard and reports whether that worked. The browser may refuse in a frame without permission, or if

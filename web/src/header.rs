@@ -127,10 +127,7 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
     let runs = runs.iter().map(|(id, at, actions)| {
         item(on, page.earlier_run(*actions, &date(*words, *at)), Msg::BringBack(Some(*id)))
     });
-    let earlier = Group { title: Some(page.earlier), items: runs.collect() };
-    let mut groups = vec![sizes, Group::new(items)];
-    groups.extend((!earlier.items.is_empty()).then_some(earlier));
-    groups
+    vec![sizes, Group::new(items), Group { title: Some(page.earlier), items: runs.collect() }]
 }
 
 /// Formats day and time as usual in the page's language; `at` is in milliseconds since 1970.

@@ -16,23 +16,18 @@ pub async fn first() -> Words {
 /// Returns the words of a language, or `None` if they can't be loaded. English is always available, with the words that are
 /// loaded so far.
 pub async fn load(code: &'static str) -> Option<Words> {
-    match known(code) {
-        None if code == ALL[0].0 => Some(Words::EN),
-        None => fetch(code).await,
-        words => words,
-    }
+    if code == ALL[0].0 { known(code).or(Some(Words::EN)) } else { fetch(code).await }
 }
 
 /// Returns English with the words of all panels.
 pub async fn whole_english() -> Option<Words> {
-    let code = ALL[0].0;
-    match known(code) {
-        None => fetch(code).await,
-        words => words,
-    }
+    fetch(ALL[0].0).await
 }
 
 async fn fetch(code: &'static str) -> Option<Words> {
+    if let Some(words) = known(code) {
+        return Some(words);
+    }
     let text = loaded::text(&format!("words-{}", short(code)), "txt").await?;
     // another caller may have loaded it in the meantime
     if let Some(words) = known(code) {

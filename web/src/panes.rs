@@ -118,7 +118,7 @@ impl Panes {
     }
 }
 
-const ALL: [Pane; 3] = [Pane::Terminal, Pane::Lanes, Pane::Inside];
+pub const ALL: [Pane; 3] = [Pane::Terminal, Pane::Lanes, Pane::Inside];
 
 /// The name of a pane in links and style sheets.
 pub fn name(pane: Pane) -> &'static str {

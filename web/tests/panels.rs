@@ -284,7 +284,6 @@ fn storage() -> StorageView {
         create,
         modified,
         version,
-        lease: 0,
     };
     StorageView {
         current: 14,

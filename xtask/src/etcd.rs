@@ -2,7 +2,7 @@
 //! version that the engine models. Both are unpacked into .tools/. Installing them would start a service and change the system.
 
 use crate::{
-    setup::unpack,
+    setup::{unpack, unpack_downloaded},
     step::{Outcome, root, run, succeeds},
 };
 use std::{
@@ -106,12 +106,7 @@ fn unpack_next(folder: &Path) -> Outcome {
     };
     run("look for etcd 3.5 in Debian's next release", &mut apt(&["update"]))?;
     run("download etcd 3.5", apt(&["download"]).args(PACKAGES))?;
-    let files = fs::read_dir(folder).map_err(|e| format!("{}: {e}", folder.display()))?;
-    let files = files.flatten().map(|entry| entry.path());
-    for file in files.filter(|path| path.extension().is_some_and(|e| e == "deb")) {
-        let mut dpkg = Command::new("dpkg-deb");
-        run("unpack etcd 3.5 into .tools/", dpkg.arg("-x").arg(&file).arg(folder))?;
-    }
+    unpack_downloaded("etcd 3.5", folder)?;
     fs::remove_dir_all(&work).map_err(|e| format!("{}: {e}", work.display()))
 }
 

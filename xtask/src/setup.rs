@@ -285,6 +285,11 @@ pub(crate) fn unpack(what: &str, packages: &[&str], folder: &Path) -> Outcome {
         apt_update(what, packages)?;
         run(&format!("download {what}"), &mut download)?;
     }
+    unpack_downloaded(what, folder)
+}
+
+/// Unpacks the Debian packages that are in a folder.
+pub(crate) fn unpack_downloaded(what: &str, folder: &Path) -> Outcome {
     let files = fs::read_dir(folder).map_err(|e| format!("{}: {e}", folder.display()))?;
     let files = files.flatten().map(|entry| entry.path());
     for file in files.filter(|path| path.extension().is_some_and(|e| e == "deb")) {

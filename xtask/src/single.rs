@@ -9,25 +9,9 @@ use std::{fs, io::Write, path::Path};
 /// The name of the single file in `dist/`.
 pub const NAME: &str = "etcdscope.html";
 
-/// Does the same as static/boot.js, but takes the program from the document. static/broke.js comes first.
-const BOOT: &str = concat!(
-    include_str!("../../static/broke.js"),
-    r#"(() => {
-  const fail = (error) => {
-    console.error(error);
-    document.getElementById('boot')?.remove();
-    document.getElementById('boot-failed')?.removeAttribute('hidden');
-  };
-  const start = async () => {
-    const text = document.getElementById('wasm').textContent.trim();
-    const packed = Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
-    const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-    await wasm_bindgen({ module_or_path: await new Response(stream).arrayBuffer() });
-  };
-  if (typeof WebAssembly !== 'object') return fail('This browser has no WebAssembly.');
-  start().catch(fail);
-})();"#
-);
+/// The scripts of the served page. boot.js takes the program from the document if it's there.
+const BOOT: &str =
+    concat!(include_str!("../../static/broke.js"), include_str!("../../static/boot.js"));
 
 /// Reads trunk's output in `dist` and writes the single file beside it.
 pub fn write(dist: &Path, texts: &[Text]) -> Outcome {

@@ -11,9 +11,8 @@ use engine::{
 };
 use std::rc::Rc;
 use web::{
-    inspect::lattice::{Lattice, LatticeProps},
+    inspect::{PanelProps, lattice::Lattice},
     lanes::svg,
-    msg::Selection,
     present::{
         cluster,
         inspect::Options,
@@ -137,19 +136,7 @@ fn transcript(words: Words, timeline: &mut Timeline, lines: &[String]) -> String
 fn stage(words: Words, timeline: &Timeline) -> String {
     let frame = Rc::new(cluster::frame(timeline));
     let layout = Layout::new(Room::new(STAGE.0, STAGE.1), &frame.seats(), frame.clients.len());
-    let props = StageProps {
-        words,
-        frame,
-        layout: Rc::new(layout),
-        selection: Selection::Nothing,
-        as_table: false,
-        notes: false,
-        bare: true,
-        counts: false,
-        canvas: NodeRef::default(),
-        layer: NodeRef::default(),
-        on: Callback::noop(),
-    };
+    let props = StageProps::figure(words, frame, Rc::new(layout));
     format!("<figure class=\"stage\">{}</figure>", drawn::<Picture>(props))
 }
 
@@ -164,7 +151,7 @@ fn lattice(words: Words, timeline: &Timeline, step: &Step) -> String {
     };
     let options = Options::default();
     let view = Rc::new(StorageView::of_server(server, &options));
-    let props = LatticeProps { words, view, options, go: Callback::noop() };
+    let props = PanelProps { words, view, options, go: Callback::noop(), on: Callback::noop() };
     format!("<figure>{}</figure>", drawn::<Lattice>(props))
 }
 

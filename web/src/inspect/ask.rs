@@ -1,5 +1,6 @@
 //! Questions about things that haven't happened, and the answers: which members are needed, which are missing, and why.
 
+use super::PanelProps;
 use crate::{
     present::{inspect::Options, why::WhyView},
     text::Words,
@@ -10,12 +11,8 @@ use engine::insight::{Answer, Question, waiting::Wait};
 use yew::prelude::*;
 
 /// All questions, and the answer to the chosen one.
-pub(super) fn panel(
-    words: Words,
-    view: &WhyView,
-    options: &Options,
-    go: &Callback<Options>,
-) -> Html {
+pub(super) fn panel(props: &PanelProps<WhyView>) -> Html {
+    let PanelProps { words, ref view, ref options, ref go, .. } = *props;
     let asked = view.asked.as_ref();
     let chip = |question: &Question| {
         let next = Options { ask: Some(question.clone()), ..options.clone() };

@@ -1,6 +1,7 @@
 //! The revision lattice: a row for each key, a column for each revision. A capsule is one generation of a key, a dot a put, a
 //! cross a tombstone. Everything left of the compaction line is gone. The cursor marks the revision to read at.
 
+use super::PanelProps;
 use crate::{
     present::{
         inspect::Options,
@@ -10,17 +11,7 @@ use crate::{
     ui::{send, set, use_element},
 };
 use engine::base::small::SmallMap;
-use std::rc::Rc;
 use yew::prelude::*;
-
-/// The lattice's properties.
-#[derive(Properties, PartialEq)]
-pub struct LatticeProps {
-    pub words: Words,
-    pub view: Rc<StorageView>,
-    pub options: Options,
-    pub go: Callback<Options>,
-}
 
 /// The width of the key names. They stay in place when the rest is scrolled.
 const NAMES: i64 = 86;
@@ -55,8 +46,8 @@ impl LatticeArea {
 
 /// The lattice, and a description of what was written at the cursor.
 #[component]
-pub fn Lattice(props: &LatticeProps) -> Html {
-    let LatticeProps { words, view, options, go } = props;
+pub fn Lattice(props: &PanelProps<StorageView>) -> Html {
+    let PanelProps { words, view, options, go, .. } = props;
     let words = *words;
     let text = &words.storage;
     let at_write = use_state(|| None::<(usize, i64, i64)>);
@@ -69,13 +60,13 @@ pub fn Lattice(props: &LatticeProps) -> Html {
         }
     });
     let place = LatticeArea { from: view.from, to: view.to, rows: view.keys.len() as i64 };
-    let onkeydown = cursor_keys(view, options, go);
+    let onkeydown = cursor_keys(props);
     let pick = {
         let options = options.clone();
         go.reform(move |revision| Options { read_at: Some(revision), ..options.clone() })
     };
     let value = text.cursor_value(view.at);
-    let columns = columns(view, &place, options, go);
+    let columns = columns(props, &place);
     let rows = view
         .keys
         .iter()
@@ -112,12 +103,8 @@ pub fn Lattice(props: &LatticeProps) -> Html {
 }
 
 /// A column for each revision. A click reads the store at that revision.
-fn columns(
-    view: &StorageView,
-    place: &LatticeArea,
-    options: &Options,
-    go: &Callback<Options>,
-) -> Vec<Html> {
+fn columns(props: &PanelProps<StorageView>, place: &LatticeArea) -> Vec<Html> {
+    let PanelProps { view, options, go, .. } = props;
     // long numbers take up several columns, so only some are shown; the chosen one always is
     let apart = (view.to.to_string().len() as i64 * DIGIT + 6 + STEP - 1) / STEP;
     let columns = (view.from..=view.to).map(|revision| {
@@ -139,11 +126,8 @@ fn columns(
 }
 
 /// Moves the cursor: left and right by one revision, Home and End to the first and last one shown.
-fn cursor_keys(
-    view: &StorageView,
-    options: &Options,
-    go: &Callback<Options>,
-) -> Callback<KeyboardEvent> {
+fn cursor_keys(props: &PanelProps<StorageView>) -> Callback<KeyboardEvent> {
+    let PanelProps { view, options, go, .. } = props;
     let (at, from, to, current) = (view.at, view.from, view.to, view.current);
     let (options, go) = (options.clone(), go.clone());
     Callback::from(move |event: KeyboardEvent| {

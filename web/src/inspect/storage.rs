@@ -32,8 +32,7 @@ pub(super) fn StoragePanel(props: &PanelProps<StorageView>) -> Html {
             if options.tables {
                 { table(words, view) }
             } else {
-                <lattice::Lattice {words} view={view.clone()} options={options.clone()}
-                    go={go.clone()} />
+                <lattice::Lattice ..props.clone() />
             }
             { windows(words, view, options, go) }
             { found(words, view) }

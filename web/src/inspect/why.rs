@@ -48,7 +48,7 @@ pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
                 | Question::Read { .. }
         )
     );
-    let ask = || super::ask::panel(words, view, &props.options, &props.go);
+    let ask = || super::ask::panel(props);
     html! {
         <>
             if is_urgent { { ask() } }

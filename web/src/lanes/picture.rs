@@ -34,7 +34,6 @@ pub struct Picture {
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Layer {
     pub class: &'static str,
-    pub at: (f64, f64),
     pub shapes: Vec<Shape>,
 }
 
@@ -162,7 +161,7 @@ fn reached(line: &Line, now: Time, lanes: usize) -> (Time, f64) {
 
 /// Draws a view.
 pub fn draw(view: &LanesView, at: &Geometry, chosen: Option<PacketId>, words: Words) -> Picture {
-    let layer = |class, shapes| Layer { class, at: (0.0, 0.0), shapes };
+    let layer = |class, shapes| Layer { class, shapes };
     // words are drawn above the lines, with a background
     let is_word = |shape: &Shape| match shape {
         Shape::Text { .. } => true,

@@ -43,12 +43,6 @@ enum Drag {
     Pan(f64, Window, bool),
 }
 
-impl PartialEq for Hand {
-    fn eq(&self, other: &Hand) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
 impl Hand {
     /// Records what was just drawn.
     pub(super) fn sees(&self, scene: Rc<Scene>, at: Geometry, place: NodeRef, on: Callback<Msg>) {

@@ -6,10 +6,11 @@ use super::{
     symbols::legend,
 };
 use crate::{
-    present::lanes::{LanesView, member},
+    present::lanes::LanesView,
     text::{Exact, Words},
     ui::save::Drawn,
 };
+use engine::sim::Peer;
 use std::fmt::Write;
 
 /// The visible window as an SVG file.
@@ -20,7 +21,7 @@ pub fn file(view: &LanesView, width: f64, words: Words) -> Drawn {
     let (keys, below) = keys(picture.width, words);
     let text = &words.lanes;
     let title = text.file_title(Exact(view.window.from), Exact(view.window.to));
-    let members = lanes - view.lanes.iter().filter(|lane| member(lane.peer).is_none()).count();
+    let members = view.lanes.iter().filter(|lane| matches!(lane.peer, Peer::Member(_))).count();
     let desc = text.file_desc(members, view.lines.len(), view.moment);
     let (width, top, height) = (picture.width, picture.height, picture.height + below);
     let mut out = format!(

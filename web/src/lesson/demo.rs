@@ -116,18 +116,9 @@ impl Component for Demo {
                 link.send_message(Happened::Clicked(what));
             }
         });
-        let stage = self.figure.as_ref().map(|figure| StageProps {
-            words: ctx.props().words,
-            frame: figure.frame.clone(),
-            layout: figure.layout.clone(),
-            selection: Selection::Nothing,
-            as_table: false,
-            notes: false,
-            bare: true,
-            counts: false,
-            canvas: NodeRef::default(),
-            layer: self.layer.clone(),
-            on,
+        let stage = self.figure.as_ref().map(|Figure { frame, layout, .. }| {
+            let figure = StageProps::figure(ctx.props().words, frame.clone(), layout.clone());
+            StageProps { layer: self.layer.clone(), on, ..figure }
         });
         html! {
             <div class="stage demo" ref={self.place.clone()}>{ stage.as_ref().map(picture) }</div>

@@ -95,8 +95,7 @@ pub fn draw(
 
 /// A class for each pane that can be seen.
 fn open(view: &View) -> Classes {
-    let all = [Pane::Terminal, Pane::Lanes, Pane::Inside];
-    let seen = all.into_iter().filter(|pane| view.look.panes.is_seen(*pane, view.width));
+    let seen = panes::ALL.into_iter().filter(|pane| view.look.panes.is_seen(*pane, view.width));
     seen.map(|pane| format!("{}-open", panes::name(pane))).collect()
 }
 

@@ -66,7 +66,6 @@ pub struct Write {
     pub version: i64,
     pub tombstone: bool,
     pub value: String,
-    pub lease: i64,
 }
 
 /// A key as it was at one revision.
@@ -77,7 +76,6 @@ pub struct FoundKey {
     pub create: i64,
     pub modified: i64,
     pub version: i64,
-    pub lease: i64,
 }
 
 /// One node of treeIndex: its keys, and the nodes between them.
@@ -169,18 +167,12 @@ impl StorageView {
             let shown = newest.take_while(|(revision, _)| revision.main >= self.from);
             let mut writes: Vec<Write> = shown
                 .map(|(revision, version)| {
-                    let row = store.row(revision);
-                    Write {
-                        main: revision.main,
-                        sub: revision.sub,
-                        create: created,
-                        version,
-                        tombstone: false,
-                        value: row
-                            .as_ref()
-                            .map_or(String::new(), |row| entry::text(&row.kv.value, TEXT)),
-                        lease: row.map_or(0, |row| row.kv.lease),
-                    }
+                    let value = store
+                        .row(revision)
+                        .map(|row| entry::text(&row.kv.value, TEXT))
+                        .unwrap_or_default();
+                    let Revision { main, sub } = revision;
+                    Write { main, sub, create: created, version, tombstone: false, value }
                 })
                 .collect();
             writes.reverse();
@@ -209,7 +201,6 @@ impl StorageView {
             create: row.kv.create_revision,
             modified: row.kv.mod_revision,
             version: row.kv.version,
-            lease: row.kv.lease,
         });
         let shown: Vec<FoundKey> = shown.collect();
         self.found_total = shown.len() + live.count();

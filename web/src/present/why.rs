@@ -143,9 +143,7 @@ impl WhyView {
             waiting: (id == timeline.cursor()).then(|| waiting::all(timeline.world())),
         }
     }
-}
 
-impl WhyView {
     /// Answers a question. If it can't be asked any more, answers the most pressing one instead.
     pub fn ask(&mut self, timeline: &Timeline, question: Option<&Question>) {
         let (world, here) = (timeline.world(), timeline.cursor() as usize);

@@ -52,6 +52,15 @@ pub struct StageProps {
     pub on: Callback<Msg>,
 }
 
+impl StageProps {
+    /// Returns the properties of the picture alone, as a figure in a text.
+    pub fn figure(words: Words, frame: Rc<Frame>, layout: Rc<Layout>) -> StageProps {
+        let (selection, as_table, on) = (Selection::Nothing, false, Callback::noop());
+        let (canvas, layer) = (NodeRef::default(), NodeRef::default());
+        yew::props!(StageProps { words, frame, layout, selection, as_table, canvas, layer, on })
+    }
+}
+
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps { words, frame, selection, as_table, on, .. } = props;

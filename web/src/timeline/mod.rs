@@ -84,7 +84,6 @@ pub fn Transport(props: &TransportProps) -> Html {
 /// Terminal, Lanes and Inside.
 fn switches(props: &TransportProps) -> Vec<Html> {
     let TransportProps { words, panes, width, on, .. } = props;
-    let all = [Pane::Terminal, Pane::Lanes, Pane::Inside];
     let switch = |pane: Pane| {
         let name = words.page.pane(pane);
         let is_on = panes.is_seen(pane, *width);
@@ -95,7 +94,7 @@ fn switches(props: &TransportProps) -> Vec<Html> {
             </button>
         }
     };
-    all.map(switch).into()
+    panes::ALL.map(switch).into()
 }
 
 /// The menu for the speed and for what pauses the clock.

@@ -82,15 +82,10 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         })
     };
-    let ontoggle = {
-        let whole = whole.clone();
-        Callback::from(move |_: Event| {
-            if let Some(whole) = whole.cast::<web_sys::Element>()
-                && whole.has_attribute("open")
-            {
-                dom::focus("details[open] > .list button");
-            }
-        })
+    let ontoggle = |event: Event| {
+        if event.target_unchecked_into::<web_sys::Element>().has_attribute("open") {
+            dom::focus("details[open] > .list button");
+        }
     };
     html! {
         <details class={classes!("menu", props.right.then_some("right"))} ref={whole} {onkeydown}

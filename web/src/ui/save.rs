@@ -3,9 +3,7 @@
 use crate::dom;
 use std::fmt::Write;
 use wasm_bindgen::{JsCast, prelude::Closure};
-use web_sys::{
-    CanvasRenderingContext2d, Element, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement,
-};
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -120,9 +118,5 @@ fn painted(name: &str, image: &HtmlImageElement, width: f64, height: f64) -> Opt
     context
         .draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)
         .ok()?;
-    let link: HtmlAnchorElement = dom::document().create_element("a").ok()?.dyn_into().ok()?;
-    link.set_href(&canvas.to_data_url_with_type("image/png").ok()?);
-    link.set_download(&format!("{name}.png"));
-    link.click();
-    Some(())
+    dom::download(&format!("{name}.png"), &canvas.to_data_url_with_type("image/png").ok()?)
 }

@@ -1,7 +1,7 @@
 //! The movable edge of a part of the page. Visitors can drag it or move it with the arrow keys. A double click resets it.
 
 use crate::dom;
-use wasm_bindgen::JsCast;
+
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -66,19 +66,15 @@ pub fn Splitter(props: &SplitterProps) -> Html {
     html! {
         <div {class} role="separator" tabindex="0" aria-orientation={orientation} aria-label={label}
             title={label} aria-valuemin={least.to_string()} aria-valuemax={most.to_string()}
-            aria-valuenow={now.to_string()} onpointerdown={begin()} onpointermove={drag}
+            aria-valuenow={now.to_string()} onpointerdown={capture} onpointermove={drag}
             onkeydown={keys} ondblclick={forget} />
     }
 }
 
 /// Captures the pointer, so that the edge follows it until the button is released.
-fn begin() -> Callback<PointerEvent> {
-    Callback::from(|event: PointerEvent| {
-        let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-        if let Some(target) = target {
-            let _ = target.set_pointer_capture(event.pointer_id());
-        }
-    })
+fn capture(event: PointerEvent) {
+    let _ =
+        event.target_unchecked_into::<web_sys::Element>().set_pointer_capture(event.pointer_id());
 }
 
 /// Returns the current size of the part.

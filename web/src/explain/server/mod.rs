@@ -169,37 +169,17 @@ fn leader(trace: &Leader) -> Parts {
     by_rule(rule, compared)
 }
 
-/// Chooses the rule's name for what is proposed: the member's name, the cluster's version, the end
-/// of a lease, the remaining time of leases, or a compaction.
-fn about(
-    own: &ServerRequest,
-    [publish, version, revoke, checkpoint, compact]: [&'static str; 5],
-) -> &'static str {
+/// Returns the rules for a server's own request: when it waits, when it's proposed, and when it times out.
+fn rules_of(own: &ServerRequest) -> [&'static str; 3] {
+    use ServerRequest::*;
     match own {
-        ServerRequest::Publish => publish,
-        ServerRequest::Version(_) => version,
-        ServerRequest::Revoke(_) => revoke,
-        ServerRequest::Checkpoint { .. } => checkpoint,
-        ServerRequest::Compact { .. } => compact,
+        Publish => ["PublishWaits", "PublishProposed", "PublishTimedOut"],
+        Version(_) => ["VersionWaits", "VersionProposed", "VersionTimedOut"],
+        Revoke(_) => ["RevokeWaits", "RevokeProposed", "RevokeTimedOut"],
+        Checkpoint { .. } => ["CheckpointWaits", "CheckpointProposed", "CheckpointTimedOut"],
+        Compact { .. } => ["CompactionWaits", "CompactionProposed", "CompactionTimedOut"],
     }
 }
-
-const WAITS: [&str; 5] =
-    ["PublishWaits", "VersionWaits", "RevokeWaits", "CheckpointWaits", "CompactionWaits"];
-const PROPOSED: [&str; 5] = [
-    "PublishProposed",
-    "VersionProposed",
-    "RevokeProposed",
-    "CheckpointProposed",
-    "CompactionProposed",
-];
-const TIMED_OUT: [&str; 5] = [
-    "PublishTimedOut",
-    "VersionTimedOut",
-    "RevokeTimedOut",
-    "CheckpointTimedOut",
-    "CompactionTimedOut",
-];
 
 /// Explains what a server proposes by itself.
 fn publish(trace: &Publish) -> Parts {
@@ -208,15 +188,15 @@ fn publish(trace: &Publish) -> Parts {
     let compared = match trace {
         NotReadyToServe => vec![],
         OwnWaits { request_id, own } => {
-            rule = about(own, WAITS);
+            [rule, _, _] = rules_of(own);
             vec![request(*request_id)]
         }
         OwnProposed { request_id, own } => {
-            rule = about(own, PROPOSED);
+            [_, rule, _] = rules_of(own);
             vec![request(*request_id)]
         }
         OwnTimedOut { request_id, own, since, error } => {
-            rule = about(own, TIMED_OUT);
+            [_, _, rule] = rules_of(own);
             vec![request(*request_id), one(Operand::ProposedAt, since), one(Operand::Error, error)]
         }
         AutoCompacted { revision, took } => {

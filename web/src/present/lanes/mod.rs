@@ -10,7 +10,7 @@ pub use window::Window;
 use super::message::Class;
 use engine::base::order::{gather, sort_by_key};
 use engine::{
-    base::{MachineId, Term, Time},
+    base::{Term, Time},
     client::Call,
     insight::{
         faults::Fault,
@@ -408,14 +408,6 @@ fn line_of(timeline: &Timeline, asked: &SentRequest) -> String {
         Some(Action::Call { call, .. }) => print::call(call),
         Some(Action::Request { request, .. }) => print::call(&Call::new(request.clone())),
         _ => String::new(),
-    }
-}
-
-/// The member of a lane.
-pub fn member(peer: Peer) -> Option<MachineId> {
-    match peer {
-        Peer::Member(id) => Some(id),
-        Peer::Client(_) => None,
     }
 }
 

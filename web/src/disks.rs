@@ -4,6 +4,7 @@ use crate::{
     msg::{Msg, Selection},
     present::frame::Role,
     text::Words,
+    ui::send,
     view::View,
 };
 use engine::{
@@ -28,10 +29,8 @@ impl DisksProps {
     pub fn new(view: &View, on: &Callback<Msg>) -> DisksProps {
         let frame = &view.frame;
         let members = frame.members.iter().map(|member| (member.id, member.role != Role::Crashed));
-        let first = match view.selection {
-            Selection::Member(id) => Some(id),
-            _ => frame.leader().map(|leader| leader.id),
-        };
+        let selected = if let Selection::Member(id) = view.selection { Some(id) } else { None };
+        let first = selected.or(frame.leader().map(|leader| leader.id));
         DisksProps { words: view.words, members: members.collect(), first, on: on.clone() }
     }
 }
@@ -107,7 +106,7 @@ fn action_button(
     verbatim: bool,
 ) -> Html {
     let title = command.to_string();
-    let onclick = on.reform(move |_: MouseEvent| Msg::Run(command.clone()));
+    let onclick = send(on, Msg::Run(command));
     let translate = verbatim.then_some("no");
     html! {
         <li>

@@ -11,6 +11,7 @@ use crate::{
     text::Words,
     ui::{
         pager::{PagerButton, pager},
+        send,
         tabs::{Tabs, tab_id},
     },
 };
@@ -80,16 +81,15 @@ fn header_row(props: &InspectorProps) -> Html {
     };
     let Header { id, member, role, term } = header;
     let others = members.iter().map(|other| {
-        let (shown, other) = (other == id, *other);
-        let onclick = on.reform(move |_: MouseEvent| Msg::Select(Selection::Member(other)));
+        let shown = other == id;
+        let onclick = send(on, Msg::Select(Selection::Member(*other)));
         html! {
             <button class="quiet small" aria-pressed={shown.to_string()} {onclick}>{ other.to_string() }</button>
         }
     });
-    let state = match role {
-        Role::Crashed => words.stage.role(*role).to_string(),
-        role => words.inspect.in_term(words.stage.role(*role), *term),
-    };
+    let name = words.stage.role(*role);
+    let state =
+        if *role == Role::Crashed { name.into() } else { words.inspect.in_term(name, *term) };
     html! {
         <header class={classes!("member-head", term_class(*term))}>
             <h2 title={format!("{member:x}")} data-verbatim="title">{ id.to_string() }</h2>
@@ -164,8 +164,7 @@ pub(super) fn heading(
 /// The switch between picture and table, without a heading.
 pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> Html {
     let tables = options.tables;
-    let next = Options { tables: !tables, ..options.clone() };
-    let onclick = go.reform(move |_| next.clone());
+    let onclick = send(go, Options { tables: !tables, ..options.clone() });
     let label = if tables { words.inspect.as_picture } else { words.inspect.as_table };
     html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
 }
@@ -180,7 +179,7 @@ pub(super) fn window(
 ) -> Html {
     let step = |name: &'static str, target: Option<Options>| PagerButton {
         name,
-        on: target.map(|target| go.reform(move |()| target.clone())),
+        on: target.map(|target| send(go, target)),
     };
     let (older, newer) = (step(words.inspect.older, older), step(words.inspect.newer, newer));
     pager(label, older, newer)

@@ -3,6 +3,7 @@
 use super::axis::axis;
 use super::symbols::{CROWN, class, cross, mark, state_class};
 use crate::{
+    present::entry::short,
     present::{
         lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan, Window},
         message::Class,
@@ -33,7 +34,6 @@ pub struct Picture {
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Layer {
     pub class: &'static str,
-    pub at: (f64, f64),
     pub shapes: Vec<Shape>,
 }
 
@@ -161,7 +161,7 @@ fn reached(line: &Line, now: Time, lanes: usize) -> (Time, f64) {
 
 /// Draws a view.
 pub fn draw(view: &LanesView, at: &Geometry, chosen: Option<PacketId>, words: Words) -> Picture {
-    let layer = |class, shapes| Layer { class, at: (0.0, 0.0), shapes };
+    let layer = |class, shapes| Layer { class, shapes };
     // words are drawn above the lines, with a background
     let is_word = |shape: &Shape| match shape {
         Shape::Text { .. } => true,
@@ -257,10 +257,8 @@ fn label(at: &Geometry, band: &Band, (x, y): (f64, f64), room: f64, words: Words
     let leads = band.state == MemberState::Leader && at.lane >= LANE_LOW;
     let down = matches!(band.state, MemberState::Crashed | MemberState::Removed);
     let (x, room) = if leads { (x + 19.0, room - 19.0) } else { (x + 2.0, room - 2.0) };
-    let long = match band.state {
-        MemberState::Crashed | MemberState::Removed => words.lanes.state(band.state).to_string(),
-        _ => words.stage.term(band.term),
-    };
+    let long =
+        if down { words.lanes.state(band.state).into() } else { words.stage.term(band.term) };
     let text = match () {
         () if band.term == 0 && !down => String::new(),
         () if breadth(&long) <= room => long,
@@ -311,7 +309,7 @@ fn requests(view: &LanesView, at: &Geometry) -> Vec<Shape> {
                 let (class, d) = ("request-end".into(), cross(to, y));
                 shapes.push(Shape::Path { class, d });
             }
-            let text = short(line);
+            let text = short(line, TEXT_MAX);
             if from >= free && from + breadth(&text) < at.width {
                 free = from + breadth(&text) + 8.0;
                 let class = format!("asked {state}");
@@ -339,7 +337,7 @@ fn faults(view: &LanesView, at: &Geometry) -> Vec<Shape> {
             let (class, title) = (fault_class(fault.reach).to_string(), line.clone());
             shapes.push(Shape::Rect { class, x, y, width, height, title });
         }
-        let text = short(line);
+        let text = short(line, TEXT_MAX);
         // the names of faults that began before the window are placed one after the other
         let x = x.max(free);
         if x < to && x + breadth(&text) < at.width {
@@ -425,14 +423,6 @@ fn over(view: &LanesView, at: &Geometry, chosen: Option<PacketId>) -> Vec<Shape>
         shapes.push(Shape::Path { class: "playhead".into(), d });
     }
     shapes
-}
-
-/// Cuts a command so that it fits next to others.
-fn short(text: &str) -> String {
-    match text.char_indices().nth(TEXT_MAX) {
-        None => text.to_string(),
-        Some((end, _)) => format!("{}…", &text[..end]),
-    }
 }
 
 /// Returns the approximate width of a text.

@@ -76,13 +76,10 @@ impl Component for Demo {
     }
 
     fn update(&mut self, ctx: &Context<Demo>, happened: Happened) -> bool {
-        let figure = match happened {
-            Happened::Seen(true) => self.figure.get_or_insert_with(|| Figure::new(ctx.props())),
-            _ => match &mut self.figure {
-                Some(figure) => figure,
-                None => return false,
-            },
-        };
+        if let Happened::Seen(true) = happened {
+            self.figure.get_or_insert_with(|| Figure::new(ctx.props()));
+        }
+        let Some(figure) = &mut self.figure else { return false };
         match happened {
             Happened::Wake => {}
             Happened::Seen(true) => figure.lab.play(),
@@ -119,18 +116,9 @@ impl Component for Demo {
                 link.send_message(Happened::Clicked(what));
             }
         });
-        let stage = self.figure.as_ref().map(|figure| StageProps {
-            words: ctx.props().words,
-            frame: figure.frame.clone(),
-            layout: figure.layout.clone(),
-            selection: Selection::Nothing,
-            as_table: false,
-            notes: false,
-            bare: true,
-            counts: false,
-            canvas: NodeRef::default(),
-            layer: self.layer.clone(),
-            on,
+        let stage = self.figure.as_ref().map(|Figure { frame, layout, .. }| {
+            let figure = StageProps::figure(ctx.props().words, frame.clone(), layout.clone());
+            StageProps { layer: self.layer.clone(), on, ..figure }
         });
         html! {
             <div class="stage demo" ref={self.place.clone()}>{ stage.as_ref().map(picture) }</div>
@@ -176,7 +164,7 @@ impl Figure {
                     false => Action::Crash { member },
                 })
             }
-            _ => return,
+            Selection::Nothing | Selection::Packet(_) | Selection::Client(_) => return,
         };
         self.lab.run(command);
     }

@@ -10,6 +10,7 @@ use crate::{
     },
     text::names,
     tour,
+    ui::send,
     view::View,
 };
 use yew::prelude::*;
@@ -99,7 +100,7 @@ fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callbac
     let (words, head) = (view.words, view.frame.head);
     let text = &words.headline;
     let button = |label: &'static str, title: Option<&'static str>, msg: Msg| {
-        let onclick = on.reform(move |_: MouseEvent| msg.clone());
+        let onclick = send(on, msg);
         let verbatim = title.map(|_| "title");
         html! { <button class="link" {title} data-verbatim={verbatim} {onclick}>{ label }</button> }
     };
@@ -110,13 +111,13 @@ fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callbac
         };
         button(text.why, None, msg)
     });
-    let skip = match headline {
-        Headline::Past { .. } => Some(button(words.page.to_now, None, Msg::Seek(head))),
-        Headline::AsksForVotes { .. } | Headline::NoLeader { .. } => {
-            let run = Msg::Type(FIRST, UNTIL_LEADER.into());
-            Some(button(words.page.to_leader, Some(UNTIL_LEADER), run))
-        }
-        _ => None,
+    let skip = if let Headline::Past { .. } = headline {
+        Some(button(words.page.to_now, None, Msg::Seek(head)))
+    } else {
+        let is_leaderless =
+            matches!(headline, Headline::AsksForVotes { .. } | Headline::NoLeader { .. });
+        let run = Msg::Type(FIRST, UNTIL_LEADER.into());
+        is_leaderless.then(|| button(words.page.to_leader, Some(UNTIL_LEADER), run))
     };
     // after a look at the past, time is paused, so this button starts it again
     let is_stopped = !view.playback.playing

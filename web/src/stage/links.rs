@@ -1,7 +1,7 @@
 //! What connects the members: wires, and the sheets under groups that can't reach each other.
 
 use super::{
-    geometry::{Layout, Point},
+    geometry::{Layout, LinkLine, Point},
     member::{click, press},
 };
 use crate::{
@@ -48,10 +48,8 @@ fn wire(props: &LinksProps, link: &LinkView) -> Html {
         return Html::default();
     };
     let cut = link.cut_ab || link.cut_ba;
-    let selected = match props.selected {
-        Selection::Link(x, y) => (x, y) == (link.a, link.b) || (y, x) == (link.a, link.b),
-        _ => false,
-    };
+    let both_ways = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)];
+    let selected = both_ways.contains(&props.selected);
     let leads = |peer| props.leader.is_some_and(|leader| peer == Peer::Member(leader));
     let class = classes!(
         "link",
@@ -70,7 +68,7 @@ fn wire(props: &LinksProps, link: &LinkView) -> Html {
     };
     let is_button = label.is_some();
     let select = Msg::Select(Selection::Link(link.a, link.b));
-    let whole = line(a, b);
+    let whole = LinkLine::straight(a, b).path();
     html! {
         <g key={format!("{from}{to}")} {class} role={is_button.then_some("button")}
             tabindex={is_button.then_some("0")} aria-label={label}
@@ -86,19 +84,16 @@ fn wire(props: &LinksProps, link: &LinkView) -> Html {
     }
 }
 
-fn line(a: Point, b: Point) -> String {
-    format!("M{:.1} {:.1} L{:.1} {:.1}", a.x, a.y, b.x, b.y)
-}
-
 /// A wire with a gap in the middle.
 fn torn(a: Point, b: Point) -> Html {
     let (left, right) = (a.towards(b, 0.43), b.towards(a, 0.43));
+    let d = [LinkLine::straight(a, left).path(), LinkLine::straight(b, right).path()].join(" ");
     let end = |at: Point| {
         html! { <circle class="torn" cx={format!("{:.1}", at.x)} cy={format!("{:.1}", at.y)} r="2.5" /> }
     };
     html! {
         <>
-            <path class="wire" d={format!("{} {}", line(a, left), line(b, right))} />
+            <path class="wire" {d} />
             { end(left) }{ end(right) }
         </>
     }

@@ -22,6 +22,7 @@ use crate::{
         message::Class,
     },
     text::Words,
+    ui::send,
 };
 use engine::sim::Peer;
 use geometry::Layout;
@@ -51,6 +52,15 @@ pub struct StageProps {
     pub on: Callback<Msg>,
 }
 
+impl StageProps {
+    /// Returns the properties of the picture alone, as a figure in a text.
+    pub fn figure(words: Words, frame: Rc<Frame>, layout: Rc<Layout>) -> StageProps {
+        let (selection, as_table, on) = (Selection::Nothing, false, Callback::noop());
+        let (canvas, layer) = (NodeRef::default(), NodeRef::default());
+        yew::props!(StageProps { words, frame, layout, selection, as_table, canvas, layer, on })
+    }
+}
+
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps { words, frame, selection, as_table, on, .. } = props;
@@ -58,7 +68,7 @@ pub fn Stage(props: &StageProps) -> Html {
     html! {
         <section class="stage" aria-label={words.stage.title}>
             <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
-                onclick={on.reform(|_| Msg::Select(Selection::Nothing))}>
+                onclick={send(on, Msg::Select(Selection::Nothing))}>
                 if *as_table {
                     <table::StageTable words={*words} frame={frame.clone()} {on} />
                 } else {

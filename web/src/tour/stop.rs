@@ -20,8 +20,9 @@ use engine::{
 };
 
 /// The stops in their order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Stop {
+    #[default]
     Vote,
     Write,
     Crash,
@@ -52,17 +53,7 @@ impl Stop {
 impl Tour {
     /// The first stop, in the cluster as it is.
     pub fn new(lab: &Lab) -> Tour {
-        let nobody = MachineId::default();
-        let mut tour = Tour {
-            stop: Stop::Vote,
-            state: StopState::Asks,
-            guess: None,
-            old: nobody,
-            new: nobody,
-            took: Time(0),
-            timers: Vec::new(),
-            since: 0,
-        };
+        let mut tour = Tour::default();
         tour.enter(Stop::Vote, lab);
         tour
     }
@@ -197,11 +188,9 @@ impl Tour {
 /// Returns the moment at which the newest write after `since` was answered, and how long that took.
 fn written(timeline: &Timeline, since: MomentId) -> Option<(MomentId, Time)> {
     let mut writes = begun(timeline).take_while(|begun| begun.id > since);
-    let written = writes.find(|begun| match &begun.what {
-        Followed::Request { client, number, request: Request::Put(_) } => {
-            timeline.outcome(*client, *number).is_some_and(|outcome| outcome.is_ok())
-        }
-        _ => false,
+    let written = writes.find(|begun| {
+        let Followed::Request { client, number, request } = &begun.what else { return false };
+        matches!((request, timeline.outcome(*client, *number)), (Request::Put(_), Some(Ok(_))))
     })?;
     let path = follow(timeline, written);
     Some((path.steps.last()?.moment, path.took))

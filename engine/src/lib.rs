@@ -61,6 +61,9 @@
 //! Nothing in this crate reads a clock, spawns a thread, or draws from global randomness: the same scenario
 //! gives the same bytes, natively and in WebAssembly.
 
+// a new variant must make the compiler ask what it means
+#![warn(clippy::wildcard_enum_match_arm)]
+
 pub mod backend;
 #[macro_use]
 pub mod base;

@@ -18,6 +18,9 @@
 //! - **Every word is declared** in `text`. Text that's the same in every language is marked `translate="no"`, or `data-verbatim`
 //!   if it's a title with a command. The browser tests run the page in a pseudo-language to find the rest.
 
+// a new variant must make the compiler ask what it means
+#![warn(clippy::wildcard_enum_match_arm)]
+
 /// Which etcdscope this is: its version, and the commit that it was built from where that is known.
 pub const VERSION: &str = match option_env!("ETCDSCOPE_BUILD") {
     Some(build) => build,

@@ -33,7 +33,7 @@ fn every_phrase_has_a_translation_with_the_same_gaps() {
     let entries = lines.clone().zip(lines.skip(1));
     let mut wrong = Vec::new();
     for (phrase, chinese) in entries.filter_map(|(at, next)| Some((at, next.strip_prefix("= ")?))) {
-        let values = ["Ⓐ", "Ⓑ", "Ⓒ", "Ⓓ", "Ⓔ", "Ⓕ", "Ⓖ", "Ⓗ"];
+        let values = ["Ⓐ", "Ⓑ", "Ⓒ", "Ⓓ", "Ⓔ", "Ⓕ", "Ⓖ", "Ⓗ", "Ⓘ"];
         let values = &values[..phrase.matches("{}").count()];
         let gaps: Vec<&dyn ToText> = values.iter().map(|value| value as _).collect();
         let filled = Text::phrase(chinese, &gaps);

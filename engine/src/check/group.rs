@@ -3,7 +3,7 @@
 //! A change of the configuration takes effect at a member when it applies the entry. The member that has applied most knows the
 //! latest configuration, and no member can know a later one.
 
-use crate::base::{Index, NodeId};
+use crate::base::{Index, NodeId, Text};
 use crate::raft::quorum::{Joint, Majority, VoteResult};
 use crate::raft::tracker::GroupConfig;
 use crate::server::EtcdServer;
@@ -58,7 +58,7 @@ pub fn is_quorum(voters: &Joint, is_in: impl Fn(NodeId) -> bool) -> bool {
 }
 
 /// `n1, n2`
-pub fn names(world: &World, ids: impl IntoIterator<Item = NodeId>) -> String {
+pub fn names(world: &World, ids: impl IntoIterator<Item = NodeId>) -> Text {
     let names: Vec<String> = ids.into_iter().map(|id| world.name(id).to_string()).collect();
-    if names.is_empty() { "no member".into() } else { names.join(", ") }
+    if names.is_empty() { text!("no member") } else { names.join(", ").into() }
 }

@@ -83,6 +83,7 @@ pub(super) fn request_words(request: &Request, global: Vec<String>) -> Vec<Vec<u
 }
 
 /// Returns the arguments of a request's command, and the flag that stands for the end of its range.
+#[expect(clippy::wildcard_enum_match_arm, reason = "other arguments follow from the message")]
 fn arguments(request: &Request) -> (Vec<Vec<u8>>, Option<&'static str>) {
     let argument = match request {
         Request::Range(get) => return range(&get.key, &get.range_end),
@@ -98,19 +99,7 @@ fn arguments(request: &Request) -> (Vec<Vec<u8>>, Option<&'static str>) {
         Request::MemberUpdate(update) => format!("{:x}", update.id),
         Request::MemberPromote(promote) => format!("{:x}", promote.id),
         Request::MoveLeader(transfer) => format!("{:x}", transfer.target_id),
-        Request::Txn(_)
-        | Request::Alarm(_)
-        | Request::LeaseCheckpoint(_)
-        | Request::LeaseKeepAlive(_)
-        | Request::LeaseLeases(_)
-        | Request::AuthUserList(_)
-        | Request::AuthRoleList(_)
-        | Request::MemberList(_)
-        | Request::Status(_)
-        | Request::HashKV(_)
-        | Request::Defragment(_)
-        | Request::Snapshot(_)
-        | Request::Watch(_) => return (message::texts(request.message()), None),
+        _ => return (message::texts(request.message()), None),
     };
     (vec![argument.into_bytes()], None)
 }

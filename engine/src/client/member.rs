@@ -43,7 +43,7 @@ fn peer_urls(words: &Words, advice: Option<Text>) -> Result<Vec<String>, ArgErro
     let Some((text, at)) = words.filled("peer-urls") else {
         let error = ArgError::new(words.len, EXIT_BAD_ARGS, "member peer urls not provided");
         let example = text!("write --peer-urls={} for n4", "http://127.0.0.1:23804");
-        return Err(error.remedy(advice.unwrap_or(example.into())));
+        return Err(error.remedy(advice.unwrap_or(example)));
     };
     let urls: Vec<String> = text.split(',').map(str::to_string).collect();
     addresses(&urls).map_err(|message| {

@@ -198,6 +198,7 @@ fn protobuf(response: &Response) -> Option<String> {
 }
 
 /// `-w fields`; `None` if etcdctl has no fields for this response.
+#[expect(clippy::wildcard_enum_match_arm, reason = "etcdctl's own printer refuses all others")]
 fn fields_of(response: &Response) -> Option<String> {
     let kvs =
         |prefix, kvs: &[KeyValue]| kvs.iter().map(|kv| kv_fields(prefix, kv)).collect::<String>();
@@ -227,19 +228,7 @@ fn fields_of(response: &Response) -> Option<String> {
         Response::MemberList(list) => list.members.iter().map(member_fields).collect(),
         Response::AuthRoleList(_) => "\"Roles\" :\n".into(),
         Response::LeaseRevoke(_) | Response::Alarm(_) => String::new(),
-        Response::Compact(_)
-        | Response::LeaseCheckpoint(_)
-        | Response::AuthUserList(_)
-        | Response::MemberAdd(_)
-        | Response::MemberRemove(_)
-        | Response::MemberUpdate(_)
-        | Response::MemberPromote(_)
-        | Response::MoveLeader(_)
-        | Response::Status(_)
-        | Response::HashKV(_)
-        | Response::Defragment(_)
-        | Response::Snapshot(_)
-        | Response::Watch(_) => return None,
+        _ => return None,
     };
     Some(header_fields(response.header()) + &fields)
 }

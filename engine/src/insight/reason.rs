@@ -47,7 +47,7 @@ decisions! {
             text!("It goes through the log as entry {}, and gets its answer when that entry is applied.", index),
         NobodyToAsk { member: Name, term: Term } =
             text!("{} doesn't know which leader to ask in term {}.", member, term),
-        Asking { member: Name, leader: Name, why: Missing } = format!("{member} asks {leader}: {why}."),
+        Asking { member: Name, leader: Name, why: Missing } = text!("{} asks {}: {}.", member, leader, why),
         NoLongerLeads { member: Name, leader: Name } =
             text!("{} still follows {}, which isn't the leader any more.", member, leader),
         Held { leader: Name, term: Term, committed: Index, of: Term } =

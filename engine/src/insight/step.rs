@@ -72,7 +72,7 @@ steps! {
     /// A heartbeat, or the answer to one.
     Lost { from: Peer, to: Peer, why: Loss } = text!("{} -> {} is lost", from, to), why.to_text();
     Confirmed { leader: MachineId, index: Index, acks: Vec<Name> } =
-        text!("a quorum still follows {}", leader), format!("index {index}, {}", name_list(acks));
+        text!("a quorum still follows {}", leader), text!("index {}, {}", index, name_list(acks));
     Trusted { leader: MachineId, index: Index } =
         text!("{} answers without asking the others", leader), text!("index {}", index);
     Answered { member: MachineId, index: Index } =

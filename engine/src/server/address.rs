@@ -5,12 +5,12 @@ use crate::base::MachineId;
 
 /// Returns the address where other members reach this one. It must also be the value of `--listen-peer-urls`.
 pub fn peer_url(machine: MachineId) -> String {
-    format!("http://127.0.0.1:{}", PEER_PORT_BASE + machine.0)
+    format!("http://127.0.0.1:{}", machine.0.saturating_add(PEER_PORT_BASE))
 }
 
 /// Returns the address where clients reach a member. For n1, the port is 23791.
 pub fn client_url(machine: MachineId) -> String {
-    format!("http://127.0.0.1:{}", CLIENT_PORT_BASE + machine.0)
+    format!("http://127.0.0.1:{}", machine.0.saturating_add(CLIENT_PORT_BASE))
 }
 
 /// Returns the machine whose members listen at this peer address, or `None` if it's outside the simulation.
@@ -40,7 +40,13 @@ mod tests {
         let machine = MachineId(6);
         assert_eq!(machine_of_peer_url(&peer_url(machine)), Some(machine));
         assert_eq!(machine_of_peer_url("http://localhost:23806"), Some(machine));
-        for text in ["http://127.0.0.1:23800", "http://10.0.0.1:23806", "x", ""] {
+        for text in [
+            "http://127.0.0.1:23800",
+            "http://10.0.0.1:23806",
+            "x",
+            "",
+            &peer_url(MachineId(u64::MAX)),
+        ] {
             assert_eq!(machine_of_peer_url(text), None);
         }
     }

@@ -42,10 +42,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
             }
         })
     };
-    let said = match &line.kind {
-        LineKind::Instead => instead(*words, line, on),
-        _ => line_text(*words, line, seek, &way),
-    };
+    let said = line_text(*words, line, seek, &way, on);
     match (line.dropped, later) {
         (true, _) => html! { <div class="dropped" title={words.terminal.dropped}>{ said }</div> },
         (false, true) => html! { <div class="later" title={words.terminal.later}>{ said }</div> },
@@ -71,6 +68,7 @@ fn line_text(
     line: &Line,
     seek: Option<Html>,
     way: &dyn Fn(&'static str) -> Option<Html>,
+    on: &Callback<Msg>,
 ) -> Html {
     let text = &*line.text;
     match &line.kind {
@@ -98,7 +96,7 @@ fn line_text(
         LineKind::Hint(hint) => html! {
             <div class="line note">{ hinted(words, hint) }</div>
         },
-        LineKind::Instead => Html::default(),
+        LineKind::Instead => instead(words, line, on),
         LineKind::Printed { parts, exit } => {
             streams(words, parts, *exit, way(words.terminal.became))
         }

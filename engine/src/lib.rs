@@ -62,7 +62,7 @@
 //! gives the same bytes, natively and in WebAssembly.
 
 // a new variant must make the compiler ask what it means
-#![warn(clippy::wildcard_enum_match_arm)]
+#![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
 
 pub mod backend;
 #[macro_use]

@@ -19,7 +19,7 @@
 //!   if it's a title with a command. The browser tests run the page in a pseudo-language to find the rest.
 
 // a new variant must make the compiler ask what it means
-#![warn(clippy::wildcard_enum_match_arm)]
+#![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
 
 /// Which etcdscope this is: its version, and the commit that it was built from where that is known.
 pub const VERSION: &str = match option_env!("ETCDSCOPE_BUILD") {

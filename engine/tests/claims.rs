@@ -45,7 +45,7 @@ fn what_has_become_of_a_write_stays_so() {
     for seed in 1..=RUNS {
         // a client may repeat some requests, so each claim is about the entry at that moment
         let mut claims: BTreeMap<MomentId, (Fate, Option<u64>)> = BTreeMap::new();
-        let end = wild(seed, DEEDS, |timeline| {
+        let end = wild(seed, ACTIONS, |timeline| {
             for begun in begun(timeline).take(12) {
                 let id = begun.id;
                 let path = follow(timeline, begun);
@@ -118,7 +118,7 @@ fn who_loses_patience_does_so_when_it_was_said() {
     let (mut lonely, mut timers) = (0, 0);
     for seed in 1..=RUNS {
         let mut places = Vec::new();
-        wild(seed, DEEDS, |timeline| {
+        wild(seed, ACTIONS, |timeline| {
             let facts = no_leader(timeline.world()).facts;
             let alone = facts.iter().any(|fact| matches!(fact, Fact::Lonely { ms: Some(_), .. }));
             if alone || seed % 10 == 0 && timeline.world().leader().is_none() {
@@ -161,4 +161,4 @@ fn who_loses_patience_does_so_when_it_was_said() {
 
 const SLACK_MS: u64 = 20;
 const RUNS: u64 = 300;
-const DEEDS: usize = 200;
+const ACTIONS: usize = 200;

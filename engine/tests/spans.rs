@@ -82,8 +82,8 @@ fn every_request_is_told_with_its_number_its_deed_and_its_end() {
         if action.event.request() == Some((asked.client, asked.request)) {
             assert_eq!((act.moment, act.at), (asked.moment, asked.from));
         } else {
-            let goes_on = matches!(act.action, Action::Load { .. } | Action::Call { .. });
-            assert!(goes_on, "{:?}", act.action);
+            let keeps_running = matches!(act.action, Action::Load { .. } | Action::Call { .. });
+            assert!(keeps_running, "{:?}", act.action);
             assert!(act.moment <= asked.moment && act.at <= asked.from);
         }
         let client = timeline.world().client(asked.client).expect("it has asked");

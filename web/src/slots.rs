@@ -42,7 +42,7 @@ impl Slots {
     /// The terminals.
     pub fn terminal(&self, lab: &Lab) -> Html {
         html! {
-            <Terminals words={lab.words} suggestion={suggest::command(&lab.said.commands())} open={lab.terminals.clone()} back={lab.said.clone()} paused={!lab.playback.playing}
+            <Terminals words={lab.words} suggestion={suggest::command(&lab.scrollback.commands())} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
                 pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />

@@ -21,7 +21,7 @@ fn printed(line: &str, speed: usize) -> Vec<String> {
     lab.pause();
     lab.type_line(FIRST, "run until leader");
     lab.type_line(FIRST, "run 1s");
-    let before = lab.said.lines().last().map(|line| line.id);
+    let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, line);
     lab.set_speed(speed);
     lab.play();
@@ -31,7 +31,7 @@ fn printed(line: &str, speed: usize) -> Vec<String> {
         room += 16.0;
         assert!(room < 1e8, "an answer comes in a day of the room");
     }
-    let new = lab.said.lines().iter().filter(|line| Some(line.id) > before);
+    let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     new.map(|line| line.text.to_string()).collect()
 }
 
@@ -70,7 +70,7 @@ fn led() -> Lab {
 #[test]
 fn each_answer_stands_under_its_own_command() {
     let mut lab = led();
-    let before = lab.said.lines().last().map(|line| line.id);
+    let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "crash n2");
     lab.type_line(FIRST, "crash n3");
     lab.type_line(FIRST, "put a 1 --command-timeout=900ms");
@@ -78,7 +78,7 @@ fn each_answer_stands_under_its_own_command() {
     lab.type_line(FIRST, "get b --command-timeout=300ms");
     assert_eq!(lab.owed().len(), 3);
     play_to_the_answers(&mut lab);
-    let new = lab.said.lines().iter().filter(|line| Some(line.id) > before);
+    let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     let texts: Vec<&str> = new.map(|line| &*line.text).collect();
     let at = |text: &str| texts.iter().position(|line| line.starts_with(text));
     for command in ["put a", "get b"] {
@@ -87,13 +87,14 @@ fn each_answer_stands_under_its_own_command() {
     }
     // the key doesn't exist, so etcdctl prints nothing, and the page adds a hint
     assert_eq!(at("get b"), at("get a").map(|at| at + 2), "{texts:#?}");
-    let hints = lab.said.lines().iter().filter(|line| line.kind == LineKind::Hint(Hint::NoKey));
+    let hints =
+        lab.scrollback.lines().iter().filter(|line| line.kind == LineKind::Hint(Hint::NoKey));
     assert_eq!(hints.count(), 1);
 }
 
 /// Returns the lines after the line `before`: commands and answers as text, hints and suggestions by kind.
 fn said_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
-    let new = lab.said.lines().iter().filter(|line| Some(line.id) > before);
+    let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     let shown = new.map(|line| match &line.kind {
         LineKind::Hint(hint) => format!("{hint:?}"),
         LineKind::Instead => format!("instead: {}", line.text),
@@ -105,7 +106,7 @@ fn said_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
 #[test]
 fn a_request_comes_after_what_was_typed_before_it_and_a_deed_does_not() {
     let mut lab = led();
-    let before = lab.said.lines().last().map(|line| line.id);
+    let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "put a 1; put a 2; put a 3");
     lab.type_line(FIRST, "get a");
     lab.type_line(FIRST, "latency 10ms");
@@ -131,7 +132,7 @@ fn what_etcdctl_leaves_unsaid_stands_under_its_answer() {
         ("del nobody", &["del nobody", "0"]),
     ] {
         let mut lab = led();
-        let before = lab.said.lines().last().map(|line| line.id);
+        let before = lab.scrollback.lines().last().map(|line| line.id);
         lab.type_line(FIRST, line);
         play_to_the_answers(&mut lab);
         assert_eq!(said_after(&lab, before), expected);
@@ -141,7 +142,7 @@ fn what_etcdctl_leaves_unsaid_stands_under_its_answer() {
 #[test]
 fn a_mistake_offers_the_line_that_was_meant() {
     let mut lab = led();
-    let before = lab.said.lines().last().map(|line| line.id);
+    let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "set color blue");
     let said = said_after(&lab, before);
     assert_eq!(said.last().map(String::as_str), Some("instead: put color blue"));
@@ -200,7 +201,7 @@ fn a_watch_in_one_terminal_hears_what_another_writes_and_ends_with_its_terminal(
     let beside = *lab.terminals.last().expect("there is the first at least");
     assert_ne!(beside, FIRST);
     let texts = |lab: &Lab, terminal| -> Vec<String> {
-        lab.said.lines_of(terminal).map(|line| line.text.to_string()).collect()
+        lab.scrollback.lines_of(terminal).map(|line| line.text.to_string()).collect()
     };
     lab.type_line(beside, "watch a");
     lab.type_line(FIRST, "run 200ms");
@@ -251,7 +252,7 @@ fn a_read_that_is_behind_says_so() {
     let leader = lab.frame().leader().expect("one leads").id;
     let other = leader.next_of(3);
     let stale = |lab: &Lab| {
-        let notes = lab.said.lines().iter().filter_map(|line| match &line.kind {
+        let notes = lab.scrollback.lines().iter().filter_map(|line| match &line.kind {
             LineKind::Note(news @ News::Stale { .. }) => Some(news.clone()),
             _ => None,
         });

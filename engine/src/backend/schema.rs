@@ -23,7 +23,7 @@ pub fn set_consistent_index(backend: &mut Backend, index: Index, term: Term) {
 
 /// Sets the consistent index for a new log that starts with a restored snapshot. The index may be lower than
 /// before (etcd `updateCIndex`).
-pub fn begin_anew_at(backend: &mut Backend, index: Index, term: Term) {
+pub fn reset_consistent_index(backend: &mut Backend, index: Index, term: Term) {
     put_number(backend, CONSISTENT_INDEX, index);
     put_number(backend, TERM, term);
 }

@@ -82,7 +82,7 @@ impl ToText for Error {
             }
             Error::OutOfPage { page } => text!("page {}: an element ends outside the page", page),
             Error::EmptyBranch { page } => text!("page {}: a branch without elements", page),
-            Error::KeyOrder { page } => text!("page {}: keys are not in order", page),
+            Error::KeyOrder { page } => text!("page {}: keys aren't in order", page),
             Error::EmptyKey { page } => text!("page {}: key required", page),
             Error::NoBucket { page } => {
                 text!("page {}: a bucket is missing, or isn't allowed there", page)

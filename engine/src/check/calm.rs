@@ -118,13 +118,13 @@ impl Calm {
         if let Event::Deliver { from: Peer::Member(from), kind: PacketKind::Raft(kind), .. } =
             at.moment.event
         {
-            self.heard(at, server, at.world.member_at(from), kind);
+            self.note_packet(at, server, at.world.member_at(from), kind);
         }
         if let Some(lead) = self.leads.get_mut(&id) {
             if at.moment.event == (Event::Tick { member: id }) {
                 lead.ticked(at.world, server);
             }
-            lead.alone(at, server, found);
+            lead.check_quorum_contact(at, server, found);
         }
     }
 
@@ -140,7 +140,11 @@ impl Calm {
         for (id, lead) in &mut self.leads {
             let Some(machine) = world.machine(*id) else { continue };
             if let Some(server) = machine.server.as_ref() {
-                lead.alone(&MemberView { world, machine, group, moment }, server, found);
+                lead.check_quorum_contact(
+                    &MemberView { world, machine, group, moment },
+                    server,
+                    found,
+                );
             }
         }
     }
@@ -248,7 +252,13 @@ impl Calm {
     }
 
     /// Notes a packet that has arrived at a member and was accepted.
-    fn heard(&mut self, at: &MemberView, server: &EtcdServer, from: NodeId, kind: MessageType) {
+    fn note_packet(
+        &mut self,
+        at: &MemberView,
+        server: &EtcdServer,
+        from: NodeId,
+        kind: MessageType,
+    ) {
         use MessageType::{App, AppResp, Heartbeat, HeartbeatResp, Snap};
         let MemberView { machine, world, moment, .. } = *at;
         let (id, term, at) = (machine.id, server.term(), moment.at);
@@ -320,7 +330,7 @@ impl Lead {
     }
 
     /// Checks whether the leader has heard from a quorum recently.
-    fn alone(&mut self, at: &MemberView, server: &EtcdServer, found: &mut Found) {
+    fn check_quorum_contact(&mut self, at: &MemberView, server: &EtcdServer, found: &mut Found) {
         let MemberView { machine, world, moment, .. } = *at;
         let (id, at) = (server.id(), self.clock(moment.at));
         let raft = &server.raft().raft;

@@ -97,7 +97,7 @@ impl Leases {
         self.late(machine, clock, over, found);
     }
 
-    /// Checks that a lease that's over is ended within `PATIENCE`, unless its leader does nothing at all.
+    /// Checks that a lease that's over is ended within `REVOKE_DEADLINE`, unless its leader does nothing at all.
     fn late(&mut self, machine: &Machine, clock: Time, over: Option<LeaseId>, found: &mut Found) {
         let (member, incarnation) = (machine.id, machine.incarnation);
         let before = self.leader.take().filter(|leader| {
@@ -107,7 +107,7 @@ impl Leases {
         let since = before.and_then(|leader| leader.late);
         let late = over.map(|id| since.filter(|(of, _)| *of == id).unwrap_or((id, clock)));
         self.leader = Some(Leader { member, incarnation, looked: clock, late });
-        if let Some((id, since)) = late.filter(|(_, since)| clock.since(*since) > PATIENCE) {
+        if let Some((id, since)) = late.filter(|(_, since)| clock.since(*since) > REVOKE_DEADLINE) {
             broken(found, Property::Lease, || {
                 text!(
                     "{} hasn't ended lease {}, which expired at {}",
@@ -124,7 +124,7 @@ impl Leases {
 const AWAKE: Time = Time::from_ms(250);
 /// How long a lease may be over before its leader ends it. Etcd looks every 500 ms. A failed attempt is repeated after the
 /// request timeout, and then this time starts again.
-const PATIENCE: Time = Time::from_ms(9_000);
+const REVOKE_DEADLINE: Time = Time::from_ms(9_000);
 
 #[cfg(test)]
 mod tests {

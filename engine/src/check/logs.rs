@@ -21,7 +21,7 @@ pub struct Logs {
     before: Index,
     /// The entries that were applied, by index from `before + 1`. All members share this history.
     history: SharedVec<Committed>,
-    /// The same as a chain, like [`MemberHistory::chain`].
+    /// The history as a chain, like [`MemberHistory::chain`].
     history_chain: SharedVec<(Term, u64)>,
     states: States,
     /// Members that were removed. They may have another history.

@@ -76,12 +76,12 @@ impl Reads {
         | Event::Deliver { to: Peer::Client(client), .. }
         | Event::Timeout { client, .. } = moment.event
         {
-            self.begin(world, client);
+            self.note_requests(world, client);
         }
     }
 
     /// Notes the requests that a client has just sent, if there are any.
-    fn begin(&mut self, world: &World, client: ClientId) {
+    fn note_requests(&mut self, world: &World, client: ClientId) {
         let Some(state) = world.client(client) else { return };
         let new = |waiting: &&Outstanding| !self.open.contains_key(&(client, waiting.id));
         let new: Vec<&Outstanding> = state.requests.values().filter(new).collect();
@@ -108,50 +108,50 @@ impl Reads {
         let Some(open) = self.open.remove(&(client, *id)) else { return };
         let Ok(response) = outcome else { return };
         let header = response.header();
-        let told = ReadAnswer { who: client, request: *id, at, revision: header.revision };
+        let returned = ReadAnswer { who: client, request: *id, at, revision: header.revision };
         match (&open.request, response) {
             (Request::Range(read), Response::Range(answer)) if !read.serializable => {
                 if let Some(proof) =
-                    stale(&open, read, &answer.kvs, told, world.name(header.member_id))
+                    stale(&open, read, &answer.kvs, returned, world.name(header.member_id))
                 {
                     broken(found, Property::StaleRead, || proof);
                     return;
                 }
-                self.saw(read, &answer.kvs, told);
+                self.saw(read, &answer.kvs, returned);
             }
             (Request::Put(put), Response::Put(_)) => {
                 let value = (!put.ignore_value).then(|| put.value.clone());
-                self.raise(&put.key, KeyState::Written { value }, told);
+                self.raise(&put.key, KeyState::Written { value }, returned);
             }
             (Request::DeleteRange(del), Response::DeleteRange(_)) => {
-                self.absent(&del.key, &del.range_end, &[], told);
+                self.absent(&del.key, &del.range_end, &[], returned);
             }
             // these changes aren't looked at, but they make a revision that later reads can't miss
             (Request::Txn(_), _) | (Request::LeaseRevoke(_), _) => {}
             _ => return,
         }
-        if self.revision.as_ref().is_none_or(|floor| floor.revision < told.revision) {
-            self.revision = Some(told.floor(told.revision, KeyState::Absent));
+        if self.revision.as_ref().is_none_or(|floor| floor.revision < returned.revision) {
+            self.revision = Some(returned.floor(returned.revision, KeyState::Absent));
         }
     }
 
     /// Records what a read has seen. The next read can't miss it.
-    fn saw(&mut self, read: &RangeRequest, kvs: &[KeyValue], told: ReadAnswer) {
+    fn saw(&mut self, read: &RangeRequest, kvs: &[KeyValue], returned: ReadAnswer) {
         if read.revision != 0 {
             return;
         }
         for kv in kvs {
             let value = (!read.keys_only).then(|| kv.value.clone());
-            let told = ReadAnswer { revision: kv.mod_revision, ..told };
-            self.raise(&kv.key, KeyState::Written { value }, told);
+            let returned = ReadAnswer { revision: kv.mod_revision, ..returned };
+            self.raise(&kv.key, KeyState::Written { value }, returned);
         }
         if shows_all(read) {
-            self.absent(&read.key, &read.range_end, kvs, told);
+            self.absent(&read.key, &read.range_end, kvs, returned);
         }
     }
 
     /// Records that the keys of this range didn't exist, except those in `but`.
-    fn absent(&mut self, key: &Bytes, range_end: &Bytes, but: &[KeyValue], told: ReadAnswer) {
+    fn absent(&mut self, key: &Bytes, range_end: &Bytes, but: &[KeyValue], returned: ReadAnswer) {
         let known = covered(&self.floor, key, range_end).map(|(key, _)| key.clone());
         let mut gone: Vec<Bytes> = known.collect();
         if range_end.is_empty() {
@@ -159,13 +159,13 @@ impl Reads {
         }
         gone.retain(|key| but.iter().all(|kv| kv.key != *key));
         for key in gone {
-            self.raise(&key, KeyState::Absent, told);
+            self.raise(&key, KeyState::Absent, returned);
         }
     }
 
-    fn raise(&mut self, key: &Bytes, state: KeyState, told: ReadAnswer) {
-        if self.floor.get(key).is_none_or(|floor| floor.revision < told.revision) {
-            self.floor.insert(key.clone(), told.floor(told.revision, state));
+    fn raise(&mut self, key: &Bytes, state: KeyState, returned: ReadAnswer) {
+        if self.floor.get(key).is_none_or(|floor| floor.revision < returned.revision) {
+            self.floor.insert(key.clone(), returned.floor(returned.revision, state));
         }
     }
 }
@@ -188,10 +188,10 @@ fn stale(
     open: &Open,
     read: &RangeRequest,
     kvs: &[KeyValue],
-    told: ReadAnswer,
+    returned: ReadAnswer,
     member: Name,
 ) -> Option<Text> {
-    let ReadAnswer { who, request, revision, .. } = told;
+    let ReadAnswer { who, request, revision, .. } = returned;
     let begin = text!(
         "{} answered request {} of c{}, a linearizable read of {} that began at {},",
         member,

@@ -97,7 +97,7 @@ impl Watches {
             stream.got = waiting.stream.got();
             for response in waiting.stream.arrived() {
                 let Response::Watch(response) = response else { continue };
-                if let Err(why) = stream.hear(&self.changes, response) {
+                if let Err(why) = stream.check(&self.changes, response) {
                     broken(found, Property::Watch, || text!("a watch of c{} {}", client, why));
                 }
             }
@@ -112,8 +112,8 @@ impl Stream {
     /// Adds new watches, and resets all of them if the stream has begun again at another member.
     fn look(&mut self, waiting: &Outstanding) {
         let now: &[watching::One] = waiting.stream.watches();
-        let begun_anew = self.attempts != waiting.attempts || waiting.stream.got() < self.got;
-        if begun_anew {
+        let is_reopened = self.attempts != waiting.attempts || waiting.stream.got() < self.got;
+        if is_reopened {
             (self.attempts, self.got) = (waiting.attempts, 0);
             self.watches.retain(|watch| now.iter().any(|one| one.number == watch.number));
             self.watches.iter_mut().for_each(|watch| {
@@ -131,7 +131,7 @@ impl Stream {
         self.last = now.iter().map(|one| one.number).max().unwrap_or(0).max(self.last);
     }
 
-    fn hear(&mut self, changes: &Changes, response: &WatchResponse) -> Result<(), Text> {
+    fn check(&mut self, changes: &Changes, response: &WatchResponse) -> Result<(), Text> {
         let revision = response.header.revision;
         if response.created {
             let Some(at) = self.watches.iter().position(|watch| watch.watch_id.is_none()) else {
@@ -150,7 +150,7 @@ impl Stream {
         }
         if response.watch_id == ALL {
             let mut begun = self.watches.iter_mut().filter(|watch| watch.watch_id.is_some());
-            return begun.try_for_each(|watch| watch.is_told(changes, revision));
+            return begun.try_for_each(|watch| watch.check_progress(changes, revision));
         }
         let is_it = |watch: &ObservedWatch| watch.watch_id == Some(response.watch_id);
         let Some(at) = self.watches.iter().position(is_it) else { return Ok(()) };
@@ -160,11 +160,11 @@ impl Stream {
         }
         let watch = &mut self.watches[at];
         if response.events.is_empty() {
-            return watch.is_told(changes, revision);
+            return watch.check_progress(changes, revision);
         }
         let events = response.events.iter();
         watch.parts.extend(events.map(|e| (e.kv.mod_revision, e.kv.key.clone(), e.kind)));
-        if response.fragment { Ok(()) } else { watch.hear(changes) }
+        if response.fragment { Ok(()) } else { watch.check(changes) }
     }
 }
 
@@ -172,7 +172,7 @@ type Changes = CowTree<i64, Vec<(Bytes, EventKind)>>;
 
 impl ObservedWatch {
     /// Checks events that have arrived. They're always whole revisions.
-    fn hear(&mut self, changes: &Changes) -> Result<(), Text> {
+    fn check(&mut self, changes: &Changes) -> Result<(), Text> {
         let events = std::mem::take(&mut self.parts);
         let (Some(heard), Some(last)) = (self.heard, events.last().map(|(last, ..)| *last)) else {
             return Ok(());
@@ -212,14 +212,14 @@ impl ObservedWatch {
     }
 
     /// Checks the member's claim that the watch has received everything up to a revision.
-    fn is_told(&mut self, changes: &Changes, revision: i64) -> Result<(), Text> {
+    fn check_progress(&mut self, changes: &Changes, revision: i64) -> Result<(), Text> {
         let Some(heard) = self.heard.filter(|heard| *heard < revision) else { return Ok(()) };
         (self.heard, self.began) = (Some(revision), None);
         let behind = heard + 1;
         for (at, keys) in known(changes, &behind, &revision) {
             if let Some((key, _)) = keys.iter().find(|(key, kind)| self.wants(key, *kind)) {
                 return Err(text!(
-                    "was told that it had everything up to revision {}, but it never got {} from revision {}",
+                    "got a progress notification for revision {}, but it never got {} from revision {}",
                     revision,
                     format!("{key:?}"),
                     at

@@ -14,7 +14,7 @@ use super::restore::RestoreTask;
 use super::send_to::SendTo;
 use super::task::Task;
 use super::usage::usage;
-use super::value::{node, patience};
+use super::value::{client_timeout, node};
 use super::{file, file::FileTask, kv, member, task, txn};
 use crate::base::order;
 use crate::base::quote::lossy;
@@ -262,7 +262,7 @@ impl Call {
             call.named = text.split(',').map(str::to_string).collect();
         }
         let timeout = words.text("command-timeout");
-        call.timeout = timeout.and_then(|(text, _)| patience(&text).ok());
+        call.timeout = timeout.and_then(|(text, _)| client_timeout(&text).ok());
         Ok(call)
     }
 

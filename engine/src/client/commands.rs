@@ -68,13 +68,13 @@ impl Spec {
     }
 
     /// Returns the command's own flags, including `--help`.
-    pub fn own(&self) -> Vec<Flag> {
+    pub fn own_flags(&self) -> Vec<Flag> {
         [self.flags, &[HELP]].concat()
     }
 
     /// Returns all flags of the command, its own and the inherited ones.
     pub fn all_flags(&self) -> Vec<Flag> {
-        [self.own(), self.inherited()].concat()
+        [self.own_flags(), self.inherited()].concat()
     }
 }
 

@@ -7,7 +7,7 @@ use super::commands::suggestions;
 use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR, EXIT_PANIC};
 use super::go_int::{IntError, go_int, parse_uint};
 use super::printed::Stream;
-use super::value::{Wrong, patience};
+use super::value::{Wrong, client_timeout};
 use crate::base::Text;
 use crate::base::quote::{go, lossy};
 
@@ -62,7 +62,7 @@ pub struct ArgError {
     /// etcdctl's exit code.
     pub code: u8,
     /// How etcdctl prints the error.
-    pub told: ErrorStyle,
+    pub style: ErrorStyle,
     /// Text that etcdctl writes to standard error before the error.
     pub before: String,
     /// True if the word is a long flag that the command doesn't have.
@@ -92,7 +92,7 @@ impl ArgError {
             message: message.into(),
             remedy: Text::default(),
             code,
-            told: ErrorStyle::Plainly,
+            style: ErrorStyle::Plainly,
             before: String::new(),
             is_unknown_flag: false,
         }
@@ -113,7 +113,7 @@ impl ArgError {
     /// Returns what etcdctl writes for this error.
     pub fn written(&self) -> Vec<(Stream, String)> {
         let error = format!("Error: {}", self.message);
-        match &self.told {
+        match &self.style {
             ErrorStyle::Panic => vec![(Stream::Err, format!("{}\n", self.message))],
             ErrorStyle::Plainly => vec![(Stream::Err, format!("{}{error}\n", self.before))],
             ErrorStyle::WithUsage(usage) => {
@@ -137,8 +137,8 @@ impl ArgError {
     }
 
     /// Sets how the error is printed.
-    pub fn styled(self, told: ErrorStyle) -> ArgError {
-        ArgError { told, ..self }
+    pub fn styled(self, style: ErrorStyle) -> ArgError {
+        ArgError { style, ..self }
     }
 
     /// Adds advice.
@@ -238,7 +238,7 @@ impl Words {
             Takes::Bool => switched(&text).err(),
             Takes::Number => whole(&text).err(),
             Takes::Count => count(&text).err(),
-            Takes::Span => patience(&text).err(),
+            Takes::Span => client_timeout(&text).err(),
             Takes::Text | Takes::OneOf(_) => None,
         };
         if let Some((why, remedy)) = wrong {

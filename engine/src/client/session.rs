@@ -137,7 +137,7 @@ impl Session {
     }
 
     /// Returns the first requests. If there are none, the call is over.
-    pub fn begin(&mut self) -> Vec<Ask> {
+    pub fn start(&mut self) -> Vec<Ask> {
         let all = self.endpoints.iter().map(|endpoint| endpoint.id).collect();
         let to_all = |request| vec![Ask { via: Via::All, request, endpoints: all, anew: true }];
         match self.stage {
@@ -223,7 +223,7 @@ impl Session {
                 };
                 self.endpoints = urls.map(endpoint).collect();
                 self.stage = Session::of_each(&self.call);
-                return self.begin();
+                return self.start();
             }
             Ok(_) => self.fail(EXIT_ERROR, UNFITTING),
             Err(error) => {

@@ -15,7 +15,7 @@ pub fn conflict(variable: &str) -> String {
 
 /// Returns what is printed before the answer: a line for each variable that etcdctl doesn't recognize, and the lab's
 /// note if an address is forwarded.
-pub fn said_before(call: &Call, now: Time) -> Printed {
+pub fn notes_before(call: &Call, now: Time) -> Printed {
     let mut printed = Printed::default();
     printed.put(Stream::Lab, call.forwarded().unwrap_or_default());
     for setting in &call.settings {

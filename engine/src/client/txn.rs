@@ -150,7 +150,7 @@ fn operation(line: &str, at: usize) -> Result<RequestOp, ArgError> {
     let Some(spec) = spec(&verb).filter(|_| ["put", "get", "del"].contains(&verb.as_str())) else {
         return Err(wrong().remedy(text!("a transaction can put, get and del")));
     };
-    let words = Words::parse(&args[1..], &spec.own())
+    let words = Words::parse(&args[1..], &spec.own_flags())
         .map_err(|error| wrong().remedy(error.message).before(cobra_usage(spec)))?;
     let here = |error: ArgError| ArgError { at, ..error };
     Ok(match verb.as_str() {

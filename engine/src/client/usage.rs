@@ -20,7 +20,7 @@ pub fn usage_of_nothing(release: &Release) -> String {
 /// Returns what `help NAME` prints; the usage of etcdctl itself if the name is unknown.
 pub fn usage(release: &Release, name: &str) -> String {
     let spec = spec(name).unwrap_or(&ETCDCTL);
-    usage_with(release, spec, spec.own())
+    usage_with(release, spec, spec.own_flags())
 }
 
 fn usage_with(release: &Release, spec: &Spec, own: Vec<Flag>) -> String {
@@ -94,7 +94,7 @@ fn columns(indent: &str, rows: &[(String, String)]) -> String {
 
 /// Returns the usage in cobra's default format. etcdctl prints it for a command in a transaction.
 pub(super) fn cobra_usage(spec: &Spec) -> String {
-    let mut flags = spec.own();
+    let mut flags = spec.own_flags();
     sort_by_key(&mut flags, |flag| flag.name);
     let kind = |flag: &Flag| match flag.takes {
         Takes::Bool => "",

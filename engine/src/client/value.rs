@@ -48,9 +48,9 @@ pub fn span(text: &str) -> Result<Time, Wrong> {
 
 /// Parses a client's timeout. A negative one means that the client doesn't wait at all, and so does one below a
 /// microsecond (`1ns`).
-pub fn patience(text: &str) -> Result<Time, Wrong> {
+pub fn client_timeout(text: &str) -> Result<Time, Wrong> {
     if let Some(positive) = text.strip_prefix('-') {
-        return patience(positive).map(|_| Time(0));
+        return client_timeout(positive).map(|_| Time(0));
     }
     match text.strip_suffix("ns").map(str::parse::<u64>) {
         Some(Ok(ns)) => Ok(Time(ns / 1000)),

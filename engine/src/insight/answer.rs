@@ -107,7 +107,7 @@ pub fn answer(world: &World, question: &Question) -> Answer {
         Question::Lease(id) => lease::lives(world, *id),
         Question::Txn { compare, found } => {
             let (compare, found) = (compare.clone(), found.clone());
-            Answer { facts: vec![Fact::HoldsNot { compare, found }], ..Answer::default() }
+            Answer { facts: vec![Fact::CompareFailed { compare, found }], ..Answer::default() }
         }
         Question::Read { client, id, .. } => {
             world.client(*client).map(|client| read::waits(world, client, *id)).unwrap_or_default()

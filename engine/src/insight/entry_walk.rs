@@ -182,7 +182,7 @@ impl EntryWalk<'_> {
             }
             Event::Retry { client: of, request } if (of, request) == (client, number) => {
                 self.trail.step(id, self.trail.before(), StepKind::Retried { client });
-                self.begin(id);
+                self.start_over(id);
             }
             Event::Timeout { client: of, request } if (of, request) == (client, number) => {
                 self.trail.step(id, self.trail.before(), StepKind::GaveUp { client });
@@ -197,12 +197,12 @@ impl EntryWalk<'_> {
         });
         if let Some(member) = sent.filter(|_| self.trail.sent != id) {
             self.trail.step(id, self.trail.before(), StepKind::Connected { client, member });
-            self.begin(id);
+            self.start_over(id);
         }
     }
 
     /// Starts over because the request is sent again. Nothing that happened before counts.
-    fn begin(&mut self, sent: MomentId) {
+    fn start_over(&mut self, sent: MomentId) {
         self.trail.sent = sent;
         (self.member, self.request_id, self.index) = (None, None, None);
         (self.leader, self.saved, self.replying) = (None, None, None);

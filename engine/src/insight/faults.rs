@@ -103,12 +103,12 @@ impl Faults {
         let new: Vec<Broken> =
             broken.into_iter().filter(|what| !self.owed.contains_key(what)).collect();
         if !new.is_empty() {
-            let fault = self.begin(act, new.len() as u32);
+            let fault = self.add_fault(act, new.len() as u32);
             self.owed.extend(new.into_iter().map(|what| (what, fault)));
         }
     }
 
-    fn begin(&mut self, act: &Act, broken: u32) -> usize {
+    fn add_fault(&mut self, act: &Act, broken: u32) -> usize {
         let reach = act.action.reach();
         // breaking both directions at once is one step for the visitor, but two actions
         if let (Some(last), Reach::Two(from, to)) = (self.found.last_mut(), reach)

@@ -79,7 +79,7 @@ fn read_at(world: &World, at: &EtcdServer, of: (Peer, RequestId), answer: &mut A
     }
     let forward = at.forwards().iter().find(|(_, forward)| is_it(&forward.waiter));
     if forward.is_some_and(|(_, forward)| forward.to == 0) {
-        nobody_to_ask(world, at, answer);
+        add_unknown_leader(world, at, answer);
         return;
     }
     if let Some((id, forward)) = forward {
@@ -103,7 +103,7 @@ fn read_at(world: &World, at: &EtcdServer, of: (Peer, RequestId), answer: &mut A
 fn in_the_log(world: &World, at: &EtcdServer, id: u64, answer: &mut Answer) {
     let (member, leader) = (at.id(), at.raft().raft.lead);
     let Some(other) = world.server_of(leader).filter(|server| server.is_leader()) else {
-        nobody_to_ask(world, at, answer);
+        add_unknown_leader(world, at, answer);
         return;
     };
     let log = &other.raft().raft.raft_log;
@@ -153,8 +153,8 @@ fn passed_on(world: &World, member: NodeId, leader: NodeId, id: u64, answer: &mu
 }
 
 /// Adds that a member knows no leader and, if no member leads at all, why.
-fn nobody_to_ask(world: &World, at: &EtcdServer, answer: &mut Answer) {
-    answer.facts.push(Fact::NobodyToAsk { member: world.name(at.id()), term: at.term() });
+fn add_unknown_leader(world: &World, at: &EtcdServer, answer: &mut Answer) {
+    answer.facts.push(Fact::NoLeaderToAsk { member: world.name(at.id()), term: at.term() });
     if !world.machines().filter_map(|m| m.server.as_ref()).any(EtcdServer::is_leader) {
         let why = no_leader(world);
         (answer.tally, answer.halves) = (why.tally, why.halves);
@@ -167,7 +167,7 @@ fn asking(world: &World, at: &EtcdServer, context: u64, answer: &mut Answer) {
     let raft = &at.raft().raft;
     let (member, leader) = (at.id(), raft.lead);
     if leader == 0 {
-        nobody_to_ask(world, at, answer);
+        add_unknown_leader(world, at, answer);
         return;
     }
     let is_it = |message: &Message| message.read_context() == Some(context);

@@ -45,7 +45,7 @@ decisions! {
             text!("{} is still confirming earlier reads, so this one waits for the next round.", member),
         InTheLog { index: Index } =
             text!("It goes through the log as entry {}, and gets its answer when that entry is applied.", index),
-        NobodyToAsk { member: Name, term: Term } =
+        NoLeaderToAsk { member: Name, term: Term } =
             text!("{} doesn't know which leader to ask in term {}.", member, term),
         Asking { member: Name, leader: Name, why: Missing } = text!("{} asks {}: {}.", member, leader, why),
         NoLongerLeads { member: Name, leader: Name } =
@@ -57,7 +57,7 @@ decisions! {
             text!("{} can answer with index {} once a quorum has answered its heartbeat, because there may \
                 already be a newer leader.", leader, index),
         /// What a transaction compared.
-        HoldsNot { compare: String, found: Text } = text!("{} is false: {}.", compare, found),
+        CompareFailed { compare: String, found: Text } = text!("{} is false: {}.", compare, found),
         NothingWritten { since: i64 } =
             text!("Nothing that it watches has changed since revision {}, so it hasn't missed anything.", since),
         BeginsLater { start: i64, revision: i64 } =

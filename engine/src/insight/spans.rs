@@ -198,7 +198,7 @@ impl Spans {
         if let What::Client(Client::RequestBegun { client, request, command: Some(command) }) =
             trace.what
         {
-            return self.goes_on((client, command), request, moment, at);
+            return self.add_request((client, command), request, moment, at);
         }
         // a load has no request of its own, so it ends when its last request does
         let ended = pick!(&trace.what,
@@ -233,7 +233,7 @@ impl Spans {
     }
 
     /// Adds one more request of a command. The first request was recorded with the action.
-    fn goes_on(
+    fn add_request(
         &mut self,
         (client, command): (ClientId, RequestId),
         request: RequestId,

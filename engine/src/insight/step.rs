@@ -144,10 +144,10 @@ steps! {
     CaughtUp { member: MachineId, watchers: u64, revision: i64 } =
         text!("{} reads old revisions for its watchers", member),
         text!("{} have caught up with revision {}", watchers, revision);
-    Told { member: MachineId, client: Peer, watch_id: i64, events: u64, revision: i64 } =
+    Notified { member: MachineId, client: Peer, watch_id: i64, events: u64, revision: i64 } =
         text!("a watcher of {} gets events", client),
         text!("watch {}: {} event(s), revision {}", watch_id, events, revision);
-    Heard { client: ClientId, member: MachineId } =
+    ProgramEvent { client: ClientId, member: MachineId } =
         format!("{member} -> c{client}"), text!("the events arrive");
     /// A lease expired because no client kept it alive.
     Expired { leader: MachineId, lease: LeaseId, since: Time } =

@@ -63,7 +63,7 @@ pub(super) fn store_steps(
                 StepKind::Revoked { member, lease, keys }
             }
             server::Trace::Watch(of::Watch::EventsSent { client, watch_id, events, revision }) => {
-                StepKind::Told { member, client, watch_id, events, revision }
+                StepKind::Notified { member, client, watch_id, events, revision }
             }
             _ => continue,
         };

@@ -135,7 +135,7 @@ impl Walk<'_> {
             }
             Event::Retry { client: of, request } if (of, request) == (client, self.number) => {
                 self.trail.step(id, self.trail.before(), StepKind::Retried { client });
-                self.begin(id);
+                self.start_over(id);
             }
             Event::Timeout { client: of, request } if (of, request) == (client, self.number) => {
                 self.trail.step(id, self.trail.before(), StepKind::GaveUp { client });
@@ -161,7 +161,7 @@ impl Walk<'_> {
     }
 
     /// Starts over because the request is sent again. Nothing that happened before counts.
-    fn begin(&mut self, sent: MomentId) {
+    fn start_over(&mut self, sent: MomentId) {
         self.trail.sent = sent;
         self.now = Round::default();
         (self.asked, self.index, self.replying) = (None, None, None);
@@ -177,7 +177,7 @@ impl Walk<'_> {
                 self.trail.before(),
                 StepKind::Connected { client: self.client, member },
             );
-            self.begin(id);
+            self.start_over(id);
         }
     }
 

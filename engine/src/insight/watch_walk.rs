@@ -31,7 +31,7 @@ pub(super) fn follow(timeline: &Timeline, begun: Begun) -> Path {
                     && moment.cause == begun.id
                     && left.remove(&client) =>
             {
-                trail.step(id, trail.at(begun.id), StepKind::Heard { client, member });
+                trail.step(id, trail.at(begun.id), StepKind::ProgramEvent { client, member });
             }
             Event::Lost {
                 from,
@@ -87,7 +87,8 @@ fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> SmallS
                     None => {
                         let (client, watch_id) = (*client, *watch_id);
                         let (events, revision) = (*events, *revision);
-                        let told = StepKind::Told { member, client, watch_id, events, revision };
+                        let told =
+                            StepKind::Notified { member, client, watch_id, events, revision };
                         trail.step(id, at, told);
                     }
                 }
@@ -101,7 +102,7 @@ fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> SmallS
 /// Returns true if the trail already has the step of this watcher.
 fn knows(trail: &Trail<'_>, whose: Peer, number: i64, at: i64) -> bool {
     trail.steps.iter().any(|step| {
-        matches!(step.what, StepKind::Told { client, watch_id, revision, .. }
+        matches!(step.what, StepKind::Notified { client, watch_id, revision, .. }
             if (client, watch_id, revision) == (whose, number, at))
     })
 }

@@ -9,7 +9,7 @@ use crate::timeline::Timeline;
 /// The most moments that a lesson may record, in all of its clusters together, so that no loop lasts forever. Other work counts
 /// too.
 const MOMENTS_MAX: MomentId = 200_000;
-/// The same limit for a collection, in which each step has a cluster of its own.
+/// The most moments for a collection, in which each step has a cluster of its own.
 const COLLECTION_MAX: MomentId = 1_000_000;
 /// A new cluster counts as this many moments.
 const CLUSTER: MomentId = 500;

@@ -119,11 +119,15 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
             )
         })?;
         let read = step.line(line, &mut list);
-        read.map_err(|(what, remedy)| match lines.get(at + 1).is_some_and(|next| goes_on(next)) {
-            true => {
-                mistake(at + 1, what, text!("if the next line belongs to it, put both on one line"))
+        read.map_err(|(what, remedy)| {
+            match lines.get(at + 1).is_some_and(|next| is_continuation(next)) {
+                true => mistake(
+                    at + 1,
+                    what,
+                    text!("if the next line belongs to it, put both on one line"),
+                ),
+                false => mistake(at + 1, what, remedy),
             }
-            false => mistake(at + 1, what, remedy),
         })?;
     }
     if let Some(seed) = shuffle(&lines[..end])? {
@@ -143,7 +147,7 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
 }
 
 /// Returns true if a line looks like the rest of the line above, broken by a mail or text program.
-fn goes_on(line: &str) -> bool {
+fn is_continuation(line: &str) -> bool {
     let is_field = line.split_once(':').is_some_and(|(name, _)| FIELDS.contains(&name));
     !line.is_empty() && !is_field && !line.starts_with(['#', '-', '+', '*', '•'])
 }

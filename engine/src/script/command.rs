@@ -173,7 +173,7 @@ impl Command {
     }
 
     /// Returns true if the command acts on the world, other than by letting time pass.
-    pub fn is_deed(&self) -> bool {
+    pub fn is_action(&self) -> bool {
         matches!(
             self,
             Command::Call { .. }

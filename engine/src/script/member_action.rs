@@ -157,7 +157,7 @@ impl Args<'_> {
     }
 
     /// `restart n1 --force-new-cluster`
-    pub(super) fn restart_alone(&mut self) -> Result<Command, ParseError> {
+    pub(super) fn restart_as_new_cluster(&mut self) -> Result<Command, ParseError> {
         let words = Words::parse(&self.rest(), RESTART).map_err(|error| self.arg_error(error))?;
         let (at, member) = match words.words.as_slice() {
             [] => return Err(self.missing(MEMBER)),

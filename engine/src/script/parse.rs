@@ -140,7 +140,7 @@ impl Args<'_> {
             "propose-conf-change" => return self.conf_change(),
             "request" => return self.request(),
             "wipe" => return self.wipe(),
-            "restart" | "start" if self.is_forced() => return self.restart_alone(),
+            "restart" | "start" if self.is_forced() => return self.restart_as_new_cluster(),
             "cancel" => self.cancel()?,
             "jobs" => self.jobs()?,
             "expect" => return Ok(Command::Expect(self.clause()?)),

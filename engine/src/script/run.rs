@@ -32,7 +32,7 @@ pub struct Waiting {
     /// The ID of the command's first request, by which the client knows the command.
     pub command: RequestId,
     /// True if the command keeps running after its answer.
-    pub goes_on: bool,
+    pub keeps_running: bool,
     /// The flags that were given but have no effect here.
     ignored: Vec<&'static str>,
 }
@@ -76,7 +76,7 @@ pub fn run(timeline: &mut Timeline, command: &Command) -> Output {
     let until = timeline.now() + most;
     let output = match start(timeline, command) {
         Started::Done(output) => output,
-        Started::Waiting(waiting) if waiting.goes_on => stand(timeline, &waiting),
+        Started::Waiting(waiting) if waiting.keeps_running => stand(timeline, &waiting),
         Started::Waiting(waiting) => loop {
             if let Some(full) = timeline.full() {
                 break Output::failed(full);
@@ -122,11 +122,11 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
     Started::Done(match command {
         Command::Call { client, call } => {
             let action = Action::Call { client: *client, call: call.clone() };
-            return begin(timeline, *client, action, call.ignored.clone());
+            return start_command(timeline, *client, action, call.ignored.clone());
         }
         Command::Load { client, load } => {
             let action = Action::Load { client: *client, load: *load };
-            return begin(timeline, *client, action, Vec::new());
+            return start_command(timeline, *client, action, Vec::new());
         }
         Command::Cluster(scenario) => {
             *timeline = Timeline::new(scenario.clone());
@@ -218,7 +218,7 @@ pub fn is_finished(timeline: &Timeline, waiting: &Waiting) -> bool {
     client.is_some_and(|client| client.printed(waiting.command).is_some())
 }
 
-fn begin(
+fn start_command(
     timeline: &mut Timeline,
     client: ClientId,
     action: Action,
@@ -227,11 +227,11 @@ fn begin(
     match timeline.act(action) {
         Ok(Acted { request, .. }) => {
             let command = request.expect("a command has its number");
-            let goes_on = timeline.world().client(client).is_some_and(|state| {
+            let keeps_running = timeline.world().client(client).is_some_and(|state| {
                 let mut commands = state.commands();
                 commands.any(|(number, running)| number == command && running.program().is_some())
             });
-            let waiting = Waiting { client, command, goes_on, ignored };
+            let waiting = Waiting { client, command, keeps_running, ignored };
             match finish(timeline, &waiting) {
                 Some(output) => Started::Done(output),
                 None => Started::Waiting(waiting),

@@ -157,7 +157,7 @@ fn read(world: &World, client: ClientId) -> Result<Text, Text> {
 fn txn(moments: &[Moment]) -> Text {
     let ways = insight::txn::last(moments).into_iter().map(|way| match way {
         TxnBranch::Else { compare, found } => {
-            let why = Fact::HoldsNot { compare, found };
+            let why = Fact::CompareFailed { compare, found };
             text!("{} So it took the \"else\" branch.", why)
         }
         TxnBranch::Then { compares: 0 } => {

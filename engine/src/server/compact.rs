@@ -77,7 +77,7 @@ impl EtcdServer {
     }
 
     /// Continues a compaction after its pause.
-    pub(super) fn go_on_compacting(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn continue_compaction(&mut self, cx: &mut Cx<'_>) {
         self.compactions.timer = None;
         if self.defrag.is_under_way() {
             self.compactions.timer = Some(cx.set_timer(Timer::CompactRows, BATCH_PAUSE));

@@ -115,7 +115,7 @@ impl Cx<'_> {
     /// Registers a waiter. It times out with the client's deadline, or after `most` if that comes first.
     pub fn wait(&mut self, to: ReplyTo, most: Option<Time>) -> Waiter {
         let left = to.deadline.since(self.now);
-        let timer = self.set_timer(Timer::Patience, most.map_or(left, |most| left.min(most)));
+        let timer = self.set_timer(Timer::Deadline, most.map_or(left, |most| left.min(most)));
         Waiter { reply_to: to, since: self.now, timer }
     }
 }

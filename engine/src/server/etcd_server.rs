@@ -188,7 +188,7 @@ impl EtcdServer {
     fn timer(&mut self, cx: &mut Cx<'_>, timer: TimerToken) -> Result<(), Fatal> {
         let store = &self.applied.store;
         match timer.what {
-            Timer::Patience => self.give_up(cx, GiveUp::TimedOut(timer)),
+            Timer::Deadline => self.give_up(cx, GiveUp::TimedOut(timer)),
             Timer::RetryReadIndex => self.reads.retry(cx, &mut self.node)?,
             Timer::EndReadIndex => self.reads.fail_round(cx, &mut self.node, RpcError::Timeout)?,
             Timer::RetryForward(request_id) => self.forwards.retry(cx, request_id),
@@ -196,7 +196,7 @@ impl EtcdServer {
             Timer::MonitorVersions => self.decide_version(cx)?,
             Timer::ExpireLeases => self.expire_leases(cx)?,
             Timer::AutoCompact => self.auto_compact(cx)?,
-            Timer::CompactRows => self.go_on_compacting(cx),
+            Timer::CompactRows => self.continue_compaction(cx),
             Timer::CommitBatch => self.commit_batch(cx),
             Timer::SyncWatchers => self.watches.sync(cx, store),
             Timer::MoveVictims => self.watches.move_victims(cx, store),

@@ -96,7 +96,7 @@ fn with_members(mut backend: Backend, members: &[Member], index: u64) -> Bytes {
     let rows = members.iter().map(|member| (id(member), Bytes::from(&*member.change_json())));
     schema::set_rows(&mut backend, Bucket::Members, &rows.collect());
     schema::set_rows(&mut backend, Bucket::MembersRemoved, &BTreeMap::new());
-    schema::begin_anew_at(&mut backend, index, TERM);
+    schema::reset_consistent_index(&mut backend, index, TERM);
     backend.commit();
     backend.file().map_or_else(Vec::new, |file| file.image()).into()
 }

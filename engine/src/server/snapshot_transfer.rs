@@ -158,8 +158,8 @@ impl EtcdServer {
             sent.arrived.is_none_or(|at| cx.now.since(at) < RELEASE_DELAY_AFTER_SNAPSHOT)
         });
         let silent = |(to, sent): (&NodeId, &Sent)| {
-            let patience = SNAPSHOT_PATIENCE + snapshot_time(sent.bytes);
-            let late = sent.arrived.is_none() && cx.now.since(sent.since) >= patience;
+            let timeout = SNAPSHOT_TIMEOUT + snapshot_time(sent.bytes);
+            let late = sent.arrived.is_none() && cx.now.since(sent.since) >= timeout;
             late.then_some(*to)
         };
         let late: Vec<NodeId> = transfers.sent.iter().filter_map(silent).collect();
@@ -263,6 +263,6 @@ pub fn snapshot_time(bytes: u64) -> Time {
 /// etcd `maxInFlightMsgSnap`.
 const REQUESTED_MAX: usize = 16;
 /// How long the sender waits for an answer: the read and write timeout of etcd's peer connections (`rafthttp.ConnReadTimeout`).
-const SNAPSHOT_PATIENCE: Time = Time::from_ms(5000);
+const SNAPSHOT_TIMEOUT: Time = Time::from_ms(5000);
 /// etcd `releaseDelayAfterSnapshot`.
 const RELEASE_DELAY_AFTER_SNAPSHOT: Time = Time::from_ms(30_000);

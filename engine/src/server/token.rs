@@ -15,7 +15,7 @@ pub struct TimerToken {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Timer {
     /// End the wait of a request.
-    Patience,
+    Deadline,
     /// Ask the leader for its commit index again.
     RetryReadIndex,
     /// Fail the reads that are waiting for the commit index.

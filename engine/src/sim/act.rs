@@ -43,7 +43,7 @@ impl World {
                 self.update_connections();
             }
         }
-        self.machine_ids().for_each(|id| self.go_on_at(Peer::Member(id)));
+        self.machine_ids().for_each(|id| self.process_held_messages(Peer::Member(id)));
         self.acts += 1;
         let (cause, action) = (self.moment, self.acts - 1);
         Ok(self.end_moment(cause, Event::Act { action, request }))
@@ -72,12 +72,12 @@ impl World {
                 self.end_process(member, Some(Torn { sectors, seed }));
             }
             Action::Pause { member } => self.pause(member),
-            Action::Resume { member } => self.go_on_running(member),
+            Action::Resume { member } => self.resume_member(member),
             Action::PauseClient { client } => self.pause_client(client),
-            Action::ResumeClient { client } => self.go_on_asking(client),
+            Action::ResumeClient { client } => self.resume_client(client),
             Action::Wipe { member, state } => self.wipe(member, state),
             Action::Restart { member } => self.boot(member),
-            Action::RestartAlone { member } => self.boot_alone(member),
+            Action::RestartAlone { member } => self.boot_as_new_cluster(member),
             Action::Start { member } => self.add_machine(member),
             Action::ProposeConfChange { member, changes, transition } => {
                 let change = self.conf_change(&changes, transition);
@@ -192,8 +192,12 @@ impl World {
             }
             Action::Load { load, .. } => check_load(load),
             Action::Type { client, command, .. } => {
-                let goes_on = self.client(*client).is_some_and(|c| c.is_running(*command));
-                if goes_on { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
+                let keeps_running = self.client(*client).is_some_and(|c| c.is_running(*command));
+                if keeps_running {
+                    Ok(())
+                } else {
+                    Err(ActionError::NothingToCancel { client: *client })
+                }
             }
             Action::Cancel { client, command } => {
                 let waits = self.client(*client).is_some_and(|client| match command {
@@ -221,7 +225,7 @@ impl World {
                     self.check_down(*member)?.has_to_join() && self.known_at(*member).is_none();
                 if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
             }
-            Action::RestartAlone { member } => self.check_alone(*member),
+            Action::RestartAlone { member } => self.check_force_new_cluster(*member),
             Action::Start { member } => self.check_start(*member),
             Action::ProposeConfChange { member, changes, transition } => {
                 let machine = self.check_up(*member)?;

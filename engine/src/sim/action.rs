@@ -26,7 +26,7 @@ pub enum Action {
     Type { client: ClientId, command: RequestId, line: String },
     /// The process dies. The disk keeps what was synced.
     Crash { member: MachineId },
-    /// The same, but `sectors` of the written and unsynced sectors had already reached the disk.
+    /// The process dies, and `sectors` of the written and unsynced sectors had already reached the disk.
     Tear { member: MachineId, sectors: u64 },
     /// The disk of a machine whose process is down is replaced with an empty one. Depending on `state`, the next start joins the
     /// cluster as the member that's known at the machine's address, or begins a new cluster.
@@ -53,7 +53,7 @@ pub enum Action {
     SlowClient { client: ClientId, by: Time },
     /// The process starts again from its disk.
     Restart { member: MachineId },
-    /// The same with `--force-new-cluster`. The member treats everything that it knows to be committed as complete, and is the
+    /// The process starts with `--force-new-cluster`. The member keeps everything that it knows to be committed, and is the
     /// only member from then on.
     RestartAlone { member: MachineId },
     /// Nothing passes from `from` to `to` any more.

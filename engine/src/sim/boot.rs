@@ -20,13 +20,13 @@ use crate::server::{ClusterState, EtcdServer, Fatal, Member, cluster_id};
 
 impl World {
     /// Starts a member's process from its disk with `--force-new-cluster`, so that it continues alone.
-    pub(super) fn boot_alone(&mut self, id: MachineId) {
+    pub(super) fn boot_as_new_cluster(&mut self, id: MachineId) {
         let machine = self.machine_mut(id);
-        (machine.config.force_new_cluster, machine.begins_anew) = (true, true);
+        (machine.config.force_new_cluster, machine.begins_new_history) = (true, true);
         self.boot(id);
         let machine = self.machine_mut(id);
         // a start that has failed hasn't begun a new history
-        (machine.config.force_new_cluster, machine.begins_anew) = (false, false);
+        (machine.config.force_new_cluster, machine.begins_new_history) = (false, false);
     }
 
     /// Starts a member's process, for the first time or from its disk.
@@ -73,8 +73,8 @@ impl World {
         machine.hosts(server.id(), moment);
         machine.config.cluster_id = server.cluster_id();
         machine.server = Some(server);
-        if std::mem::take(&mut machine.begins_anew) && !others_run {
-            self.begin_anew(id);
+        if std::mem::take(&mut machine.begins_new_history) && !others_run {
+            self.begin_new_history(id);
         }
         let machine = self.machine_mut(id);
         let first = match now {

@@ -259,7 +259,8 @@ impl World {
             let Some(waiting) = state.requests.get_mut(&request) else { continue };
             waiting.member = member;
             // the client may have added to its stream while it was waiting for an endpoint
-            let again = waiting.stream.begin_anew().unwrap_or_else(|| waiting.request.clone());
+            let again =
+                waiting.stream.reset_for_reopening().unwrap_or_else(|| waiting.request.clone());
             self.client_send(client, request, again);
         }
     }

@@ -303,7 +303,7 @@ impl Client {
         waiting.member = member.unwrap_or(NOWHERE);
         waiting.attempts += 1;
         waiting.is_resting = false;
-        if let Some(again) = waiting.stream.begin_anew() {
+        if let Some(again) = waiting.stream.reset_for_reopening() {
             waiting.request = again;
         }
         Some(waiting)

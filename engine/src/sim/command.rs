@@ -46,15 +46,15 @@ impl World {
             return self.on_file(client, call, task);
         }
         let all: Vec<_> = self.serving().collect();
-        let mut session = Session::new(call, &all).after(settings::said_before(call, self.now));
-        let asks = session.begin();
+        let mut session = Session::new(call, &all).after(settings::notes_before(call, self.now));
+        let asks = session.start();
         let since = self.now;
         let state = self.client_or_new(client);
         let command = state.next_request();
         if asks.is_empty() {
             state.take_number();
         }
-        state.begin(command, Work::Etcdctl(Box::new(session)), since);
+        state.start_command(command, Work::Etcdctl(Box::new(session)), since);
         self.send_next(client, command, asks);
         command
     }
@@ -231,7 +231,7 @@ impl Running {
 }
 
 impl Client {
-    pub(super) fn begin(&mut self, command: RequestId, work: Work, since: Time) {
+    pub(super) fn start_command(&mut self, command: RequestId, work: Work, since: Time) {
         self.commands.insert(command, Running { work, since, channels: SmallMap::new() });
     }
 

@@ -245,7 +245,7 @@ impl Disk {
         self.file(path).map_or(0, |file| file.content().len())
     }
 
-    /// The same, without the preallocated space at the end that was never written.
+    /// Returns a file's length without the preallocated space at the end that was never written.
     pub fn written(&self, path: &str) -> u64 {
         self.file(path).map_or(0, |file| file.content().written())
     }

@@ -51,14 +51,14 @@ impl World {
     }
 
     /// Checks that a member is down and has a log, so that it can continue alone.
-    pub(super) fn check_alone(&self, member: MachineId) -> Result<(), ActionError> {
+    pub(super) fn check_force_new_cluster(&self, member: MachineId) -> Result<(), ActionError> {
         let has_log = self.check_down(member)?.has_log();
         if has_log { Ok(()) } else { Err(ActionError::NoLog { member }) }
     }
 
     /// Begins a new history with this member. Earlier connections have ended with their processes, and packets that are still on
     /// their way between members are discarded.
-    pub(super) fn begin_anew(&mut self, member: MachineId) {
+    pub(super) fn begin_new_history(&mut self, member: MachineId) {
         self.cluster_id = self.machine_mut(member).cluster_id();
         self.begun = self.moment;
         let between = |packet: &Packet| {
@@ -120,6 +120,6 @@ impl Machine {
         ops.iter().for_each(|op| self.disk.apply(op));
         let paths: Vec<String> = self.disk.paths("").map(str::to_string).collect();
         paths.into_iter().for_each(|path| self.disk.apply(&DiskOp::Sync { path }));
-        self.begins_anew = true;
+        self.begins_new_history = true;
     }
 }

@@ -41,7 +41,7 @@ impl World {
         let why = self.why_lost(&packet);
         if let Some(why) = why {
             self.lost(packet, why);
-            self.go_on_at(to);
+            self.process_held_messages(to);
             return Some(Event::Lost { packet: id, from, to, kind, why });
         }
         match (packet.body, to) {
@@ -107,7 +107,7 @@ impl World {
     }
 
     /// Lets a member process the messages it already has, if the packet that should have followed them didn't arrive.
-    pub(super) fn go_on_at(&mut self, peer: Peer) {
+    pub(super) fn process_held_messages(&mut self, peer: Peer) {
         let Peer::Member(member) = peer else { return };
         let machine = self.machine(member).filter(|machine| !machine.is_paused());
         let server = machine.and_then(|machine| machine.server.as_ref());
@@ -165,10 +165,10 @@ impl World {
                 self.report_snapshot(member, message.to, true);
             }
             (Peer::Member(member), Peer::Member(_), Body::Raft(message)) => {
-                self.nobody_there(member, message.to);
+                self.report_no_process(member, message.to);
             }
             (Peer::Member(member), Peer::Member(peer), _) => {
-                self.nobody_there(member, self.member_at(peer));
+                self.report_no_process(member, self.member_at(peer));
             }
             (client @ Peer::Client(_), member, Body::Request { id, .. })
                 if self.is_by_itself(client, id) =>
@@ -192,7 +192,7 @@ impl World {
     }
 
     /// Reports to the sender that no process listens at the peer's address.
-    fn nobody_there(&mut self, member: MachineId, peer: NodeId) {
+    fn report_no_process(&mut self, member: MachineId, peer: NodeId) {
         let incarnation = self.machine_mut(member).incarnation;
         let at = self.now + self.network.latency.0;
         self.queue.push(at, self.moment, Due::Unreachable { member, incarnation, peer });
@@ -296,7 +296,7 @@ impl World {
                         self.send(Peer::Member(member), Peer::Member(to), Body::Raft(message));
                     } else {
                         // The member was added, but its machine doesn't exist yet, so the connection is refused.
-                        self.nobody_there(member, message.to);
+                        self.report_no_process(member, message.to);
                     }
                 }
                 Effect::SendSnapshot { message, db } => {

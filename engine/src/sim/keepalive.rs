@@ -18,11 +18,11 @@ impl World {
     /// Schedules a ping for the connection that a request is sent over, in case it stays silent.
     pub(super) fn expect_word(&mut self, client: ClientId, request: RequestId, member: MachineId) {
         let Some((id, deadline)) = self.sent_over(client, request) else { return };
-        let goes_on = self.client(client).is_some_and(|state| state.is_load(id.1));
+        let keeps_running = self.client(client).is_some_and(|state| state.is_load(id.1));
         let Some(connection) = self.connection(id, member) else {
             return;
         };
-        if !connection.is_watched && (goes_on || deadline > connection.heard + KEEPALIVE) {
+        if !connection.is_watched && (keeps_running || deadline > connection.heard + KEEPALIVE) {
             connection.is_watched = true;
             let at = (connection.heard + PING_AFTER).max(self.now);
             self.queue.push(at, self.moment, Due::Ping { id, member });

@@ -197,7 +197,7 @@ impl World {
         let number = self.client_or_new(client).take_number();
         let rng = Rng::stream(seed, "load", client << 32 | number);
         let generator = Generator::new(load, rng, now, endpoints.clone());
-        self.client_or_new(client).begin(number, Work::Load(Box::new(generator)), now);
+        self.client_or_new(client).start_command(number, Work::Load(Box::new(generator)), now);
         for at in 0..load.clients as usize {
             self.open((client, number, Via::One(at)), &endpoints);
         }

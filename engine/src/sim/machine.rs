@@ -31,7 +31,7 @@ pub struct Machine {
     pub forgot: Option<MomentId>,
     /// The disk's content isn't part of the cluster's history. It comes from a saved snapshot or from elsewhere, or its member
     /// continues alone.
-    pub(super) begins_anew: bool,
+    pub(super) begins_new_history: bool,
     /// The members that have been here, each with its first moment. The last one is the current member.
     pub(super) members: Vec<(MomentId, NodeId)>,
     /// The moment at which a process was last started here.
@@ -86,7 +86,7 @@ impl Machine {
             server: None,
             died: None,
             forgot: None,
-            begins_anew: false,
+            begins_new_history: false,
             // Machines aren't started at the same instant, so their clocks tick at different moments.
             next_tick: Time(1 + rng.below(heartbeat.us())),
             members: if join { Vec::new() } else { vec![(0, member)] },
@@ -183,7 +183,7 @@ impl Machine {
 
     /// Replaces the disk with an empty one, and sets the configuration for the next start.
     pub(super) fn wipe(&mut self, state: ClusterState, initial_cluster: Vec<Member>) {
-        (self.disk, self.full, self.begins_anew) = (Disk::default(), false, false);
+        (self.disk, self.full, self.begins_new_history) = (Disk::default(), false, false);
         (self.config.state, self.config.members) = (state, initial_cluster);
     }
 

@@ -25,7 +25,7 @@ impl World {
     }
 
     /// Resumes a member's process. Its packets continue as on a released link, and everything else that it missed happens now.
-    pub(super) fn go_on_running(&mut self, member: MachineId) {
+    pub(super) fn resume_member(&mut self, member: MachineId) {
         let now = self.now;
         let owed = self.machine_mut(member).owed.take().unwrap_or_default();
         self.tell_of(member, trace::Machine::Resumed { owed: owed.len() as u64 });
@@ -48,7 +48,7 @@ impl World {
     }
 
     /// Resumes a client's programs. What they missed happens now.
-    pub(super) fn go_on_asking(&mut self, client: ClientId) {
+    pub(super) fn resume_client(&mut self, client: ClientId) {
         let owed = self.client_mut(client).and_then(|state| state.owed.take()).unwrap_or_default();
         for due in owed {
             self.queue.push(self.now, self.moment, due);

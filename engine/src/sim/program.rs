@@ -13,7 +13,7 @@ use super::world::World;
 use crate::base::small::SmallMap;
 use crate::base::{MachineId, NOWHERE};
 use crate::client::program::Tag;
-use crate::client::{Call, ClientEffect, Heard, Printed, Program, Via, settings};
+use crate::client::{Call, ClientEffect, Printed, Program, ProgramEvent, Via, settings};
 use crate::server::Response;
 
 /// A running program.
@@ -38,15 +38,15 @@ impl World {
         };
         let task = call.task.as_ref().expect("it is a command that goes on");
         let mut program =
-            Program::new(task, call.show).after(settings::said_before(call, self.now));
-        let effects = program.begin(self.now);
+            Program::new(task, call.show).after(settings::notes_before(call, self.now));
+        let effects = program.start(self.now);
         let (requests, wakes) = (SmallMap::new(), SmallMap::new());
         let going =
             Going { program, call: call.clone(), requests, wakes, endpoints: endpoints.clone() };
         let now = self.now;
         let state = self.client_or_new(client);
         let command = state.take_number();
-        state.begin(command, Work::Program(Box::new(going)), now);
+        state.start_command(command, Work::Program(Box::new(going)), now);
         self.open((client, command, Via::All), &endpoints);
         self.do_effects(client, command, effects);
         command
@@ -58,10 +58,10 @@ impl World {
     }
 
     /// Passes an event to a program, and carries out what the program wants done.
-    fn tell_program(&mut self, client: ClientId, command: RequestId, heard: Heard<'_>) {
+    fn notify_program(&mut self, client: ClientId, command: RequestId, event: ProgramEvent<'_>) {
         let (rules, now) = (self.rules, self.now);
         let Some(going) = self.going(client, command) else { return };
-        let effects = going.program.hear(heard, rules, now);
+        let effects = going.program.handle(event, rules, now);
         self.do_effects(client, command, effects);
     }
 
@@ -142,7 +142,7 @@ impl World {
         let tag = going.requests.iter().find(|(_, id)| **id == request).map(|(tag, _)| *tag);
         let Some(tag) = tag else { return };
         going.requests.remove(&tag);
-        self.tell_program(client, command, Heard::Answer(tag, answer));
+        self.notify_program(client, command, ProgramEvent::Answer(tag, answer));
     }
 
     /// Passes new messages of a stream to its program.
@@ -158,20 +158,20 @@ impl World {
             let Some(going) = self.going(client, command) else { return };
             let tag = going.requests.iter().find(|(_, id)| **id == request).map(|(tag, _)| *tag);
             let Some(tag) = tag else { return };
-            self.tell_program(client, command, Heard::Said(tag, response));
+            self.notify_program(client, command, ProgramEvent::Streamed(tag, response));
         }
     }
 
     /// Wakes a program whose pause is over. Returns `None` if the program has ended.
     pub(super) fn wake(&mut self, client: ClientId, command: RequestId, tag: Tag) -> Option<Event> {
         self.going(client, command)?.wakes.remove(&tag);
-        self.tell_program(client, command, Heard::Woken(tag));
+        self.notify_program(client, command, ProgramEvent::Woken(tag));
         Some(Event::Wake { client, command })
     }
 
     /// Types a line into a program.
     pub(super) fn type_line(&mut self, client: ClientId, command: RequestId, line: &str) {
-        self.tell_program(client, command, Heard::Typed(line.into()));
+        self.notify_program(client, command, ProgramEvent::Typed(line.into()));
     }
 
     /// Handles Ctrl+C. A program that holds something, such as a lock, releases it first. Returns false if the command isn't a
@@ -182,7 +182,7 @@ impl World {
             let printed = Printed { code: EXIT_KILLED, ..going.program.printed().clone() };
             self.bury(client, command, printed);
         } else {
-            self.tell_program(client, command, Heard::Interrupted);
+            self.notify_program(client, command, ProgramEvent::Interrupted);
         }
         true
     }

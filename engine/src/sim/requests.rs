@@ -170,7 +170,7 @@ impl World {
     ) {
         let Some(state) = self.client_mut(client) else { return };
         let of = state.requests.get(&request).filter(|waiting| waiting.command.is_some()).cloned();
-        let mut goes_on = None;
+        let mut keeps_running = None;
         let error;
         let what = match decide(state) {
             Next::Retry { after, failed } => {
@@ -182,7 +182,7 @@ impl World {
                 trace::Client::RetryPlanned { client, request, after }
             }
             Next::Done { timeout, command, since } => {
-                goes_on = command.map(|command| (command, since));
+                keeps_running = command.map(|command| (command, since));
                 error = state.outcome(request).and_then(|outcome| outcome.clone().err());
                 self.queue.cancel(timeout);
                 trace::Client::RequestEnded { client, request, error: error.clone() }
@@ -194,7 +194,7 @@ impl World {
         if let (Some(waiting), Some(error)) = (of.filter(|waiting| !waiting.is_resting), &error) {
             self.log_attempt(client, &waiting, error);
         }
-        if let Some((command, since)) = goes_on {
+        if let Some((command, since)) = keeps_running {
             self.answer_command(client, request, command, since);
         }
     }

@@ -139,7 +139,7 @@ impl Timeline {
         &self.moments[id as usize]
     }
 
-    /// The same, if it is due at or before `until`.
+    /// Goes to the next moment if it's due at or before `until`.
     pub fn step_until(&mut self, until: Time) -> Option<&Moment> {
         let id = self.next_by(until).then(|| self.next_moment())?;
         self.moments.get(id as usize)

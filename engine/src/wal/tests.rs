@@ -292,7 +292,7 @@ fn what_was_replaced_below_a_snapshot_does_not_come_back() {
     assert_eq!(read.entries, [&old[..2], &new[..]].concat());
 }
 
-/// The same, but a leader's snapshot replaced the entries, and the power failed before anything else arrived.
+/// A leader's snapshot replaced the entries, and the power failed before anything else arrived.
 #[test]
 fn what_a_snapshot_replaced_does_not_come_back() {
     let (mut disk, mut ops) = (Disk::default(), Vec::new());

@@ -115,11 +115,11 @@ fn data_directory(cases: &mut Cases, member: &str, all: &Files, want: &Value, af
     }
     let opened = from_newest(&files);
     cases.same(&format!("{member}: the log from the newest snapshot"), Ok(()), opened);
-    goes_on(cases, member, &files, after);
+    keeps_running(cases, member, &files, after);
 }
 
 /// Starts a member from these files in a new world. It must have the same content as the real etcd after its restart.
-fn goes_on(cases: &mut Cases, member: &str, files: &Files, after: &Value) {
+fn keeps_running(cases: &mut Cases, member: &str, files: &Files, after: &Value) {
     let found = FoundDisk { files, alone: true };
     let mut timeline = Timeline::from_disk(Scenario::new(1, 1), &found);
     timeline.advance(Time::from_ms(10_000));

@@ -60,7 +60,7 @@ pub struct Player<'a, S> {
 }
 
 /// The first words of actions. Any other line is for etcdctl.
-const DEEDS: [&str; 7] = ["kill", "start", "pause", "resume", "wipe", "fsync", "run"];
+const ACTIONS: [&str; 7] = ["kill", "start", "pause", "resume", "wipe", "fsync", "run"];
 
 impl<S: Side> Player<'_, S> {
     /// Plays the lines of a drill and returns the result of each. Before the first line, n1 is the leader.
@@ -97,7 +97,7 @@ impl<S: Side> Player<'_, S> {
         match line.split(' ').next().unwrap_or_default() {
             "wait" => Told::default(),
             "roles" => Told { stdout: self.roles(), ..Told::default() },
-            word if DEEDS.contains(&word) => {
+            word if ACTIONS.contains(&word) => {
                 self.side.action(line);
                 Told { took: self.side.now() - began, ..Told::default() }
             }

@@ -3,7 +3,7 @@
 
 use super::{
     cluster::{self, Export},
-    disks::{await_peer_ports, goes_on, same_store},
+    disks::{await_peer_ports, keeps_running, same_store},
     etcd::{self, Etcd, Folder},
     gateway, number,
 };
@@ -41,7 +41,7 @@ fn serve(name: &str, members: &[Export]) {
         same_store(etcd.port, export);
         assert_eq!(listed(etcd.port), wanted(members), "{}", export.id);
     }
-    let revision = goes_on(etcds[0].port, members[0].store.revision());
+    let revision = keeps_running(etcds[0].port, members[0].store.revision());
     for etcd in &etcds {
         assert_eq!(gateway::everything(etcd.port, 0).header.revision, revision);
     }

@@ -32,7 +32,7 @@ fn a_real_etcd_goes_on_with_the_disk_of_one_member() {
         let mut etcd = Etcd::start(folder.path(), &export.id.to_string(), &flags);
         etcd.wait_until("first answer", gateway::serves);
         let keys = same_store(etcd.port, export);
-        goes_on(etcd.port, export.store.revision());
+        keeps_running(etcd.port, export.store.revision());
         etcd.stop();
         let log = wal_file::read(&folder.path().join("data"));
         let entries = continued(&log, export, export);
@@ -69,7 +69,7 @@ fn real_etcds_go_on_with_the_disks_of_all_members_as_one_cluster() {
         assert_eq!(gateway::leader(etcd.port), Some(leader));
         same_store(etcd.port, newest);
     }
-    let revision = goes_on(etcds[exports.cut_off.place()].port, newest.store.revision());
+    let revision = keeps_running(etcds[exports.cut_off.place()].port, newest.store.revision());
     for etcd in &etcds {
         assert_eq!(gateway::everything(etcd.port, 0).header.revision, revision);
     }
@@ -113,7 +113,7 @@ pub fn same_store(port: u16, export: &Export) -> usize {
 }
 
 /// Puts a key and reads it back. Returns the revision of the put.
-pub fn goes_on(port: u16, revision: i64) -> i64 {
+pub fn keeps_running(port: u16, revision: i64) -> i64 {
     let (key, value) = (ETCDS_OWN.0.into(), ETCDS_OWN.1.into());
     let put = Request::Put(PutRequest { key, value, ..PutRequest::default() });
     let answer = gateway::ask(port, &put);

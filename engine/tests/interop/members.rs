@@ -90,7 +90,7 @@ fn ours(line: &str, answers: &[Answer]) -> Run {
         }
     };
     let mut session = Session::new(&call, &[MachineId(1)]);
-    let mut asked = session.begin();
+    let mut asked = session.start();
     for answer in answers {
         let ask = asked.pop().unwrap_or_else(|| panic!("{line}: {answer:?} was not asked for"));
         asked = session.answer(ask.via, answer.as_ref().map_err(Clone::clone), Time(0));

@@ -1,7 +1,7 @@
 //! An etcd 3.4 starts from the disk of a member of ours that was converted for it, and has the same keys with the same hash.
 
 use super::{
-    disks::{await_peer_ports, goes_on},
+    disks::{await_peer_ports, keeps_running},
     etcd::{self, Etcd, Folder},
     gateway, number,
 };
@@ -53,7 +53,7 @@ fn an_etcd_3_4_goes_on_with_a_disk_that_was_brought_down_for_it() {
         }
         let told = etcd::etcdctl(etcd.port, &["endpoint", "hashkv"]);
         assert_eq!(sum(&told), hash, "{name}");
-        goes_on(etcd.port, keys["header"]["revision"].as_i64().expect("a number"));
+        keeps_running(etcd.port, keys["header"]["revision"].as_i64().expect("a number"));
         println!(
             "interop: a 3.4 goes on from our {name}, {} segments, hash {hash}",
             log.segments.len()

@@ -3,7 +3,7 @@
 
 use super::{
     cluster::{self, Export},
-    disks::{await_peer_ports, goes_on, same_store},
+    disks::{await_peer_ports, keeps_running, same_store},
     etcd::{self, Etcd, Folder},
     gateway, number,
 };
@@ -29,7 +29,7 @@ fn a_real_etcd_goes_on_from_the_snapshot_of_one_member() {
         let mut etcd = Etcd::start(folder.path(), &export.id.to_string(), &flags);
         etcd.wait_until("first answer", gateway::serves);
         let keys = same_store(etcd.port, &export);
-        let revision = goes_on(etcd.port, export.store.revision());
+        let revision = keeps_running(etcd.port, export.store.revision());
         // etcd commits its database every 100 ms.
         thread::sleep(Duration::from_millis(500));
         etcd.stop();
@@ -61,7 +61,7 @@ fn real_etcds_go_on_from_the_snapshots_of_all_members() {
     for etcd in &etcds {
         same_store(etcd.port, &members[0]);
     }
-    let revision = goes_on(etcds[0].port, members[0].store.revision());
+    let revision = keeps_running(etcds[0].port, members[0].store.revision());
     for etcd in &etcds {
         assert_eq!(gateway::everything(etcd.port, 0).header.revision, revision);
     }

@@ -69,9 +69,9 @@ fn type_all(lines: &str) {
     let mut begun: Option<[Standing; 2]> = None;
     let (mut all, mut differences, mut streams) = (0, Vec::new(), Vec::new());
     for line in lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        if let Some(goes_on) = line.strip_prefix("%begin ") {
+        if let Some(keeps_running) = line.strip_prefix("%begin ") {
             let client = timeline.world().clients().map(|client| client.id + 1).max().unwrap_or(2);
-            streams.push(Stream::begin(goes_on, client, &cluster, (&known, &mut timeline)));
+            streams.push(Stream::begin(keeps_running, client, &cluster, (&known, &mut timeline)));
             continue;
         }
         if line == "%end" {

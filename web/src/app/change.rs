@@ -53,7 +53,7 @@ impl App {
                 }
             }
             Msg::Type(terminal, line) => lab.type_line(terminal, &line),
-            Msg::Clear(terminal) => lab.said.clear(terminal),
+            Msg::Clear(terminal) => lab.scrollback.clear(terminal),
             Msg::OpenTerminal => lab.open_terminal(),
             Msg::CloseTerminal(terminal) => lab.close_terminal(terminal),
             Msg::Cancel(block) => lab.cancel(block),

@@ -208,7 +208,7 @@ impl Component for App {
 impl App {
     /// Advances virtual time to now, and sets the timer for the next event.
     fn wake(&mut self) {
-        if self.go_on_opening() {
+        if self.continue_opening() {
             return;
         }
         let start = dom::clock_ms();
@@ -304,7 +304,7 @@ impl App {
             full: timeline.is_full(),
             drops: lab.drops(),
             headline: headline(&self.frame, &lab.marks(), excused),
-            fresh: !lab.has_deeds(),
+            fresh: !lab.has_actions(),
         }
     }
 }

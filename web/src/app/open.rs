@@ -55,7 +55,7 @@ impl App {
     }
 
     /// Replays the next part of a link or file. Returns true while there is more to do.
-    pub(super) fn go_on_opening(&mut self) -> bool {
+    pub(super) fn continue_opening(&mut self) -> bool {
         let Some((source, mut opening)) = self.opening.take() else { return false };
         match opening.replay(OPEN_AT_ONCE) {
             Err(error) => self.refuse(source, &error),

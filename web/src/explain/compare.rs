@@ -171,7 +171,7 @@ pub enum Operand {
 
 /// Creates a value that mattered by itself.
 pub(super) fn one(name: Operand, value: impl Display) -> Compared {
-    alone(name, Value::Plain(value.to_string()))
+    single(name, Value::Plain(value.to_string()))
 }
 
 /// Creates two values that were compared.
@@ -188,27 +188,27 @@ pub(super) fn two(
 
 /// Creates a member; `NONE` stands for no member.
 pub(super) fn who(name: Operand, id: NodeId) -> Compared {
-    alone(name, Value::Member(id))
+    single(name, Value::Member(id))
 }
 
 /// Creates the machine that a member is on.
 pub(super) fn at(name: Operand, machine: MachineId) -> Compared {
-    alone(name, Value::Machine(machine))
+    single(name, Value::Machine(machine))
 }
 
 /// Creates a message with the member at its other end.
 pub(super) fn message(kind: &MessageType, peer: NodeId) -> Compared {
-    alone(Operand::Message, Value::Message(kind.to_string(), peer))
+    single(Operand::Message, Value::Message(kind.to_string(), peer))
 }
 
 /// Creates a text for each of several members.
 pub(super) fn each(name: Operand, all: Vec<(NodeId, String)>) -> Compared {
-    alone(name, Value::Each(all))
+    single(name, Value::Each(all))
 }
 
 /// Creates a list of members.
 pub(super) fn several(name: Operand, ids: &[NodeId]) -> Compared {
-    alone(name, Value::Members(ids.to_vec()))
+    single(name, Value::Members(ids.to_vec()))
 }
 
 /// Returns a member with the Progress that its leader keeps for it.
@@ -218,14 +218,14 @@ pub(super) fn progress(to: NodeId, progress: &ProgressBrief) -> Vec<Compared> {
 
 /// Creates a value from bytes, unchanged.
 pub(super) fn raw(name: Operand, bytes: &Bytes) -> Compared {
-    alone(name, Value::Raw(bytes.clone()))
+    single(name, Value::Raw(bytes.clone()))
 }
 
 pub(super) fn yes_no(name: Operand, yes: bool) -> Compared {
-    alone(name, Value::YesNo(yes))
+    single(name, Value::YesNo(yes))
 }
 
-fn alone(name: Operand, value: Value) -> Compared {
+fn single(name: Operand, value: Value) -> Compared {
     Compared { name, value, with: None }
 }
 

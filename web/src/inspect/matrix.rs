@@ -337,7 +337,7 @@ fn entry(words: Words, picked: &Picked) -> Html {
             EntryAtMember::Other(_) => ("no", icon::cross()),
             EntryAtMember::Missing | EntryAtMember::Unknown => ("open", "…".into()),
         };
-        html! { <li {class}>{ sign }{ format!(" {id} ") }<small>{ told_place(words, *place) }</small></li> }
+        html! { <li {class}>{ sign }{ format!(" {id} ") }<small>{ describe_entry(words, *place) }</small></li> }
     });
     html! {
         <div class={format!("picked {}", term_class(*term))}>
@@ -349,7 +349,7 @@ fn entry(words: Words, picked: &Picked) -> Html {
 }
 
 /// Describes what a member has at this index.
-fn told_place(words: Words, place: EntryAtMember) -> String {
+fn describe_entry(words: Words, place: EntryAtMember) -> String {
     let text = &words.logs;
     match place {
         EntryAtMember::Same(reached) => words.raft.reached(reached).to_string(),

@@ -334,7 +334,7 @@ mod tests {
             ("run 1s", Tab::Wal, "a crash now wouldn’t lose an entry"),
             ("put a 1", Tab::Storage, "1 key at revision 2"),
             ("put a 1", Tab::Path, "put a 1"),
-            ("put a 1", Tab::Clients, "nobody is waiting"),
+            ("put a 1", Tab::Clients, "no client is waiting"),
         ] {
             assert_eq!(after(lines, tab).text, text);
         }

@@ -202,14 +202,14 @@ fn Ribbon(props: &PanelProps<WalView>) -> Html {
             <ol class="ribbon" aria-label={words.wal.segment}>
                 { for records }
                 if first_lost.is_none() { { line() } }
-                if view.is_at_end() { { room(words, view) } }
+                if view.is_at_end() { { free_space(words, view) } }
             </ol>
         </div>
     }
 }
 
 /// What follows the last record: the zeros in this file, and the next file.
-fn room(words: Words, view: &WalView) -> Html {
+fn free_space(words: Words, view: &WalView) -> Html {
     let (text, bytes) = (&words.wal, view.segment.len - view.segment.written);
     let ahead = view.ahead.iter().map(|file| {
         html! { <li class="room ahead" title={text.ahead_title} translate="no">{ file }</li> }

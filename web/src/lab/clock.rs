@@ -195,7 +195,7 @@ impl Lab {
         let begins = *held && !before;
         if begins {
             let text = format!("{}: {clause}", timeline.now());
-            self.said.push(LineKind::Output, text, Some(cursor));
+            self.scrollback.push(LineKind::Output, text, Some(cursor));
         }
         begins
     }

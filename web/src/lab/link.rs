@@ -111,7 +111,7 @@ const KNOWN: &str = " --endpoints=n1 --consistency=s --prefix --rev= --lease= --
 
 impl Lab {
     /// Returns true if something was done to this cluster.
-    pub fn has_deeds(&self) -> bool {
+    pub fn has_actions(&self) -> bool {
         !self.timeline.acts().is_empty()
     }
 

@@ -9,8 +9,8 @@ mod clock;
 pub mod link;
 pub mod marks;
 pub mod playback;
+mod printing;
 pub mod runs;
-mod said;
 mod start;
 mod typed;
 
@@ -50,7 +50,7 @@ pub struct Lab {
     pub playback: Playback,
     pub selection: Selection,
     /// What the terminals show.
-    pub said: Scrollback,
+    pub scrollback: Scrollback,
     /// The terminals that are open side by side. The first one is always open.
     pub terminals: Vec<TerminalId>,
     /// The latest news.
@@ -99,7 +99,7 @@ impl Lab {
             timeline,
             playback: Playback::new(playing),
             selection: Selection::Nothing,
-            said: Scrollback::default(),
+            scrollback: Scrollback::default(),
             terminals: vec![FIRST],
             news: None,
             marks,
@@ -126,7 +126,7 @@ impl Lab {
         let old = self.replace(timeline, playing);
         (self.lent, self.in_lesson) = (true, true);
         for line in lines {
-            self.said.push(LineKind::Echo, line.as_str(), None);
+            self.scrollback.push(LineKind::Echo, line.as_str(), None);
         }
         old
     }
@@ -152,13 +152,13 @@ impl Lab {
         let new = Lab::with(self.words, timeline, playing);
         let old = std::mem::replace(self, new);
         let before = Rc::new(old.timeline);
-        (self.said, self.terminals, self.runs) = (old.said, old.terminals, old.runs);
+        (self.scrollback, self.terminals, self.runs) = (old.scrollback, old.terminals, old.runs);
         let run = text.map(|text| match text {
             Ok(text) => Run::Text(text.into()),
             Err(_) => Run::Here(before.clone()),
         });
         self.runs.put_away(run, before.acts().len());
-        self.said.let_go();
+        self.scrollback.let_go();
         self.playback.speed = old.playback.speed;
         (self.playback.pause_when, self.stop_when) = (old.playback.pause_when, old.stop_when);
         (self.in_lesson, self.parked) = (old.in_lesson, old.parked);
@@ -207,9 +207,9 @@ impl Lab {
                 Some(output) => {
                     if let Some((id, _)) = under_way.live {
                         // the whole output replaces the part that was shown so far
-                        self.said.change(id, None);
+                        self.scrollback.change(id, None);
                     }
-                    let block = match self.said.has(under_way.block) {
+                    let block = match self.scrollback.has(under_way.block) {
                         true => under_way.block,
                         // the block was cleared in the meantime
                         false => {
@@ -239,7 +239,7 @@ impl Lab {
     /// Runs what was typed: one command, or several, one after the other.
     pub fn type_line(&mut self, terminal: TerminalId, text: &str) {
         let text = match text.trim() {
-            "clear" => return self.said.clear(terminal),
+            "clear" => return self.scrollback.clear(terminal),
             "?" => "help",
             _ => text,
         };
@@ -255,7 +255,7 @@ impl Lab {
 
     /// Runs a command, or asks first if it would change the past. Returns the commands that may start now.
     fn run_or_ask(&mut self, asked: PendingCommand) -> Option<Typed> {
-        if asked.command.is_deed() && self.timeline.in_the_past() {
+        if asked.command.is_action() && self.timeline.in_the_past() {
             self.pause();
             self.asked = Some(asked);
             return None;
@@ -349,7 +349,7 @@ impl Lab {
             Started::Done(output) => {
                 self.print(&output, block);
                 if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
-                    self.said.answer(block, LineKind::Hint(hint), "", None);
+                    self.scrollback.answer(block, LineKind::Hint(hint), "", None);
                 }
                 return Some(then);
             }
@@ -370,11 +370,11 @@ impl Lab {
         go: impl FnOnce(&mut Timeline) -> T,
     ) -> T {
         let before = self.timeline.cursor();
-        if command.is_deed() {
+        if command.is_action() {
             // a visitor who continues after a lesson makes its cluster their own
             self.lent &= self.in_lesson;
             if self.timeline.in_the_past() {
-                self.said.drop_after(before);
+                self.scrollback.drop_after(before);
             }
             self.marks.drop_from(before + 1);
             self.spans.drop_from(before + 1);
@@ -382,7 +382,7 @@ impl Lab {
         let result = go(&mut self.timeline);
         let action = before + 1;
         if self.timeline.acts().binary_search_by_key(&action, |act| act.moment).is_ok() {
-            self.said.date(block, action, begun_at(&self.timeline, action).is_some());
+            self.scrollback.date(block, action, begun_at(&self.timeline, action).is_some());
         }
         if let Command::Export { member, older } = command {
             self.exported = Some((*member, *older));

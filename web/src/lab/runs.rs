@@ -81,7 +81,7 @@ impl Lab {
     /// Returns true if the visitor did something in this run. A lesson's cluster can be opened again, so it counts only if there
     /// is no other run.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.has_deeds() && !(self.is_lent() && self.runs.list().next().is_some())
+        self.has_actions() && !(self.is_lent() && self.runs.list().next().is_some())
     }
 
     /// Returns the run on the stage as text, if there is something to keep.
@@ -135,7 +135,7 @@ impl Lab {
     /// room for it.
     pub fn is_fleeting(&self) -> bool {
         let is_here = |kept: &Kept| matches!(kept.run, Run::Here(_));
-        self.timeline.has_files() && self.has_deeds()
+        self.timeline.has_files() && self.has_actions()
             || self.runs.warning == Some(Noticed::NotKept)
             || self.runs.list().any(is_here)
     }

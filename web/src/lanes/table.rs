@@ -110,7 +110,7 @@ fn fault(words: Words, span: &FaultSpan) -> Html {
 }
 
 fn until(words: Words, to: Option<Time>) -> Html {
-    to.map_or(words.lanes.goes_on.into(), time)
+    to.map_or(words.lanes.keeps_running.into(), time)
 }
 
 fn time(at: Time) -> Html {

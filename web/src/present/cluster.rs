@@ -9,7 +9,7 @@ use engine::base::order;
 use engine::base::small::SmallMap;
 use engine::{
     base::{MachineId, Name, Time},
-    client::{Call, bytes_as_told},
+    client::{Call, humanize_bytes},
     raft::message::Message,
     script::print,
     server::{Member, Response},
@@ -193,7 +193,7 @@ fn answer(world: &World, outcome: &Outcome) -> Answer {
         Ok(Response::LeaseRevoke(_)) => Answer::Leases(0),
         Ok(Response::LeaseLeases(list)) => Answer::Leases(list.leases.len()),
         Ok(Response::Watch(watch)) => {
-            Answer::Heard { events: watch.events.len(), revision: watch.header.revision }
+            Answer::ProgramEvent { events: watch.events.len(), revision: watch.header.revision }
         }
         Ok(other) => Answer::Plain(response_brief(world, other)),
         Err(error) => Answer::Refused(error.to_string()),
@@ -260,7 +260,7 @@ fn response_brief(world: &World, response: &Response) -> String {
         Response::MemberList(list) => members(world, &list.members),
         Response::Status(status) => status.raft_index.to_string(),
         Response::HashKV(hash) => format!("{:08x}", hash.hash),
-        Response::Snapshot(snapshot) => bytes_as_told(snapshot.blob.len() as i64),
+        Response::Snapshot(snapshot) => humanize_bytes(snapshot.blob.len() as i64),
         Response::Txn(txn) => if txn.succeeded { "✓" } else { "✗" }.to_string(),
         Response::LeaseGrant(lease) => format!("{}s", lease.ttl),
         Response::LeaseKeepAlive(lease) => format!("{}s", lease.ttl),

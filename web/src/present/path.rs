@@ -112,7 +112,7 @@ fn decides(step: &StepKind, trace: &Trace) -> bool {
         server::Trace::Lease(lease::Trace::Expired { .. }) => matches!(step, S::Expired { .. }),
         server::Trace::Lease(_) => matches!(step, S::Granted { .. } | S::Revoked { .. }),
         server::Trace::Watch(of::Watch::CaughtUp { .. }) => matches!(step, S::CaughtUp { .. }),
-        server::Trace::Watch(_) => matches!(step, S::Told { .. }),
+        server::Trace::Watch(_) => matches!(step, S::Notified { .. }),
         server::Trace::Read(_) => {
             matches!(step, S::Queued { .. } | S::Asked { .. } | S::Known { .. } | S::Served { .. })
         }

@@ -74,7 +74,11 @@ impl PathMap {
             Followed::Request { client, .. } => Some(Peer::Client(client)),
             Followed::Events { .. } | Followed::Expiry { .. } => {
                 path.steps.iter().find_map(|step| {
-                    if let StepKind::Told { client, .. } = step.what { Some(client) } else { None }
+                    if let StepKind::Notified { client, .. } = step.what {
+                        Some(client)
+                    } else {
+                        None
+                    }
                 })
             }
         };
@@ -147,7 +151,7 @@ fn place(step: &StepKind, home: MachineId) -> MapPlace {
         S::Connected { .. } | S::Retried { .. } | S::GaveUp { .. } | S::Replied { .. } => {
             MapPlace::Client
         }
-        S::Heard { .. } | S::Refused { .. } => MapPlace::Client,
+        S::ProgramEvent { .. } | S::Refused { .. } => MapPlace::Client,
         S::Arrived { member, .. } | S::HandedBack { member, .. } => at(member, Module::Grpc),
         S::PassedOn { leader, .. } => at(leader, Module::Grpc),
         S::Queued { member, .. }
@@ -186,7 +190,7 @@ fn place(step: &StepKind, home: MachineId) -> MapPlace {
         S::Synced { member, .. } => at(member, Module::Wal),
         S::Applied { member, .. } | S::Decided { member, .. } => at(member, Module::Apply),
         S::Served { member, .. } | S::Stored { member, .. } => at(member, Module::TreeIndex),
-        S::CaughtUp { member, .. } | S::Told { member, .. } => at(member, Module::Watch),
+        S::CaughtUp { member, .. } | S::Notified { member, .. } => at(member, Module::Watch),
         S::Granted { member, .. } | S::Revoked { member, .. } => at(member, Module::Lessor),
         S::Expired { leader, .. } => at(leader, Module::Lessor),
         S::Link { ref trace } => at(trace.member, module(&trace.what)),

@@ -78,7 +78,7 @@ pub struct Owed {
     /// For a load: how many requests were sent so far, and how many there will be.
     pub load: Option<(u64, u64)>,
     /// The command doesn't end by itself. The visitor has to end it.
-    pub goes_on: bool,
+    pub keeps_running: bool,
     /// For a lock or an election: whether the client has won it.
     pub has_turn: Option<bool>,
     /// Commands that were typed after this one. They start when it's over.

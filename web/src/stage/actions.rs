@@ -67,7 +67,7 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
                 false => (words.stage.pause, Action::PauseClient { client: id }),
             };
             let mut actions = vec![ActionButton { label, command: Command::Act(action) }];
-            actions.extend(link_deeds(words, frame, me, member));
+            actions.extend(link_actions(words, frame, me, member));
             Some(Offer { title, id: String::new(), detail, actions })
         }
     }
@@ -145,11 +145,11 @@ fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
         (false, false, true) => words.stage.held_state.to_string(),
         (false, false, false) => String::new(),
     };
-    let actions = link_deeds(words, frame, link.a, link.b);
+    let actions = link_actions(words, frame, link.a, link.b);
     Some(Offer { title: format!("{from} – {to}"), id: String::new(), detail: state, actions })
 }
 
-fn link_deeds(words: Words, frame: &Frame, a: Peer, b: Peer) -> Vec<ActionButton> {
+fn link_actions(words: Words, frame: &Frame, a: Peer, b: Peer) -> Vec<ActionButton> {
     let link = frame.link(a, b);
     let action = |label, what| ActionButton { label, command: Command::link(what, a, b) };
     let cut = link.is_some_and(|link| link.cut_ab || link.cut_ba);

@@ -17,7 +17,7 @@ pub enum Detail {
     /// Members with the end of their log, and clients with their last request and its answer.
     #[default]
     Full,
-    /// The same with fewer log entries and shorter texts.
+    /// Fewer log entries and shorter texts.
     Short,
     /// Only names, roles and terms.
     Least,

@@ -158,7 +158,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed, asked: Option<u32>) -> Html {
     let whom = match (owed.load, owed.member, paused) {
         _ if owed.has_turn == Some(true) => text.has_turn.to_string(),
         _ if owed.has_turn == Some(false) => text.waits_for_turn.to_string(),
-        _ if owed.goes_on => text.goes_on.to_string(),
+        _ if owed.keeps_running => text.keeps_running.to_string(),
         (Some((sent, all)), _, _) => text.loading(sent, all),
         (None, Some(member), false) => text.waiting(member),
         (None, Some(member), true) => text.waiting_paused(member),
@@ -182,7 +182,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed, asked: Option<u32>) -> Html {
             if paused {
                 <button onclick={send(&props.on, Msg::Play)}>{ text.play }</button>
             }
-            if !owed.goes_on {
+            if !owed.keeps_running {
                 <button class="answer" onclick={send(&props.on, Msg::ToAnswer(block))}>
                     { text.to_the_answer }
                 </button>
@@ -191,7 +191,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed, asked: Option<u32>) -> Html {
                 <button onclick={send(&props.on, Msg::Follow(moment))}>{ text.why_waits }</button>
             }
             <button class="cancel" onclick={send(&props.on, Msg::Cancel(block))}>
-                { if owed.goes_on { text.end } else { text.cancel } }
+                { if owed.keeps_running { text.end } else { text.cancel } }
             </button>
         </div>
     }

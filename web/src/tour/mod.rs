@@ -91,7 +91,7 @@ pub fn change(msg: TourMsg, lab: &mut Lab, look: &mut Look) {
 /// uses it.
 fn begin(lab: &mut Lab, look: &mut Look) {
     lesson::close(lab, look);
-    if lab.has_deeds() || lab.frame().leader().is_some() || lab.frame().members.len() != 5 {
+    if lab.has_actions() || lab.frame().leader().is_some() || lab.frame().members.len() != 5 {
         lab.run(Command::Cluster(Scenario {
             members: 5,
             seed: dom::seed(),

@@ -3,7 +3,7 @@
 use super::mutex::created_at;
 use super::session::{Event, Session};
 use super::wait_deletes::{Turn, WaitDeletes, first_created, watch, watch_key};
-use super::{ClientEffect, Heard, Out, Tag};
+use super::{ClientEffect, Out, ProgramEvent, Tag};
 use crate::base::{Bytes, Time};
 use crate::client::exit::EXIT_ERROR;
 use crate::client::kv::one;
@@ -51,8 +51,8 @@ impl Campaign {
         self.session.lease == 0
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
-        let mut effects = self.session.begin(now);
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        let mut effects = self.session.start(now);
         if self.session.lease != 0 {
             effects.push(self.stand());
         }
@@ -82,31 +82,31 @@ impl Campaign {
         })
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let mut effects = Vec::new();
-        match self.session.hear(&heard, out.now, &mut effects) {
+        match self.session.handle(&event, out.now, &mut effects) {
             Event::Begun => effects.push(self.stand()),
             Event::Done if matches!(self.stage, CampaignStage::Leads) => {
                 out.fail(EXIT_ERROR, "elect: session expired");
             }
             Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
             Event::Done | Event::Kept => {}
-            Event::Other => effects.extend(self.react(heard, out)),
+            Event::Other => effects.extend(self.react(event, out)),
         }
         effects
     }
 
-    fn react(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match (self.stage, &heard) {
-            (CampaignStage::Resigns { .. }, Heard::Interrupted) => Vec::new(),
-            (CampaignStage::Leads, Heard::Interrupted) => self.resign(0),
-            (_, Heard::Interrupted) => {
+    fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match (self.stage, &event) {
+            (CampaignStage::Resigns { .. }, ProgramEvent::Interrupted) => Vec::new(),
+            (CampaignStage::Leads, ProgramEvent::Interrupted) => self.resign(0),
+            (_, ProgramEvent::Interrupted) => {
                 out.put(Stream::Err, "Error: context canceled\n");
                 let stop = matches!(self.stage, CampaignStage::Waits)
                     .then_some(ClientEffect::Stop(Tag::Watch));
                 stop.into_iter().chain(self.resign(EXIT_ERROR)).collect()
             }
-            (CampaignStage::Stands, Heard::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
+            (CampaignStage::Stands, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
                 self.my_revision = done.header.revision;
                 let there = match done.responses.first() {
                     Some(ResponseOp::Range(range)) => range.kvs.first(),
@@ -122,11 +122,11 @@ impl Campaign {
                 self.stage = CampaignStage::Waits;
                 self.turn().ask()
             }
-            (CampaignStage::Proclaims, Heard::Answer(Tag::Step, Ok(Response::Txn(_)))) => {
+            (CampaignStage::Proclaims, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(_)))) => {
                 self.stage = CampaignStage::Waits;
                 self.turn().ask()
             }
-            (CampaignStage::Waits, _) => match self.turn().hear(&heard) {
+            (CampaignStage::Waits, _) => match self.turn().handle(&event) {
                 Turn::Wait(effects) => effects,
                 Turn::Failed(error) => out.fail(EXIT_ERROR, &error),
                 Turn::Mine => {
@@ -134,13 +134,13 @@ impl Campaign {
                     vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
                 }
             },
-            (CampaignStage::Shows, Heard::Answer(Tag::Step, Ok(response))) => {
+            (CampaignStage::Shows, ProgramEvent::Answer(Tag::Step, Ok(response))) => {
                 self.stage = CampaignStage::Leads;
                 out.print(response);
                 Vec::new()
             }
-            (CampaignStage::Resigns { code }, Heard::Answer(Tag::Step, _)) => out.end(code),
-            (_, Heard::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
+            (CampaignStage::Resigns { code }, ProgramEvent::Answer(Tag::Step, _)) => out.end(code),
+            (_, ProgramEvent::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
             _ => Vec::new(),
         }
     }
@@ -180,17 +180,17 @@ impl Observe {
         Observe { session: Session::new(SESSION_TTL, 0), prefix: name + "/", leader: None }
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
-        self.session.begin(now)
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        self.session.start(now)
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let mut effects = Vec::new();
-        match self.session.hear(&heard, out.now, &mut effects) {
+        match self.session.handle(&event, out.now, &mut effects) {
             Event::Begun => effects.extend(self.look()),
             Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
             Event::Done | Event::Kept => {}
-            Event::Other => effects.extend(self.react(&heard, out)),
+            Event::Other => effects.extend(self.react(&event, out)),
         }
         effects
     }
@@ -201,9 +201,9 @@ impl Observe {
         vec![ClientEffect::Ask(Tag::Step, Request::Range(first_created(&self.prefix)))]
     }
 
-    fn react(&mut self, heard: &Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match heard {
-            Heard::Answer(Tag::Step, Ok(Response::Range(found))) => {
+    fn react(&mut self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match event {
+            ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found))) => {
                 if let Some(kv) = found.kvs.first() {
                     return self.elected(kv, &found.header, out);
                 }
@@ -216,21 +216,21 @@ impl Observe {
                     ..Default::default()
                 })]
             }
-            Heard::Said(Tag::Watch, Response::Watch(said)) if said.canceled => {
+            ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) if update.canceled => {
                 out.fail(EXIT_ERROR, "elect: observer lost")
             }
-            Heard::Said(Tag::Watch, Response::Watch(said)) => {
-                for event in &said.events {
+            ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) => {
+                for event in &update.events {
                     match (&self.leader, event.kind) {
                         (None, EventKind::Put) => {
                             // the event may be one of several in a batch, so its own revision counts
                             let revision = event.kv.mod_revision;
-                            let header = ResponseHeader { revision, ..said.header };
+                            let header = ResponseHeader { revision, ..update.header };
                             let effects = self.elected(&event.kv, &header, out);
                             return [vec![ClientEffect::Stop(Tag::Watch)], effects].concat();
                         }
                         (None, EventKind::Delete) => {}
-                        (Some(_), EventKind::Put) => show(&event.kv, &said.header, out),
+                        (Some(_), EventKind::Put) => show(&event.kv, &update.header, out),
                         (Some(_), EventKind::Delete) => {
                             return [vec![ClientEffect::Stop(Tag::Watch)], self.look()].concat();
                         }
@@ -238,12 +238,12 @@ impl Observe {
                 }
                 Vec::new()
             }
-            Heard::Answer(_, Err(error)) => out.fail(EXIT_ERROR, error),
-            Heard::Answer(..)
-            | Heard::Said(..)
-            | Heard::Woken(_)
-            | Heard::Interrupted
-            | Heard::Typed(_) => Vec::new(),
+            ProgramEvent::Answer(_, Err(error)) => out.fail(EXIT_ERROR, error),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted
+            | ProgramEvent::Typed(_) => Vec::new(),
         }
     }
 

@@ -1,7 +1,7 @@
 //! `lease keep-alive`
 
 use super::renewals::{Renewals, Renewed};
-use super::{ClientEffect, Heard, Out, Tag};
+use super::{ClientEffect, Out, ProgramEvent, Tag};
 use crate::base::Time;
 use crate::client::call::Format;
 use crate::client::exit::EXIT_BAD_CONNECTION;
@@ -22,20 +22,20 @@ impl KeepAlive {
         KeepAlive { id, renewals: (!once).then(Renewals::default) }
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         let Some(renewals) = &mut self.renewals else {
             let request = LeaseKeepAliveRequest { id: self.id, require_leader: false };
             return vec![ClientEffect::Ask(Tag::KeepAlive, Request::LeaseKeepAlive(request))];
         };
-        let (begun, effects) = Renewals::begin(self.id, now);
+        let (begun, effects) = Renewals::start(self.id, now);
         *renewals = begun;
         effects
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let Some(renewals) = &self.renewals else { return self.hear_once(&heard, out) };
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        let Some(renewals) = &self.renewals else { return self.hear_once(&event, out) };
         let mut effects = Vec::new();
-        match renewals.hear(self.id, &heard, out.now, &mut effects) {
+        match renewals.handle(self.id, &event, out.now, &mut effects) {
             Renewed::Kept(answer) => out.print(answer),
             Renewed::Lost => {
                 if out.show.format == Format::Simple {
@@ -51,18 +51,21 @@ impl KeepAlive {
         effects
     }
 
-    fn hear_once(&self, heard: &Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match heard {
-            Heard::Said(_, answer @ Response::LeaseKeepAlive(kept)) if kept.ttl > 0 => {
+    fn hear_once(&self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match event {
+            ProgramEvent::Streamed(_, answer @ Response::LeaseKeepAlive(kept)) if kept.ttl > 0 => {
                 let effects = out.end(0);
                 out.print(answer);
                 effects
             }
-            Heard::Said(..) => out.fail(EXIT_BAD_CONNECTION, &RpcError::LeaseNotFound.to_string()),
-            Heard::Answer(_, Err(error)) => out.fail(EXIT_BAD_CONNECTION, error),
-            Heard::Answer(..) | Heard::Woken(_) | Heard::Interrupted | Heard::Typed(_) => {
-                Vec::new()
+            ProgramEvent::Streamed(..) => {
+                out.fail(EXIT_BAD_CONNECTION, &RpcError::LeaseNotFound.to_string())
             }
+            ProgramEvent::Answer(_, Err(error)) => out.fail(EXIT_BAD_CONNECTION, error),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted
+            | ProgramEvent::Typed(_) => Vec::new(),
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::exec::{self, Started};
 use super::mutex::{Locking, Mutex};
 use super::session::{Event, Session};
-use super::{ClientEffect, Heard, Out, Tag};
+use super::{ClientEffect, Out, ProgramEvent, Tag};
 use crate::base::Time;
 use crate::base::quote::lossy;
 use crate::client::exit::EXIT_ERROR;
@@ -45,17 +45,17 @@ impl Lock {
         self.session.lease == 0
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
-        let mut effects = self.session.begin(now);
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        let mut effects = self.session.start(now);
         if self.session.lease != 0 {
             effects.extend(self.mutex.lock());
         }
         effects
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let mut effects = Vec::new();
-        match self.session.hear(&heard, out.now, &mut effects) {
+        match self.session.handle(&event, out.now, &mut effects) {
             Event::Begun => {
                 self.mutex = Mutex::new(&self.name, self.session.lease);
                 effects.extend(self.mutex.lock());
@@ -65,21 +65,23 @@ impl Lock {
             }
             Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
             Event::Done | Event::Kept => {}
-            Event::Other => effects.extend(self.react(heard, out)),
+            Event::Other => effects.extend(self.react(event, out)),
         }
         effects
     }
 
-    fn react(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match (self.stage, &heard) {
-            (LockStage::Releases { .. } | LockStage::Works, Heard::Interrupted) => Vec::new(),
-            (LockStage::Holds, Heard::Interrupted) => self.release(0),
-            (stage, Heard::Interrupted) => {
+    fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match (self.stage, &event) {
+            (LockStage::Releases { .. } | LockStage::Works, ProgramEvent::Interrupted) => {
+                Vec::new()
+            }
+            (LockStage::Holds, ProgramEvent::Interrupted) => self.release(0),
+            (stage, ProgramEvent::Interrupted) => {
                 out.put(Stream::Err, "Error: context canceled\n");
                 self.stage = LockStage::Releases { code: EXIT_ERROR };
                 if stage == LockStage::Locks { self.mutex.give_up() } else { self.mutex.unlock() }
             }
-            (LockStage::Locks, _) => match self.mutex.hear(&heard) {
+            (LockStage::Locks, _) => match self.mutex.handle(&event) {
                 Locking::Goes(effects) => effects,
                 Locking::Mine => self.owned(out),
                 Locking::Failed(error) => out.fail(EXIT_ERROR, &error),
@@ -88,7 +90,10 @@ impl Lock {
                     self.release(EXIT_ERROR)
                 }
             },
-            (LockStage::Shows, Heard::Answer(Tag::Step, Ok(response @ Response::Range(found)))) => {
+            (
+                LockStage::Shows,
+                ProgramEvent::Answer(Tag::Step, Ok(response @ Response::Range(found))),
+            ) => {
                 if found.kvs.is_empty() {
                     return out.fail(EXIT_ERROR, "lock lost on init");
                 }
@@ -96,12 +101,12 @@ impl Lock {
                 out.print(response);
                 Vec::new()
             }
-            (LockStage::Works, Heard::Answer(Tag::Step, answer)) => {
+            (LockStage::Works, ProgramEvent::Answer(Tag::Step, answer)) => {
                 let code = exec::answered(&self.command, answer.clone(), out);
                 self.ended(code, out)
             }
-            (LockStage::Releases { code }, Heard::Answer(Tag::Step, _)) => out.end(code),
-            (_, Heard::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
+            (LockStage::Releases { code }, ProgramEvent::Answer(Tag::Step, _)) => out.end(code),
+            (_, ProgramEvent::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
             _ => Vec::new(),
         }
     }

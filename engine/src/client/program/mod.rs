@@ -1,7 +1,7 @@
 //! Commands that run until something ends them. They send requests, watch, wait and send more requests. They follow
 //! `client/v3/concurrency` and the loops in `etcdctl`.
 //!
-//! A program is a value. It receives events ([`Heard`]) and returns the actions that it wants ([`ClientEffect`]); the
+//! A program is a value. It receives events ([`ProgramEvent`]) and returns the actions that it wants ([`ClientEffect`]); the
 //! simulated client carries them out. etcd's store has no locks: a lock is a key with a lease, and the order in which
 //! such keys were created decides who holds it. Once you know that, you can read `mutex.rs` and build other recipes
 //! from the same parts. `worker.rs` and `service.rs` are two examples that etcdctl doesn't have.
@@ -43,11 +43,11 @@ pub enum Tag {
 
 /// An event that a program receives.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Heard<'a> {
+pub enum ProgramEvent<'a> {
     /// The answer to a request, or the reason why there is none.
     Answer(Tag, Result<&'a Response, String>),
     /// A message from a stream.
-    Said(Tag, &'a Response),
+    Streamed(Tag, &'a Response),
     /// A timer has fired.
     Woken(Tag),
     /// Ctrl+C
@@ -154,33 +154,38 @@ impl Program {
     }
 
     /// Starts the program and returns its first actions.
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         match &mut self.part {
-            Part::Watch(watch) => watch.begin(),
-            Part::KeepAlive(keep) => keep.begin(now),
-            Part::Lock(lock) => lock.begin(now),
-            Part::Campaign(campaign) => campaign.begin(now),
-            Part::Observe(observe) => observe.begin(now),
-            Part::Work(worker) => worker.begin(now),
-            Part::Register(service) => service.begin(now),
+            Part::Watch(watch) => watch.start(),
+            Part::KeepAlive(keep) => keep.start(now),
+            Part::Lock(lock) => lock.start(now),
+            Part::Campaign(campaign) => campaign.start(now),
+            Part::Observe(observe) => observe.start(now),
+            Part::Work(worker) => worker.start(now),
+            Part::Register(service) => service.start(now),
         }
     }
 
     /// Handles an event under these rules and returns the program's next actions.
-    pub fn hear(&mut self, heard: Heard<'_>, rules: Rules, now: Time) -> Vec<ClientEffect> {
+    pub fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        rules: Rules,
+        now: Time,
+    ) -> Vec<ClientEffect> {
         if self.is_over {
             return Vec::new();
         }
         let Program { show, printed, is_over, part } = self;
         let out = &mut Out { show: *show, rules, now, printed, is_over };
         match part {
-            Part::Watch(watch) => watch.hear(heard, out),
-            Part::KeepAlive(keep) => keep.hear(heard, out),
-            Part::Lock(lock) => lock.hear(heard, out),
-            Part::Campaign(campaign) => campaign.hear(heard, out),
-            Part::Observe(observe) => observe.hear(heard, out),
-            Part::Work(worker) => worker.hear(heard, out),
-            Part::Register(service) => service.hear(heard, out),
+            Part::Watch(watch) => watch.handle(event, out),
+            Part::KeepAlive(keep) => keep.handle(event, out),
+            Part::Lock(lock) => lock.handle(event, out),
+            Part::Campaign(campaign) => campaign.handle(event, out),
+            Part::Observe(observe) => observe.handle(event, out),
+            Part::Work(worker) => worker.handle(event, out),
+            Part::Register(service) => service.handle(event, out),
         }
     }
 

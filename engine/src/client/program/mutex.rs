@@ -3,7 +3,7 @@
 //! its key is deleted, and the next client gets the lock.
 
 use super::wait_deletes::{Turn, WaitDeletes, first_created};
-use super::{ClientEffect, Heard, Tag};
+use super::{ClientEffect, ProgramEvent, Tag};
 use crate::base::Bytes;
 use crate::client::kv::one;
 use crate::lease::LeaseId;
@@ -89,9 +89,9 @@ impl Mutex {
         vec![ClientEffect::Ask(Tag::Step, Request::Txn(txn))]
     }
 
-    pub fn hear(&mut self, heard: &Heard<'_>) -> Locking {
-        match (self.stage, heard) {
-            (MutexStage::Acquires, Heard::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
+    pub fn handle(&mut self, event: &ProgramEvent<'_>) -> Locking {
+        match (self.stage, event) {
+            (MutexStage::Acquires, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
                 self.my_revision = done.header.revision;
                 self.seen_revision = self.my_revision;
                 let [mine, owner] = [0, 1].map(|at| match done.responses.get(at) {
@@ -107,7 +107,7 @@ impl Mutex {
                 self.stage = MutexStage::Waits;
                 Locking::Goes(self.turn().ask())
             }
-            (MutexStage::Waits, _) => match self.turn().hear(heard) {
+            (MutexStage::Waits, _) => match self.turn().handle(event) {
                 Turn::Wait(effects) => Locking::Goes(effects),
                 Turn::Failed(error) => Locking::Broken(error),
                 Turn::Mine => {
@@ -115,17 +115,17 @@ impl Mutex {
                     Locking::Goes(self.read())
                 }
             },
-            (MutexStage::Checks, Heard::Answer(Tag::Step, Ok(Response::Range(found)))) => {
+            (MutexStage::Checks, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
                 self.seen_revision = found.header.revision;
                 match found.kvs.is_empty() {
                     true => Locking::Failed("mutex: session is expired".into()),
                     false => Locking::Mine,
                 }
             }
-            (MutexStage::Checks, Heard::Answer(Tag::Step, Err(error))) => {
+            (MutexStage::Checks, ProgramEvent::Answer(Tag::Step, Err(error))) => {
                 Locking::Broken(error.clone())
             }
-            (_, Heard::Answer(Tag::Step, Err(error))) => Locking::Failed(error.clone()),
+            (_, ProgramEvent::Answer(Tag::Step, Err(error))) => Locking::Failed(error.clone()),
             _ => Locking::Goes(Vec::new()),
         }
     }
@@ -172,9 +172,10 @@ mod tests {
     #[test]
     fn a_client_that_cannot_check_its_key_deletes_it() {
         let mutex = Mutex { stage: MutexStage::Checks, ..Mutex::new("jobs", 7) };
-        let failed = || Heard::Answer(Tag::Step, Err("etcdserver: request timed out".into()));
-        assert!(matches!(mutex.clone().hear(&failed()), Locking::Broken(_)));
+        let failed =
+            || ProgramEvent::Answer(Tag::Step, Err("etcdserver: request timed out".into()));
+        assert!(matches!(mutex.clone().handle(&failed()), Locking::Broken(_)));
         let mut acquires = Mutex { stage: MutexStage::Acquires, ..mutex };
-        assert!(matches!(acquires.hear(&failed()), Locking::Failed(_)), "there's no key yet");
+        assert!(matches!(acquires.handle(&failed()), Locking::Failed(_)), "there's no key yet");
     }
 }

@@ -2,7 +2,7 @@
 //! after any error. If there is no answer for as long as the lease lives, the client considers the lease lost, even
 //! if the cluster still has it.
 
-use super::{ClientEffect, Heard, Tag};
+use super::{ClientEffect, ProgramEvent, Tag};
 use crate::base::Time;
 use crate::lease::LeaseId;
 use crate::server::{LeaseKeepAliveRequest, Request, Response};
@@ -25,21 +25,21 @@ pub(super) enum Renewed<'a> {
 }
 
 impl Renewals {
-    pub fn begin(lease: LeaseId, now: Time) -> (Renewals, Vec<ClientEffect>) {
+    pub fn start(lease: LeaseId, now: Time) -> (Renewals, Vec<ClientEffect>) {
         let renewals = Renewals { since: now };
         let deadline = ClientEffect::Wake(Tag::Deadline, renewals.next_look(now, FIRST_ANSWER));
         (renewals, vec![ClientEffect::Ask(Tag::KeepAlive, request(lease)), deadline])
     }
 
-    pub fn hear<'a>(
+    pub fn handle<'a>(
         &self,
         lease: LeaseId,
-        heard: &Heard<'a>,
+        event: &ProgramEvent<'a>,
         now: Time,
         effects: &mut Vec<ClientEffect>,
     ) -> Renewed<'a> {
-        match heard {
-            Heard::Said(Tag::KeepAlive, answer @ Response::LeaseKeepAlive(kept)) => {
+        match event {
+            ProgramEvent::Streamed(Tag::KeepAlive, answer @ Response::LeaseKeepAlive(kept)) => {
                 if kept.ttl <= 0 {
                     return Renewed::Lost;
                 }
@@ -48,16 +48,18 @@ impl Renewals {
                 effects.push(ClientEffect::Wake(Tag::Deadline, self.next_look(now, lives)));
                 Renewed::Kept(answer)
             }
-            Heard::Woken(Tag::KeepAlive) => {
+            ProgramEvent::Woken(Tag::KeepAlive) => {
                 effects.push(ClientEffect::Say(Tag::KeepAlive, request(lease)));
                 Renewed::Handled
             }
-            Heard::Woken(Tag::Deadline) | Heard::Answer(Tag::KeepAlive, _) => Renewed::Lost,
-            Heard::Answer(..)
-            | Heard::Said(..)
-            | Heard::Woken(_)
-            | Heard::Interrupted
-            | Heard::Typed(_) => Renewed::Other,
+            ProgramEvent::Woken(Tag::Deadline) | ProgramEvent::Answer(Tag::KeepAlive, _) => {
+                Renewed::Lost
+            }
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted
+            | ProgramEvent::Typed(_) => Renewed::Other,
         }
     }
 

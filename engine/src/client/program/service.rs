@@ -3,7 +3,7 @@
 //! the service, a client watches the name as a prefix.
 
 use super::session::{Event, Session};
-use super::{ClientEffect, Heard, Out, Tag};
+use super::{ClientEffect, Out, ProgramEvent, Tag};
 use crate::base::json::Object;
 use crate::base::{Bytes, Time};
 use crate::client::printed::Stream;
@@ -22,13 +22,13 @@ impl Service {
         Service { name, address, session: Session::new(ttl, 0), leaves: false }
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
-        self.session.begin(now)
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        self.session.start(now)
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let mut effects = Vec::new();
-        match self.session.hear(&heard, out.now, &mut effects) {
+        match self.session.handle(&event, out.now, &mut effects) {
             Event::Begun => effects.push(ClientEffect::Ask(Tag::Step, self.put())),
             Event::Kept => {}
             Event::Failed(_) => effects.extend(self.session.restart()),
@@ -37,27 +37,30 @@ impl Service {
                 out.put(Stream::Lab, text!("{} is gone: its lease has expired", self.key()) + "\n");
                 effects.extend(self.session.restart());
             }
-            Event::Other => effects.extend(self.react(heard, out)),
+            Event::Other => effects.extend(self.react(event, out)),
         }
         effects
     }
 
-    fn react(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match heard {
-            Heard::Interrupted if self.session.lease == 0 => out.end(0),
-            Heard::Interrupted => {
+    fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match event {
+            ProgramEvent::Interrupted if self.session.lease == 0 => out.end(0),
+            ProgramEvent::Interrupted => {
                 self.leaves = true;
                 let revoke = LeaseRevokeRequest { id: self.session.lease };
                 vec![ClientEffect::Ask(Tag::Step, Request::LeaseRevoke(revoke))]
             }
-            Heard::Answer(Tag::Step, _) if self.leaves => out.end(0),
-            Heard::Answer(Tag::Step, Ok(_)) => {
+            ProgramEvent::Answer(Tag::Step, _) if self.leaves => out.end(0),
+            ProgramEvent::Answer(Tag::Step, Ok(_)) => {
                 out.put(Stream::Lab, text!("{} is registered", self.key()) + "\n");
                 Vec::new()
             }
-            Heard::Answer(Tag::Step, Err(_)) => self.session.restart(),
-            Heard::Woken(Tag::Step) => self.session.begin(out.now),
-            Heard::Answer(..) | Heard::Said(..) | Heard::Woken(_) | Heard::Typed(_) => Vec::new(),
+            ProgramEvent::Answer(Tag::Step, Err(_)) => self.session.restart(),
+            ProgramEvent::Woken(Tag::Step) => self.session.start(out.now),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Typed(_) => Vec::new(),
         }
     }
 

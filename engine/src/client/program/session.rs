@@ -2,7 +2,7 @@
 //! `client/v3/lease.go`.
 
 use super::renewals::{Renewals, Renewed};
-use super::{ClientEffect, Heard, Tag};
+use super::{ClientEffect, ProgramEvent, Tag};
 use crate::base::Time;
 use crate::lease::LeaseId;
 use crate::server::{LeaseGrantRequest, Request, Response};
@@ -35,7 +35,7 @@ impl Session {
         Session { lease, ttl, renewals: Renewals::default() }
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         if self.lease != 0 {
             return self.renew(now);
         }
@@ -51,17 +51,22 @@ impl Session {
     }
 
     /// Handles an event if it's for the session, and adds the actions that follow from it to `effects`.
-    pub fn hear(&mut self, heard: &Heard<'_>, now: Time, effects: &mut Vec<ClientEffect>) -> Event {
-        match (self.lease, heard) {
-            (0, Heard::Answer(Tag::Step, Ok(Response::LeaseGrant(granted)))) => {
+    pub fn handle(
+        &mut self,
+        event: &ProgramEvent<'_>,
+        now: Time,
+        effects: &mut Vec<ClientEffect>,
+    ) -> Event {
+        match (self.lease, event) {
+            (0, ProgramEvent::Answer(Tag::Step, Ok(Response::LeaseGrant(granted)))) => {
                 self.lease = granted.id;
                 effects.extend(self.renew(now));
                 Event::Begun
             }
-            (0, Heard::Answer(Tag::Step, Err(error))) => Event::Failed(error.clone()),
+            (0, ProgramEvent::Answer(Tag::Step, Err(error))) => Event::Failed(error.clone()),
             // the timer belongs to an earlier session
-            (0, Heard::Woken(Tag::Deadline)) => Event::Kept,
-            (lease, _) => match self.renewals.hear(lease, heard, now, effects) {
+            (0, ProgramEvent::Woken(Tag::Deadline)) => Event::Kept,
+            (lease, _) => match self.renewals.handle(lease, event, now, effects) {
                 Renewed::Kept(_) | Renewed::Handled => Event::Kept,
                 Renewed::Lost => Event::Done,
                 Renewed::Other => Event::Other,
@@ -70,7 +75,7 @@ impl Session {
     }
 
     fn renew(&mut self, now: Time) -> Vec<ClientEffect> {
-        let (renewals, effects) = Renewals::begin(self.lease, now);
+        let (renewals, effects) = Renewals::start(self.lease, now);
         self.renewals = renewals;
         effects
     }

@@ -2,7 +2,7 @@
 //! watch only the last one. When it's deleted, I check again. This way, a deleted key wakes up one waiting client
 //! instead of all of them.
 
-use super::{ClientEffect, Heard, Tag};
+use super::{ClientEffect, ProgramEvent, Tag};
 use crate::base::Bytes;
 use crate::client::kv::{one, prefix_end};
 use crate::mvcc::EventKind;
@@ -38,15 +38,17 @@ impl WaitDeletes {
         vec![ClientEffect::Ask(Tag::Step, Request::Range(range))]
     }
 
-    pub fn hear(&self, heard: &Heard<'_>) -> Turn {
-        match heard {
-            Heard::Answer(Tag::Step, Ok(Response::Range(found))) => match found.kvs.first() {
-                None => Turn::Mine,
-                Some(before) => Turn::Wait(vec![watch_key(&before.key, found.header.revision)]),
-            },
-            Heard::Said(Tag::Watch, Response::Watch(said)) => {
-                let is_gone = said.events.iter().any(|event| event.kind == EventKind::Delete);
-                if said.canceled {
+    pub fn handle(&self, event: &ProgramEvent<'_>) -> Turn {
+        match event {
+            ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found))) => {
+                match found.kvs.first() {
+                    None => Turn::Mine,
+                    Some(before) => Turn::Wait(vec![watch_key(&before.key, found.header.revision)]),
+                }
+            }
+            ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) => {
+                let is_gone = update.events.iter().any(|event| event.kind == EventKind::Delete);
+                if update.canceled {
                     Turn::Failed(RpcError::Compacted.to_string())
                 } else if is_gone {
                     Turn::Wait([vec![ClientEffect::Stop(Tag::Watch)], self.ask()].concat())
@@ -54,12 +56,12 @@ impl WaitDeletes {
                     Turn::Wait(Vec::new())
                 }
             }
-            Heard::Answer(_, Err(error)) => Turn::Failed(error.clone()),
-            Heard::Answer(..)
-            | Heard::Said(..)
-            | Heard::Woken(_)
-            | Heard::Interrupted
-            | Heard::Typed(_) => Turn::Wait(Vec::new()),
+            ProgramEvent::Answer(_, Err(error)) => Turn::Failed(error.clone()),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted
+            | ProgramEvent::Typed(_) => Turn::Wait(Vec::new()),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! `watch`, after `etcdctl/ctlv3/command/watch_command.go`.
 
 use super::exec::{self, Started};
-use super::{ClientEffect, Heard, Out, Tag};
+use super::{ClientEffect, Out, ProgramEvent, Tag};
 use crate::base::quote::{go, lossy};
 use crate::client::exit::{EXIT_BAD_ARGS, EXIT_ERROR, EXIT_INTERRUPTED, EXIT_INVALID_INPUT};
 use crate::client::flags::Words;
@@ -26,7 +26,7 @@ pub(super) struct WatchCommand {
     /// True while the command is running. New responses wait until it has ended.
     runs: bool,
     events: VecDeque<(i64, Event)>,
-    said: VecDeque<WatchResponse>,
+    update: VecDeque<WatchResponse>,
 }
 
 impl WatchCommand {
@@ -35,11 +35,11 @@ impl WatchCommand {
         interactive: bool,
         command: Vec<Vec<u8>>,
     ) -> WatchCommand {
-        let (events, said) = (VecDeque::new(), VecDeque::new());
-        WatchCommand { create, interactive, watches: None, command, runs: false, events, said }
+        let (events, update) = (VecDeque::new(), VecDeque::new());
+        WatchCommand { create, interactive, watches: None, command, runs: false, events, update }
     }
 
-    pub fn begin(&mut self) -> Vec<ClientEffect> {
+    pub fn start(&mut self) -> Vec<ClientEffect> {
         match self.interactive {
             true => Vec::new(),
             false => self.say(WatchSay::Create(self.create.clone())),
@@ -58,34 +58,35 @@ impl WatchCommand {
         }]
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match heard {
-            Heard::Said(_, Response::Watch(said)) if self.command.is_empty() => {
-                self.heard(said, out);
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match event {
+            ProgramEvent::Streamed(_, Response::Watch(update)) if self.command.is_empty() => {
+                self.print_events(update, out);
                 Vec::new()
             }
-            Heard::Said(_, Response::Watch(said)) => {
-                self.said.push_back(said.clone());
+            ProgramEvent::Streamed(_, Response::Watch(update)) => {
+                self.update.push_back(update.clone());
                 self.run_commands(out)
             }
-            Heard::Answer(Tag::Step, answer) => {
+            ProgramEvent::Answer(Tag::Step, answer) => {
                 self.runs = false;
                 match exec::answered(&self.command, answer, out) {
                     0 => self.run_commands(out),
                     code => self.failed(&format!("exit status {code}"), out),
                 }
             }
-            Heard::Typed(line) => self.typed(&line, out),
-            Heard::Answer(_, Err(error)) => {
+            ProgramEvent::Typed(line) => self.typed(&line, out),
+            ProgramEvent::Answer(_, Err(error)) => {
                 // etcdctl makes up a response for this error, and prints that
                 let cancel_reason = error.to_string();
-                let said = WatchResponse { canceled: true, cancel_reason, ..Default::default() };
-                self.heard(&said, out);
+                let update = WatchResponse { canceled: true, cancel_reason, ..Default::default() };
+                self.print_events(&update, out);
                 Vec::new()
             }
-            Heard::Answer(..) | Heard::Said(..) | Heard::Woken(_) | Heard::Interrupted => {
-                Vec::new()
-            }
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted => Vec::new(),
         }
     }
 
@@ -93,10 +94,10 @@ impl WatchCommand {
     fn run_commands(&mut self, out: &mut Out<'_>) -> Vec<ClientEffect> {
         while !self.runs && !*out.is_over {
             let Some((revision, event)) = self.events.pop_front() else {
-                let Some(said) = self.said.pop_front() else { break };
-                self.heard(&said, out);
-                let revision = said.header.revision;
-                self.events.extend(said.events.into_iter().map(|event| (revision, event)));
+                let Some(update) = self.update.pop_front() else { break };
+                self.print_events(&update, out);
+                let revision = update.header.revision;
+                self.events.extend(update.events.into_iter().map(|event| (revision, event)));
                 continue;
             };
             let variables = [
@@ -126,30 +127,31 @@ impl WatchCommand {
         out.end(EXIT_ERROR)
     }
 
-    fn heard(&self, said: &WatchResponse, out: &mut Out<'_>) {
-        if said.created && !said.canceled {
+    fn print_events(&self, update: &WatchResponse, out: &mut Out<'_>) {
+        if update.created && !update.canceled {
             return;
         }
-        let is_progress = said.events.is_empty() && !said.canceled && said.compact_revision == 0;
+        let is_progress =
+            update.events.is_empty() && !update.canceled && update.compact_revision == 0;
         if is_progress {
             // a response for all watches of the stream is printed once for each watch
-            let times = if said.watch_id == -1 { self.watches.unwrap_or(0) } else { 1 };
-            let line = format!("progress notify: {}\n", said.header.revision);
+            let times = if update.watch_id == -1 { self.watches.unwrap_or(0) } else { 1 };
+            let line = format!("progress notify: {}\n", update.header.revision);
             (0..times).for_each(|_| out.put(Stream::Out, line.clone()));
         }
-        if said.canceled {
-            let why = match said.compact_revision {
-                0 if said.cancel_reason.is_empty() => RpcError::FutureRev.to_string(),
-                0 => said.cancel_reason.clone(),
+        if update.canceled {
+            let why = match update.compact_revision {
+                0 if update.cancel_reason.is_empty() => RpcError::FutureRev.to_string(),
+                0 => update.cancel_reason.clone(),
                 _ => RpcError::Compacted.to_string(),
             };
             out.put(Stream::Err, format!("watch was canceled ({why})\n"));
         }
-        let Some(text) = print_store::watch(out.show, said) else {
+        let Some(text) = print_store::watch(out.show, update) else {
             return out.show(Err(unsupported(out.show.format)));
         };
         out.put(Stream::Out, text);
-        if said.canceled && !self.interactive {
+        if update.canceled && !self.interactive {
             out.fail(EXIT_INTERRUPTED, "watch is canceled by the server");
         }
     }
@@ -177,7 +179,8 @@ impl WatchCommand {
                 complain(out, "command type or key is not provided")
             }
             Some((verb, rest)) if verb == b"watch" => {
-                let flags = commands::spec("watch").map(|spec| spec.own()).unwrap_or_default();
+                let flags =
+                    commands::spec("watch").map(|spec| spec.own_flags()).unwrap_or_default();
                 let task = Words::parse(rest, &flags).and_then(|words| read(&words));
                 match task {
                     Ok(Task::Watch { create, .. }) => self.say(WatchSay::Create(create)),

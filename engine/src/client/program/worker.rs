@@ -7,7 +7,7 @@
 
 use super::mutex::{Locking, Mutex};
 use super::session::{Event, PAUSE, Session};
-use super::{ClientEffect, Heard, Out, Tag};
+use super::{ClientEffect, Out, ProgramEvent, Tag};
 use crate::base::{Bytes, Time};
 use crate::client::kv::one;
 use crate::client::printed::Stream;
@@ -54,8 +54,8 @@ impl Worker {
         Worker { name, takes, session, mutex, stage: WorkerStage::Locks, found, written }
     }
 
-    pub fn begin(&mut self, now: Time) -> Vec<ClientEffect> {
-        self.session.begin(now)
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        self.session.start(now)
     }
 
     /// Returns the last number that this worker wrote.
@@ -63,19 +63,19 @@ impl Worker {
         self.written.as_ref()
     }
 
-    pub fn hear(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let mut effects = Vec::new();
-        match self.session.hear(&heard, out.now, &mut effects) {
+        match self.session.handle(&event, out.now, &mut effects) {
             Event::Begun => effects.extend(self.lock()),
-            Event::Failed(_) => effects.extend(self.begin_anew()),
+            Event::Failed(_) => effects.extend(self.restart()),
             // the answer to the current write shows whether the write succeeded
             Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {}
             Event::Done => {
                 out.put(Stream::Lab, text!("my lease has expired, so I've lost my place") + "\n");
-                effects.extend(self.begin_anew());
+                effects.extend(self.restart());
             }
             Event::Kept => {}
-            Event::Other => effects.extend(self.react(heard, out)),
+            Event::Other => effects.extend(self.react(event, out)),
         }
         effects
     }
@@ -87,33 +87,33 @@ impl Worker {
     }
 
     /// Starts again with a new lease, after a pause.
-    fn begin_anew(&mut self) -> Vec<ClientEffect> {
+    fn restart(&mut self) -> Vec<ClientEffect> {
         self.stage = WorkerStage::Rests;
         self.session.restart()
     }
 
-    fn react(&mut self, heard: Heard<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        match (self.stage, &heard) {
-            (WorkerStage::Leaves, Heard::Answer(Tag::Step, _)) => out.end(0),
+    fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match (self.stage, &event) {
+            (WorkerStage::Leaves, ProgramEvent::Answer(Tag::Step, _)) => out.end(0),
             (WorkerStage::Leaves, _) => Vec::new(),
-            (_, Heard::Interrupted) if self.session.lease == 0 => out.end(0),
-            (stage, Heard::Interrupted) => {
+            (_, ProgramEvent::Interrupted) if self.session.lease == 0 => out.end(0),
+            (stage, ProgramEvent::Interrupted) => {
                 self.stage = WorkerStage::Leaves;
                 if stage == WorkerStage::Locks { self.mutex.give_up() } else { self.mutex.unlock() }
             }
-            (WorkerStage::Rests, Heard::Woken(Tag::Step)) => match self.session.lease {
-                0 => self.session.begin(out.now),
+            (WorkerStage::Rests, ProgramEvent::Woken(Tag::Step)) => match self.session.lease {
+                0 => self.session.start(out.now),
                 _ => self.lock(),
             },
-            (WorkerStage::Locks, _) => match self.mutex.hear(&heard) {
+            (WorkerStage::Locks, _) => match self.mutex.handle(&event) {
                 Locking::Goes(effects) => effects,
                 Locking::Mine => {
                     self.stage = WorkerStage::Reads;
                     vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
                 }
-                Locking::Failed(_) | Locking::Broken(_) => self.begin_anew(),
+                Locking::Failed(_) | Locking::Broken(_) => self.restart(),
             },
-            (WorkerStage::Reads, Heard::Answer(Tag::Step, Ok(Response::Range(found)))) => {
+            (WorkerStage::Reads, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
                 let number = |value: &[u8]| std::str::from_utf8(value).ok()?.parse().ok();
                 let kv = found.kvs.first();
                 self.found = kv
@@ -126,16 +126,18 @@ impl Worker {
                 self.stage = WorkerStage::Works;
                 vec![ClientEffect::Wake(Tag::Step, self.takes)]
             }
-            (WorkerStage::Works, Heard::Woken(Tag::Step)) => {
+            (WorkerStage::Works, ProgramEvent::Woken(Tag::Step)) => {
                 self.stage = WorkerStage::Writes;
                 vec![ClientEffect::Ask(Tag::Step, self.write(out.rules.is_on(Rule::LockFencing)))]
             }
-            (WorkerStage::Writes, Heard::Answer(Tag::Step, answer)) => self.wrote(answer, out),
-            (WorkerStage::Unlocks, Heard::Answer(Tag::Step, _)) => {
+            (WorkerStage::Writes, ProgramEvent::Answer(Tag::Step, answer)) => {
+                self.wrote(answer, out)
+            }
+            (WorkerStage::Unlocks, ProgramEvent::Answer(Tag::Step, _)) => {
                 self.stage = WorkerStage::Rests;
                 vec![ClientEffect::Wake(Tag::Step, PAUSE)]
             }
-            (_, Heard::Answer(Tag::Step, Err(_))) => self.begin_anew(),
+            (_, ProgramEvent::Answer(Tag::Step, Err(_))) => self.restart(),
             _ => Vec::new(),
         }
     }
@@ -172,7 +174,7 @@ impl Worker {
                     Stream::Lab,
                     text!("can't tell whether {} was written: {}", number, error) + "\n",
                 );
-                return self.begin_anew();
+                return self.restart();
             }
         };
         match revision {

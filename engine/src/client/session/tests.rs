@@ -8,7 +8,7 @@ fn run(line: &str, answers: &[(Result<Response, &str>, u64)]) -> (u8, String, St
     let words: Vec<Vec<u8>> = line.split(' ').map(Vec::from).collect();
     let call = Call::parse(&words).unwrap_or_else(|e| panic!("{line}: {}", e.message));
     let mut session = Session::new(&call, &[1, 2, 3].map(MachineId));
-    let mut asked = std::collections::VecDeque::from(session.begin());
+    let mut asked = std::collections::VecDeque::from(session.start());
     for (answer, us) in answers {
         let ask = asked.pop_front();
         let ask = ask.unwrap_or_else(|| panic!("{line}: {answer:?} was not asked for"));

@@ -1,6 +1,6 @@
 //! The lines about membership changes.
 
-use super::{Level, Teller, Value, id, text};
+use super::{Level, LogWriter, Value, id, text};
 use crate::base::NodeId;
 use crate::raft::ConfChangeType;
 use crate::server::RpcError;
@@ -9,28 +9,28 @@ use crate::server::trace::{MemberRequest, Membership};
 const SERVER: &str = "etcdserver/server.go";
 const CLUSTER: &str = "membership/cluster.go";
 
-pub(super) fn tell(teller: &mut Teller<'_>, trace: &Membership) {
+pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
     use Membership::*;
     match trace {
         NotEnoughStarted { action, member, started, quorum } => {
-            not_enough_started(teller, action, *member, (*started, *quorum));
+            not_enough_started(writer, action, *member, (*started, *quorum));
         }
-        Unhealthy { action, member, active, .. } => unhealthy(teller, action, *member, *active),
+        Unhealthy { action, member, active, .. } => unhealthy(writer, action, *member, *active),
         AppliedConfChange { kind, member, peer_urls, promoted, asked, .. } => {
-            applied(teller, *kind, (*member, peer_urls), *promoted);
+            applied(writer, *kind, (*member, peer_urls), *promoted);
             if *asked {
-                through_raft(teller, *kind, *member);
+                through_raft(writer, *kind, *member);
             }
         }
-        ConfChangeInvalid { error, .. } => teller.say(
+        ConfChangeInvalid { error, .. } => writer.say(
             Level::Error,
             SERVER,
             "Validation on configuration change failed",
             vec![("shouldApplyV3", Value::Bool(true)), ("error", text(error))],
         ),
         RejectedRemoved { from, .. } => {
-            let fields = vec![("local-member-id", teller.me()), ("removed-member-id", id(*from))];
-            teller.warn(SERVER, "rejected Raft message from removed member", fields);
+            let fields = vec![("local-member-id", writer.me()), ("removed-member-id", id(*from))];
+            writer.warn(SERVER, "rejected Raft message from removed member", fields);
         }
         // etcd's server never changes several members at once, and a removed member logs its end when its process ends
         ConfChangeProposed { .. }
@@ -44,7 +44,7 @@ pub(super) fn tell(teller: &mut Teller<'_>, trace: &Membership) {
 }
 
 fn not_enough_started(
-    teller: &mut Teller<'_>,
+    writer: &mut LogWriter<'_>,
     action: &MemberRequest,
     member: NodeId,
     (started, quorum): (u64, u64),
@@ -54,10 +54,10 @@ fn not_enough_started(
     let fields = vec![
         ("number-of-started-member", Value::Number(started)),
         ("quorum", Value::Number(quorum)),
-        ("cluster-id", teller.cluster()),
-        ("local-member-id", teller.me()),
+        ("cluster-id", writer.cluster()),
+        ("local-member-id", writer.me()),
     ];
-    teller.warn(CLUSTER, &msg, fields);
+    writer.warn(CLUSTER, &msg, fields);
     let msg = format!("rejecting member {verb} request; not enough healthy members");
     let requested = match action {
         MemberRequest::Add { is_learner, peer_urls } => {
@@ -68,16 +68,16 @@ fn not_enough_started(
         }
     };
     let error = ("error", text(RpcError::MemberNotEnoughStarted));
-    teller.warn(SERVER, &msg, vec![("local-member-id", teller.me()), requested, error]);
+    writer.warn(SERVER, &msg, vec![("local-member-id", writer.me()), requested, error]);
 }
 
-fn unhealthy(teller: &mut Teller<'_>, action: &MemberRequest, member: NodeId, active: u64) {
+fn unhealthy(writer: &mut LogWriter<'_>, action: &MemberRequest, member: NodeId, active: u64) {
     let msg = format!(
         "rejecting member {} request; local member has not been connected to all peers, reconfigure \
          breaks active quorum",
         verb(action)
     );
-    let mut fields = vec![("local-member-id", teller.me())];
+    let mut fields = vec![("local-member-id", writer.me())];
     match action {
         MemberRequest::Add { is_learner, peer_urls } => {
             fields.push(("requested-member-add", added(member, *is_learner, peer_urls)));
@@ -93,7 +93,7 @@ fn unhealthy(teller: &mut Teller<'_>, action: &MemberRequest, member: NodeId, ac
         MemberRequest::Remove => "etcdserver/server.go:1894",
         MemberRequest::Promote => SERVER,
     };
-    teller.warn(caller, &msg, fields);
+    writer.warn(caller, &msg, fields);
 }
 
 fn verb(action: &MemberRequest) -> &'static str {
@@ -115,15 +115,15 @@ fn added(member: NodeId, is_learner: bool, peer_urls: &[String]) -> Value {
 
 /// Logs what the member list and the transport say about an applied change.
 fn applied(
-    teller: &mut Teller<'_>,
+    writer: &mut LogWriter<'_>,
     kind: ConfChangeType,
     (member, peer_urls): (NodeId, &[String]),
     promoted: bool,
 ) {
-    let (me, cluster) = (("local-member-id", teller.me()), ("cluster-id", teller.cluster()));
-    let (own, urls) = (member == teller.member, Value::Texts(peer_urls.to_vec()));
+    let (me, cluster) = (("local-member-id", writer.me()), ("cluster-id", writer.cluster()));
+    let (own, urls) = (member == writer.member, Value::Texts(peer_urls.to_vec()));
     match kind {
-        ConfChangeType::AddNode if promoted => teller.info(
+        ConfChangeType::AddNode if promoted => writer.info(
             CLUSTER,
             "promote member",
             vec![cluster, me, ("promoted-member-id", id(member))],
@@ -131,37 +131,37 @@ fn applied(
         ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
             let added = ("added-peer-id", id(member));
             let fields = vec![cluster, me.clone(), added, ("added-peer-peer-urls", urls.clone())];
-            teller.info("membership/cluster.go:421", "added member", fields);
+            writer.info("membership/cluster.go:421", "added member", fields);
             if !own {
                 let fields = vec![me, ("remote-peer-id", id(member)), ("remote-peer-urls", urls)];
-                teller.info("rafthttp/transport.go:317", "added remote peer", fields);
+                writer.info("rafthttp/transport.go:317", "added remote peer", fields);
             }
         }
         ConfChangeType::RemoveNode => {
             let removed = ("removed-remote-peer-id", id(member));
             let fields =
                 vec![cluster, me.clone(), removed.clone(), ("removed-remote-peer-urls", urls)];
-            teller.info("membership/cluster.go:472", "removed member", fields);
+            writer.info("membership/cluster.go:472", "removed member", fields);
             if !own {
                 let fields = vec![me, removed];
-                teller.info("rafthttp/transport.go:355", "removed remote peer", fields);
+                writer.info("rafthttp/transport.go:355", "removed remote peer", fields);
             }
         }
         ConfChangeType::UpdateNode => {
             let (updated, urls) =
                 (("updated-remote-peer-id", id(member)), ("updated-remote-peer-urls", urls));
             let fields = vec![cluster, me.clone(), updated.clone(), urls.clone()];
-            teller.info("membership/cluster.go:554", "updated member", fields);
+            writer.info("membership/cluster.go:554", "updated member", fields);
             if !own {
                 let fields = vec![me, updated, urls];
-                teller.info("rafthttp/transport.go:384", "updated remote peer", fields);
+                writer.info("rafthttp/transport.go:384", "updated remote peer", fields);
             }
         }
     }
 }
 
 /// Logs the line that's only written by the member whose client asked for the change.
-fn through_raft(teller: &mut Teller<'_>, kind: ConfChangeType, member: NodeId) {
+fn through_raft(writer: &mut LogWriter<'_>, kind: ConfChangeType, member: NodeId) {
     let kind = match kind {
         ConfChangeType::AddNode => "ConfChangeAddNode",
         ConfChangeType::RemoveNode => "ConfChangeRemoveNode",
@@ -169,10 +169,10 @@ fn through_raft(teller: &mut Teller<'_>, kind: ConfChangeType, member: NodeId) {
         ConfChangeType::AddLearnerNode => "ConfChangeAddLearnerNode",
     };
     let fields = vec![
-        ("local-member-id", teller.me()),
+        ("local-member-id", writer.me()),
         ("raft-conf-change", text(kind)),
         ("raft-conf-change-node-id", id(member)),
     ];
     let msg = "applied a configuration change through raft";
-    teller.info("etcdserver/server.go:2018", msg, fields);
+    writer.info("etcdserver/server.go:2018", msg, fields);
 }

@@ -144,14 +144,14 @@ impl Setting {
 }
 
 /// Collects the lines that one member logs for one decision.
-struct Teller<'a> {
+struct LogWriter<'a> {
     setting: &'a Setting,
     machine: MachineId,
     member: NodeId,
     said: Vec<LogLine>,
 }
 
-impl Teller<'_> {
+impl LogWriter<'_> {
     /// The member's ID, as etcd prints IDs.
     fn me(&self) -> Value {
         id(self.member)
@@ -193,14 +193,14 @@ impl Teller<'_> {
 /// Returns the lines that etcd would log for one decision. Most decisions have none.
 pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogLine> {
     let (machine, member) = (trace.member, setting.member_at(trace.member, moment));
-    let mut teller = Teller { setting, machine, member, said: Vec::new() };
+    let mut writer = LogWriter { setting, machine, member, said: Vec::new() };
     match &trace.what {
-        What::Server(trace) => server::tell(&mut teller, trace),
+        What::Server(trace) => server::log(&mut writer, trace),
         What::Client(trace) => network::tell_client(trace),
-        What::Network(trace) => network::tell(&mut teller, trace),
-        What::Machine(trace) => process::tell_machine(&mut teller, trace),
+        What::Network(trace) => network::log(&mut writer, trace),
+        What::Machine(trace) => process::tell_machine(&mut writer, trace),
     }
-    teller.said
+    writer.said
 }
 
 /// Returns all lines of a moment, in order.

@@ -1,6 +1,6 @@
 //! The lines of the transport, as in `etcdserver/api/rafthttp`. A member reads two streams from each peer.
 
-use super::{Teller, id, text};
+use super::{LogWriter, id, text};
 use crate::sim::trace::{Client, Network};
 
 /// etcd's `version.MinClusterVersion`.
@@ -23,64 +23,64 @@ pub(super) fn tell_client(trace: &Client) {
     }
 }
 
-pub(super) fn tell(teller: &mut Teller<'_>, trace: &Network) {
+pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
     match trace {
         Network::PeerActive { peer } => {
             let fields = vec![("peer-id", id(*peer))];
-            teller.info("rafthttp/peer_status.go:53", "peer became active", fields);
+            writer.info("rafthttp/peer_status.go:53", "peer became active", fields);
             for stream in STREAMS {
                 let msg = "established TCP streaming connection with remote peer";
                 let fields = vec![
                     ("stream-reader-type", text(stream)),
-                    ("local-member-id", teller.me()),
+                    ("local-member-id", writer.me()),
                     ("remote-peer-id", id(*peer)),
                 ];
-                teller.info("rafthttp/stream.go:412", msg, fields);
+                writer.info("rafthttp/stream.go:412", msg, fields);
             }
         }
         Network::PeerInactive { peer, ended } => {
             let error = if *ended { "unexpected EOF" } else { "i/o timeout" };
-            let lost = |teller: &mut Teller<'_>, stream: &str| {
+            let lost = |writer: &mut LogWriter<'_>, stream: &str| {
                 let msg = "lost TCP streaming connection with remote peer";
                 let fields = vec![
                     ("stream-reader-type", text(stream)),
-                    ("local-member-id", teller.me()),
+                    ("local-member-id", writer.me()),
                     ("remote-peer-id", id(*peer)),
                     ("error", text(error)),
                 ];
-                teller.warn("rafthttp/stream.go:421", msg, fields);
+                writer.warn("rafthttp/stream.go:421", msg, fields);
             };
             let [first, second] = STREAMS;
-            lost(teller, first);
+            lost(writer, first);
             let why = format!("failed to read {peer:x} on {first} ({error})");
             let fields = vec![("peer-id", id(*peer)), ("error", text(why))];
             let msg = "peer became inactive (message send to peer failed)";
-            teller.warn("rafthttp/peer_status.go:66", msg, fields);
-            lost(teller, second);
+            writer.warn("rafthttp/peer_status.go:66", msg, fields);
+            lost(writer, second);
         }
         Network::ClusterIdMismatch { peer, theirs, ours } => {
             let fields = vec![
-                ("local-member-id", teller.me()),
+                ("local-member-id", writer.me()),
                 ("local-member-cluster-id", id(*ours)),
-                ("local-member-server-version", teller.server_version()),
+                ("local-member-server-version", writer.server_version()),
                 ("local-member-server-minimum-cluster-version", text(MIN_CLUSTER_VERSION)),
                 ("remote-peer-server-name", id(*peer)),
-                ("remote-peer-server-version", teller.server_version()),
+                ("remote-peer-server-version", writer.server_version()),
                 ("remote-peer-server-minimum-cluster-version", text(MIN_CLUSTER_VERSION)),
                 ("remote-peer-cluster-id", id(*theirs)),
             ];
-            teller.warn("rafthttp/http.go:500", "request cluster ID mismatch", fields);
+            writer.warn("rafthttp/http.go:500", "request cluster ID mismatch", fields);
         }
         Network::IgnoredByPeer { peer, theirs, ours } => {
             let msg = "request sent was ignored by remote peer due to cluster ID mismatch";
             let fields = vec![
                 ("remote-peer-id", id(*peer)),
                 ("remote-peer-cluster-id", id(*theirs)),
-                ("local-member-id", teller.me()),
+                ("local-member-id", writer.me()),
                 ("local-member-cluster-id", id(*ours)),
                 ("error", text("cluster ID mismatch")),
             ];
-            teller.warn("rafthttp/stream.go:653", msg, fields);
+            writer.warn("rafthttp/stream.go:653", msg, fields);
         }
         // etcd doesn't know about it
         Network::PacketDropped { .. } => {}

@@ -1,17 +1,17 @@
 //! Raft's lines. They all go through `etcdserver/zap_raft.go` and have no fields.
 
-use super::{Level, LogLine, Teller};
+use super::{Level, LogLine, LogWriter};
 use crate::raft::Trace;
 use std::fmt;
 
-pub(super) fn tell(teller: &mut Teller<'_>, trace: &Trace) {
+pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
     if let Some(level) = trace.level() {
-        say(teller, level.into(), trace);
+        say(writer, level.into(), trace);
     }
 }
 
 /// Logs a line through raft's logger.
-pub(super) fn say(teller: &mut Teller<'_>, level: Level, msg: impl fmt::Display) {
+pub(super) fn say(writer: &mut LogWriter<'_>, level: Level, msg: impl fmt::Display) {
     let caller = match level {
         Level::Debug => "etcdserver/zap_raft.go:61",
         Level::Info => "etcdserver/zap_raft.go:77",
@@ -21,5 +21,5 @@ pub(super) fn say(teller: &mut Teller<'_>, level: Level, msg: impl fmt::Display)
         Level::Panic => "etcdserver/zap_raft.go:101",
     };
     let (logger, msg) = (Some("raft"), msg.to_string());
-    teller.said.push(LogLine { level, logger, caller, msg, fields: Vec::new() });
+    writer.said.push(LogLine { level, logger, caller, msg, fields: Vec::new() });
 }

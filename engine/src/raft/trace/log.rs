@@ -27,7 +27,7 @@ lines! {
         },
         /// A quorum has `index`, but the entry is of an older term, so it could still be replaced.
         CommitHeldOldTerm { id: NodeId, index: Index, term: Term, current: Term } = Ours
-            format!("{id:x} doesn't commit {index} by counting, because it's of term {term} and this is {current}"),
+            format!("{id:x} doesn't commit {index} by counting, because it's from term {term}, and this is term {current}"),
         /// A follower learns the new commit index.
         CommitLearned { id: NodeId, from: Index, to: Index, lead: NodeId } = Ours
             format!("{id:x} learned from {lead:x} that {to} is committed, after {from}"),

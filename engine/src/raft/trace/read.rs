@@ -13,7 +13,7 @@ lines! {
             format!("{id:x} no leader at term {term}; dropping index reading msg"),
         /// The leader hasn't committed an entry in its term yet, so its commit index may be behind.
         ReadHeld { id: NodeId, committed: Index, term: Term, current: Term } = Ours
-            format!("{id:x} holds a read back: last commit {committed} is of term {term}, this is {current}"),
+            format!("{id:x} holds a read back: its last commit {committed} is from term {term}, and this is term {current}"),
         ReadsReleasedTooEarly = Error
             "pending MsgReadIndex should be released only after first commit in current term",
         /// The leader asks its quorum. If the quorum confirms, the read gets `index`.
@@ -22,7 +22,7 @@ lines! {
         /// `from` has answered the heartbeat for read `number`. So far, `acks` have answered, out of
         /// `voters`.
         ReadAcknowledged { id: NodeId, from: NodeId, number: u64, acks: Vec<NodeId>, voters: Box<Joint> } = Ours
-            format!("{id:x} heard {from:x} about read {number}: [{}] of {voters} have answered", list(acks)),
+            format!("{id:x} got an answer from {from:x} about read {number}: [{}] of {voters} have answered", list(acks)),
         /// The members in `acks` still considered this member their leader after the read had arrived.
         ReadConfirmed { id: NodeId, index: Index, number: u64, acks: Vec<NodeId> } = Ours
             format!("{id:x} confirmed read {number} at {index}: [{}] answered", list(acks)),
@@ -30,7 +30,7 @@ lines! {
         ReadTrusted { id: NodeId, index: Index } = Ours format!("{id:x} answers a read at {index} without asking its quorum"),
         /// A follower's read may be answered once `index` is applied.
         ReadAnswered { id: NodeId, from: NodeId, index: Index } = Ours
-            format!("{id:x} heard from {from:x} that a read is linearizable from {index} on"),
+            format!("{id:x} learned from {from:x} that a read is linearizable from {index} on"),
         BadReadAnswer { id: NodeId, from: NodeId, count: u64 } = Error
             format!("{id:x} invalid format of MsgReadIndexResp from {from:x}, entries count: {count}"),
     }

@@ -25,7 +25,7 @@ lines! {
             format!("{id:x} [term: {term}] ignored a {kind} message with lower term from {from:x} [term: {theirs}]"),
         /// An old leader gets an answer with the current term, which makes it step down.
         OldLeaderAnswered { id: NodeId, term: Term, from: NodeId, theirs: Term } = Ours
-            format!("{id:x} [term: {term}] told {from:x} [term: {theirs}] that its term is over"),
+            format!("{id:x} [term: {term}] informs {from:x} [term: {theirs}] of the newer term"),
         /// The first message from a new leader has arrived.
         LeaderFollowed { id: NodeId, lead: NodeId, term: Term } = Ours format!("{id:x} follows leader {lead:x} at term {term}"),
         LeaderForgotten { id: NodeId, lead: NodeId, term: Term } = Info

@@ -111,8 +111,8 @@ impl<'a> Player<'a> {
             "later" => self.page(&format!("run {}s", shell::seconds(rest))),
             "background" => {
                 self.page(rest)?;
-                let id =
-                    typing::goes_on(&self.timeline).ok_or(format!("  {rest}: it has ended"))?;
+                let id = typing::keeps_running(&self.timeline)
+                    .ok_or(format!("  {rest}: it has ended"))?;
                 self.background.push((rest.to_string(), id));
                 Ok(())
             }

@@ -44,7 +44,7 @@ fn answered(line: &str, output: &Output) -> Typed {
 }
 
 /// Returns the terminal's running command that was started last.
-pub fn goes_on(timeline: &Timeline) -> Option<RequestId> {
+pub fn keeps_running(timeline: &Timeline) -> Option<RequestId> {
     let commands = timeline.world().client(TERMINAL)?.commands();
     commands.filter(|(_, running)| running.program().is_some()).map(|(id, _)| id).max()
 }
@@ -52,7 +52,7 @@ pub fn goes_on(timeline: &Timeline) -> Option<RequestId> {
 /// Runs a command whose standard input comes from a group of other commands, and then ends.
 pub fn told_on_its_input(timeline: &mut Timeline, steps: &[String], command: &str) -> Typed {
     run_line(timeline, command);
-    let job = goes_on(timeline);
+    let job = keeps_running(timeline);
     let id = job.unwrap_or_default();
     for step in steps {
         let action = match step.split_once(' ') {

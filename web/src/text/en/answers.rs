@@ -57,7 +57,7 @@ words! {
         no_request: "no request yet";
         no_event: "no decision yet";
         log_lines: "what this member prints as it runs";
-        nobody_waits: "nobody is waiting";
+        nobody_waits: "no client is waiting";
         waits(client: ClientId, member: MachineId): "c{client} is waiting for {member}";
         connects(client: ClientId): "c{client} is waiting for a connection";
         committed(entries: u64): "{entries} entries committed";

@@ -95,6 +95,6 @@ words! {
         waits: "waiting";
         answered: "answered";
         failed: "failed";
-        goes_on: "ongoing";
+        keeps_running: "ongoing";
     }
 }

@@ -39,8 +39,8 @@ words! {
         /// Below a load: how many requests were sent, and how many there will be.
         loading(sent: u64, all: u64): "{sent} of {all} requests sent";
         /// Below a command that doesn't end by itself, such as a watch.
-        goes_on: "still running; you can type other commands";
-        /// The same for a lock or an election: once it's won, and while the client is waiting for it.
+        keeps_running: "still running; you can type other commands";
+        /// Below a lock or an election: once it's won, and while the client is waiting for it.
         has_turn: "has it until you end this; you can type other commands";
         waits_for_turn: "waiting for its turn";
         /// In front of the commands that were typed after this one.
@@ -50,7 +50,7 @@ words! {
         connecting_paused: "waiting for a connection, but the clock is paused";
         /// When the client times out, in virtual time.
         gives_up(left: &str): "gives up in {left}";
-        /// The same, also in real time.
+        /// When the client times out, in virtual and in real time.
         gives_up_at(left: &str, room: &str): "gives up in {left} ({room} at this speed)";
         width: "Width of the terminal";
         whole_room: "Give the terminal the full width";

@@ -57,7 +57,7 @@ words! {
             Snapshot => "snapshot",
             Damaged => "damaged",
         };
-        /// The same in at most five letters.
+        /// A record's kind in at most five letters.
         kinds_short(RecordKind): {
             Metadata => "meta",
             Entry => "entry",

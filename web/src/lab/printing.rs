@@ -22,7 +22,7 @@ impl Lab {
     /// Prints what was typed and marks the mistake in it.
     pub(super) fn point_at(&mut self, terminal: TerminalId, mistake: &script::ParseError) {
         let block = self.echo(terminal, &mistake.line, true);
-        self.said.mark(block, mistake.span.clone());
+        self.scrollback.mark(block, mistake.span.clone());
         let instead = mistake.instead();
         let mut mistake = mistake.clone();
         if instead.is_some() {
@@ -36,26 +36,26 @@ impl Lab {
             }
             None => (LineKind::Error, mistake.explain()),
         };
-        self.said.answer(block, kind, text, None);
+        self.scrollback.answer(block, kind, text, None);
         if let Some(line) = instead {
-            self.said.answer(block, LineKind::Instead, line, None);
+            self.scrollback.answer(block, LineKind::Instead, line, None);
         }
     }
 
     /// Begins a block with a command.
     pub(super) fn echo(&mut self, terminal: TerminalId, line: &str, typed: bool) -> Block {
         let kind = if typed { LineKind::Command { mistake: None } } else { LineKind::Echo };
-        self.said.push_in(terminal, kind, line, Some(self.timeline.cursor()))
+        self.scrollback.push_in(terminal, kind, line, Some(self.timeline.cursor()))
     }
 
     /// Lists the actions of an opened run in the terminal, so that they can be recalled there.
     pub fn recall(&mut self) {
-        self.said.clear(FIRST);
+        self.scrollback.clear(FIRST);
         let acts = self.timeline.acts();
         for act in &acts[acts.len().saturating_sub(LINES_MAX)..] {
             let kind = LineKind::Command { mistake: None };
-            let block = self.said.push(kind, print::action(&act.action), Some(act.moment));
-            self.said.date(block, act.moment, begun_at(&self.timeline, act.moment).is_some());
+            let block = self.scrollback.push(kind, print::action(&act.action), Some(act.moment));
+            self.scrollback.date(block, act.moment, begun_at(&self.timeline, act.moment).is_some());
         }
     }
 
@@ -74,7 +74,7 @@ impl Lab {
             None => LineKind::Error,
         };
         if kind != LineKind::Output || !text.is_empty() {
-            self.said.answer(block, kind, text, moment);
+            self.scrollback.answer(block, kind, text, moment);
         }
     }
 
@@ -82,7 +82,8 @@ impl Lab {
     /// after it may start.
     pub(super) fn listen(&mut self) {
         let mut free = Vec::new();
-        for under_way in self.waiting.iter_mut().filter(|under_way| under_way.waiting.goes_on) {
+        for under_way in self.waiting.iter_mut().filter(|under_way| under_way.waiting.keeps_running)
+        {
             let Some(printed) = script::jobs::printed(&self.timeline, &under_way.waiting) else {
                 continue;
             };
@@ -91,10 +92,10 @@ impl Lab {
             if length != Some(text.len()) && !(text.is_empty() && live.is_none()) {
                 let kind = LineKind::Printed { parts: printed.parts.clone(), exit: 0 };
                 let line = (kind.clone(), text.to_text());
-                let is_there = live.is_some_and(|id| self.said.change(id, Some(line)));
+                let is_there = live.is_some_and(|id| self.scrollback.change(id, Some(line)));
                 let id = match live.filter(|_| is_there) {
                     Some(id) => id,
-                    None => self.said.answer(under_way.block, kind, text.clone(), None),
+                    None => self.scrollback.answer(under_way.block, kind, text.clone(), None),
                 };
                 under_way.live = Some((id, text.len()));
             }
@@ -109,7 +110,7 @@ impl Lab {
 
     /// Returns a command's request and its response.
     fn exchange(&self, waiting: &Waiting, block: Block) -> Option<(&Request, &Response)> {
-        let begun = self.said.began(block)?;
+        let begun = self.scrollback.began(block)?;
         let acts = self.timeline.acts();
         let act = &acts[acts.binary_search_by_key(&begun, |act| act.moment).ok()?];
         let outcome = self.timeline.outcome(waiting.client, waiting.command)?;
@@ -124,14 +125,14 @@ impl Lab {
         block: Block,
     ) {
         if let Some(news) = self.stale(waiting, block) {
-            self.said.answer(block, LineKind::Note(news), "", None);
+            self.scrollback.answer(block, LineKind::Note(news), "", None);
             return;
         }
         let silent = output.ok && output.text.is_empty();
         let exchange = self.exchange(waiting, block).filter(|_| silent);
         let hint = exchange.and_then(|(_, response)| hint::of_silence(response));
         if let Some(hint) = hint.or_else(|| hint::of_line(line)) {
-            self.said.answer(block, LineKind::Hint(hint), "", None);
+            self.scrollback.answer(block, LineKind::Hint(hint), "", None);
         }
     }
 
@@ -171,7 +172,7 @@ impl Lab {
             return;
         }
         self.terminals.retain(|open| *open != terminal);
-        self.said.clear(terminal);
+        self.scrollback.clear(terminal);
         let its_own = |under_way: &mut UnderWay| under_way.block.terminal == terminal;
         let over: Vec<UnderWay> = self.waiting.extract_if(.., its_own).collect();
         let ends: Vec<String> = over.iter().map(|one| end_of(one).to_string()).collect();
@@ -181,8 +182,8 @@ impl Lab {
     /// Returns the first answer that takes longer than requests usually do.
     pub fn overdue(&self) -> Option<Owed> {
         let is_late = |owed: &Owed| {
-            let began = self.said.began(owed.block).and_then(|id| self.timeline.moment(id));
-            !owed.goes_on && began.is_some_and(|at| self.timeline.now().since(at.at) > USUAL)
+            let began = self.scrollback.began(owed.block).and_then(|id| self.timeline.moment(id));
+            !owed.keeps_running && began.is_some_and(|at| self.timeline.now().since(at.at) > USUAL)
         };
         self.owed().into_iter().find(is_late)
     }
@@ -205,17 +206,17 @@ impl Lab {
             });
             // each request of a load has its own deadline
             let request = request.filter(|_| load.is_none());
-            let goes_on = waiting.goes_on;
+            let keeps_running = waiting.keeps_running;
             Owed {
                 load,
                 block: *block,
                 member: request.map(|request| request.member).filter(|member| *member != NOWHERE),
                 left: request
-                    .filter(|_| !goes_on)
+                    .filter(|_| !keeps_running)
                     .map(|request| request.deadline.since(self.timeline.now()))
                     .filter(|left| *left < FOR_EVER)
                     .map(|left| self.countdown(left)),
-                goes_on,
+                keeps_running,
                 has_turn,
                 then: then.lines.iter().flatten().cloned().collect(),
             }

@@ -147,7 +147,7 @@ steps! {
     Notified { member: MachineId, client: Peer, watch_id: i64, events: u64, revision: i64 } =
         text!("a watcher of {} gets events", client),
         text!("watch {}: {} event(s), revision {}", watch_id, events, revision);
-    ProgramEvent { client: ClientId, member: MachineId } =
+    EventsArrived { client: ClientId, member: MachineId } =
         format!("{member} -> c{client}"), text!("the events arrive");
     /// A lease expired because no client kept it alive.
     Expired { leader: MachineId, lease: LeaseId, since: Time } =

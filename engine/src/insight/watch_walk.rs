@@ -31,7 +31,7 @@ pub(super) fn follow(timeline: &Timeline, begun: Begun) -> Path {
                     && moment.cause == begun.id
                     && left.remove(&client) =>
             {
-                trail.step(id, trail.at(begun.id), StepKind::ProgramEvent { client, member });
+                trail.step(id, trail.at(begun.id), StepKind::EventsArrived { client, member });
             }
             Event::Lost {
                 from,

@@ -14,7 +14,7 @@ use crate::{
 pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
     let asked = |begun: &Begun, of: Option<ClientId>| {
         matches!(begun.what,
-        Followed::Request { client, .. } if of.is_none_or(|of| of == client))
+            Followed::Request { client, .. } if of.is_none_or(|of| of == client))
     };
     let begun = match which {
         Which::Newest => begun(timeline).find(|begun| asked(begun, None)),

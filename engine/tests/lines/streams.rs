@@ -23,7 +23,7 @@ pub struct Stream {
 
 /// A command's output at the end. The exit code is there only if the command has ended by itself.
 #[derive(PartialEq, Debug)]
-struct ProgramEvent {
+struct Transcript {
     exit: Option<i32>,
     stdout: Vec<String>,
     errors: Vec<String>,
@@ -62,15 +62,15 @@ impl Stream {
             let text = fs::read_to_string(&self.files[at]).unwrap_or_default();
             theirs.masked(&cluster.masked(&text))
         };
-        let real = ProgramEvent::of(ended.and_then(|end| end.code()), &read(0), &read(1));
+        let real = Transcript::of(ended.and_then(|end| end.code()), &read(0), &read(1));
         let client = ours.world().client(self.ours.0).expect("it was begun");
         let mut running = client.commands().filter(|(id, _)| *id == self.ours.1);
         let (exit, printed) = match client.printed(self.ours.1) {
             Some(printed) => (Some(printed.code.into()), printed.clone()),
             None => (None, running.find_map(|(_, it)| it.printed().cloned()).unwrap_or_default()),
         };
-        let ours = ProgramEvent::of(exit, &printed.stdout(), &printed.stderr());
-        let show = |what: &ProgramEvent| format!("{what:?}");
+        let ours = Transcript::of(exit, &printed.stdout(), &printed.stderr());
+        let show = |what: &Transcript| format!("{what:?}");
         let line = &self.line;
         (real != ours)
             .then(|| format!("{line}\n  theirs {}\n  ours   {}", show(&real), show(&ours)))
@@ -85,17 +85,17 @@ impl Drop for Stream {
     }
 }
 
-impl ProgramEvent {
+impl Transcript {
     /// Masks the IDs of leases and merges repeated lines, because it's chance how often a lease was renewed before a member
     /// crashed.
-    fn of(exit: Option<i32>, stdout: &str, stderr: &str) -> ProgramEvent {
+    fn of(exit: Option<i32>, stdout: &str, stderr: &str) -> Transcript {
         let lines = |text: &str| {
             let mut lines: Vec<String> = text.lines().map(masked).collect();
             lines.dedup();
             lines
         };
         let errors = lines(stderr).into_iter().filter(|line| !line.starts_with('{')).collect();
-        ProgramEvent { exit, stdout: lines(stdout), errors }
+        Transcript { exit, stdout: lines(stdout), errors }
     }
 }
 

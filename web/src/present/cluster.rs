@@ -193,7 +193,7 @@ fn answer(world: &World, outcome: &Outcome) -> Answer {
         Ok(Response::LeaseRevoke(_)) => Answer::Leases(0),
         Ok(Response::LeaseLeases(list)) => Answer::Leases(list.leases.len()),
         Ok(Response::Watch(watch)) => {
-            Answer::ProgramEvent { events: watch.events.len(), revision: watch.header.revision }
+            Answer::Events { events: watch.events.len(), revision: watch.header.revision }
         }
         Ok(other) => Answer::Plain(response_brief(world, other)),
         Err(error) => Answer::Refused(error.to_string()),

@@ -289,7 +289,7 @@ pub enum Answer {
     /// The number of leases.
     Leases(usize),
     /// The number of events that a watcher received, and the revision in the header.
-    ProgramEvent {
+    Events {
         events: usize,
         revision: i64,
     },

@@ -151,7 +151,7 @@ fn place(step: &StepKind, home: MachineId) -> MapPlace {
         S::Connected { .. } | S::Retried { .. } | S::GaveUp { .. } | S::Replied { .. } => {
             MapPlace::Client
         }
-        S::ProgramEvent { .. } | S::Refused { .. } => MapPlace::Client,
+        S::EventsArrived { .. } | S::Refused { .. } => MapPlace::Client,
         S::Arrived { member, .. } | S::HandedBack { member, .. } => at(member, Module::Grpc),
         S::PassedOn { leader, .. } => at(leader, Module::Grpc),
         S::Queued { member, .. }

@@ -130,7 +130,7 @@ fn answer_text(words: Words, answer: &Answer) -> String {
         Answer::Saved(bytes) => size(*bytes as u64),
         Answer::Lease { id, ttl } => stage.lease(*ttl, &format!("{id:x}")),
         Answer::Leases(n) => stage.leases(*n),
-        Answer::ProgramEvent { events, revision } => stage.heard(*events, *revision),
+        Answer::Events { events, revision } => stage.heard(*events, *revision),
         Answer::Moved => stage.moved.to_string(),
         Answer::Status { member, term, index } => stage.status(*member, *term, *index),
         Answer::Hash(hash) => stage.hash(*hash),

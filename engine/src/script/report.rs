@@ -12,7 +12,7 @@ pub fn print(report: &Report) -> Text {
     let mut parts = vec![verdict(report), table(texts!["file", "bytes"], files)];
     match &report.database {
         None => {}
-        Some(Err(error)) => parts.push(text!("the database can't be read: {}", error) + "\n"),
+        Some(Err(error)) => parts.push(text!("the database cannot be read: {}", error) + "\n"),
         Some(Ok(database)) => parts.push(print_database(database)),
     }
     if !report.snapshots.is_empty() {

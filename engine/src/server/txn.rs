@@ -456,3 +456,27 @@ const NOT_EQUAL: i32 = 3;
 pub const SIGNS: &[&str] = &["=", ">", "<", "!="];
 /// The targets, indexed by `Compare.CompareTarget`.
 pub const TARGETS: &[&str] = &["version", "create", "mod", "value", "lease"];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_comparison_without_its_operand_compares_with_zero() {
+        let (version, create_revision, mod_revision, lease) = (1, 2, 3, 4);
+        let written = KeyValue {
+            version,
+            create_revision,
+            mod_revision,
+            lease,
+            value: "v".into(),
+            ..KeyValue::default()
+        };
+        let missing = KeyValue::default();
+        for target in [VERSION, CREATE, MOD, VALUE, LEASE] {
+            let is = |result, kv| Compare { target, result, ..Compare::default() }.holds(kv);
+            assert!(is(GREATER, &written) && !is(EQUAL, &written), "{target}");
+            assert!(is(EQUAL, &missing), "{target}");
+        }
+    }
+}

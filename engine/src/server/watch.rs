@@ -361,3 +361,18 @@ const FIELDS_BYTES: usize = 24;
 const SYNC_INTERVAL: Time = Time::from_ms(100);
 /// How often etcd's `syncVictimsLoop` runs.
 const VICTIMS_INTERVAL: Time = Time::from_ms(10);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_event_that_is_too_large_is_a_fragment_of_its_own() {
+        let value = vec![0; MAX_MESSAGE_BYTES as usize].into();
+        let event = Event { kv: KeyValue { value, ..KeyValue::default() }, ..Event::default() };
+        let whole =
+            WatchResponse { events: vec![event.clone(), event], ..WatchResponse::default() };
+        let parts = fragments(whole).into_iter().map(|part| (part.events.len(), part.fragment));
+        assert_eq!(parts.collect::<Vec<_>>(), [(1, true), (1, false)]);
+    }
+}

@@ -59,7 +59,7 @@ steps! {
         text!("the question is dropped, and sent again later");
     AskedAgain { member: MachineId } = text!("{} asks again", member), text!("there's no answer within 500ms");
     Forwarded { member: MachineId, leader: MachineId, context: u64 } =
-        format!("MsgReadIndex -> {leader}"), text!("context {}, from {}", end(*context), member);
+        message("ReadIndex", *leader), text!("context {}, from {}", end(*context), member);
     /// The leader hasn't committed an entry in its term yet.
     Held { leader: MachineId, committed: Index, term: Term, current: Term } =
         text!("{} holds it back", leader),
@@ -76,7 +76,7 @@ steps! {
     Trusted { leader: MachineId, index: Index } =
         text!("{} answers without asking the others", leader), text!("index {}", index);
     Answered { member: MachineId, index: Index } =
-        format!("MsgReadIndexResp -> {member}"), text!("index {}", index);
+        message("ReadIndexResp", *member), text!("index {}", index);
     /// The member knows its read index.
     Known { member: MachineId, index: Index, applied: Index } =
         match applied < index {
@@ -118,13 +118,13 @@ steps! {
         text!("{} hands it to raft", member),
         text!("as request {}, and waits for its result", end(*request_id));
     PassedToLeader { member: MachineId, leader: MachineId } =
-        format!("MsgProp -> {leader}"), text!("from {}, which isn't the leader", member);
+        message("Prop", *leader), text!("from {}, which isn't the leader", member);
     Synced { member: MachineId, index: Index, bytes: u64 } =
         text!("{} has it on disk", member), text!("entry {}, {} bytes", index, bytes);
     Sent { leader: MachineId, to: MachineId, index: Index } =
-        format!("MsgApp -> {to}"), text!("entry {}", index);
+        message("App", *to), text!("entry {}", index);
     Matched { leader: MachineId, from: MachineId, index: Index } =
-        format!("MsgAppResp -> {leader}"), text!("{} has entry {} on disk", from, index);
+        message("AppResp", *leader), text!("{} has entry {} on disk", from, index);
     Learned { member: MachineId, index: Index } =
         text!("{} learns that it is committed", member), text!("entry {}", index);
     Dropped { member: MachineId, index: Index } =
@@ -168,6 +168,11 @@ steps! {
 /// Formats the name of a decision, such as `became-leader`.
 fn decision(trace: &Trace) -> String {
     kebab(trace.what.variant()).collect()
+}
+
+/// Names a message of raft and its receiver, such as `MsgApp -> n2`.
+fn message(kind: &str, to: MachineId) -> Text {
+    text!("Msg{} -> {}", kind, to)
 }
 
 fn compared(applied: Index, index: Index) -> Text {

@@ -125,6 +125,11 @@ impl Backend {
         self.live.as_ref().map(|live| &*live.db)
     }
 
+    /// Returns the size of the file's pages in bytes.
+    pub fn size(&self) -> u64 {
+        self.file().map_or(0, |db| db.page_count() * db.page_size())
+    }
+
     /// Returns the size of the file's pages in bytes, and how many of these bytes are in use. Pages that the
     /// last transaction replaced still count as in use.
     pub fn sizes(&self) -> (u64, u64) {

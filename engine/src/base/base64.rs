@@ -17,6 +17,11 @@ pub const URL: Code = Code {
     letters: b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_",
     pads: false,
 };
+/// The encoding of bcrypt's hashes.
+pub const BCRYPT: Code = Code {
+    letters: b"./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789",
+    pads: false,
+};
 
 impl Code {
     /// Encodes bytes as text.

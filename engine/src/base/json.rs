@@ -10,6 +10,7 @@ pub enum Json {
     Null,
     Bool(bool),
     Number(u64),
+    Negative(i64),
     Text(String),
     List(Vec<Json>),
     Object(BTreeMap<String, Json>),
@@ -194,6 +195,10 @@ impl Reader<'_> {
             Some(b'[') => self.items(depth).map(Json::List),
             Some(b'{') => self.fields(depth).map(Json::Object),
             Some(b'0'..=b'9') => self.digits().map(Json::Number),
+            Some(b'-') if rest.get(1).is_some_and(u8::is_ascii_digit) => {
+                self.at += 1;
+                0i64.checked_sub_unsigned(self.digits()?).map(Json::Negative).ok_or(self.wrong())
+            }
             _ => Err(self.wrong()),
         }
     }

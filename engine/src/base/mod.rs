@@ -27,6 +27,7 @@ macro_rules! pick {
 pub mod text;
 
 pub mod base64;
+pub mod bcrypt;
 pub mod cow_tree;
 mod date;
 pub mod decisions;

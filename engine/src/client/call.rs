@@ -3,9 +3,11 @@
 //!
 //! Left out: transport security.
 
+use super::auth::{self, Credentials};
 use super::commands::{
     COMMANDS, CommandKind, EFFECTIVE, ETCDCTL, FORMATS, GLOBAL, NEWER, Spec, find, spec,
 };
+use super::curl::Http;
 use super::dial::{RESOLVER, places};
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_CONNECTION, EXIT_BAD_FEATURE, EXIT_ERROR};
 use super::flags::{ArgError, ErrorStyle, Flag, Words, next_word};
@@ -49,10 +51,13 @@ pub struct Call {
     /// wait before it deletes such a range.
     pub warns: bool,
     /// True for `alarm disarm`. etcdctl first lists the alarms, then disarms each of them (clientv3 `AlarmDisarm`).
-    /// There are no alarms here, so the command ends after the list.
     pub disarms: bool,
-    /// Flags that were given but have no effect here. For example, the lab has no TLS and no users.
+    /// Flags that were given but have no effect here. For example, the lab has no files with certificates.
     pub ignored: Vec<&'static str>,
+    /// `--user`
+    pub credentials: Option<Credentials>,
+    /// For `curl`: how it prints the answer.
+    pub http: Option<Box<Http>>,
     /// The member on whose machine the command was typed; `None` for your own machine.
     pub typed_at: Option<MachineId>,
     /// Variables such as `ETCDCTL_PREFIX=true` that etcdctl doesn't recognize.
@@ -72,6 +77,8 @@ pub struct Show {
     pub value_only: bool,
     /// `txn --interactive`: print the prompts first.
     pub prompts: bool,
+    /// `user get --detail`
+    pub detail: bool,
 }
 
 /// `--write-out`
@@ -164,6 +171,8 @@ impl Call {
             warns: false,
             disarms: false,
             ignored: Vec::new(),
+            credentials: None,
+            http: None,
             typed_at: None,
             settings: Vec::new(),
             typed: Typed::default(),
@@ -249,6 +258,10 @@ impl Call {
         call.show.prompts = command == "txn" && words.on("interactive");
         let given = GLOBAL.iter().map(|flag| flag.name).filter(|name| words.value(name).is_some());
         call.ignored = given.filter(|name| !EFFECTIVE.contains(name)).collect();
+        call.credentials = auth::credentials(words, input);
+        if call.credentials.is_none() && words.filled("user").is_some() {
+            call.ignored.push("user");
+        }
         resolved(words)?;
         let each = matches!(call.how, SendTo::Each { cluster: false } | SendTo::AtLeader);
         if let Some((text, at)) = words.text("endpoints") {
@@ -269,7 +282,7 @@ impl Call {
     /// Returns true if `--command-timeout` limits this call. etcdctl gives some requests all the time they need.
     pub fn has_timeout(&self) -> bool {
         let request = &self.request;
-        if let Request::Snapshot(_) = request {
+        if self.http.is_some() || matches!(request, Request::Snapshot(_)) {
             return self.timeout.is_some();
         }
         !matches!(request, Request::Txn(_) | Request::LeaseTimeToLive(_) | Request::LeaseLeases(_))
@@ -356,6 +369,8 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
         "watch" => Call::going_on(task::watch(words)?),
         "lock" => Call::going_on(task::lock(words)?),
         "elect" => Call::going_on(task::elect(words)?),
+        "check perf" => Call::going_on(task::check_perf(words)?),
+        "make-mirror" => Call::going_on(task::mirror(words)?),
         "put" => Call::new(Request::Put(kv::put(words, input)?)),
         "get" => Call::new(Request::Range(kv::get(words)?)),
         "del" => {
@@ -390,13 +405,16 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
         "snapshot save" => of_file(file::save(words)?),
         "snapshot status" => of_file(file::status(words)?),
         "snapshot restore" => of_file(FileTask::Restore(Box::new(RestoreTask::parse(words)?))),
-        _ => Call::new(plain(command, words)?),
+        _ => Call::new(plain(command, words, input)?),
     })
 }
 
 /// Builds the request of a command whose arguments are texts: the first fields of the request.
-fn plain(command: &str, words: &Words) -> Result<Request, ArgError> {
+fn plain(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Request, ArgError> {
     let takes = check_count(command, words)?;
+    if let Some(request) = auth::request(command, words, input)? {
+        return Ok(request);
+    }
     let texts: Vec<&[u8]> = words.words.iter().take(takes).map(|(_, word)| &word[..]).collect();
     let absent = || ArgError::new(0, EXIT_ERROR, text!("{} isn't available here yet", command));
     Request::of_command(command, &texts).ok_or_else(absent)
@@ -442,7 +460,7 @@ fn show(words: &Words) -> Result<Show, ArgError> {
         })?,
     };
     let (hex, value_only) = (words.on("hex"), words.on("print-value-only"));
-    Ok(Show { format, hex, value_only, prompts: false })
+    Ok(Show { format, hex, value_only, prompts: false, detail: words.on("detail") })
 }
 
 #[cfg(test)]

@@ -83,9 +83,10 @@ pub const GLOBAL: &[Flag] = &[
     text("discovery-srv-name", "=\"\"", "service name to query when using DNS discovery"),
 ];
 
-/// The flags of [`GLOBAL`] that do something here. The others say how a real client reaches its cluster, and who it
-/// is. They're accepted without effect, so that a line from a runbook can be typed unchanged.
-pub const EFFECTIVE: &[&str] = &["write-out", "hex", "endpoints", "command-timeout"];
+/// The flags of [`GLOBAL`] that do something here. The others say how a real client reaches its cluster.
+/// They're accepted without effect, so that a line from a runbook can be typed unchanged.
+pub const EFFECTIVE: &[&str] =
+    &["write-out", "hex", "endpoints", "command-timeout", "user", "password"];
 
 /// Flags that etcdctl has only from some version on, with their commands. An empty command stands for all.
 pub const NEWER: &[(ClusterVersion, &str, &[&str])] = &[
@@ -215,3 +216,79 @@ pub(super) const TIME_TO_LIVE: &[Flag] = &[switch("keys", "Get keys attached to 
 pub(super) const LOCK: &[Flag] = &[Flag { default: "=10", ..number("ttl", "timeout for session") }];
 pub(super) const ELECT: &[Flag] =
     &[Flag { short: Some('l'), ..switch("listen", "observation mode") }];
+pub(super) const USER_ADD: &[Flag] = &[
+    Flag {
+        default: "[=true]",
+        ..switch("interactive", "Read password from stdin instead of interactive terminal")
+    },
+    text("new-user-password", "=\"\"", "Supply password from the command line flag"),
+    switch("no-password", "Create a user without password (CN based auth only)"),
+];
+pub(super) const USER_GET: &[Flag] =
+    &[switch("detail", "Show permissions of roles granted to the user")];
+pub(super) const PASSWD: &[Flag] = &[Flag {
+    default: "[=true]",
+    ..switch("interactive", "If true, read password from stdin instead of interactive terminal")
+}];
+pub(super) const GRANT: &[Flag] = &[
+    switch("prefix", "grant a prefix permission"),
+    switch(
+        "from-key",
+        "grant a permission of keys that are greater than or equal to the given key using byte compare",
+    ),
+];
+pub(super) const REVOKE: &[Flag] = &[
+    switch("prefix", "revoke a prefix permission"),
+    switch(
+        "from-key",
+        "revoke a permission of keys that are greater than or equal to the given key using byte compare",
+    ),
+];
+pub(super) const PERF: &[Flag] = &[
+    text(
+        "load",
+        "=\"s\"",
+        "The performance check's workload model. Accepted workloads: s(small), m(medium), l(large), xl(xLarge)",
+    ),
+    text(
+        "prefix",
+        "=\"/etcdctl-check-perf/\"",
+        "The prefix for writing the performance check's keys.",
+    ),
+    switch("auto-compact", "Compact storage with last revision after test is finished."),
+    switch("auto-defrag", "Defragment storage after test is finished."),
+];
+pub(super) const MIRROR: &[Flag] = &[
+    text("prefix", "=\"\"", "Key-value prefix to mirror"),
+    text(
+        "dest-prefix",
+        "=\"\"",
+        "destination prefix to mirror a prefix to a different prefix in the destination cluster",
+    ),
+    switch("no-dest-prefix", "mirror key-values to the root of the destination cluster"),
+    text(
+        "dest-cert",
+        "=\"\"",
+        "Identify secure client using this TLS certificate file for the destination cluster",
+    ),
+    text("dest-key", "=\"\"", "Identify secure client using this TLS key file"),
+    text(
+        "dest-cacert",
+        "=\"\"",
+        "Verify certificates of TLS enabled secure servers using this CA bundle",
+    ),
+    Flag {
+        default: "[=true]",
+        ..switch("dest-insecure-transport", "Disable transport security for client connections")
+    },
+    text(
+        "dest-user",
+        "=\"\"",
+        "Destination username[:password] for authentication (prompt if password is not supplied)",
+    ),
+    text(
+        "dest-password",
+        "=\"\"",
+        "Destination password for authentication (if this option is used, --user option shouldn't include password)",
+    ),
+];

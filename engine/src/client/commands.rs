@@ -3,8 +3,9 @@
 //! command in a line is found as in cobra (`spf13/cobra`, `Command.Find`).
 
 use super::command_flags::{
-    COMPACTION, DEFRAG, DEL, ELECT, ENDPOINT, GET, HASHKV, HELP, KEEP_ALIVE, LOCK, MEMBER_ADD,
-    MEMBER_UPDATE, PUT, RESTORE, TIME_TO_LIVE, TXN, WATCH,
+    COMPACTION, DEFRAG, DEL, ELECT, ENDPOINT, GET, GRANT, HASHKV, HELP, KEEP_ALIVE, LOCK,
+    MEMBER_ADD, MEMBER_UPDATE, MIRROR, PASSWD, PERF, PUT, RESTORE, REVOKE, TIME_TO_LIVE, TXN,
+    USER_ADD, USER_GET, WATCH,
 };
 pub use super::command_flags::{EFFECTIVE, FORMATS, GLOBAL, NEWER};
 use super::flags::{Flag, next_word};
@@ -263,7 +264,12 @@ pub const COMMANDS: &[Spec] = &[
                'etcdctl snapshot status ...'\n",
         ..of_file("snapshot status", "[deprecated] Gets backend snapshot status of a given file")
     },
-    later("make-mirror", "Makes a mirror at the destination etcd cluster"),
+    here(
+        "make-mirror",
+        "[options] <destination>",
+        "Makes a mirror at the destination etcd cluster",
+        MIRROR,
+    ),
     here("lock", "<lockname> [exec-command arg1 arg2 ...]", "Acquires a named lock", LOCK),
     here(
         "elect",
@@ -271,31 +277,58 @@ pub const COMMANDS: &[Spec] = &[
         "Observes and participates in leader election",
         ELECT,
     ),
-    later("auth", ""),
-    later("auth disable", "Disables authentication"),
-    later("auth enable", "Enables authentication"),
-    later("auth status", "Returns authentication status"),
+    Spec {
+        arguments: "<enable or disable>",
+        ..group("auth", "Enable or disable authentication", &[])
+    },
+    plain("auth disable", "", "Disables authentication", "does not accept any arguments"),
+    plain("auth enable", "", "Enables authentication", "does not accept any arguments"),
+    plain("auth status", "", "Returns authentication status", "does not accept any arguments"),
     group("user", "User related commands", &[]),
-    later("user add", "Adds a new user"),
-    later("user delete", "Deletes a user"),
-    later("user get", "Gets detailed information of a user"),
-    later("user grant-role", "Grants a role to a user"),
+    Spec {
+        flags: USER_ADD,
+        ..plain("user add", "<user name or user:password> [options]", "Adds a new user", USER_NAME)
+    },
+    plain("user delete", "<user name>", "Deletes a user", USER_NAME),
+    Spec {
+        flags: USER_GET,
+        ..plain(
+            "user get",
+            "<user name> [options]",
+            "Gets detailed information of a user",
+            USER_NAME,
+        )
+    },
+    here("user grant-role", "<user name> <role name>", "Grants a role to a user", &[]),
     plain("user list", "", "Lists all users", "requires no arguments"),
-    later("user passwd", "Changes password of user"),
-    later("user revoke-role", "Revokes a role from a user"),
+    Spec {
+        flags: PASSWD,
+        ..plain("user passwd", "<user name> [options]", "Changes password of user", USER_NAME)
+    },
+    here("user revoke-role", "<user name> <role name>", "Revokes a role from a user", &[]),
     group("role", "Role related commands", &[]),
-    later("role add", "Adds a new role"),
-    later("role delete", "Deletes a role"),
-    later("role get", "Gets detailed information of a role"),
-    later("role grant-permission", "Grants a key to a role"),
+    plain("role add", "<role name>", "Adds a new role", ROLE_NAME),
+    plain("role delete", "<role name>", "Deletes a role", ROLE_NAME),
+    plain("role get", "<role name>", "Gets detailed information of a role", ROLE_NAME),
+    here(
+        "role grant-permission",
+        "[options] <role name> <permission type> <key> [endkey]",
+        "Grants a key to a role",
+        GRANT,
+    ),
     plain("role list", "", "Lists all roles", "requires no arguments"),
-    later("role revoke-permission", "Revokes a key from a role"),
-    later("check", ""),
+    here(
+        "role revoke-permission",
+        "<role name> <key> [endkey]",
+        "Revokes a key from a role",
+        REVOKE,
+    ),
+    group("check", "commands for checking properties of the etcd cluster", &[]),
     later(
         "check datascale",
         "Check the memory usage of holding data for different workloads on a given server endpoint.",
     ),
-    later("check perf", "Check the performance of the etcd cluster"),
+    here("check perf", "[options]", "Check the performance of the etcd cluster", PERF),
     Spec {
         long: "Help provides help for any command in the application.\n\
                Simply type etcdctl help [path to command] for full details.",
@@ -308,6 +341,8 @@ pub const COMMANDS: &[Spec] = &[
     later("completion zsh", "Generate the autocompletion script for zsh"),
 ];
 
+const USER_NAME: &str = "requires user name as its argument";
+const ROLE_NAME: &str = "requires role name as its argument";
 const PUT_LONG: &str = "Puts the given key into the store.\n\
     \n\
     When <value> begins with '-', <value> is interpreted as a flag.\n\

@@ -1,6 +1,7 @@
 //! The command line of a call. A typed call keeps its words, so a link has what you wrote. A request that wasn't
 //! typed, such as one in the log, is named by the command that would send it.
 
+use super::auth::PERMISSIONS;
 use super::call::Call;
 use super::commands::spec;
 use super::flags::{ORDERS, TARGETS};
@@ -8,7 +9,7 @@ use super::kv::{FROM_KEY, prefix_end};
 use super::{member, txn};
 use crate::base::message::{self, Item};
 use crate::base::{Bytes, MachineId};
-use crate::server::{MemberAddRequest, MemberUpdateRequest, Request};
+use crate::server::{AlarmMember, AlarmRequest, MemberAddRequest, MemberUpdateRequest, Request};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -47,6 +48,14 @@ impl Call {
     pub fn input(&self) -> Bytes {
         match (&self.request, &*self.typed.words) {
             (Request::Txn(request), []) => txn::lines(request).as_str().into(),
+            (Request::AuthUserChangePassword(change), []) => {
+                format!("{}\n", change.password).as_str().into()
+            }
+            (Request::AuthUserAdd(add), [])
+                if add.password.is_empty() && add.hashed_password.is_empty() =>
+            {
+                "\n".into()
+            }
             _ => self.typed.input.clone(),
         }
     }
@@ -99,6 +108,24 @@ fn arguments(request: &Request) -> (Vec<Vec<u8>>, Option<&'static str>) {
         Request::MemberUpdate(update) => format!("{:x}", update.id),
         Request::MemberPromote(promote) => format!("{:x}", promote.id),
         Request::MoveLeader(transfer) => format!("{:x}", transfer.target_id),
+        Request::AuthUserAdd(add) if add.password.is_empty() => add.name.clone(),
+        Request::AuthUserAdd(add) => format!("{}:{}", add.name, add.password),
+        Request::AuthUserChangePassword(change) => change.name.clone(),
+        Request::Authenticate(login) => login.name.clone(),
+        Request::AuthRoleGrantPermission(grant) => {
+            let perm = grant.perm.clone().unwrap_or_default();
+            let kind = PERMISSIONS.get(perm.perm_type as usize).unwrap_or(&"read");
+            let (keys, flag) = range(&perm.key, &perm.range_end);
+            return ([vec![grant.name.clone().into(), Vec::from(*kind)], keys].concat(), flag);
+        }
+        Request::AuthRoleRevokePermission(revoke) => {
+            let (keys, flag) = range(&revoke.key, &revoke.range_end);
+            return ([vec![revoke.role.clone().into()], keys].concat(), flag);
+        }
+        Request::Alarm(AlarmRequest { action: 1.., member_id, alarm }) => {
+            let alarm = AlarmMember { member_id: *member_id, alarm: *alarm };
+            alarm.alarm_type().map_or("NONE", |alarm| alarm.name()).into()
+        }
         _ => return (message::texts(request.message()), None),
     };
     (vec![argument.into_bytes()], None)
@@ -128,6 +155,9 @@ fn flag_value(request: &Request, flag: &str) -> Option<String> {
             | Request::MemberUpdate(MemberUpdateRequest { peer_urls, .. }),
             "peer-urls",
         ) => (!peer_urls.is_empty()).then(|| peer_urls.join(",")),
+        (Request::AuthUserAdd(add), "no-password") => {
+            add.options.as_ref()?.no_password.then(|| "true".into())
+        }
         (_, "rev") => field_value(request, "revision"),
         _ => field_value(request, &flag.replace('-', "_")),
     }

@@ -14,13 +14,16 @@
 //! [`flags`] splits a command line as `pflag` does, [`value`] reads durations and members, and [`near`] guesses what
 //! a mistyped word should be.
 
+mod auth;
 pub mod call;
 mod command_flags;
 pub mod commands;
+pub mod curl;
 mod dial;
 pub mod exit;
 pub mod file;
 pub mod flags;
+mod gateway;
 mod go_int;
 pub mod kv;
 mod line;
@@ -33,6 +36,7 @@ pub mod printed;
 pub mod program;
 mod restore;
 pub mod send_to;
+mod sequence;
 pub mod session;
 pub mod settings;
 mod table;
@@ -43,6 +47,7 @@ pub mod usage;
 pub mod value;
 pub mod watching;
 
+pub use auth::Credentials;
 pub use call::{Call, Format, Invocation, Show};
 pub use file::FileTask;
 pub use flags::{ArgError, Flag, Takes, Words};

@@ -6,10 +6,10 @@ use super::file::FileTask;
 use super::print_cluster::{self, how_to_start, member_fields, member_list};
 use super::print_store::{self, as_response, lease_id, txn_simple};
 use super::printed::{Printed, Stream};
-use crate::base::message;
 use crate::base::quote::{go, hex, lossy};
+use crate::base::{json::Object, message};
 use crate::mvcc::KeyValue;
-use crate::server::{RangeResponse, Request, Response, ResponseHeader};
+use crate::server::{AlarmMember, RangeResponse, Request, Response, ResponseHeader};
 
 /// An error of etcdctl in the place of a response's output.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -58,9 +58,24 @@ impl Call {
         }
         let unsupported = || unsupported(format);
         match (format, response) {
-            _ if self.disarms => disarmed(format),
-            // etcdctl prints this one without a printer
-            (_, Response::Compact(_)) => Ok(self.simple(response)),
+            // the response that clientv3 makes up has no header
+            (Format::Fields, _) if self.disarms => Err(nil_pointer()),
+            (Format::Json, Response::Alarm(it)) if self.disarms => {
+                let mut object = Object::default();
+                object.list(
+                    "alarms",
+                    &it.alarms.iter().map(|alarm| message::json(alarm)).collect::<Vec<_>>(),
+                );
+                Ok(object.finish() + "\n")
+            }
+            (Format::Protobuf, Response::Alarm(it)) if self.disarms => {
+                // without the two bytes of an empty header
+                Ok(lossy(&message::encode(it)[2..]))
+            }
+            // etcdctl prints these without a printer
+            (_, Response::Compact(_) | Response::AuthEnable(_) | Response::AuthDisable(_)) => {
+                Ok(self.simple(response))
+            }
             (_, Response::Snapshot(_)) => {
                 let path = self.file.as_ref().map(FileTask::path).unwrap_or_default();
                 Ok(format!("Snapshot saved at {path}\n"))
@@ -128,7 +143,10 @@ impl Call {
             (Request::MemberUpdate(update), _) => member(update.id, "updated in"),
             (Request::MemberPromote(promote), _) => member(promote.id, "promoted in"),
             (_, Response::MemberList(list)) => member_list(Format::Simple, list),
-            _ => String::new(),
+            (_, Response::Alarm(it)) => {
+                it.alarms.iter().map(|alarm| message::text(alarm) + "\n").collect()
+            }
+            (request, _) => super::auth::simple(request, response),
         }
     }
 }
@@ -137,17 +155,6 @@ impl Call {
 pub(super) fn pair(show: Show, kv: &KeyValue) -> String {
     let line = |bytes: &[u8]| if show.hex { hex(bytes) + "\n" } else { lossy(bytes) + "\n" };
     if show.value_only { line(&kv.value) } else { line(&kv.key) + &line(&kv.value) }
-}
-
-/// Returns what `alarm disarm` prints if there were no alarms. The response is empty and doesn't even have a header,
-/// so `-w fields` panics.
-fn disarmed(format: Format) -> Result<String, ShowError> {
-    match format {
-        Format::Simple | Format::Protobuf => Ok(String::new()),
-        Format::Json => Ok("{}\n".into()),
-        Format::Table => Err(unsupported(format)),
-        Format::Fields => Err(nil_pointer()),
-    }
 }
 
 /// Returns the error for a panic while etcdctl prints.
@@ -226,9 +233,17 @@ fn fields_of(response: &Response) -> Option<String> {
             r.leases.iter().map(|lease| format!("\"ID\" : {}\n", lease.id)).collect()
         }
         Response::MemberList(list) => list.members.iter().map(member_fields).collect(),
-        Response::AuthRoleList(_) => "\"Roles\" :\n".into(),
-        Response::LeaseRevoke(_) | Response::Alarm(_) => String::new(),
-        _ => return None,
+        Response::Alarm(it) => {
+            let name = |it: &AlarmMember| it.alarm_type().map_or("NONE", |alarm| alarm.name());
+            it.alarms
+                .iter()
+                .map(|it| {
+                    format!("\"MemberID\" : {}\n\"AlarmType\" : {}\n\n", it.member_id, name(it))
+                })
+                .collect()
+        }
+        Response::LeaseRevoke(_) => String::new(),
+        _ => super::auth::fields(response)?,
     };
     Some(header_fields(response.header()) + &fields)
 }

@@ -15,9 +15,10 @@ use super::printed::{Printed, Stream};
 use super::send_to::SendTo;
 use crate::base::{MachineId, NodeId, Time};
 use crate::server::{
-    AlarmRequest, HashKVResponse, MemberListRequest, MemberListResponse, Request, Response,
-    StatusRequest, StatusResponse,
+    AlarmMember, AlarmRequest, AlarmResponse, HashKVResponse, MemberListRequest,
+    MemberListResponse, Request, Response, RpcError, StatusRequest, StatusResponse,
 };
+use std::collections::VecDeque;
 
 /// A running etcdctl command.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -33,6 +34,10 @@ pub struct Session {
     /// The address of the first endpoint that etcdctl was given.
     pub(super) first: String,
     pub(super) printed: Printed,
+    /// The requests that follow the call's own. The first one is on its way.
+    pub(super) sequence: VecDeque<Request>,
+    /// The alarms that `alarm disarm` has cleared so far.
+    pub(super) disarmed: Vec<AlarmMember>,
 }
 
 /// A request to send now.
@@ -107,6 +112,8 @@ impl Session {
             error: None,
             healths: Vec::new(),
             printed: Printed::default(),
+            sequence: VecDeque::new(),
+            disarmed: Vec::new(),
         };
         if call.warns {
             session.printed.put(Stream::Err, format!("{WILL_WAIT}\n"));
@@ -138,7 +145,7 @@ impl Session {
 
     /// Returns the first requests. If there are none, the call is over.
     pub fn start(&mut self) -> Vec<Ask> {
-        let all = self.endpoints.iter().map(|endpoint| endpoint.id).collect();
+        let all = self.machines();
         let to_all = |request| vec![Ask { via: Via::All, request, endpoints: all, anew: true }];
         match self.stage {
             CallStage::Once => to_all(self.call.request.clone()),
@@ -168,12 +175,32 @@ impl Session {
             (CallStage::Health, Via::One(at)) => return self.health(at, answer, took),
             (CallStage::Seek, Via::One(at)) => return self.leads(at, answer),
             (CallStage::Leader(from), _) => self.moved(from, answer),
+            (CallStage::Once, _) if self.continues(&answer) => {
+                let next = |request: &Request| Ask {
+                    via,
+                    request: request.clone(),
+                    endpoints: self.machines(),
+                    anew: false,
+                };
+                return self.sequence.front().map(next).into_iter().collect();
+            }
             (CallStage::Once | CallStage::Each | CallStage::Health | CallStage::Seek, _) => {
                 self.once(answer)
             }
             (CallStage::Over, _) => {}
         }
         Vec::new()
+    }
+
+    /// Returns the machines behind all endpoints.
+    pub fn machines(&self) -> Vec<MachineId> {
+        self.endpoints.iter().map(|endpoint| endpoint.id).collect()
+    }
+
+    /// Ends the call with this output, whatever it was waiting for.
+    pub fn end_with(&mut self, printed: Printed) {
+        self.printed = std::mem::take(&mut self.printed).and(printed);
+        self.stage = CallStage::Over;
     }
 
     /// Returns the call that this session runs.
@@ -199,6 +226,14 @@ impl Session {
     fn once(&mut self, answer: Result<&Response, String>) {
         let request = &self.call.request;
         let error = match answer {
+            Ok(_) if self.call.disarms => {
+                let alarms = std::mem::take(&mut self.disarmed);
+                return self.end(
+                    self.call
+                        .print(&Response::Alarm(AlarmResponse { alarms, ..Default::default() })),
+                );
+            }
+            Ok(_) if self.call.show.detail => return self.end(Ok(String::new())),
             Ok(response) => return self.end(self.call.print(response)),
             Err(error) => error,
         };
@@ -269,13 +304,30 @@ impl Session {
         let Some(endpoint) = self.endpoints.get_mut(at) else { return Vec::new() };
         let (name, first) = (endpoint.name.clone(), endpoint.took);
         let health = |took, error: &str| Health { endpoint: name, took, error: error.into() };
+        // a read that is denied has still been through a quorum
+        let has_read = answer
+            .as_ref()
+            .err()
+            .is_none_or(|error| *error == RpcError::PermissionDenied.to_string());
         self.healths.push(match (first, answer) {
-            (None, Ok(_)) => {
+            (None, _) if has_read => {
                 endpoint.took = Some(took);
                 let alarms = Request::Alarm(AlarmRequest::default());
                 return self.one(at, alarms, false).into_iter().collect();
             }
-            (None, Err(error)) => health(took, &error),
+            (None, answer) => health(took, &answer.err().unwrap_or_default()),
+            (Some(first), Ok(Response::Alarm(listed))) if !listed.alarms.is_empty() => {
+                let name = |it: &AlarmMember| {
+                    format!("{} ", it.alarm_type().map_or("UNKNOWN", |alarm| alarm.name()))
+                };
+                health(
+                    first,
+                    &format!(
+                        "Active Alarm(s): {}",
+                        listed.alarms.iter().map(name).collect::<String>()
+                    ),
+                )
+            }
             (Some(first), Ok(_)) => health(first, ""),
             (Some(first), Err(_)) => health(first, "Unable to fetch the alarm list"),
         });

@@ -2,12 +2,12 @@
 //! the lab's own. Follows `etcdctl/ctlv3/command/{watch,lock,elect,lease}_command.go`. The code that runs them is in
 //! [`super::program`].
 
-use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR};
-use super::flags::{ArgError, Words};
+use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE, EXIT_ERROR};
+use super::flags::{ArgError, ErrorStyle, Words};
 use super::go_int::go_int;
 use super::kv::{FROM_KEY, prefix_end, without_key};
 use crate::base::quote::lossy;
-use crate::base::{Bytes, Time};
+use crate::base::{Bytes, NOWHERE, Time};
 use crate::lease::LeaseId;
 use crate::server::{
     CompactionRequest, LeaseGrantRequest, LeaseKeepAliveRequest, LeaseTimeToLiveRequest, Request,
@@ -35,12 +35,19 @@ pub enum Task {
     /// Registers an address under a service's name for as long as the program lives. etcdctl has no such command
     /// either.
     Register { service: String, address: String, ttl: i64 },
+    /// Writes `rate` keys a second from `clients` clients, judges the times, and deletes the keys again.
+    CheckPerf { prefix: Bytes, rate: u64, clients: u32, compacts: bool, defragments: bool },
+    /// Copies the keys with one prefix to another prefix, and then every change.
+    Mirror { from: Bytes, to: Bytes },
 }
 
 impl Task {
     /// Returns the task's first request.
     pub(super) fn first(&self) -> Request {
         match self {
+            Task::CheckPerf { prefix, .. } | Task::Mirror { from: prefix, .. } => {
+                Request::Range(super::program::all_keys(prefix))
+            }
             Task::Watch { create, .. } => {
                 let says = vec![WatchSay::Create(create.clone())];
                 Request::Watch(WatchRequest { says, require_leader: true })
@@ -155,6 +162,54 @@ pub(super) fn compaction(words: &Words) -> Result<CompactionRequest, ArgError> {
     let revision = go_int(revision, 10)
         .map_err(|why| ArgError::new(at, EXIT_ERROR, why).remedy(text!("write a revision")))?;
     Ok(CompactionRequest { revision, physical: words.on("physical") })
+}
+
+pub(super) fn check_perf(words: &Words) -> Result<Task, ArgError> {
+    let (load, at) = words.text("load").unwrap_or(("s".into(), 0));
+    let (rate, clients) = match &*load {
+        "s" | "small" => (150, 50),
+        "m" | "medium" => (1_000, 200),
+        "l" | "large" => (8_000, 500),
+        "xl" | "xLarge" => (15_000, 1_000),
+        _ => {
+            return Err(ArgError::new(at, EXIT_BAD_FEATURE, format!("unknown load option {load}")));
+        }
+    };
+    let prefix =
+        words.value("prefix").map_or("/etcdctl-check-perf/".into(), |(prefix, _)| prefix.into());
+    Ok(Task::CheckPerf {
+        prefix,
+        rate,
+        clients,
+        compacts: words.on("auto-compact"),
+        defragments: words.on("auto-defrag"),
+    })
+}
+
+pub(super) fn mirror(words: &Words) -> Result<Task, ArgError> {
+    let (destination, at) = words.only("make-mirror takes one destination argument")?;
+    let value = |name| words.value(name).map(|(value, _)| Bytes::from(value)).unwrap_or_default();
+    let (from, to) = match (value("dest-prefix"), words.on("no-dest-prefix")) {
+        (to, true) if !to.is_empty() => {
+            let message =
+                "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
+            return Err(ArgError::new(at, EXIT_BAD_ARGS, message));
+        }
+        (to, false) if to.is_empty() => (value("prefix"), value("prefix")),
+        (to, _) => (value("prefix"), to),
+    };
+    // a mirror into its own keys would copy them forever
+    if to.starts_with(&from) || super::dial::place(&lossy(destination), false) == NOWHERE {
+        let error = ArgError::new(
+            at,
+            EXIT_ERROR,
+            text!("there's only one cluster here, so the mirror needs a prefix of its own"),
+        );
+        return Err(error
+            .remedy(text!("write make-mirror n1 --prefix=a/ --dest-prefix=b/"))
+            .styled(ErrorStyle::ByTheLab));
+    }
+    Ok(Task::Mirror { from, to })
 }
 
 /// The default of `lock --ttl`.

@@ -9,7 +9,7 @@ use super::path::{Begun, Followed, Path, Round};
 use super::step::{PathStep, StepKind};
 use super::store_steps::store_steps;
 use super::trail::Trail;
-use super::walk::has;
+use super::walk::{ends, has};
 use crate::base::small::SmallSet;
 use crate::{
     base::{Index, MachineId, Time},
@@ -170,7 +170,8 @@ impl EntryWalk<'_> {
                 self.take_in(id, moment, member);
             }
             Event::Deliver { from: Peer::Member(member), to, kind: PacketKind::Reply, .. }
-                if to == me && Some(moment.cause) == self.replying =>
+                if to == me
+                    && (Some(moment.cause) == self.replying || ends(moment, client, number)) =>
             {
                 self.trail.step(id, cause, StepKind::Replied { client, member });
                 self.trail.over = true;
@@ -220,6 +221,17 @@ impl EntryWalk<'_> {
                     self.trail.step(id, moment.at, StepKind::Denied { member, error });
                     self.replying = Some(id);
                     return;
+                }
+                &What::Server(server::Trace::Alarm(of::Alarm::QuotaRefuses {
+                    size,
+                    cost,
+                    quota,
+                })) => {
+                    return self.trail.step(
+                        id,
+                        moment.at,
+                        StepKind::OverQuota { member, size, cost, quota },
+                    );
                 }
                 What::Server(server::Trace::Propose(ProposalWaits { request_id })) => {
                     self.request_id = Some(*request_id);
@@ -347,11 +359,25 @@ impl EntryWalk<'_> {
                     self.replying = Some(id);
                 }
                 server::Trace::Apply(of::Apply::Applied {
-                    request_id, index, revision, ..
+                    request_id,
+                    index,
+                    revision,
+                    gates,
+                    ..
                 }) if Some(*request_id) == self.request_id && self.member == Some(trace.member) => {
                     let (member, index, revision) = (trace.member, *index, *revision);
-                    let applied = StepKind::Applied { member, index, revision };
-                    self.trail.step(id, self.trail.before(), applied);
+                    if *gates != server::Gates::default() {
+                        self.trail.step(
+                            id,
+                            self.trail.before(),
+                            StepKind::Gated { member, gates: *gates },
+                        );
+                    }
+                    self.trail.step(
+                        id,
+                        self.trail.before(),
+                        StepKind::Applied { member, index, revision },
+                    );
                     store_steps(&mut self.trail, id, member, &moment.traces[at + 1..]);
                     self.replying = Some(id);
                     self.trail.over = self.asker.is_none();

@@ -7,7 +7,7 @@ use crate::{
         name_list,
     },
     lease::LeaseId,
-    server::RpcError,
+    server::{Gate, Gates, RpcError},
     sim::{ClientId, Loss, MomentId, Trace},
 };
 
@@ -111,6 +111,17 @@ steps! {
     GaveUp { client: ClientId } = text!("c{} gives up", client), "context deadline exceeded";
     /// The member checks a write, including its size.
     Checked { member: MachineId, bytes: u64 } = text!("{} checks it", member), text!("{} bytes", bytes);
+    /// The request doesn't fit into the quota, so it isn't proposed.
+    OverQuota { member: MachineId, size: u64, cost: u64, quota: u64 } =
+        text!("{} refuses it and raises NOSPACE", member), text!("file {} + request {} >= quota {}", size, cost, quota);
+    /// The links of the applier chain that looked at the request.
+    Gated { member: MachineId, gates: Gates } =
+        match gates.closed {
+            None => text!("it passes the gates of {}", member),
+            Some(Gate::Quota) => text!("{} carries it out, but it's over the quota", member),
+            Some(_) => text!("a gate of {} stops it", member),
+        },
+        verdicts(*gates);
     /// The member refuses the request, or can't carry it out.
     Denied { member: MachineId, error: RpcError } = text!("{} refuses", member), error.to_text();
     /// The request ID connects the entry with the client that waits for it.
@@ -163,6 +174,23 @@ steps! {
             member => format!("{member}: {}", decision(trace)),
         },
         trace.to_text();
+}
+
+/// Lists each gate that looked at a request, with its verdict.
+fn verdicts(gates: Gates) -> Text {
+    let all = [
+        (Gate::Corrupt, text!("alarm CORRUPT")),
+        (Gate::Capped, text!("alarm NOSPACE")),
+        (Gate::Auth, text!("permission")),
+        (Gate::Quota, text!("quota")),
+    ];
+    let asked = all.into_iter().filter(|(gate, _)| gates.asked(*gate));
+    Text::join(
+        asked
+            .map(|(gate, name)| name + if gates.closed == Some(gate) { " ✗" } else { " ✓" })
+            .collect(),
+        ", ",
+    )
 }
 
 /// Formats the name of a decision, such as `became-leader`.

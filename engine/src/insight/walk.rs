@@ -123,7 +123,7 @@ impl Walk<'_> {
                 if to == me && Some(cause) == self.replying =>
             {
                 self.trail.step(id, self.trail.at(cause), StepKind::Replied { client, member });
-                self.trail.over = self.index.is_some();
+                self.trail.over = self.index.is_some() || ends(moment, client, self.number);
             }
             Event::Deliver {
                 to, from: Peer::Member(member), kind: PacketKind::Refused, ..
@@ -267,6 +267,16 @@ impl Walk<'_> {
         let waits = self.asked.is_none();
         match *trace {
             Read(ref trace) => self.server_read(id, moment, here, trace),
+            Propose(of::Propose::Refused { ref error })
+                if error.is_of_auth() && self.index.is_some() =>
+            {
+                self.replying = Some(id);
+                self.trail.step(
+                    id,
+                    self.trail.before(),
+                    StepKind::Denied { member, error: error.clone() },
+                );
+            }
             Propose(of::Propose::ProposalWaits { request_id })
             | Forward(of::Forward::ForwardWaits { request_id })
                 if here && waits =>
@@ -437,4 +447,10 @@ impl Walk<'_> {
 pub(super) fn has(timeline: &Timeline, matches: &[(NodeId, Index)], index: Index) -> Vec<Name> {
     let has = matches.iter().filter(|(_, matched)| *matched >= index);
     has.map(|(id, _)| timeline.world().name(*id)).collect()
+}
+
+/// Returns true if a client's request ends in this moment.
+pub(super) fn ends(moment: &Moment, client: ClientId, number: RequestId) -> bool {
+    let is_it = |what: &What| matches!(*what, What::Client(ClientTrace::RequestEnded { client: of, request, .. }) if (of, request) == (client, number));
+    moment.traces.iter().any(|trace| is_it(&trace.what))
 }

@@ -19,6 +19,8 @@ fn weight(what: &What) -> u8 {
     match what {
         What::Server(trace) => match trace {
             server::Trace::Propose(Propose::Refused { .. } | Propose::RequestTimedOut { .. }) => 8,
+            server::Trace::Alarm(_) => 9,
+            server::Trace::Propose(Propose::Handled { .. }) => 0,
             server::Trace::Membership(_) | server::Trace::Snapshot(_) => 6,
             server::Trace::Apply(_) | server::Trace::Leader(_) | server::Trace::Lease(_) => 5,
             server::Trace::Wal(_) | server::Trace::Fsync(_) => 1,
@@ -37,6 +39,7 @@ fn weight(what: &What) -> u8 {
             | server::Trace::Version(_)
             | server::Trace::Watch(_)
             | server::Trace::Database(_)
+            | server::Trace::Auth(_)
             | server::Trace::Switch(_) => 4,
         },
         What::Machine(_) => 7,

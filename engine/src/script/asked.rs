@@ -1,14 +1,16 @@
-//! Parses the words after `why`, `path`, `wal` and `export`.
+//! Parses the words after `why`, `path`, `wal`, `export`, `metrics` and `curl`.
 
 use super::{
-    command::{TERMINAL, Which, Why},
+    command::{Command, TERMINAL, Which, Why},
     error::ParseError,
     parse::{Args, MEMBER},
     value::{self, client, number},
 };
-use crate::base::MachineId;
+use crate::base::{MachineId, NOWHERE};
+use crate::client::curl::{self, Curl};
 use crate::client::flags::{Flag, Takes, flag};
 use crate::client::value::node;
+use crate::sim::ClientId;
 
 /// The first word of a question.
 enum Keyword {
@@ -50,6 +52,34 @@ impl Args<'_> {
                 Why::NotLeader(member)
             }
         })
+    }
+
+    /// `metrics n1`, `metrics n1 fsync`
+    pub(super) fn metrics(&mut self) -> Result<Command, ParseError> {
+        let member = self.take(MEMBER, node)?;
+        let text = if self.is_done() {
+            None
+        } else {
+            Some(self.take("TEXT", |text| Ok(text.to_string()))?)
+        };
+        Ok(Command::Metrics(member, text))
+    }
+
+    /// `curl n1/health`. `at` is the member on whose machine it's typed.
+    pub(super) fn curl(
+        &mut self,
+        client: ClientId,
+        at: Option<MachineId>,
+    ) -> Result<Command, ParseError> {
+        self.at += 1;
+        match curl::parse(&self.rest(), at).map_err(|error| self.arg_error(error))? {
+            Curl::Call(call) => Ok(Command::Call { client, call }),
+            Curl::Metrics(NOWHERE) => Err(self.wrong((
+                text!("no member listens at this address"),
+                text!("write curl n1/metrics"),
+            ))),
+            Curl::Metrics(member) => Ok(Command::Metrics(member, Some(String::new()))),
+        }
     }
 
     /// Parses `--dump`, if it's there.

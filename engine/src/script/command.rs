@@ -40,8 +40,10 @@ pub enum Command {
     Status,
     /// `log n1`
     Log(MachineId),
-    /// `metrics n1`
-    Metrics(MachineId),
+    /// `metrics n1`, `metrics n1 fsync`: without a text to search for, the buckets of histograms are left out.
+    Metrics(MachineId, Option<String>),
+    /// `alerts`
+    Alerts,
     /// `wal n1`
     Wal { member: MachineId, dump: bool },
     /// `export n1 --for=3.4`: the files of a member's data directory, which the page saves. If `older` is true, an
@@ -207,7 +209,8 @@ impl Command {
             | Command::SeekTime(_)
             | Command::Status
             | Command::Log(_)
-            | Command::Metrics(_)
+            | Command::Metrics(..)
+            | Command::Alerts
             | Command::Wal { .. }
             | Command::Export { .. }
             | Command::Logs(_)

@@ -74,7 +74,7 @@ fn excerpt(text: &str, first: usize, last: usize) -> String {
 }
 
 fn internal(request: &InternalRaftRequest) -> String {
-    let header = message::text(&RequestHeader { id: request.id });
+    let header = message::text(&RequestHeader::new(request.id, &request.sender));
     let (_, name) = request.request.field().unwrap_or_default();
     format!("header:<{header}> {name}:<{}> ", message::text(request.request.message()))
 }
@@ -86,7 +86,9 @@ mod tests {
     use crate::server::{PutRequest, RangeRequest, Request};
 
     fn request_line(request: Request) -> String {
-        let data = InternalRaftRequest { id: 7, request }.encode().expect("it travels");
+        let data = InternalRaftRequest { id: 7, sender: Default::default(), request }
+            .encode()
+            .expect("it travels");
         line(&Entry { term: 2, index: 9, entry_type: EntryType::Normal, data })
     }
 

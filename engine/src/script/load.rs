@@ -13,12 +13,22 @@ use crate::sim::{ClientId, Load, LoadKind};
 use std::fmt;
 
 /// The flags of `load`.
-pub const LOAD: &[Flag] =
-    &[flag("clients", Takes::Number), flag("keys", Takes::Number), flag("for", Takes::Span)];
+pub const LOAD: &[Flag] = &[
+    flag("clients", Takes::Number),
+    flag("keys", Takes::Number),
+    flag("for", Takes::Span),
+    flag("size", Takes::Number),
+];
 
 /// The defaults of a load.
-const USUAL: Load =
-    Load { per_second: 1, kind: LoadKind::Put, clients: 1, keys: 100, span: Time::from_ms(10_000) };
+const USUAL: Load = Load {
+    per_second: 1,
+    kind: LoadKind::Put,
+    clients: 1,
+    keys: 100,
+    span: Time::from_ms(10_000),
+    size: 0,
+};
 
 impl Args<'_> {
     pub(super) fn load(&mut self, client: ClientId) -> Result<Command, ParseError> {
@@ -42,7 +52,8 @@ impl Args<'_> {
             Some((text, at)) => bounded(&text).map_err(|wrong| self.wrong_at(at, wrong))?,
             None => USUAL.span,
         };
-        Ok(Command::Load { client, load: Load { per_second, kind, clients, keys, span } })
+        let size = count("size", USUAL.size)?;
+        Ok(Command::Load { client, load: Load { per_second, kind, clients, keys, span, size } })
     }
 }
 
@@ -79,7 +90,11 @@ impl fmt::Display for Load {
     /// Writes the words after `load`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}/s {}", self.per_second, self.kind.name())?;
-        let counts = [("clients", self.clients, USUAL.clients), ("keys", self.keys, USUAL.keys)];
+        let counts = [
+            ("clients", self.clients, USUAL.clients),
+            ("keys", self.keys, USUAL.keys),
+            ("size", self.size, USUAL.size),
+        ];
         for (name, count, _) in counts.into_iter().filter(|(_, count, usual)| count != usual) {
             write!(f, " --{name}={count}")?;
         }

@@ -125,7 +125,8 @@ pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
 pub const WIPE: &[Flag] = &[flag("state", Takes::OneOf(&ClusterState::NAMES))];
 
 /// The flags of `restart`.
-pub const RESTART: &[Flag] = &[flag("force-new-cluster", Takes::Bool)];
+pub const RESTART: &[Flag] =
+    &[flag("force-new-cluster", Takes::Bool), flag("data-dir", Takes::Text)];
 
 impl Args<'_> {
     /// `wipe n1`, `wipe n1 --state=new`
@@ -151,7 +152,7 @@ impl Args<'_> {
         }
     }
 
-    /// Returns true if `restart` has a flag, which can only be `--force-new-cluster`.
+    /// Returns true if `restart` has a flag.
     pub(super) fn is_forced(&self) -> bool {
         self.rest().iter().any(|word| word.starts_with(b"--"))
     }
@@ -164,6 +165,10 @@ impl Args<'_> {
             [(at, member)] => (*at, lossy(member)),
             [_, (at, _), ..] => return Err(self.too_many(self.at + at)),
         };
+        if let Some((dir, _)) = words.text("data-dir") {
+            let member = node(&member).map_err(|wrong| self.wrong_at(at, wrong))?;
+            return Ok(Command::Act(Action::RestartFrom { member, dir }));
+        }
         if !words.on("force-new-cluster") {
             let done = command(MemberAction::Restart, &member);
             return done.map_err(|wrong| self.wrong_at(at, wrong));
@@ -183,7 +188,7 @@ impl Args<'_> {
         let verb = self.text().to_string();
         let command = self.call(client)?;
         let Command::Call { call, .. } = command else { return Ok(command) };
-        if call.task.is_some() {
+        if call.task.is_some() || call.credentials.is_some() {
             let message = text!("{} makes more than one request", verb);
             let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
             return Err(ParseError::new(self.line, self.whole(), message, remedy));
@@ -219,6 +224,31 @@ impl Args<'_> {
             return Err(ParseError::new(self.line, self.whole(), message, remedy));
         }
         Ok(groups)
+    }
+
+    /// `latency 10ms`, `latency n1 n2 30ms 40ms`, `latency n1 n2 | n3 30ms`, `latency n3 30ms`
+    pub(super) fn latency(&mut self) -> Result<Action, ParseError> {
+        let mut zones: Vec<Vec<MachineId>> = vec![Vec::new()];
+        loop {
+            match (node(&self.text()), zones.last_mut()) {
+                (Ok(member), Some(zone)) => zone.push(member),
+                _ if self.text() == "|" => zones.push(Vec::new()),
+                _ => break,
+            }
+            self.at += 1;
+        }
+        let (min, max) = self.spans()?;
+        if let [pair] = &zones[..]
+            && pair.len() == 2
+        {
+            zones = pair.iter().map(|member| vec![*member]).collect();
+        }
+        zones.retain(|zone| !zone.is_empty());
+        Ok(if zones.is_empty() {
+            Action::Latency { min, max }
+        } else {
+            Action::ZoneLatency { zones, min, max }
+        })
     }
 
     /// `n1 -> n2`

@@ -2,21 +2,30 @@
 //! the member's state are included. The requests and durations that a real member counts since its start are left
 //! out.
 
-use crate::base::{Text, order};
+use crate::base::{MachineId, Text, order};
 use crate::server::{EtcdServer, Gauges};
-use crate::sim::Machine;
+use crate::timeline::Timeline;
 
 /// Returns one line for each metric, sorted by name, or an error if the member is down.
-pub fn metrics(machine: &Machine) -> Result<Text, Text> {
-    let Some(server) = &machine.server else {
-        return Err(text!("{} is down, so nothing answers at its /metrics", machine.id));
+pub fn metrics(timeline: &Timeline, member: MachineId, filter: Option<&str>) -> Result<Text, Text> {
+    let Some(server) = timeline.world().machine(member).and_then(|machine| machine.server.as_ref())
+    else {
+        return Err(text!("{} is down, so nothing answers at its /metrics", member));
     };
     let gauges = Gauges::read(server);
     let mut lines = [store(&gauges), raft(server, &gauges)].concat();
     order::sort(&mut lines);
+    lines.retain(|line| line.contains(filter.unwrap_or_default()));
     let note =
         text!("# counters that start with the process are left out, such as etcd_mvcc_put_total");
     Ok(Text::from(lines.join("\n") + "\n") + note)
+}
+
+/// Returns the alarms that are raised.
+pub fn alerts(timeline: &Timeline) -> Text {
+    let server = timeline.world().machines().find_map(|machine| machine.server.as_ref());
+    let alarms = server.map(EtcdServer::alarms).unwrap_or_default();
+    Text::join(alarms.iter().map(|alarm| crate::base::message::text(alarm).into()).collect(), "\n")
 }
 
 fn line(name: &str, value: impl std::fmt::Display) -> String {

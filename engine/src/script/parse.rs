@@ -76,7 +76,7 @@ pub const LINE_MAX: usize = 8 << 20;
 pub const STEPS_MAX: u64 = 1_000_000;
 
 /// The commands of a client that aren't etcdctl's.
-const OF_CLIENTS: [&str; 3] = ["load", "work", "register"];
+const OF_CLIENTS: [&str; 4] = ["curl", "load", "work", "register"];
 
 /// Flags of `run`.
 pub const RUN: &[Flag] = &[flag("limit", Takes::Text)];
@@ -129,6 +129,7 @@ impl Args<'_> {
         }
         match name.as_str() {
             "load" => return self.load(sender),
+            "curl" => return self.curl(sender, None),
             "work" => return self.work(sender),
             "register" => return self.register(sender),
             _ => {}
@@ -143,6 +144,7 @@ impl Args<'_> {
             "restart" | "start" if self.is_forced() => return self.restart_as_new_cluster(),
             "cancel" => self.cancel()?,
             "jobs" => self.jobs()?,
+            "metrics" => self.metrics()?,
             "expect" => return Ok(Command::Expect(self.clause()?)),
             "pause" if self.text() == "when" => return self.pause_when(),
             "type" => self.type_line()?,
@@ -185,15 +187,12 @@ impl Args<'_> {
         Ok(match name {
             "partition" => Command::Act(Action::Partition { groups: self.groups()? }),
             "fsync" => Command::Act(self.fsync()?),
-            "latency" => {
-                let (min, max) = self.spans()?;
-                Command::Act(Action::Latency { min, max })
-            }
+            "latency" => Command::Act(self.latency()?),
             "step" => Command::Step(self.steps()?),
             "seek" => self.seek()?,
             "status" => Command::Status,
             "log" => Command::Log(self.take(MEMBER, node)?),
-            "metrics" => Command::Metrics(self.take(MEMBER, node)?),
+            "alerts" => Command::Alerts,
             "export" => {
                 let member = self.take(MEMBER, node)?;
                 Command::Export { member, older: self.older()? }
@@ -333,7 +332,7 @@ impl Args<'_> {
     }
 
     /// Reads one duration, or the shortest and the longest.
-    fn spans(&mut self) -> Result<(Time, Time), ParseError> {
+    pub(super) fn spans(&mut self) -> Result<(Time, Time), ParseError> {
         let min = self.take(TIME, bounded)?;
         if self.at == self.tokens.len() {
             return Ok((min, min));

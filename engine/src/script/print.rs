@@ -65,7 +65,11 @@ impl fmt::Display for Command {
             Command::SeekTime(time) => write!(f, "seek {time}"),
             Command::Status => f.write_str("status"),
             Command::Log(member) => write!(f, "log {member}"),
-            Command::Metrics(member) => write!(f, "metrics {member}"),
+            Command::Metrics(member, None) => write!(f, "metrics {member}"),
+            Command::Metrics(member, Some(text)) => {
+                write!(f, "metrics {member} {}", quote(text.as_bytes()))
+            }
+            Command::Alerts => f.write_str("alerts"),
             Command::Export { member, older } => {
                 write!(f, "export {member}{}", if *older { " --for=3.4" } else { "" })
             }
@@ -153,6 +157,18 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Action::Isolate { member } => write!(f, "isolate {member}"),
         Action::Partition { groups } => write!(f, "partition {}", members(groups)),
         Action::Latency { min, max } => write!(f, "latency {min} {max}"),
+        Action::ZoneLatency { zones, min, max } => {
+            // two names without a bar would mean the pair
+            write!(
+                f,
+                "latency {}{} {min} {max}",
+                members(zones),
+                if zones.len() == 1 { " |" } else { "" }
+            )
+        }
+        Action::RestartFrom { member, dir } => {
+            write!(f, "restart {member} --data-dir={}", quote(dir.as_bytes()))
+        }
         Action::FsyncFails { member } => write!(f, "fsync {member} fails"),
         Action::Fsync { member, min, max } => write!(f, "fsync {member} {min} {max}"),
         Action::Request { client, request, endpoints, timeout } => {

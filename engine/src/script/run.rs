@@ -168,7 +168,10 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
         Command::Export { member, older } => {
             on_machine(timeline, *member, |machine| state_output::files(machine, *older))
         }
-        Command::Metrics(member) => on_machine(timeline, *member, metrics::metrics),
+        Command::Metrics(member, text) => {
+            on_machine(timeline, *member, |_| metrics::metrics(timeline, *member, text.as_deref()))
+        }
+        Command::Alerts => Output::ok(metrics::alerts(timeline)),
         Command::Wal { member, dump } => on_machine(timeline, *member, |machine| {
             Ok(if *dump { dump::dump(machine).into() } else { state_output::wal(machine) })
         }),
@@ -229,7 +232,10 @@ fn start_command(
             let command = request.expect("a command has its number");
             let keeps_running = timeline.world().client(client).is_some_and(|state| {
                 let mut commands = state.commands();
-                commands.any(|(number, running)| number == command && running.program().is_some())
+                commands.any(|(number, running)| {
+                    number == command
+                        && running.program().is_some_and(|program| !program.ends_by_itself())
+                })
             });
             let waiting = Waiting { client, command, keeps_running, ignored };
             match finish(timeline, &waiting) {

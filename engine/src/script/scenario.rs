@@ -5,7 +5,8 @@ use crate::base::Time;
 use crate::base::quote::{go, lossy};
 use crate::client::flags::{ArgError, Flag, Takes, Words, flag};
 use crate::client::value::{Wrong, span};
-use crate::sim::{AutoCompaction, ReadMode, Rule, Scenario};
+use crate::server::Quota;
+use crate::sim::{AutoCompaction, ReadMode, Rule, Scenario, Upkeep};
 use crate::wal::segment::SEGMENT_BYTES;
 
 /// Flags of `cluster`.
@@ -37,6 +38,11 @@ pub const FLAGS: &[Flag] = &[
     flag(PROGRESS_INTERVAL, Takes::Text),
     flag(CHECKPOINT, Takes::Bool),
     flag(CHECKPOINT_PERSIST, Takes::Bool),
+    flag(QUOTA, Takes::Number),
+    flag(INITIAL_CHECK, Takes::Bool),
+    flag(CHECK_TIME, Takes::Text),
+    flag(COMPACT_CHECK, Takes::Bool),
+    flag(COMPACT_CHECK_TIME, Takes::Text),
 ];
 
 /// etcd's own names for the flags of a server's background tasks.
@@ -46,6 +52,12 @@ const COMPACTION_MODES: [&str; 2] = ["periodic", "revision"];
 const PROGRESS_INTERVAL: &str = "experimental-watch-progress-notify-interval";
 const CHECKPOINT: &str = "experimental-enable-lease-checkpoint";
 const CHECKPOINT_PERSIST: &str = "experimental-enable-lease-checkpoint-persist";
+
+const QUOTA: &str = "quota-backend-bytes";
+const INITIAL_CHECK: &str = "experimental-initial-corrupt-check";
+const CHECK_TIME: &str = "experimental-corrupt-check-time";
+const COMPACT_CHECK: &str = "experimental-compact-hash-check-enabled";
+const COMPACT_CHECK_TIME: &str = "experimental-compact-hash-check-time";
 
 /// The ways to serve a linearizable read.
 pub const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
@@ -91,17 +103,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
     if let Some(messages) = read(&words, "max-inflight-msgs", at_least_one)? {
         scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
     }
-    let upkeep = &mut scenario.upkeep;
-    upkeep.lease_checkpoint = words.on(CHECKPOINT);
-    upkeep.lease_checkpoint_persist = words.on(CHECKPOINT_PERSIST);
-    if let Some(interval) = read(&words, PROGRESS_INTERVAL, beat)? {
-        upkeep.progress_interval = interval;
-    }
-    let mode = words.text(COMPACTION_MODE).map_or(String::new(), |(mode, _)| mode);
-    let retention = if mode == COMPACTION_MODES[1] { by_revision } else { by_period };
-    if let Some(kept) = read(&words, COMPACTION_RETENTION, retention)? {
-        upkeep.auto_compaction = kept;
-    }
+    scenario.upkeep = upkeep(&words)?;
     for rule in Rule::ALL {
         if let Some(on) = words.switch(rule.name()) {
             scenario.rules.set(rule, on);
@@ -159,7 +161,38 @@ pub fn words(scenario: &Scenario) -> String {
         add(ours != theirs, name, ours.to_string());
     }
     add(scenario.reads != usual.reads, "reads", scenario.reads.name().to_string());
-    let upkeep = &scenario.upkeep;
+    add_upkeep(&scenario.upkeep, &mut add);
+    for rule in scenario.rules.off() {
+        add(true, rule.name(), false.to_string());
+    }
+    out
+}
+
+/// Parses the flags for what members do by themselves.
+fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
+    let mut upkeep = Upkeep::default();
+    upkeep.lease_checkpoint = words.on(CHECKPOINT);
+    upkeep.lease_checkpoint_persist = words.on(CHECKPOINT_PERSIST);
+    if let Some(interval) = read(words, PROGRESS_INTERVAL, beat)? {
+        upkeep.progress_interval = interval;
+    }
+    let mode = words.text(COMPACTION_MODE).map_or(String::new(), |(mode, _)| mode);
+    let retention = if mode == COMPACTION_MODES[1] { by_revision } else { by_period };
+    if let Some(kept) = read(words, COMPACTION_RETENTION, retention)? {
+        upkeep.auto_compaction = kept;
+    }
+    upkeep.quota = Quota(words.int(QUOTA).unwrap_or(0));
+    upkeep.initial_corrupt_check = words.on(INITIAL_CHECK);
+    upkeep.corrupt_check_time = read(words, CHECK_TIME, bounded)?
+        .filter(|time| *time > Time(0))
+        .map(|time| time.max(Time::from_ms(1)));
+    let interval = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
+    upkeep.compact_hash_check_time = words.on(COMPACT_CHECK).then_some(interval);
+    Ok(upkeep)
+}
+
+/// Calls `add` for each of those flags: whether it differs from the default, its name and its value.
+fn add_upkeep(upkeep: &Upkeep, add: &mut impl FnMut(bool, &str, String)) {
     let mode = |at: usize| COMPACTION_MODES[at].to_string();
     match upkeep.auto_compaction {
         AutoCompaction::Off => {}
@@ -173,13 +206,18 @@ pub fn words(scenario: &Scenario) -> String {
         }
     }
     let interval = upkeep.progress_interval;
-    add(interval != usual.upkeep.progress_interval, PROGRESS_INTERVAL, interval.to_string());
+    add(interval != Upkeep::default().progress_interval, PROGRESS_INTERVAL, interval.to_string());
     add(upkeep.lease_checkpoint, CHECKPOINT, true.to_string());
     add(upkeep.lease_checkpoint_persist, CHECKPOINT_PERSIST, true.to_string());
-    for rule in scenario.rules.off() {
-        add(true, rule.name(), false.to_string());
+    add(upkeep.quota != Quota::default(), QUOTA, upkeep.quota.0.to_string());
+    add(upkeep.initial_corrupt_check, INITIAL_CHECK, true.to_string());
+    add(upkeep.compact_hash_check_time.is_some(), COMPACT_CHECK, true.to_string());
+    for (name, time) in [
+        (CHECK_TIME, upkeep.corrupt_check_time),
+        (COMPACT_CHECK_TIME, upkeep.compact_hash_check_time),
+    ] {
+        add(time.is_some(), name, time.unwrap_or_default().to_string());
     }
-    out
 }
 
 /// Parses the size of a segment. The limit is etcd's own size, which has to fit into the page's memory.

@@ -48,6 +48,9 @@ impl Args<'_> {
     pub(super) fn typed_at(&mut self, machine: MachineId) -> Result<Command, ParseError> {
         self.at += 1;
         let verb = self.text();
+        if verb == "curl" {
+            return self.curl(TERMINAL, Some(machine));
+        }
         if verb != "etcdctl" && !is_command(&verb) {
             let message = text!("the machine of {} only has etcdctl", machine);
             return Err(ParseError::new(

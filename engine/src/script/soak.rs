@@ -75,6 +75,7 @@ impl Run {
             progress_interval: Time::from_ms(1_500),
             lease_checkpoint: rng.chance(500),
             lease_checkpoint_persist: rng.chance(500),
+            ..Upkeep::default()
         };
         let (world, start) = World::new(&scenario, false);
         let mut checks = Checks::new();

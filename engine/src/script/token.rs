@@ -229,7 +229,7 @@ impl Reader<'_> {
             _ => verb,
         };
         match (verb, sign) {
-            (b"partition", '|') => !self.rest().starts_with("||"),
+            (b"partition" | b"latency", '|') => !self.rest().starts_with("||"),
             (b"cut" | b"mend" | b"hold" | b"release", '>') => behind_dash,
             (b"cut" | b"mend" | b"hold" | b"release", '<') => self.rest().starts_with("<->"),
             (b"expect", '<' | '>') => {

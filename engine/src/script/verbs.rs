@@ -14,7 +14,7 @@ use super::value::{
 use crate::base::{MachineId, Time};
 use crate::client::value::{Wrong, node};
 use crate::server::{ReadMode, Rule};
-use crate::sim::{Action, ClientId, DiskFile, Failpoint};
+use crate::sim::{Action, Certificate, ClientId, DiskFile, Failpoint, Peer};
 
 /// An argument that is a single word.
 pub(super) struct Argument<T> {
@@ -140,6 +140,28 @@ const MODE: Argument<ReadMode> = Argument {
     offer: |_| scenario::READS.iter().map(|mode| mode.to_string()).collect(),
 };
 
+const PEER: Argument<Peer> = Argument {
+    name: "PEER",
+    read: super::value::peer,
+    write: |peer| peer.to_string(),
+    offer: |names| [names.members(), names.clients()].concat(),
+};
+const CERTIFICATE: Argument<Certificate> = Argument {
+    name: "valid|expired|wrong-name|missing",
+    read: |text| {
+        let found = Certificate::NAMED
+            .iter()
+            .find(|(name, _)| *name == text)
+            .map(|(_, certificate)| *certificate);
+        let names = Certificate::NAMED.map(|(name, _)| name).join(", ");
+        found.ok_or_else(|| {
+            (text!("a certificate can't be {}", text), text!("write one of {}", names))
+        })
+    },
+    write: |certificate| Certificate::NAMED[certificate as usize].0.to_string(),
+    offer: |_| Certificate::NAMED.map(|(name, _)| name.to_string()).to_vec(),
+};
+
 fn nothing(_: &Names) -> Vec<String> {
     Vec::new()
 }
@@ -156,7 +178,9 @@ verbs! {
          [--lock-fencing=BOOL] \
          [--auto-compaction-mode=periodic|revision] [--auto-compaction-retention=TIME|N] \
          [--experimental-watch-progress-notify-interval=TIME] \
-         [--experimental-enable-lease-checkpoint] [--experimental-enable-lease-checkpoint-persist]";
+         [--experimental-enable-lease-checkpoint] [--experimental-enable-lease-checkpoint-persist] \
+         [--quota-backend-bytes=BYTES] [--experimental-initial-corrupt-check] [--experimental-corrupt-check-time=TIME] \
+         [--experimental-compact-hash-check-enabled] [--experimental-compact-hash-check-time=TIME]";
         "start again with a new cluster";
         "cluster 5 --seed=7";
     Faults "crash";
@@ -173,7 +197,7 @@ verbs! {
          address, or with --state=new, part of a new cluster";
         "wipe n2";
     Faults "load";
-        "RATE put|get|mix [--clients=N] [--keys=N] [--for=TIME]";
+        "RATE put|get|mix [--clients=N] [--keys=N] [--size=BYTES] [--for=TIME]";
         "send requests at a steady rate, then report how long they took; request c2 load … doesn't wait for the result";
         "load 50/s put --for=2s";
     Faults "work";
@@ -185,7 +209,7 @@ verbs! {
         "register a service, which disappears when its client stops: watch SERVICE/ --prefix";
         "register web 10.0.0.1:80";
     Faults "restart";
-        "MEMBER [--force-new-cluster] | all";
+        "MEMBER [--force-new-cluster] [--data-dir=DIR] | all";
         "start a crashed member from its disk; with --force-new-cluster it runs alone, for when a majority is lost for good";
         "restart n1";
     Faults "fsync";
@@ -204,6 +228,10 @@ verbs! {
         "MEMBER wal|snap|db OFFSET";
         "flip one bit in a file of a member that's down, and see what its next start does about it";
         "flip n1 wal 100";
+    Faults "corrupt" => Corrupt { member: MEMBER };
+        "MEMBER";
+        "change the newest value in the database of a member that's down; only a comparison of hashes notices";
+        "corrupt n1";
     Faults "clock" => ClockRate { member: MEMBER, per_mille: RATE };
         "MEMBER RATE";
         "set how fast a member's clock runs, and with it the election timeout and the leases; changing the time of day \
@@ -307,9 +335,13 @@ verbs! {
         "deliver this share of packets between members out of order, which never happens in a TCP connection";
         "reorder 5%";
     Network "latency";
-        "SHORTEST [LONGEST]";
-        "set how long a packet between members takes";
-        "latency 10ms 20ms";
+        "[MEMBER MEMBER | MEMBER… | MEMBER…] SHORTEST [LONGEST]";
+        "set how long a packet takes between all members, between two of them, or between zones";
+        "latency n1 n2 | n3 40ms 50ms";
+    Network "cert" => Certificate { peer: PEER, certificate: CERTIFICATE };
+        "PEER valid|expired|wrong-name|missing";
+        "give a member or a client a certificate that the others reject, or a valid one again";
+        "cert n1 expired";
     Network "slow" => SlowClient { client: CLIENT, by: TIME };
         "CLIENT TIME";
         "slow down every packet between a client and the members by this much; 0s ends it";
@@ -335,9 +367,17 @@ verbs! {
         "show a member's Raft log";
         "log n1";
     Look "metrics";
-        "MEMBER";
-        "show a member's /metrics, as Prometheus would read them; counters are left out";
-        "metrics n1";
+        "MEMBER [TEXT]";
+        "show a member's /metrics, as Prometheus would read them; add a text to find the lines that contain it";
+        "metrics n1 fsync";
+    Look "alerts";
+        "";
+        "show which of etcd's alert rules would have called you, and when";
+        "alerts";
+    Look "curl";
+        "ADDRESS/PATH [-d JSON] [-H HEADER]";
+        "ask a member over HTTP: /health, /livez, /readyz, /version, /metrics, or a request in JSON such as /v3/kv/range";
+        "curl n1/health";
     Look "export";
         "MEMBER [--for=3.4]";
         "export a member's data directory: the page saves it as an archive, and a real etcd can start from it";

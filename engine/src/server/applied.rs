@@ -5,9 +5,11 @@
 //! `server/storage/schema`.
 
 use super::apply::{Applier, Reasons};
-use super::apply_chain::CHAIN;
+use super::apply_chain::{CHAIN, Gates, Links};
+use super::auth::{AuthInfo, Tokens};
 use super::failure::Failure;
-use super::{Cluster, Cx, Fatal, Request, Response, ResponseHeader, v2store};
+use super::quota::Quota;
+use super::{Cluster, Cx, Fatal, InternalRaftRequest, Response, ResponseHeader, v2store};
 use crate::backend::{Backend, Bucket, schema};
 use crate::base::{Bytes, Index, NodeId, Release, SharedVec, Sink, Term, Time};
 use crate::lease::{Lessor, LessorConfig};
@@ -22,6 +24,10 @@ pub(super) struct Applied {
     pub lessor: Lessor,
     /// The members.
     pub cluster: Cluster,
+    /// The tokens of users. They're only in memory, so a restart or a snapshot doesn't bring them back.
+    pub tokens: Tokens,
+    links: Links,
+    pub quota: Quota,
     /// The last applied entry, and its term.
     pub index: Index,
     pub term: Term,
@@ -39,11 +45,14 @@ pub(super) struct Applied {
 
 impl Applied {
     /// Creates the state before any entry is applied.
-    pub fn new(store: Store, leases: LessorConfig) -> Applied {
+    pub fn new(store: Store, leases: LessorConfig, quota: Quota) -> Applied {
         Applied {
             store,
             lessor: Lessor::new(leases),
             cluster: Cluster::default(),
+            tokens: Tokens::default(),
+            links: Links::default(),
+            quota,
             index: 0,
             term: 0,
             reported: (0, 0),
@@ -57,18 +66,19 @@ impl Applied {
     pub fn apply(
         &mut self,
         cx: &Cx<'_>,
-        (index, request): (Index, &Request),
+        (index, InternalRaftRequest { request, sender, .. }): (Index, &InternalRaftRequest),
         need_result: bool,
         reasons: &mut Reasons,
-    ) -> (Result<Response, Failure>, Vec<Event>) {
+    ) -> (Result<Response, Failure>, Gates, Vec<Event>) {
         let before = self.store.revision();
-        let mut applier = Applier { need_result, ..self.applier(cx.release, cx.clock, reasons) };
+        let mut applier =
+            Applier { need_result, index, sender, ..self.applier(cx.release, cx.clock, reasons) };
         let result = CHAIN.apply(&mut applier, request);
-        let events = applier.events;
+        let Applier { gates, events, .. } = applier;
         if self.store.revision() > before {
             self.revisions.push(index);
         }
-        (result, events)
+        (result, gates, events)
     }
 
     /// Returns an applier for a request whose result is needed.
@@ -78,8 +88,22 @@ impl Applied {
         clock: Time,
         reasons: &'a mut Reasons,
     ) -> Applier<'a> {
-        let (store, lessor) = (&mut self.store, &mut self.lessor);
-        Applier { store, lessor, release, clock, need_result: true, reasons, events: Vec::new() }
+        static NO_SENDER: AuthInfo = AuthInfo { username: String::new(), revision: 0 };
+        Applier {
+            store: &mut self.store,
+            lessor: &mut self.lessor,
+            release,
+            clock,
+            need_result: true,
+            index: self.index,
+            sender: &NO_SENDER,
+            tokens: &mut self.tokens,
+            links: &mut self.links,
+            quota: self.quota,
+            gates: Gates::default(),
+            reasons,
+            events: Vec::new(),
+        }
     }
 
     /// Returns a response header with the store's revision.
@@ -102,6 +126,7 @@ impl Applied {
         trace: &mut Sink<mvcc::Trace>,
     ) -> Result<(), Fatal> {
         self.consistent = schema::consistent_index(&backend);
+        self.links = Links::restored(&backend);
         let store = Store::restore_traced(backend, trace);
         let mut store = store.map_err(|error| Fatal::Backend(error.to_string()))?;
         store.keep_hashes_of(&self.store);

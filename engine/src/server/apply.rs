@@ -5,11 +5,14 @@
 //!
 //! This is the innermost applier. Committed requests reach it through `apply_chain`.
 
+use super::apply_chain::{Gates, Links};
+use super::auth::{AuthInfo, Tokens};
 use super::failure::Failure;
 use super::messages::*;
-use super::rpc::{Request, Response, served};
+use super::quota::Quota;
+use super::rpc::{Request, Response, logged, served};
 use super::{Fatal, RpcError, Trace, sort, trace};
-use crate::base::{Release, Sink, Time, V3_5_16};
+use crate::base::{Index, Release, Sink, Time, V3_5_16};
 use crate::lease::{self, LeaseId, Lessor};
 use crate::mvcc::{
     self, Event, EventKind, KeyRange, KeyValue, RangeOptions, ReadTxn, Store, WriteTxn,
@@ -24,6 +27,13 @@ pub struct Applier<'a> {
     pub clock: Time,
     /// True if a client is waiting for the result at this member.
     pub need_result: bool,
+    /// The index of the request's entry, and who sent the request.
+    pub index: Index,
+    pub sender: &'a AuthInfo,
+    pub(super) tokens: &'a mut Tokens,
+    pub(super) links: &'a mut Links,
+    pub quota: Quota,
+    pub gates: Gates,
     pub reasons: &'a mut Reasons,
     /// The changes, for watchers.
     pub events: Vec<Event>,
@@ -35,12 +45,20 @@ pub struct Reasons {
     pub decisions: Sink<trace::Apply>,
     pub store: Sink<mvcc::Trace>,
     pub lease: Sink<lease::Trace>,
+    pub alarm: Sink<trace::Alarm>,
+    pub auth: Sink<trace::Auth>,
 }
 
 impl Reasons {
     /// Returns an empty list of reasons.
     pub fn new(on: bool) -> Reasons {
-        Reasons { decisions: Sink::new(on), store: Sink::new(on), lease: Sink::new(on) }
+        Reasons {
+            decisions: Sink::new(on),
+            store: Sink::new(on),
+            lease: Sink::new(on),
+            alarm: Sink::new(on),
+            auth: Sink::new(on),
+        }
     }
 
     /// Moves all reasons to `to`.
@@ -48,6 +66,8 @@ impl Reasons {
         to.give(&mut self.decisions);
         to.give(&mut self.store);
         to.give(&mut self.lease);
+        to.give(&mut self.alarm);
+        to.give(&mut self.auth);
     }
 }
 
@@ -58,8 +78,21 @@ impl Reasons {
 /// The same errors as etcd's.
 pub fn apply(store: &mut Store, request: &Request) -> Result<Response, RpcError> {
     let (lessor, reasons) = (&mut Lessor::default(), &mut Reasons::new(false));
-    let (release, clock, events) = (&V3_5_16, Time(0), Vec::new());
-    let mut applier = Applier { store, lessor, release, clock, need_result: true, reasons, events };
+    let mut applier = Applier {
+        store,
+        lessor,
+        release: &V3_5_16,
+        clock: Time(0),
+        need_result: true,
+        index: 0,
+        sender: &AuthInfo::default(),
+        tokens: &mut Tokens::default(),
+        links: &mut Links::default(),
+        quota: Quota::default(),
+        gates: Gates::default(),
+        reasons,
+        events: Vec::new(),
+    };
     applier.backend(request).map_err(|failure| match failure {
         Failure::Refused(error) => error,
         Failure::Fatal(fatal) => panic!("{fatal}"),
@@ -90,13 +123,9 @@ impl Applier<'_> {
             Request::LeaseCheckpoint(request) => {
                 Ok(Response::LeaseCheckpoint(self.checkpoint(request)))
             }
-            Request::Alarm(_) => Ok(Response::Alarm(AlarmResponse { header: self.header() })),
-            Request::AuthUserList(_) => {
-                Ok(Response::AuthUserList(AuthUserListResponse { header: self.header() }))
-            }
-            Request::AuthRoleList(_) => {
-                Ok(Response::AuthRoleList(AuthRoleListResponse { header: self.header() }))
-            }
+            Request::Alarm(request) => Ok(Response::Alarm(self.alarm(request))),
+            #[allow(unreachable_patterns, reason = "the other services have arms of their own")]
+            logged!() => Ok(self.auth(request)?),
             // these requests don't touch the store
             served!() => Err(RpcError::NotCapable.into()),
         }
@@ -162,7 +191,7 @@ impl Applier<'_> {
         LeaseCheckpointResponse { header: self.header() }
     }
 
-    fn header(&self) -> ResponseHeader {
+    pub(super) fn header(&self) -> ResponseHeader {
         ResponseHeader::at(self.store.revision())
     }
 }

@@ -7,15 +7,74 @@
 //!
 //! An alarm's link is always in that place after a restart (`restoreAlarms`). But a running 3.5 that raises an alarm puts the link
 //! directly around the backend, so users and the quota are skipped until the alarm is disarmed.
-//!
-//! Left out: alarms, users and the quota. Each will be one function, and one line in [`CHAIN`].
+//! That's a fault of 3.5: during an alarm, any client may delete any key, and a member that has restarted disagrees.
 
+use super::alarm::{AlarmType, has_alarm};
 use super::apply::Applier;
 use super::failure::Failure;
-use super::{Request, Response};
+use super::{Request, Response, RpcError, quota};
+use crate::backend::Backend;
 
 /// The links before the backend, outermost first.
-pub(super) const CHAIN: Chain = Chain(&[remove_needless_ranges]);
+pub(super) const CHAIN: Chain = Chain(&[remove_needless_ranges, corrupt, capped, auth, quota]);
+
+/// A link that may refuse a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Gate {
+    Corrupt,
+    Capped,
+    Auth,
+    Quota,
+}
+
+/// How a request fared at the gates.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Gates {
+    /// The gates that looked at the request, with a bit for each.
+    asked: u8,
+    /// The gate that refused the request.
+    pub closed: Option<Gate>,
+}
+
+impl Gates {
+    /// Returns true if this gate looked at the request.
+    pub fn asked(self, gate: Gate) -> bool {
+        self.asked & 1 << gate as u8 != 0
+    }
+
+    /// Records a gate's verdict, and passes it on.
+    fn record(&mut self, gate: Gate, verdict: Result<(), RpcError>) -> Result<(), RpcError> {
+        self.asked |= 1 << gate as u8;
+        verdict.inspect_err(|_| self.closed = Some(gate))
+    }
+}
+
+/// The links that alarms have added to a process's chain, or taken out of it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Debug)]
+pub struct Links {
+    corrupt: bool,
+    capped: bool,
+    /// Users and the quota are skipped.
+    is_bare: bool,
+}
+
+impl Links {
+    /// Returns the links of a running process that has just applied an alarm.
+    pub(super) fn raised(alarm: AlarmType) -> Links {
+        Links {
+            corrupt: alarm == AlarmType::Corrupt,
+            capped: alarm == AlarmType::NoSpace,
+            is_bare: true,
+        }
+    }
+
+    /// Returns the links of a process that has just loaded this database (etcd `restoreAlarms`).
+    pub(super) fn restored(backend: &Backend) -> Links {
+        let (corrupt, capped) =
+            (has_alarm(backend, AlarmType::Corrupt), has_alarm(backend, AlarmType::NoSpace));
+        Links { corrupt, capped, is_bare: false }
+    }
+}
 
 /// One link. It passes the request on by calling the rest of the chain.
 type Link = fn(&mut Applier<'_>, &Request, Chain) -> Result<Response, Failure>;
@@ -48,6 +107,50 @@ fn remove_needless_ranges(
     next.apply(applier, request)
 }
 
+/// During a `CORRUPT` alarm, refuses everything that touches keys or leases (`applierV3Corrupt`).
+fn corrupt(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
+    if applier.links.corrupt {
+        let touches = request.method().names().0 == "KV"
+            || matches!(request, Request::LeaseGrant(_) | Request::LeaseRevoke(_));
+        applier
+            .gates
+            .record(Gate::Corrupt, if touches { Err(RpcError::Corrupt) } else { Ok(()) })?;
+    }
+    next.apply(applier, request)
+}
+
+/// During a `NOSPACE` alarm, refuses everything that needs space (`applierV3Capped`).
+fn capped(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
+    if applier.links.capped {
+        let needs_space = quota::cost(request) > 0;
+        applier
+            .gates
+            .record(Gate::Capped, if needs_space { Err(RpcError::NoSpace) } else { Ok(()) })?;
+    }
+    next.apply(applier, request)
+}
+
+/// Refuses what the user in the entry's header may not do (`authApplierV3`).
+fn auth(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
+    if !applier.links.is_bare && applier.auth_store().is_enabled() {
+        let verdict = applier.auth_store().check(applier.sender, request, applier.lessor);
+        applier.gates.record(Gate::Auth, verdict)?;
+    }
+    next.apply(applier, request)
+}
+
+/// Reports that a request didn't fit, but only after it was carried out (`quotaApplierV3`). The members' files differ in size,
+/// and their keys must not.
+fn quota(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
+    if applier.links.is_bare || quota::cost(request) == 0 {
+        return next.apply(applier, request);
+    }
+    let exceeded = applier.quota.exceeded_by(applier.store.backend(), request);
+    let response = next.apply(applier, request)?;
+    applier.gates.record(Gate::Quota, exceeded.map_or(Ok(()), |_| Err(RpcError::NoSpace)))?;
+    Ok(response)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -61,7 +164,8 @@ mod tests {
         let put = PutRequest { key: "a".into(), lease: 7, ..PutRequest::default() };
         let success = vec![RequestOp::Range(read), RequestOp::Put(put)];
         let txn = Request::Txn(TxnRequest { success, ..TxnRequest::default() });
-        let mut applied = Applied::new(crate::mvcc::Store::new(), Default::default());
+        let mut applied =
+            Applied::new(crate::mvcc::Store::new(), Default::default(), Default::default());
         let reasons = &mut Reasons::new(false);
         let mut applier = Applier { need_result, ..applied.applier(release, Time(0), reasons) };
         refused(CHAIN.apply(&mut applier, &txn)).unwrap().err()

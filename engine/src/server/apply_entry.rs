@@ -1,10 +1,11 @@
 //! Applies one committed entry, after `etcdserver/server.go` of 3.5.16, `applyEntryNormal` and `applyConfChange`. Clients that
 //! are waiting for the entry get their answer here.
 
+use super::alarm::{AlarmType, has_alarm};
 use super::apply::Reasons;
 use super::failure::refused;
 use super::{Cx, EntryData, EtcdServer, Fatal, InternalRaftRequest, Request, RpcError};
-use super::{ServerProposal, ServerRequest, trace};
+use super::{Gate, Response, ServerProposal, ServerRequest, trace};
 use crate::base::Time;
 use crate::raft::message::Entry;
 
@@ -70,35 +71,80 @@ impl EtcdServer {
             return Ok(());
         }
         let mut reasons = Reasons::new(cx.out.traces.on);
-        let (done, events) = self.applied.apply(cx, (index, request), need_result, &mut reasons);
+        let (done, gates, events) =
+            self.applied.apply(cx, (index, internal), need_result, &mut reasons);
         let revision = self.applied.store.revision();
-        cx.trace(|| trace::Apply::Applied { index, term, request_id, revision });
+        cx.trace(|| trace::Apply::Applied { index, term, request_id, revision, gates });
         if is_read {
             let (applied, needed) = (index, index);
             cx.trace(|| trace::Read::ReadServed { applied, needed, linearizable: true });
         }
         reasons.give(&mut cx.out.traces);
         let result = refused(done)?;
-        let is_done = result.is_ok();
+        if let Some(error) = result.as_ref().err().filter(|error| **error != RpcError::Compacted) {
+            cx.trace(|| trace::Apply::ApplyFailed {
+                request: internal.loggable(),
+                error: error.clone(),
+            });
+        }
+        self.commits.applied_meanwhile(cx, internal);
+        // with the quota's error, the request was carried out anyway
+        let is_done = result.is_ok() || gates.closed == Some(Gate::Quota);
         self.watches.notify(cx, &self.applied.store, &events);
-        if let Some(ServerProposal { own, since, .. }) = self.own.end(cx, request_id)
+        self.answer_waiter(cx, internal, result)?;
+        if is_done
+            && matches!(
+                request,
+                Request::Compact(_) | Request::AuthEnable(_) | Request::AuthDisable(_)
+            )
+        {
+            // these commit a transaction that includes this entry, so the applied index must already include it
+            (self.applied.index, self.applied.term) = (index, term);
+            if let Request::Compact(_) = request {
+                self.begin_compaction(cx)
+            } else {
+                self.commit(cx)
+            }
+        }
+        if gates.closed.is_none() || is_done {
+            self.lease_request_applied(cx, request)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Passes the result of an entry to the client or the part of the server that is waiting for it.
+    fn answer_waiter(
+        &mut self,
+        cx: &mut Cx<'_>,
+        InternalRaftRequest { id, request, .. }: &InternalRaftRequest,
+        result: Result<Response, RpcError>,
+    ) -> Result<(), Fatal> {
+        if let Some(ServerProposal { own, since, .. }) = self.own.end(cx, *id)
             && let ServerRequest::Compact { revision } = own
         {
             let done = matches!(result, Ok(_) | Err(RpcError::Compacted));
             self.auto_compacted(cx, revision, done.then_some(since));
         }
-        if let Some(to) = self.proposals.end(cx, request_id) {
-            match matches!(request, Request::Compact(compaction) if compaction.physical) {
-                true => self.answer_when_compacted(cx, to, result),
-                false => cx.reply(to, result),
-            }
+        let is_login = matches!(result, Ok(Response::Authenticate(_)));
+        let stale = is_login
+            .then(|| self.proposals.stale_login(*id, self.auth_store().revision()))
+            .flatten();
+        let (waiting, backend) = (self.proposals.end(cx, *id), self.applied.store.backend());
+        if matches!(result, Err(RpcError::NoSpace)) && !has_alarm(backend, AlarmType::NoSpace) {
+            let (size, quota) = (backend.size(), self.applied.quota.bytes().unwrap_or_default());
+            cx.trace(|| trace::Alarm::QuotaExceeded { size, quota });
+            return self.raise_alarm(cx, AlarmType::NoSpace, self.id, waiting);
         }
-        if is_done && matches!(request, Request::Compact(_)) {
-            // the compaction commits a transaction that includes this entry, so the applied index must already include it
-            (self.applied.index, self.applied.term) = (index, term);
-            self.begin_compaction(cx);
+        let Some(to) = waiting else { return Ok(()) };
+        if let Some(login) = stale {
+            return self.request(cx, to, Request::Authenticate(login));
         }
-        self.lease_request_applied(cx, request)
+        match matches!(request, Request::Compact(compaction) if compaction.physical) {
+            true => self.answer_when_compacted(cx, to, result),
+            false => cx.reply(to, result),
+        }
+        Ok(())
     }
 
     /// Lets the lease service continue the work that was waiting for this request.

@@ -2,6 +2,7 @@
 
 use super::applied::{Applied, cluster_of};
 use super::contention::TimeoutDetector;
+use super::corrupt::CorruptionChecker;
 use super::cx::Counters;
 use super::force_new_cluster::{NewCluster, force_new_cluster};
 use super::snapshot::{Snapshots, put_file_of, record_of};
@@ -200,6 +201,7 @@ impl EtcdServer {
                     checkpoint_persist: config.upkeep.lease_checkpoint_persist,
                     retry: REQUEST_BASE + election + election,
                 },
+                config.upkeep.quota,
             ),
             snapshots: Snapshots {
                 count: config.snapshot_count,
@@ -221,6 +223,8 @@ impl EtcdServer {
             leases: Default::default(),
             compactions: Default::default(),
             compactor: Compactor::new(config.upkeep.auto_compaction, clock),
+            corruption: CorruptionChecker::new(&config.upkeep),
+            early_tokens: Default::default(),
             progress_interval: config.upkeep.progress_interval,
             begun: clock,
             heartbeat: config.heartbeat,

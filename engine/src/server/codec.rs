@@ -1,10 +1,9 @@
 //! The bytes of a proposal, after `etcdserverpb/raft_internal.proto`. The raft log contains them, and a real etcd reads them when
 //! it opens an exported WAL.
 //!
-//! Left out: changes of users and roles, raising and clearing alarms, downgrades. For everything else that an entry can contain,
-//! see [`EntryData`](super::EntryData).
+//! Left out: downgrades. For everything else that an entry can contain, see [`EntryData`](super::EntryData).
 
-use super::messages::AlarmRequest;
+use super::auth::AuthInfo;
 use super::rpc::Request;
 use crate::base::message::messages;
 use crate::base::message::{self, Message};
@@ -21,6 +20,8 @@ use std::fmt;
 pub struct InternalRaftRequest {
     /// `header.ID`: identifies the waiter on the member that proposed the request.
     pub id: u64,
+    /// The user who sent the request, if authentication is on.
+    pub sender: AuthInfo,
     pub request: Request,
 }
 
@@ -63,7 +64,7 @@ impl std::error::Error for CodecError {}
 impl InternalRaftRequest {
     /// Returns the bytes for the raft log; see [`encode`].
     pub fn encode(&self) -> Option<Bytes> {
-        encode(self.id, &self.request)
+        encode(self.id, &self.sender, &self.request)
     }
 
     /// Reads the proposal in an entry's data. Unknown fields are ignored, as usual in protobuf.
@@ -82,16 +83,15 @@ impl InternalRaftRequest {
                 }
                 OLD_ID => {}
                 _ => match Request::of_field(number, read)? {
-                    // requests that raise or clear an alarm aren't supported
-                    Some(Request::Alarm(AlarmRequest { action: 1.. })) | None => {
-                        unknown = unknown.or(Some(number));
-                    }
+                    None => unknown = unknown.or(Some(number)),
                     known => request = known,
                 },
             }
         }
         match (header, request) {
-            (Some(header), Some(request)) => Ok(InternalRaftRequest { id: header.id, request }),
+            (Some(RequestHeader { id, username, auth_revision: revision }), Some(request)) => {
+                Ok(InternalRaftRequest { id, sender: AuthInfo { username, revision }, request })
+            }
             (None, _) => Err(CodecError::NoHeader),
             (_, None) => Err(CodecError::Unknown { field: unknown }),
         }
@@ -102,6 +102,15 @@ messages! {
     /// The header of a proposal, which identifies the waiter.
     pub struct RequestHeader {
         1 "ID" id: u64,
+        2 username: String,
+        3 auth_revision: u64,
+    }
+}
+
+impl RequestHeader {
+    /// Makes the header of the proposal `id`, which `sender` made.
+    pub fn new(id: u64, sender: &AuthInfo) -> RequestHeader {
+        RequestHeader { id, username: sender.username.clone(), auth_revision: sender.revision }
     }
 }
 
@@ -124,11 +133,11 @@ pub fn written_id(entry: &Entry) -> Option<u64> {
 
 /// Returns the bytes for the raft log, with the request and its header in the order of their field numbers. Returns `None` for a
 /// request that never goes through the log.
-pub fn encode(id: u64, request: &Request) -> Option<Bytes> {
+pub fn encode(id: u64, sender: &AuthInfo, request: &Request) -> Option<Bytes> {
     let (field, _) = request.field()?;
     let mut fields = [
         (field, message::encode(request.message())),
-        (HEADER, message::encode(&RequestHeader { id })),
+        (HEADER, message::encode(&RequestHeader::new(id, sender))),
     ];
     sort_by_key(&mut fields, |(number, _)| *number);
     let mut out = Vec::with_capacity(fields[0].1.len() + fields[1].1.len() + 2 * NUMBER_BYTES);
@@ -140,8 +149,6 @@ pub fn encode(id: u64, request: &Request) -> Option<Bytes> {
 fn name_of(field: u32) -> Option<&'static str> {
     Some(match field {
         2 => "v2 request",
-        10 => "alarm",
-        1000..=1204 => "authentication",
         1300 => "cluster version",
         1301 => "member attributes",
         1302 => "downgrade",
@@ -210,7 +217,7 @@ mod tests {
             id in any::<u64>(),
             request in prop_oneof![some_put(), some_range(), some_delete()],
         ) {
-            let proposal = InternalRaftRequest { id, request };
+            let proposal = InternalRaftRequest { id, sender: AuthInfo::default(), request };
             let data = proposal.encode().unwrap();
             prop_assert_eq!(InternalRaftRequest::decode(&data), Ok(proposal));
             for cut in 0..data.len() {
@@ -242,16 +249,22 @@ mod tests {
             (Request::DeleteRange(delete), b"*\x06\n\x04key5"),
         ];
         for (request, body) in recorded {
-            assert_eq!(*encode(id, &request).unwrap(), [body, header].concat());
+            assert_eq!(
+                *encode(id, &AuthInfo::default(), &request).unwrap(),
+                [body, header].concat()
+            );
         }
         let lists = [
             (Request::AuthUserList(AuthUserListRequest {}), b"\x92E\0"),
             (Request::AuthRoleList(AuthRoleListRequest {}), b"\x9aE\0"),
         ];
         for (request, body) in lists {
-            let data = encode(id, &request).unwrap();
+            let data = encode(id, &AuthInfo::default(), &request).unwrap();
             assert_eq!(*data, [&header[..], body].concat());
-            assert_eq!(InternalRaftRequest::decode(&data), Ok(InternalRaftRequest { id, request }));
+            assert_eq!(
+                InternalRaftRequest::decode(&data),
+                Ok(InternalRaftRequest { id, sender: AuthInfo::default(), request })
+            );
         }
     }
 

@@ -3,8 +3,8 @@
 
 use super::ids::IdGenerator;
 use super::{DiskToken, Effect, Failpoint, Output, ReplyTo, Response, RpcError};
-use super::{Timer, TimerToken, Trace, Waiter, Write};
-use crate::base::{DiskOp, NodeId, Peer, Release, Term, Time};
+use super::{Timer, TimerToken, Trace, Waiter, Write, trace};
+use crate::base::{DiskOp, NodeId, Release, Term, Time};
 
 /// The context of one input.
 pub(super) struct Cx<'a> {
@@ -57,13 +57,20 @@ impl Cx<'_> {
 
     /// Sends a response whose header is already complete, or an error.
     pub fn answer(&mut self, to: ReplyTo, result: Result<Response, RpcError>) {
-        self.effect(match result {
+        match result {
             // members have no streams between each other
-            Ok(response) if response.is_streamed() && matches!(to.caller, Peer::Client(_)) => {
-                Effect::Push(to, Box::new(response))
+            Ok(response) if response.is_streamed() && to.is_client() => {
+                self.effect(Effect::Push(to, Box::new(response)))
             }
-            result => Effect::Reply(to, result),
-        });
+            result => {
+                if to.is_client() {
+                    let (method, took) = (to.method, self.now.since(to.arrived));
+                    let code = result.as_ref().err().map(RpcError::code);
+                    self.trace(|| trace::Propose::Handled { method, code, took });
+                }
+                self.effect(Effect::Reply(to, result));
+            }
+        }
     }
 
     /// Fills in the response header (`v3rpc/header.go`) and sends the response.

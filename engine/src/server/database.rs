@@ -8,20 +8,22 @@
 //!
 //! If the pages need more room than the file has, the file is extended first, with an fsync of its own.
 //!
-//! Simplified: entries are applied while a batch is being written, but in etcd they wait. Also, the fsyncs of the database and of
-//! the log don't slow each other down.
+//! Simplified: entries are applied while a batch is being written, but in etcd they wait. The member's log has the wait that etcd
+//! would have had. Also, the fsyncs of the database and of the log don't slow each other down.
 
 use super::cx::Cx;
 use super::defrag::Defrag;
 use super::etcd_server::EtcdServer;
 use super::input::ReplyTo;
 use super::token::{DiskToken, Timer, TimerToken, Write};
-use super::{Failpoint, Response, ResponseHeader, SnapshotResponse, trace};
+use super::{Failpoint, InternalRaftRequest, Response, ResponseHeader, SnapshotResponse, trace};
 use crate::backend::{Db, Written};
 use crate::base::sha256::sha256;
 use crate::base::{Bytes, DiskOp, Index, Time};
 use crate::snap;
 use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
 
 /// The database transactions that are being written to the disk.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
@@ -32,6 +34,7 @@ pub struct Commits {
     writing: VecDeque<Commit>,
     /// The last entry whose effect is in the database on the disk.
     pub committed: Index,
+    meanwhile: AppliedMeanwhile,
 }
 
 /// One transaction that is being written.
@@ -43,9 +46,26 @@ pub struct Commit {
     pub pages_safe: bool,
     pub written: Written,
     token: Option<DiskToken>,
+    /// When its first write began.
+    since: Time,
+}
+
+/// The first request that was applied while a transaction was being written, and when. Only traces depend on it.
+#[derive(Clone, Default, PartialEq, Debug)]
+struct AppliedMeanwhile(Option<(Time, Rc<InternalRaftRequest>)>);
+
+impl Hash for AppliedMeanwhile {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl Commits {
+    /// Notes a request that etcd couldn't have applied before the current transaction is written.
+    pub(super) fn applied_meanwhile(&mut self, cx: &Cx<'_>, request: &InternalRaftRequest) {
+        if cx.out.traces.on && !self.writing.is_empty() && self.meanwhile.0.is_none() {
+            self.meanwhile.0 = Some((cx.now, Rc::new(request.clone())));
+        }
+    }
+
     /// Returns the transaction that is being written.
     pub fn current(&self) -> Option<&Commit> {
         self.writing.front()
@@ -85,7 +105,13 @@ impl EtcdServer {
         cx.reach(Failpoint::BeforeCommit);
         let (txid, pages) = (written.txid, written.pages.len() as u64);
         cx.trace(|| trace::Database::BatchCommitting { txid, changes, pages, index });
-        self.commits.writing.push_back(Commit { index, pages_safe: false, written, token: None });
+        self.commits.writing.push_back(Commit {
+            index,
+            pages_safe: false,
+            written,
+            token: None,
+            since: cx.now,
+        });
         if self.commits.writing.len() == 1 {
             self.write_pages(cx);
         }
@@ -94,6 +120,7 @@ impl EtcdServer {
     /// Writes the new pages of the first transaction. None of them is in use yet.
     fn write_pages(&mut self, cx: &mut Cx<'_>) {
         let Some(commit) = self.commits.writing.front_mut() else { return };
+        commit.since = cx.now;
         let write = |(offset, data): &(u64, _)| write_page(*offset, data);
         let mut ops = Vec::with_capacity(commit.written.pages.len() + 3);
         if let Some(len) = commit.written.grow {
@@ -114,7 +141,19 @@ impl EtcdServer {
         let (txid, index) = (commit.written.txid, commit.index);
         if commit.pages_safe {
             cx.reach(Failpoint::AfterCommit);
-            cx.trace(|| trace::Database::BatchCommitted { txid, index });
+            let (took, backend) = (cx.now.since(commit.since), self.applied.store.backend());
+            cx.trace(|| trace::Database::BatchCommitted {
+                txid,
+                index,
+                took,
+                sizes: backend.sizes(),
+            });
+            if let Some((since, request)) = self.commits.meanwhile.0.take()
+                && cx.now.since(since) > WARNING_APPLY_DURATION
+            {
+                let (request, took) = (request.loggable(), cx.now.since(since));
+                cx.trace(|| trace::Apply::ApplySlow { request, took, is_read: false });
+            }
             self.commits.committed = index;
             match self.commits.writing.is_empty() {
                 true => {
@@ -172,3 +211,5 @@ fn write_page(offset: u64, data: &Bytes) -> DiskOp {
 pub const BATCH_INTERVAL: Time = Time::from_ms(100);
 /// Etcd's `--backend-batch-limit`.
 pub const BATCH_LIMIT: usize = 10_000;
+/// Etcd's `--experimental-warning-apply-duration`.
+pub const WARNING_APPLY_DURATION: Time = Time::from_ms(100);

@@ -68,7 +68,8 @@ mod tests {
     fn each_kind_of_entry_is_known_by_its_data() {
         assert_eq!(decode_as(EntryType::Normal, Bytes::new()), Ok(EntryData::Empty));
         let put = PutRequest { key: "a".into(), ..PutRequest::default() };
-        let request = InternalRaftRequest { id: 7, request: Request::Put(put) };
+        let request =
+            InternalRaftRequest { id: 7, sender: Default::default(), request: Request::Put(put) };
         let data = request.encode().expect("a put travels");
         assert_eq!(decode_as(EntryType::Normal, data), Ok(EntryData::Request(request)));
         let change = ConfChange { id: 3, node_id: 4, ..ConfChange::default() };

@@ -4,16 +4,19 @@ use super::validate::MAX_MESSAGE_BYTES;
 use crate::base::decisions;
 
 /// The gRPC status codes that etcd uses.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Code {
     Unknown = 2,
     InvalidArgument = 3,
     DeadlineExceeded = 4,
     NotFound = 5,
+    PermissionDenied = 7,
     ResourceExhausted = 8,
     FailedPrecondition = 9,
     OutOfRange = 11,
     Unavailable = 14,
+    DataLoss = 15,
+    Unauthenticated = 16,
 }
 
 /// Declares the errors, each with its status code and text.
@@ -90,7 +93,85 @@ errors! {
         NoSpaceLeft = Unknown "write member/snap/db.tmp.1: no space left on device",
         /// The server doesn't support this request.
         NotCapable = FailedPrecondition "etcdserver: not capable",
+        /// The database has reached its quota. If the member only noticed that when it applied the write, the write was carried out.
+        NoSpace = ResourceExhausted "etcdserver: mvcc: database space exceeded",
+        Corrupt = DataLoss "etcdserver: corrupt cluster",
+        RootUserNotExist = FailedPrecondition "etcdserver: root user does not exist",
+        RootRoleNotExist = FailedPrecondition "etcdserver: root user does not have root role",
+        UserAlreadyExist = FailedPrecondition "etcdserver: user name already exists",
+        UserEmpty = InvalidArgument "etcdserver: user name is empty",
+        UserNotFound = FailedPrecondition "etcdserver: user name not found",
+        RoleAlreadyExist = FailedPrecondition "etcdserver: role name already exists",
+        RoleNotFound = FailedPrecondition "etcdserver: role name not found",
+        RoleEmpty = InvalidArgument "etcdserver: role name is empty",
+        AuthFailed = InvalidArgument "etcdserver: authentication failed, invalid user ID or password",
+        NoPasswordUser = Unknown "auth: authentication failed, password was given for no password user",
+        PermissionNotGiven = InvalidArgument "etcdserver: permission not given",
+        PermissionDenied = PermissionDenied "etcdserver: permission denied",
+        RoleNotGranted = FailedPrecondition "etcdserver: role is not granted to the user",
+        PermissionNotGranted = FailedPrecondition "etcdserver: permission is not granted to the role",
+        AuthNotEnabled = FailedPrecondition "etcdserver: authentication is not enabled",
+        InvalidAuthToken = Unauthenticated "etcdserver: invalid auth token",
+        InvalidAuthMgmt = InvalidArgument "etcdserver: invalid auth management",
+        /// Users or roles changed while the request was on its way through the log.
+        AuthOldRevision = InvalidArgument "etcdserver: revision of auth store is old",
+        /// The service `Maintenance` doesn't convert the errors of its permission check, so clients get them in their inner form.
+        Unconverted { error: Box<RpcError> } = Unknown error.inner_text(),
     }
 }
 
 impl std::error::Error for RpcError {}
+
+impl RpcError {
+    /// Returns the error as gRPC words it.
+    pub fn with_code(&self) -> String {
+        format!("rpc error: code = {:?} desc = {self}", self.code())
+    }
+
+    /// Returns the text that the error has inside the server, and in its log. gRPC's layer rewords it (`v3rpc/util.go`).
+    pub fn inner_text(&self) -> String {
+        const REWORDED: [(RpcError, &str); 10] = [
+            (RpcError::NoSpace, "etcdserver: no space"),
+            (RpcError::LeaseNotFound, "lease not found"),
+            (RpcError::LeaseExist, "lease already exists"),
+            (RpcError::LeaseTtlTooLarge, "too large lease TTL"),
+            (RpcError::FutureRev, "mvcc: required revision is a future revision"),
+            (RpcError::UserAlreadyExist, "auth: user already exists"),
+            (RpcError::UserNotFound, "auth: user not found"),
+            (RpcError::RoleAlreadyExist, "auth: role already exists"),
+            (RpcError::RoleNotFound, "auth: role not found"),
+            (RpcError::AuthOldRevision, "auth: revision in header is old"),
+        ];
+        match REWORDED.iter().find(|(error, _)| error == self) {
+            Some((_, text)) => text.to_string(),
+            None if self.is_of_auth() => self.to_string().replace("etcdserver:", "auth:"),
+            None => self.to_string(),
+        }
+    }
+
+    /// Returns true if the error comes from the store of users and roles.
+    pub fn is_of_auth(&self) -> bool {
+        use RpcError::*;
+        matches!(
+            self,
+            RootUserNotExist
+                | RootRoleNotExist
+                | UserAlreadyExist
+                | UserEmpty
+                | UserNotFound
+                | RoleAlreadyExist
+                | RoleNotFound
+                | RoleEmpty
+                | AuthFailed
+                | NoPasswordUser
+                | PermissionNotGiven
+                | PermissionDenied
+                | RoleNotGranted
+                | PermissionNotGranted
+                | AuthNotEnabled
+                | InvalidAuthToken
+                | InvalidAuthMgmt
+                | AuthOldRevision
+        )
+    }
+}

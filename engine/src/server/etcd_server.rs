@@ -1,8 +1,10 @@
 //! One etcd process, after `server/etcdserver/server.go`. It holds the parts and passes each input to the part that it's for.
 
 use super::applied::Applied;
+use super::auth::EarlyTokens;
 use super::compact::CompactionLoop;
 use super::contention::TimeoutDetector;
+use super::corrupt::CorruptionChecker;
 use super::cx::{Counters, Cx};
 use super::database::Commits;
 use super::defrag::Defrag;
@@ -54,6 +56,8 @@ pub struct EtcdServer {
     pub(super) leases: Leases,
     pub(super) compactions: CompactionLoop,
     pub(super) compactor: Compactor,
+    pub(super) corruption: CorruptionChecker,
+    pub(super) early_tokens: EarlyTokens,
     pub(super) progress_interval: Time,
     /// When this process started, by the machine's own clock. Its periodic loops are timed from here.
     pub(super) begun: Time,
@@ -78,7 +82,7 @@ impl EtcdServer {
         let mut cx = self.context(now, clock, out);
         self.compact_rows(&mut cx);
         self.auto_compact_later(&mut cx);
-        self.publish(&mut cx)?;
+        self.start_checks(&mut cx)?;
         self.counters = cx.counters;
         Ok(())
     }
@@ -152,7 +156,10 @@ impl EtcdServer {
                 cx.trace(|| trace::Membership::ConfChangeV2Proposed { change: change() });
                 fault(self.node.propose_conf_change_v2(&joint))?;
             }
-            Input::Unreachable(peer) => fault(self.node.report_unreachable(peer))?,
+            Input::Unreachable(peer) => {
+                fault(self.node.report_unreachable(peer))?;
+                self.hash_unreachable(cx, peer)?;
+            }
             Input::DiskDone(token) => self.disk_done(cx, token)?,
             Input::DiskFailed(token, error) => self.disk_failed(cx, token, error)?,
             Input::Timer(token) => self.timer(cx, token)?,
@@ -168,6 +175,7 @@ impl EtcdServer {
                 self.watches.window_grows(cx, &self.applied.store, (caller, request), bytes)
             }
             Input::Answer { from, request, result } => {
+                self.hash_answered(cx, (from, request), &result)?;
                 self.forwards.answered(cx, (from, request), result, self.applied.store.revision())
             }
             Input::Rule { rule, on } => {
@@ -198,6 +206,8 @@ impl EtcdServer {
             Timer::AutoCompact => self.auto_compact(cx)?,
             Timer::CompactRows => self.continue_compaction(cx),
             Timer::CommitBatch => self.commit_batch(cx),
+            Timer::CheckHashes(check) => self.check_hashes(cx, check)?,
+            Timer::EndHashCheck(check) => self.end_hash_checks(cx, Some(check))?,
             Timer::SyncWatchers => self.watches.sync(cx, store),
             Timer::MoveVictims => self.watches.move_victims(cx, store),
             Timer::WatchProgress(id) => {
@@ -213,6 +223,7 @@ impl EtcdServer {
             .or_else(|| self.forwards.give_up(cx, why))
             .or_else(|| self.reads.give_up(cx, why))
             .or_else(|| self.moves.give_up(cx, why))
+            .or_else(|| self.early_tokens.give_up(cx, why))
             .or_else(|| self.own.give_up_early(cx, why));
     }
 

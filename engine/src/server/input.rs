@@ -2,7 +2,7 @@
 
 use super::token::{DiskToken, TimerToken};
 use super::trace::Trace;
-use super::{Failpoint, ReadMode, Request, Response, RpcError, Rule};
+use super::{Failpoint, Method, ReadMode, Request, Response, RpcError, Rule, Token};
 use crate::base::small::{SmallMap, SmallSet};
 use crate::base::{Bytes, DiskOp, NodeId, Peer, RequestId, Sink, Text, Time, ToText};
 use crate::mvcc::Revision;
@@ -17,9 +17,19 @@ pub struct ReplyTo {
     pub caller: Peer,
     pub request: RequestId,
     pub deadline: Time,
+    /// The token that came with the request.
+    pub token: Option<Token>,
+    /// The request's method and the time of its arrival, for the member's metrics and its log.
+    pub method: Method,
+    pub arrived: Time,
 }
 
 impl ReplyTo {
+    /// Returns true if the caller is a client, and not a member that forwards a request.
+    pub fn is_client(&self) -> bool {
+        matches!(self.caller, Peer::Client(_))
+    }
+
     /// Returns true if this is the request with this ID from this caller.
     pub fn is(&self, caller: Peer, request: RequestId) -> bool {
         (self.caller, self.request) == (caller, request)

@@ -32,21 +32,25 @@
 //! | `syncWatchersLoop`, `syncVictimsLoop` | Run every 100 ms and 10 ms, for 512 watchers and 1000 revisions a round. | [`watch`], by a timer while a watcher is behind |
 //! | `scheduleCompaction` | Deletes 1000 rows, then pauses for 10 ms. | [`compact`] |
 //! | the compactor | Compares the clock with the period. The leader asks for the compaction. | [`upkeep`] |
+//! | `monitorKVHash`, `monitorCompactHash` | The leader compares hashes with its peers, if the flags ask for it. | `corrupt`, by timers |
 //! | the backend | Commits every 100 ms and applies nothing meanwhile. | [`database`], by a timer while there's something to commit. Applying continues. |
 //!
 //! Timers run by their machine's clock. They're stopped when their purpose is over, so an idle cluster with the default settings has
 //! only one, which checks the members' versions.
 
 pub mod address;
+pub mod alarm;
 mod applied;
 pub mod apply;
 mod apply_chain;
 mod apply_entry;
+pub mod auth;
 pub mod bootstrap;
 pub mod cluster;
 pub mod codec;
 pub mod compact;
 mod contention;
+mod corrupt;
 mod cx;
 pub mod database;
 pub mod defrag;
@@ -58,14 +62,17 @@ mod failure;
 mod force_new_cluster;
 mod forward;
 pub mod gauges;
+mod health;
 pub mod ids;
 pub mod input;
 mod leader_move;
 pub mod lease;
+mod loggable;
 pub mod member;
 pub mod membership;
 pub mod messages;
 pub mod propose;
+mod quota;
 pub mod raft_loop;
 pub mod read;
 pub mod read_mode;
@@ -92,9 +99,13 @@ mod view;
 pub mod watch;
 
 pub use address::{client_url, machine_of_peer_url, peer_url};
+pub use alarm::AlarmType;
+pub use apply_chain::{Gate, Gates};
+pub use auth::{Access, AuthInfo, AuthStore, Token};
 pub use bootstrap::{ClusterState, ServerConfig};
 pub use cluster::{Cluster, MemberChange};
 pub use codec::{CodecError, InternalRaftRequest};
+pub use corrupt::HashCheck;
 use cx::Cx;
 pub use entry_data::EntryData;
 pub use error::{Code, RpcError};
@@ -106,9 +117,10 @@ pub use input::{DiskError, Effect, Fatal, Input, Output, ReplyTo};
 pub use member::{Member, cluster_id};
 pub use messages::*;
 pub use propose::{Parked, Proposal};
+pub use quota::Quota;
 pub use read_mode::ReadMode;
 pub use restore::{Restore, Restored, restore};
-pub use rpc::{Request, Response};
+pub use rpc::{Method, Request, Response};
 pub use rules::{Rule, Rules};
 pub use server_proposals::{ServerProposal, ServerRequest};
 pub use snapshot::Snapshots;

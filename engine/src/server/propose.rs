@@ -5,7 +5,10 @@ use super::bootstrap::REQUEST_BASE;
 use super::failure::{Failure, refused, taken};
 use super::timeouts::GiveUp;
 use super::trace::{self, TimeoutReason, Trace};
-use super::{Cx, EtcdServer, Fatal, ReplyTo, Request, RpcError, Waiter, codec, validate};
+use super::{
+    AuthInfo, AuthenticateRequest, Cx, EtcdServer, Fatal, ReplyTo, Request, RpcError, Waiter,
+    codec, validate,
+};
 use crate::base::{Bytes, Index, NONE, Time, message::encode};
 use crate::raft::{ConfChange, EntryType};
 use std::collections::BTreeMap;
@@ -25,6 +28,8 @@ pub struct Proposal {
     pub waiter: Waiter,
     /// The entry's index if this member appended it as the leader; 0 if the proposal went to another leader.
     pub index: Index,
+    /// For a login: the revision of the auth store at which the password was checked, and the client's request.
+    login: Option<Box<(u64, AuthenticateRequest)>>,
 }
 
 /// An entry that is waiting for a leader.
@@ -40,6 +45,18 @@ impl Proposals {
     /// Removes the client that is waiting for this entry, stops its timer and returns it.
     pub fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ReplyTo> {
         Some(self.waiting.remove(&request_id)?.waiter.end(cx))
+    }
+
+    pub fn remember_login(&mut self, request_id: u64, login: Box<(u64, AuthenticateRequest)>) {
+        if let Some(proposal) = self.waiting.get_mut(&request_id) {
+            proposal.login = Some(login);
+        }
+    }
+
+    /// Returns a login whose password has to be checked again, because the auth store is no longer at the same revision.
+    pub fn stale_login(&self, request_id: u64, revision: u64) -> Option<AuthenticateRequest> {
+        let (checked, login) = self.waiting.get(&request_id)?.login.as_deref()?;
+        (*checked != revision).then(|| login.clone())
     }
 
     /// Keeps an entry until there's a leader.
@@ -64,19 +81,21 @@ impl EtcdServer {
         &self.proposals.parked
     }
 
-    /// Proposes a request that goes through the log, or returns the reason why it's refused.
+    /// Proposes a request that goes through the log. Returns its ID, or the reason why it's refused.
     pub(super) fn propose(
         &mut self,
         cx: &mut Cx<'_>,
         to: ReplyTo,
         request: &Request,
-    ) -> Result<(), Failure> {
+    ) -> Result<u64, Failure> {
         let committed = self.node.raft.raft_log.committed;
         if committed > self.applied.reported.0 + MAX_GAP_BETWEEN_APPLY_AND_COMMIT {
             return Err(RpcError::TooManyRequests.into());
         }
         let request_id = cx.next_id();
-        let data = codec::encode(request_id, request).ok_or(RpcError::NotCapable)?;
+        let is_login = matches!(request, Request::Authenticate(_));
+        let sender = if is_login { AuthInfo::default() } else { self.auth_info(cx, to)? };
+        let data = codec::encode(request_id, &sender, request).ok_or(RpcError::NotCapable)?;
         validate::check_size(&data)?;
         let bytes = data.len() as u64;
         let entry = Parked { request_id, entry_type: EntryType::Normal, data };
@@ -84,7 +103,7 @@ impl EtcdServer {
             true => trace::Read::ReadProposed { request_id, bytes }.into(),
             false => trace::Propose::Proposed { request_id, bytes }.into(),
         };
-        self.submit(cx, to, entry, proposed)
+        self.submit(cx, to, entry, proposed).map(|()| request_id)
     }
 
     /// Proposes a membership change (etcd `configure`).
@@ -113,7 +132,7 @@ impl EtcdServer {
         // etcd's own limit only applies to writes; a configuration change waits until its client's deadline (`configure`)
         let most = (entry.entry_type == EntryType::Normal).then_some(self.request_timeout);
         let waiter = cx.wait(to, most);
-        self.proposals.waiting.insert(request_id, Proposal { waiter, index: 0 });
+        self.proposals.waiting.insert(request_id, Proposal { waiter, index: 0, login: None });
         if self.node.raft.lead == NONE {
             cx.trace(|| trace::Propose::ProposalWaits { request_id });
             self.proposals.park(entry);

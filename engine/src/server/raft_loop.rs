@@ -243,6 +243,7 @@ impl EtcdServer {
         }
         if !entries.is_empty() {
             self.serve_confirmed(cx)?;
+            self.resume_early_tokens(cx)?;
         }
         Ok(())
     }

@@ -5,10 +5,11 @@
 //! round serves all reads that arrived before the round began. Later reads wait for the next round, because another write may
 //! have been acknowledged in between.
 
+use super::database::WARNING_APPLY_DURATION;
 use super::failure::fault;
 use super::timeouts::GiveUp;
 use super::{Cx, Fatal, ReplyTo, Request, RpcError, Timer, TimerToken, Waiter, trace};
-use crate::base::{Index, Time};
+use crate::base::{Index, Time, message};
 use crate::lease::LeaseId;
 use crate::raft::message::{context_bytes, context_of};
 use crate::raft::{RawNode, ReadState, Role};
@@ -193,6 +194,7 @@ impl Reads {
         round.stop_timers(cx);
         for read in round.reads {
             let to = read.waiter.end(cx);
+            warn_of_slow_read(cx, to, &read.request);
             cx.answer(to, Err(error.clone()));
         }
         // etcd gives up on the leases at the same moment as the round, but their own deadline began first
@@ -209,6 +211,7 @@ impl Reads {
             .or_else(|| Some(self.confirmed.extract_if(.., |(_, read)| is_it(read)).next()?.1))?;
         let waited = cx.now.since(waiter.since);
         cx.trace(|| trace::Read::ReadLeft { waited });
+        warn_of_slow_read(cx, waiter.reply_to, &request);
         let error = match request.is_for_leader() {
             true => RpcError::TimeoutWaitAppliedIndex,
             false => RpcError::DeadlineExceeded,
@@ -222,6 +225,20 @@ impl ReadRound {
     fn stop_timers(&self, cx: &mut Cx<'_>) {
         cx.stop_timer(Some(self.retry));
         cx.stop_timer(Some(self.end));
+    }
+}
+
+/// Traces a read of keys that took long, whether it succeeded or not (etcd `warnOfExpensiveReadOnlyRangeRequest`).
+pub(super) fn warn_of_slow_read(cx: &mut Cx<'_>, to: ReplyTo, request: &Request) {
+    let took = cx.now.since(to.arrived);
+    if took > WARNING_APPLY_DURATION
+        && let Request::Range(range) = request
+    {
+        cx.trace(|| trace::Apply::ApplySlow {
+            request: message::text(range).into(),
+            took,
+            is_read: true,
+        });
     }
 }
 

@@ -87,22 +87,20 @@ macro_rules! rpcs {
                 }
             }
 
-            /// Returns the request that this command of etcdctl sends, with texts as its first fields. Returns `None` if there's no
-            /// such request, or if a field isn't a text.
-            pub fn of_command(command: &str, texts: &[&[u8]]) -> Option<Request> {
-                match command {
-                    $( rpcs!(@command $verb $($command)?) => {
-                        let mut message = $request::default();
-                        message::fill(&mut message, texts)?;
-                        Some(Request::$name(message))
-                    } )*
-                    $( rpcs!(@command $served_verb $($served_command)?) => {
-                        let mut message = $served_request::default();
-                        message::fill(&mut message, texts)?;
-                        Some(Request::$served(message))
-                    } )*
-                    _ => None,
+            /// Returns the request's message, so that it can be filled in.
+            pub fn message_mut(&mut self) -> &mut dyn Message {
+                match self {
+                    $( Request::$name(message) => message, )*
+                    $( Request::$served(message) => message, )*
                 }
+            }
+
+            /// Returns an empty request of every kind.
+            pub fn all() -> Vec<Request> {
+                vec![
+                    $( Request::$name($request::default()), )*
+                    $( Request::$served($served_request::default()), )*
+                ]
             }
 
             /// Reads the request that has this field number in `InternalRaftRequest`. `read` fills in its message.
@@ -182,18 +180,63 @@ rpcs! {
         /// `Lease.LeaseRevoke`
         LeaseRevoke(LeaseRevokeRequest) -> LeaseRevokeResponse,
             "revoke" = "lease revoke" Again 9 "lease_revoke";
-        /// `Maintenance.Alarm`, action `GET`
+        /// `Maintenance.Alarm`
         Alarm(AlarmRequest) -> AlarmResponse, "alarms" = "alarm list" Again 10 "alarm";
         /// The leader's record of the remaining time of long leases. Clients never send this request, and its response isn't
         /// used.
         LeaseCheckpoint(LeaseCheckpointRequest) -> LeaseCheckpointResponse,
             "checkpoint" = "lease" Once 11 "lease_checkpoint";
+        /// `Auth.AuthEnable`
+        AuthEnable(AuthEnableRequest) -> AuthEnableResponse,
+            "auth" = "auth enable" Once 1000 "auth_enable";
+        /// `Auth.AuthDisable`
+        AuthDisable(AuthDisableRequest) -> AuthDisableResponse,
+            "auth" = "auth disable" Once 1011 "auth_disable";
+        /// `Auth.Authenticate`
+        Authenticate(AuthenticateRequest) -> AuthenticateResponse,
+            "login" Once 1012 "authenticate";
+        /// `Auth.AuthStatus`
+        AuthStatus(AuthStatusRequest) -> AuthStatusResponse,
+            "auth" = "auth status" Once 1013 "auth_status";
+        /// `Auth.UserAdd`
+        AuthUserAdd(AuthUserAddRequest) -> AuthUserAddResponse,
+            "user" = "user add" Once 1100 "auth_user_add";
+        /// `Auth.UserDelete`
+        AuthUserDelete(AuthUserDeleteRequest) -> AuthUserDeleteResponse,
+            "user" = "user delete" Once 1101 "auth_user_delete";
+        /// `Auth.UserGet`
+        AuthUserGet(AuthUserGetRequest) -> AuthUserGetResponse,
+            "user" = "user get" Again 1102 "auth_user_get";
+        /// `Auth.UserChangePassword`
+        AuthUserChangePassword(AuthUserChangePasswordRequest) -> AuthUserChangePasswordResponse,
+            "user" = "user passwd" Once 1103 "auth_user_change_password";
+        /// `Auth.UserGrantRole`
+        AuthUserGrantRole(AuthUserGrantRoleRequest) -> AuthUserGrantRoleResponse,
+            "user" = "user grant-role" Once 1104 "auth_user_grant_role";
+        /// `Auth.UserRevokeRole`
+        AuthUserRevokeRole(AuthUserRevokeRoleRequest) -> AuthUserRevokeRoleResponse,
+            "user" = "user revoke-role" Once 1105 "auth_user_revoke_role";
         /// `Auth.UserList`
         AuthUserList(AuthUserListRequest) -> AuthUserListResponse,
             "users" = "user list" Again 1106 "auth_user_list";
         /// `Auth.RoleList`
         AuthRoleList(AuthRoleListRequest) -> AuthRoleListResponse,
             "roles" = "role list" Again 1107 "auth_role_list";
+        /// `Auth.RoleAdd`
+        AuthRoleAdd(AuthRoleAddRequest) -> AuthRoleAddResponse,
+            "role" = "role add" Once 1200 "auth_role_add";
+        /// `Auth.RoleDelete`
+        AuthRoleDelete(AuthRoleDeleteRequest) -> AuthRoleDeleteResponse,
+            "role" = "role delete" Once 1201 "auth_role_delete";
+        /// `Auth.RoleGet`
+        AuthRoleGet(AuthRoleGetRequest) -> AuthRoleGetResponse,
+            "role" = "role get" Again 1202 "auth_role_get";
+        /// `Auth.RoleGrantPermission`
+        AuthRoleGrantPermission(AuthRoleGrantPermissionRequest) -> AuthRoleGrantPermissionResponse,
+            "role" = "role grant-permission" Once 1203 "auth_role_grant_permission";
+        /// `Auth.RoleRevokePermission`
+        AuthRoleRevokePermission(AuthRoleRevokePermissionRequest) -> AuthRoleRevokePermissionResponse,
+            "role" = "role revoke-permission" Once 1204 "auth_role_revoke_permission";
     }
     served {
         /// `Cluster.MemberAdd`
@@ -211,6 +254,10 @@ rpcs! {
         MoveLeader(MoveLeaderRequest) -> MoveLeaderResponse, "move-leader" Again;
         /// `Maintenance.Status`
         Status(StatusRequest) -> StatusResponse, "status" = "endpoint status" Again;
+        /// `Maintenance.Hash`
+        Hash(HashRequest) -> HashResponse, "hash" Again;
+        /// Not gRPC, but HTTP: `/health`, `/livez`, `/readyz` and `/version`.
+        Health(HealthRequest) -> HealthResponse, "health" Once;
         /// `Maintenance.HashKV`
         HashKV(HashKVRequest) -> HashKVResponse, "hashkv" = "endpoint hashkv" Again;
         /// `Maintenance.Defragment`
@@ -236,6 +283,11 @@ impl Request {
         self.rpc().name
     }
 
+    /// Returns the gRPC method that takes the request.
+    pub fn method(&self) -> Method {
+        Method(self.name())
+    }
+
     /// Returns a one-word name for the request.
     pub fn verb(&self) -> &'static str {
         self.rpc().verb
@@ -243,7 +295,21 @@ impl Request {
 
     /// Returns the name of the etcdctl command that sends the request.
     pub fn command(&self) -> &'static str {
-        self.rpc().command
+        match self {
+            Request::Alarm(AlarmRequest { action: AlarmRequest::ACTIVATE, .. }) => "alarm raise",
+            Request::Alarm(AlarmRequest { action: AlarmRequest::DEACTIVATE, .. }) => "alarm disarm",
+            #[allow(unreachable_patterns, reason = "some alarms have arms of their own")]
+            logged!() | served!() => self.rpc().command,
+        }
+    }
+
+    /// Returns the request that this command of etcdctl sends, with texts as its first fields. Returns `None` if there's no such
+    /// request, or if a field isn't a text.
+    pub fn of_command(command: &str, texts: &[&[u8]]) -> Option<Request> {
+        let mut request =
+            Request::all().into_iter().find(|request| request.command() == command)?;
+        message::fill(request.message_mut(), texts)?;
+        Some(request)
     }
 
     /// Returns the number and name of the field in `InternalRaftRequest`, or `None` if the request never goes through the log.
@@ -268,9 +334,56 @@ impl Request {
         matches!(self, LeaseKeepAlive(_) | LeaseTimeToLive(_) | MemberPromote(_))
     }
 
+    /// Returns true if the sender's permission is checked as soon as the request arrives. Other requests are checked when they're
+    /// applied or read, or not at all.
+    pub(super) fn is_checked_on_arrival(&self) -> bool {
+        use Request::*;
+        matches!(
+            self,
+            MemberAdd(_)
+                | MemberRemove(_)
+                | MemberUpdate(_)
+                | MemberPromote(_)
+                | Hash(_)
+                | HashKV(_)
+                | Defragment(_)
+                | Snapshot(_)
+        ) || matches!(self, LeaseTimeToLive(asked) if asked.keys)
+    }
+
     /// Returns true if the responses come on a stream, which stays open until one side ends it.
     pub fn is_stream(&self) -> bool {
         matches!(self, Request::Watch(_) | Request::LeaseKeepAlive(_))
+    }
+}
+
+/// A gRPC method, known by the name of its request.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Method(&'static str);
+
+impl Method {
+    /// Returns the names of the service and of the method, such as `KV` and `Put`.
+    pub fn names(self) -> (&'static str, &'static str) {
+        let name = self.0.trim_end_matches("Request");
+        match name {
+            "Range" | "Put" | "DeleteRange" | "Txn" => ("KV", name),
+            "Compaction" => ("KV", "Compact"),
+            "Watch" => ("Watch", name),
+            _ if name.starts_with("Lease") => ("Lease", name),
+            _ if name.starts_with("Member") => ("Cluster", name),
+            _ if name.starts_with("AuthUser") || name.starts_with("AuthRole") => {
+                ("Auth", &name[4..])
+            }
+            _ if name.starts_with("Auth") => ("Auth", name),
+            _ => ("Maintenance", name),
+        }
+    }
+}
+
+impl std::fmt::Display for Method {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let (service, method) = self.names();
+        write!(f, "/etcdserverpb.{service}/{method}")
     }
 }
 

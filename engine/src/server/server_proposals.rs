@@ -7,7 +7,10 @@
 
 use super::failure::taken;
 use super::timeouts::GiveUp;
-use super::{ClusterVersion, Cx, EtcdServer, Fatal, MemberAttributes, Parked, ReplyTo, Request};
+use super::{
+    AlarmType, AuthInfo, ClusterVersion, Cx, EtcdServer, Fatal, MemberAttributes, Parked, ReplyTo,
+    Request,
+};
 use super::{RpcError, Timer, TimerToken, V2Put, V2Request, Waiter, client_url, codec, trace};
 use crate::base::{Bytes, Index, NONE, Time};
 use crate::lease::LeaseId;
@@ -28,6 +31,8 @@ pub enum ServerRequest {
     Checkpoint { renewed: Option<LeaseId> },
     /// Compacts old revisions.
     Compact { revision: i64 },
+    /// Raises an alarm.
+    Alarm(AlarmType),
 }
 
 /// A server's own proposal that is under way.
@@ -36,6 +41,8 @@ pub struct ServerProposal {
     pub own: ServerRequest,
     pub since: Time,
     timer: TimerToken,
+    /// A client whose request didn't fit into the quota. It gets its error when this proposal is over.
+    refused: Option<ReplyTo>,
 }
 
 /// The server's own proposals that haven't been applied yet, and the clients that are waiting for the first of them.
@@ -50,7 +57,10 @@ pub(super) struct ServerProposals {
 impl ServerProposals {
     /// Removes a proposal, stops its timer and returns it.
     pub fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ServerProposal> {
-        self.waiting.remove(&request_id).inspect(|own| cx.stop_timer(Some(own.timer)))
+        let own = self.waiting.remove(&request_id)?;
+        cx.stop_timer(Some(own.timer));
+        own.refused.into_iter().for_each(|to| cx.answer(to, Err(RpcError::NoSpace)));
+        Some(own)
     }
 
     /// Keeps a request until this process serves clients.
@@ -85,7 +95,10 @@ impl EtcdServer {
     #[cfg(test)]
     pub(crate) fn pretend_to_revoke(&mut self, id: LeaseId, since: Time) {
         let timer = TimerToken { number: 0, what: Timer::EndOwn(0) };
-        self.own.waiting.insert(7, ServerProposal { own: ServerRequest::Revoke(id), since, timer });
+        self.own.waiting.insert(
+            7,
+            ServerProposal { own: ServerRequest::Revoke(id), since, timer, refused: None },
+        );
     }
 
     /// Publishes this member's name and client addresses.
@@ -103,7 +116,7 @@ impl EtcdServer {
         put: V2Put,
     ) -> Result<(), Fatal> {
         let id = cx.next_id();
-        self.submit_own(cx, own, id, V2Request { id, put }.encode())
+        self.submit_own(cx, own, (id, V2Request { id, put }.encode()), None)
     }
 
     /// Proposes a request on the server's own account.
@@ -113,8 +126,25 @@ impl EtcdServer {
         own: ServerRequest,
         request: &Request,
     ) -> Result<(), Fatal> {
+        self.propose_own_for(cx, own, request, None)
+    }
+
+    /// Does the same, and keeps a `refused` client waiting until the proposal is over.
+    pub(super) fn propose_own_for(
+        &mut self,
+        cx: &mut Cx<'_>,
+        own: ServerRequest,
+        request: &Request,
+        refused: Option<ReplyTo>,
+    ) -> Result<(), Fatal> {
         let id = cx.next_id();
-        codec::encode(id, request).map_or(Ok(()), |data| self.submit_own(cx, own, id, data))
+        let sender = if matches!(own, ServerRequest::Revoke(_)) {
+            self.root_info()
+        } else {
+            AuthInfo::default()
+        };
+        codec::encode(id, &sender, request)
+            .map_or(Ok(()), |data| self.submit_own(cx, own, (id, data), refused))
     }
 
     /// Passes an entry to raft, or keeps it until there's a leader.
@@ -122,11 +152,11 @@ impl EtcdServer {
         &mut self,
         cx: &mut Cx<'_>,
         own: ServerRequest,
-        request_id: u64,
-        data: Bytes,
+        (request_id, data): (u64, Bytes),
+        refused: Option<ReplyTo>,
     ) -> Result<(), Fatal> {
         let timer = cx.set_timer(Timer::EndOwn(request_id), self.request_timeout);
-        self.own.waiting.insert(request_id, ServerProposal { own, since: cx.now, timer });
+        self.own.waiting.insert(request_id, ServerProposal { own, since: cx.now, timer, refused });
         let entry = Parked { request_id, entry_type: EntryType::Normal, data };
         if self.node.raft.lead == NONE {
             cx.trace(|| trace::Publish::OwnWaits { request_id, own });
@@ -173,6 +203,7 @@ impl EtcdServer {
                 self.leases.checkpoint_failed(cx, id, &error)
             }
             ServerRequest::Version(_)
+            | ServerRequest::Alarm(_)
             | ServerRequest::Revoke(_)
             | ServerRequest::Checkpoint { renewed: None } => {}
         }

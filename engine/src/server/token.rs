@@ -1,6 +1,7 @@
 //! Tokens for the timers and disk writes that a process has started. Each token has a number and a purpose, so that one `match`
 //! finds the next step when the timer or write ends: [`EtcdServer::timer`](super::EtcdServer) and `disk_done`.
 
+use super::HashCheck;
 use crate::mvcc::watcher::StreamId;
 use std::hash::{Hash, Hasher};
 
@@ -40,6 +41,10 @@ pub enum Timer {
     MoveVictims,
     /// Send progress notifications on a watch stream.
     WatchProgress(StreamId),
+    /// Compare hashes with the other members.
+    CheckHashes(HashCheck),
+    /// Stop waiting for their hashes.
+    EndHashCheck(HashCheck),
 }
 
 /// Identifies a disk write that the process is waiting for. The numbers start at 1.

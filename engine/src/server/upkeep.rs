@@ -2,7 +2,7 @@
 //! and `revision.go`. Every member runs the loop, but only the leader requests compactions.
 
 use super::{CompactionRequest, Cx, EtcdServer, Fatal, Request, ServerRequest};
-use super::{Timer, TimerToken, trace};
+use super::{Quota, Timer, TimerToken, trace};
 use crate::base::Time;
 use std::collections::VecDeque;
 
@@ -17,6 +17,14 @@ pub struct Upkeep {
     pub lease_checkpoint: bool,
     /// `--experimental-enable-lease-checkpoint-persist`: the recorded time survives a restart.
     pub lease_checkpoint_persist: bool,
+    /// `--quota-backend-bytes`
+    pub quota: Quota,
+    /// `--experimental-initial-corrupt-check`
+    pub initial_corrupt_check: bool,
+    /// `--experimental-corrupt-check-time`
+    pub corrupt_check_time: Option<Time>,
+    /// `--experimental-compact-hash-check-time`, if `--experimental-compact-hash-check-enabled` is set.
+    pub compact_hash_check_time: Option<Time>,
 }
 
 impl Default for Upkeep {
@@ -26,6 +34,10 @@ impl Default for Upkeep {
             progress_interval: Time::from_ms(600_000),
             lease_checkpoint: false,
             lease_checkpoint_persist: false,
+            quota: Quota::default(),
+            initial_corrupt_check: false,
+            corrupt_check_time: None,
+            compact_hash_check_time: None,
         }
     }
 }

@@ -4,11 +4,16 @@
 use super::apply::Reasons;
 use super::failure::{Failure, refused};
 use super::messages::*;
+use super::read::warn_of_slow_read;
 use super::rpc::logged;
 use super::watch::WatchConfig;
+use super::{
+    Access, AlarmType, AuthStore, ServerRequest, lease, membership, quota, trace, validate,
+};
 use super::{Cx, EtcdServer, Fatal, ReadMode, ReplyTo, Request, Response, RpcError};
-use super::{ServerRequest, lease, membership, trace, validate};
+use crate::backend::Bucket;
 use crate::base::{Index, NONE, NodeId, Peer};
+use crate::base::{message, order, sum::crc32c};
 use crate::lease::{Checkpoint, LeaseId};
 use crate::mvcc::KeyHash;
 
@@ -21,21 +26,54 @@ impl EtcdServer {
         request: Request,
     ) -> Result<(), Fatal> {
         // Etcd's listener is open from the start, but doesn't accept client connections yet. Members are answered at once.
-        if !self.is_ready() && matches!(to.caller, Peer::Client(_)) {
+        if !self.is_ready() && to.is_client() {
             self.own.keep_early(cx, to, request);
+            return Ok(());
+        }
+        if self.waits_for_token(cx, to, &request) {
             return Ok(());
         }
         let done = self.dispatch(cx, to, request);
         settle(cx, to, done)
     }
 
-    fn dispatch(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: Request) -> Result<(), Failure> {
-        let (cluster, has_leader) = (&self.applied.cluster, self.node.raft.lead != NONE);
-        validate::check_message_size(&request)?;
-        if cluster.is_learner(self.id) && !validate::is_for_learners(&request) {
+    /// Checks a request before it goes anywhere. Returns false if the quota has refused it, and an alarm is on its way.
+    fn admit(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: &Request) -> Result<bool, Failure> {
+        validate::check_message_size(request)?;
+        // other members ask for hashes at the peer port, which a learner serves too
+        let is_for_learners = validate::is_for_learners(request)
+            || matches!(request, Request::HashKV(_)) && !to.is_client();
+        if self.applied.cluster.is_learner(self.id) && !is_for_learners {
             return Err(RpcError::NotSupportedForLearner.into());
         }
-        validate::check(&request)?;
+        let backend = self.applied.store.backend();
+        if let Some(quota) = self.applied.quota.exceeded_by(backend, request) {
+            cx.trace(|| trace::Alarm::QuotaRefuses {
+                size: backend.size(),
+                cost: quota::cost(request),
+                quota,
+            });
+            self.raise_alarm(cx, AlarmType::NoSpace, self.id, Some(to))?;
+            return Ok(false);
+        }
+        validate::check(request)?;
+        if request.is_checked_on_arrival() {
+            self.check_permission(cx, to, request)?;
+        }
+        Ok(true)
+    }
+
+    fn dispatch(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        mut request: Request,
+    ) -> Result<(), Failure> {
+        if !self.admit(cx, to, &request)? {
+            return Ok(());
+        }
+        request.hash_password(cx);
+        let (cluster, has_leader) = (&self.applied.cluster, self.node.raft.lead != NONE);
         match request {
             Request::Snapshot(_) | Request::HashKV(_) if self.defrag.is_under_way() => {
                 self.hold_read(cx, to, &request, (0, false));
@@ -43,7 +81,7 @@ impl EtcdServer {
             Request::Range(RangeRequest { serializable: false, .. }) => {
                 self.read(cx, to, request)?
             }
-            Request::Txn(ref txn) if !txn.is_read_only() => self.propose(cx, to, &request)?,
+            Request::Txn(ref txn) if !txn.is_read_only() => _ = self.propose(cx, to, &request)?,
             Request::Txn(ref txn) if !txn.is_serializable() => {
                 self.reads.queue(cx, &mut self.node, to, request)?
             }
@@ -53,23 +91,20 @@ impl EtcdServer {
                 self.propose(cx, to, &Request::LeaseGrant(LeaseGrantRequest { ttl, id }))?;
             }
             Request::LeaseKeepAlive(LeaseKeepAliveRequest { require_leader, .. }) => {
-                if require_leader && matches!(to.caller, Peer::Client(_)) {
+                if require_leader && to.is_client() {
                     self.leases.require_leader(to, has_leader)?;
                 }
                 self.ask_lessor(cx, to, request)?;
             }
             Request::LeaseTimeToLive(_) => self.ask_lessor(cx, to, request)?,
             Request::LeaseLeases(_) => cx.reply(to, Ok(lease::list(&self.applied))),
-            Request::Watch(watch) => {
-                let stream = self.watches.open(to, watch.require_leader, has_leader)?;
-                let catch_up = self.rules.watch_catch_up;
-                let config = WatchConfig { progress_interval: self.progress_interval, catch_up };
-                self.watches.receive(cx, &self.applied.store, stream, watch, &config);
-            }
+            Request::Watch(watch) => self.watch(cx, to, watch)?,
+            Request::Authenticate(_) => self.reads.queue(cx, &mut self.node, to, request)?,
+            Request::Health(_) => self.check_health(cx, to, request)?,
             // clients never send this
             Request::LeaseCheckpoint(_) => return Err(RpcError::NotCapable.into()),
             #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
-            logged!() => self.propose(cx, to, &request)?,
+            logged!() => _ = self.propose(cx, to, &request)?,
             Request::MemberAdd(add) => {
                 let change = self.membership.add(cx, cluster, &add)?;
                 self.configure(cx, to, change)?;
@@ -91,9 +126,32 @@ impl EtcdServer {
             }
             Request::Status(_) => cx.reply(to, Ok(self.status())),
             Request::HashKV(asked) => cx.reply(to, Ok(self.hash_kv(asked.revision)?)),
+            Request::Hash(_) => cx.reply(to, Ok(self.hash())),
             Request::Defragment(_) => self.defragment(cx, to),
             Request::Snapshot(_) => self.save_database(cx, to),
         }
+        Ok(())
+    }
+
+    /// Handles the messages of a watch stream. A watcher is only checked when it's created.
+    fn watch(&mut self, cx: &mut Cx<'_>, to: ReplyTo, watch: WatchRequest) -> Result<(), RpcError> {
+        let stream = self.watches.open(to, watch.require_leader, self.node.raft.lead != NONE)?;
+        let who = self.auth_info(cx, to);
+        let users = AuthStore(self.applied.store.backend());
+        let check = &|create: &WatchCreateRequest| {
+            // 3.5.16 checks only the first key of a watch without an end
+            let end = if *create.range_end == [0] { &[] } else { &*create.range_end };
+            let key = if create.key.is_empty() { &[0] } else { &*create.key };
+            users.check_keys(who.as_ref().map_err(RpcError::clone)?, Access::Read, key, end)
+        };
+        let (progress_interval, catch_up) = (self.progress_interval, self.rules.watch_catch_up);
+        self.watches.receive(
+            cx,
+            &self.applied.store,
+            stream,
+            watch,
+            &WatchConfig { progress_interval, catch_up, check },
+        );
         Ok(())
     }
 
@@ -102,8 +160,9 @@ impl EtcdServer {
         match (self.read_mode, to.caller) {
             // Another member thought that this one was the leader, but it no longer is.
             (_, Peer::Member(_)) if !self.is_leader() => return Err(RpcError::LeaderChanged.into()),
-            (ReadMode::Log, _) => self.propose(cx, to, &request)?,
+            (ReadMode::Log, _) => _ = self.propose(cx, to, &request)?,
             (ReadMode::Forward, Peer::Client(_)) if !self.is_leader() => {
+                self.check_permission(cx, to, &request)?;
                 self.forwards.forward(cx, self.node.raft.lead, to, request)
             }
             (ReadMode::Forward | ReadMode::ReadIndex | ReadMode::Lease, _) => {
@@ -171,10 +230,18 @@ impl EtcdServer {
         } else if let Request::MemberList(_) = request {
             cx.trace(served);
             cx.reply(to, Ok(membership::list(&self.applied.cluster)));
+        } else if let Request::Authenticate(login) = request {
+            let done = self.log_in(cx, to, login);
+            settle(cx, to, done)?;
+        } else if let Request::Health(asked) = request {
+            cx.reply(to, Ok(self.health(asked)));
         } else if self.defrag.is_under_way() {
             self.hold_read(cx, to, request, (needed, linearizable));
+        } else if let Err(error) = self.check_permission(cx, to, request) {
+            settle(cx, to, Err(error.into()))?;
         } else {
             cx.trace(served);
+            warn_of_slow_read(cx, to, request);
             let mut reasons = Reasons::new(cx.out.traces.on);
             let done = self.applied.applier(cx.release, cx.clock, &mut reasons).backend(request);
             reasons.give(&mut cx.out.traces);
@@ -255,10 +322,11 @@ impl EtcdServer {
     fn status(&self) -> Response {
         let raft = &self.node.raft;
         let (size, in_use) = self.applied.store.backend().sizes();
-        let errors = match raft.lead {
-            NONE => vec![RpcError::NoLeader.to_string()],
-            _ => Vec::new(),
-        };
+        let no_leader = (raft.lead == NONE).then(|| RpcError::NoLeader.to_string());
+        let errors = no_leader
+            .into_iter()
+            .chain(self.alarms().iter().map(|alarm| message::text(alarm)))
+            .collect();
         Response::Status(StatusResponse {
             header: self.applied.header(),
             version: self.release.version.into(),
@@ -271,6 +339,21 @@ impl EtcdServer {
             db_size_in_use: in_use as i64,
             is_learner: self.applied.cluster.is_learner(self.id),
         })
+    }
+
+    /// Returns a hash of the whole database, without the rows that differ between members (`backend.Hash`).
+    fn hash(&self) -> Response {
+        let (backend, mut buckets) = (self.applied.store.backend(), Bucket::ALL);
+        order::sort_by_key(&mut buckets, |bucket| bucket.name());
+        let hash = buckets.into_iter().fold(0, |hash, bucket| {
+            let rows = backend.rows(bucket).filter(|(key, _)| {
+                bucket != Bucket::Meta || ![&b"consistent_index"[..], b"term"].contains(&&***key)
+            });
+            rows.fold(crc32c(hash, bucket.name().as_bytes()), |hash, (key, row)| {
+                crc32c(crc32c(hash, key), row)
+            })
+        });
+        Response::Hash(HashResponse { header: self.applied.header(), hash })
     }
 
     /// Returns a hash of this member's keys, as of the last entry that it has applied.

@@ -29,7 +29,7 @@ pub fn check(request: &Request) -> Result<(), RpcError> {
 /// Returns true if a learner serves this request (etcd `isRPCSupportedForLearner`).
 pub fn is_for_learners(request: &Request) -> bool {
     let is_local = |range: &RangeRequest| range.serializable;
-    matches!(request, Request::Status(_) | Request::Snapshot(_))
+    matches!(request, Request::Status(_) | Request::Snapshot(_) | Request::Health(_))
         || matches!(request, Request::Range(range) if is_local(range))
 }
 

@@ -47,10 +47,12 @@ pub struct ServerStream {
 }
 
 /// The member's settings that new watchers depend on.
-pub(super) struct WatchConfig {
+pub(super) struct WatchConfig<'a> {
     pub progress_interval: Time,
     /// The rule `watch-catch-up`.
     pub catch_up: bool,
+    /// Checks that the client may read the keys.
+    pub check: &'a dyn Fn(&WatchCreateRequest) -> Result<(), RpcError>,
 }
 
 impl Watches {
@@ -100,12 +102,23 @@ impl Watches {
         store: &Store,
         id: StreamId,
         request: WatchRequest,
-        config: &WatchConfig,
+        config: &WatchConfig<'_>,
     ) {
         let Some(stream) = self.streams.get_mut(&id) else { return };
         let revision = store.revision();
         for say in request.says {
             match say {
+                WatchSay::Create(create) if let Err(error) = (config.check)(&create) => {
+                    let cancel_reason = error.with_code();
+                    cx.trace(|| trace::Propose::Refused { error });
+                    let refusal = WatchResponse {
+                        created: true,
+                        canceled: true,
+                        cancel_reason,
+                        ..response(revision, ALL)
+                    };
+                    stream.control.push_back(refusal);
+                }
                 WatchSay::Create(create) => {
                     let made = self.watchable.watch(id, wish(&create), revision, config.catch_up);
                     let (watch_id, refused) = (made.unwrap_or(ALL), made.err());

@@ -1,5 +1,6 @@
 //! Everything that an outsider can do to the cluster. A world's history is its scenario and its list of actions.
 
+use super::certificate::Certificate;
 use super::ids::{ClientId, PacketId, Peer, RequestId};
 use super::load::Load;
 use super::machine::RIGHT_CLOCK;
@@ -83,6 +84,14 @@ pub enum Action {
     Reorder { per_mille: u32 },
     /// Sets the latency between members, one way.
     Latency { min: Time, max: Time },
+    /// Sets the latency between members of different zones, one way. With one zone, the others form a second one.
+    ZoneLatency { zones: Vec<Vec<MachineId>>, min: Time, max: Time },
+    /// Replaces the certificate of a member or a client.
+    Certificate { peer: Peer, certificate: Certificate },
+    /// The newest value in a member's database changes. The process must be down.
+    Corrupt { member: MachineId },
+    /// The process starts from a directory that `snapshot restore` has written, which replaces its own.
+    RestartFrom { member: MachineId, dir: String },
     /// Sets how long an `fdatasync` of this member takes.
     Fsync { member: MachineId, min: Time, max: Time },
     /// Every `fdatasync` of this member fails from now on. What was written is lost, and the process ends.
@@ -117,6 +126,7 @@ macro_rules! actions {
             | Action::Start { .. }
             | Action::Restart { .. }
             | Action::RestartAlone { .. }
+            | Action::RestartFrom { .. }
     };
     (raft) => {
         Action::ProposeConfChange { .. }
@@ -140,6 +150,8 @@ macro_rules! actions {
             | Action::Reorder { .. }
             | Action::Latency { .. }
             | Action::SlowClient { .. }
+            | Action::ZoneLatency { .. }
+            | Action::Certificate { .. }
     };
     (disks) => {
         Action::Fsync { .. }
@@ -147,6 +159,7 @@ macro_rules! actions {
             | Action::Failpoint { .. }
             | Action::DiskFull { .. }
             | Action::Flip { .. }
+            | Action::Corrupt { .. }
     };
 }
 pub(crate) use actions;
@@ -177,9 +190,9 @@ impl Action {
     pub fn meaning(&self) -> Meaning {
         match self {
             Action::Crash { member } | Action::Tear { member, .. } => Meaning::Crash(*member),
-            Action::Restart { member } | Action::RestartAlone { member } => {
-                Meaning::Restart(*member)
-            }
+            Action::Restart { member }
+            | Action::RestartAlone { member }
+            | Action::RestartFrom { member, .. } => Meaning::Restart(*member),
             Action::Loss { per_mille }
             | Action::Duplicate { per_mille }
             | Action::Reorder { per_mille }
@@ -190,6 +203,7 @@ impl Action {
             Action::ClockRate { per_mille: RIGHT_CLOCK, .. }
             | Action::SlowClient { by: Time(0), .. }
             | Action::Rule { on: true, .. }
+            | Action::Certificate { certificate: Certificate::Valid, .. }
             | Action::Failpoint { at: None, .. }
             | Action::DiskFull { full: false, .. } => Meaning::Other,
             Action::Cut { .. }
@@ -207,7 +221,9 @@ impl Action {
             | Action::Failpoint { .. }
             | Action::DiskFull { .. }
             | Action::Flip { .. }
+            | Action::Corrupt { .. }
             | Action::Rule { .. }
+            | Action::Certificate { .. }
             | actions!(packets) => Meaning::Fault,
             Action::Mend { .. }
             | Action::Heal
@@ -215,6 +231,7 @@ impl Action {
             | Action::Resume { .. }
             | Action::ResumeClient { .. }
             | Action::Latency { .. }
+            | Action::ZoneLatency { .. }
             | Action::Fsync { .. }
             | Action::Campaign { .. }
             | Action::ProposeConfChange { .. }
@@ -252,7 +269,10 @@ impl Action {
             | Action::FsyncFails { member }
             | Action::Failpoint { member, .. }
             | Action::DiskFull { member, .. }
+            | Action::Corrupt { member }
+            | Action::RestartFrom { member, .. }
             | Action::Flip { member, .. } => Reach::One(Peer::Member(*member)),
+            Action::Certificate { peer, .. } => Reach::One(*peer),
             Action::Cut { from, to }
             | Action::Mend { from, to }
             | Action::Hold { from, to }
@@ -263,6 +283,7 @@ impl Action {
             | Action::Duplicate { .. }
             | Action::Reorder { .. }
             | Action::Latency { .. }
+            | Action::ZoneLatency { .. }
             | Action::Rule { .. }
             | Action::Reads { .. }
             | actions!(packets) => Reach::All,
@@ -296,7 +317,12 @@ impl Action {
                 group(from) != group(to)
             }
             Action::Loss { per_mille } => *per_mille > 0,
+            Action::Certificate { peer, certificate } => {
+                *certificate != Certificate::Valid && [from, to].map(Peer::Member).contains(peer)
+            }
             Action::Start { .. }
+            | Action::RestartFrom { .. }
+            | Action::ZoneLatency { .. }
             | Action::Restart { .. }
             | Action::RestartAlone { .. }
             | Action::Resume { .. }
@@ -314,6 +340,7 @@ impl Action {
             | Action::Failpoint { at: None, .. }
             | Action::DiskFull { full: false, .. }
             | Action::Flip { .. }
+            | Action::Corrupt { .. }
             | actions!(requests)
             | actions!(raft)
             | actions!(packets) => false,

@@ -1,6 +1,6 @@
 //! Why an outsider can't do something right now, and what to do instead.
 
-use super::act::CLOCK_RATES;
+use super::act_check::CLOCK_RATES;
 use super::ids::{ClientId, MomentId, PacketId};
 use super::load::Load;
 use super::scenario::Scenario;
@@ -24,9 +24,10 @@ decisions! {
         NothingToCancel { client: ClientId } = text!("c{} has no such command running: see `jobs`", client),
         TooMuchLoad { requests: u64 } =
             text!("a load can send at most {} requests from at most {} clients, and this would be {}: use a lower rate or a \
-                shorter time", Load::REQUESTS_MAX, Load::CLIENTS_MAX, requests),
+                 shorter time", Load::REQUESTS_MAX, Load::CLIENTS_MAX, requests),
         NoSuchPacket { packet: PacketId } =
             text!("packet {} isn't in flight: it has arrived, was lost, or was never sent", packet),
+        TooManyBytes = text!("a load can write at most {} bytes: use smaller values or a shorter time", Load::BYTES_MAX),
         EmptyGroup = text!("each group of a partition needs at least one member"),
         MemberTwice { member: MachineId } = text!("{} is in two groups: a member can only be on one side", member),
         NoLinkToSelf = text!("a link needs two different ends, and one must be a member"),
@@ -48,6 +49,9 @@ decisions! {
         NextMachine { next: MachineId } =
             text!("the next new machine is {}: run `member add {} --peer-urls={}`, then `start {}`",
                 next, next, peer_url(*next), next),
+        NoSuchCertificate = text!("only a member's certificate can have the wrong name, and only a client's can be missing"),
+        NoValue { member: MachineId } = text!("{} has no value in its database yet: put a key first", member),
+        NoSuchDirectory { dir: String } = text!("there's no data directory at {}: create it with `snapshot restore FILE --data-dir={}`", dir, dir),
         TooManyMachines = text!("there have been {} machines already, and there's no room for more", World::MACHINES_MAX),
         TooManyMembers = text!("a cluster can have at most {} members: run `member remove` first", Scenario::MEMBERS_MAX),
         WasRemoved { member: MachineId } =

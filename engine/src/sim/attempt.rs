@@ -14,8 +14,8 @@ pub(super) enum AttemptStage {
     Sent,
     /// No endpoint had answered yet.
     Connecting,
-    /// All endpoints had refused.
-    Refused,
+    /// All endpoints had refused. If a certificate was the reason, this is the client's error.
+    Refused(Option<&'static str>),
 }
 
 /// Formats the log line for an attempt that failed now with this error. Attempts are counted from 0.
@@ -43,14 +43,14 @@ pub(super) fn line(
 /// Returns the error with its gRPC code.
 fn status(session: &Session, via: Via, reach: AttemptStage, error: &ClientError) -> String {
     match error {
-        ClientError::Rpc(error) => format!("rpc error: code = {:?} desc = {error}", error.code()),
+        ClientError::Rpc(error) => error.with_code(),
         ClientError::ConnectionLost | ClientError::Silent => error.to_string(),
         ClientError::Canceled => format!("rpc error: code = Canceled desc = {error}"),
         ClientError::DeadlineExceeded => {
             let why = match reach {
-                AttemptStage::Refused => format!(
+                AttemptStage::Refused(handshake) => format!(
                     "latest balancer error: last connection error: connection error: desc = {}",
-                    go(session.refusal(via).as_bytes())
+                    go(handshake.map_or(session.refusal(via), String::from).as_bytes())
                 ),
                 AttemptStage::Connecting => {
                     "received context error while waiting for new LB policy \

@@ -6,7 +6,7 @@
 //! isn't used, and it costs nothing as long as another one answers. An endpoint that refuses is tried again after a pause that
 //! gets longer each time. While no endpoint is ready, requests wait, until they time out if necessary.
 //!
-//! One exchange stands for the handshakes of TCP and HTTP/2. Left out: resolving names and TLS. `keepalive` handles connections
+//! One exchange stands for the handshakes of TCP and HTTP/2. Left out: resolving names, and TLS except for its failures. `keepalive` handles connections
 //! that fall silent.
 
 use super::client::ClientError;
@@ -28,6 +28,8 @@ pub struct Channel {
     next: u64,
     /// How many connection attempts have ended. Seeds the choice of the next connection.
     changes: u64,
+    /// The client's error if a certificate was the reason for the last refusal.
+    pub(super) handshake_error: Option<&'static str>,
 }
 
 /// A connection to one endpoint.
@@ -166,6 +168,9 @@ impl World {
     /// Handles a client's new connection. If the process is paused or doesn't serve clients yet, the connection waits: the kernel
     /// has accepted it, but no answer comes.
     pub(super) fn connect(&mut self, member: MachineId, id: ChannelId) {
+        if self.refuses_handshake(member, id) {
+            return;
+        }
         let machine = self.machine_mut(member);
         if !machine.backlog.contains(&id) {
             machine.backlog.push(id);
@@ -252,10 +257,10 @@ impl World {
     }
 
     /// Sends the requests that were waiting for an endpoint.
-    fn send_waiting(&mut self, id @ (client, ..): ChannelId) {
+    pub(super) fn send_waiting(&mut self, id @ (client, command, via): ChannelId) {
         for request in self.requests_over(id, NOWHERE) {
-            let Some(member) = self.channel(id).and_then(Channel::pick) else { return };
             let Some(state) = self.client_mut(client) else { return };
+            let Some(member) = state.pick(request, Some((command, via))) else { continue };
             let Some(waiting) = state.requests.get_mut(&request) else { continue };
             waiting.member = member;
             // the client may have added to its stream while it was waiting for an endpoint

@@ -12,7 +12,7 @@ use super::stream::Stream;
 use crate::base::small::SmallMap;
 use crate::base::{Bytes, MachineId, NOWHERE, Release, Time, V3_5_16};
 use crate::client::{Printed, Task, Via};
-use crate::server::{Code, Request, Response, RpcError};
+use crate::server::{Code, Request, Response, RpcError, Token};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 
@@ -24,6 +24,8 @@ pub struct Client {
     pub release: &'static Release,
     /// The endpoints for requests that don't belong to a command.
     pub standing: Ring,
+    /// The token of those requests.
+    pub(super) token: Option<Token>,
     next_request: RequestId,
     /// Requests without an answer yet.
     pub requests: BTreeMap<RequestId, Outstanding>,
@@ -114,6 +116,7 @@ impl ClientError {
                     | E::TimeoutDueToConnectionLost
                     | E::DeadlineExceeded
                     | E::Stopped
+                    | E::NoSpace
             ),
             ClientError::DeadlineExceeded
             | ClientError::Canceled
@@ -202,6 +205,7 @@ impl Client {
             id,
             release: &V3_5_16,
             standing: Ring::default(),
+            token: None,
             next_request: 1,
             requests: BTreeMap::new(),
             outcomes: VecDeque::new(),
@@ -235,11 +239,15 @@ impl Client {
     }
 
     /// Picks the endpoint for the next attempt of a request of this command; `None` while no endpoint is available.
-    pub(super) fn pick(&mut self, command: Option<(RequestId, Via)>) -> Option<MachineId> {
-        match command {
-            None => self.standing.current(),
-            Some((command, via)) => self.commands.get_mut(&command)?.channels.get_mut(&via)?.pick(),
-        }
+    pub(super) fn pick(
+        &mut self,
+        request: RequestId,
+        command: Option<(RequestId, Via)>,
+    ) -> Option<MachineId> {
+        let Some((command, via)) = command else { return self.standing.current() };
+        let running =
+            self.commands.get_mut(&command).filter(|running| !running.login.holds(request))?;
+        running.channels.get_mut(&via)?.pick()
     }
 
     /// How many endpoints there are for requests of this command.
@@ -255,15 +263,25 @@ impl Client {
 
     /// Handles an answer.
     pub fn reply(&mut self, id: RequestId, result: Result<Response, RpcError>, now: Time) -> Next {
+        let renews = result.as_ref().is_err_and(|error| self.drop_token(id, Some(error)));
         let Some(waiting) = self.requests.get(&id) else { return Next::Ignore };
         let endpoints = self.endpoints(waiting.command);
+        let call = waiting.command.and_then(|(command, _)| self.commands.get(&command)?.call());
         match result {
+            // curl doesn't try again
+            result if call.is_some_and(|call| call.http.is_some()) => {
+                self.finish(id, result.map_err(ClientError::Rpc))
+            }
+            Ok(Response::Authenticate(answer)) if waiting.command.is_none() => {
+                self.token = Some(Token::new(&answer.token));
+                self.finish(id, Ok(Response::Authenticate(answer)))
+            }
             Err(error) if waiting.reopens(&error) => {
                 Next::Retry { after: STREAM_PAUSE, failed: Some(ClientError::Rpc(error)) }
             }
             Err(error)
                 if waiting.attempts < UNARY_MAX_RETRIES
-                    && waiting.may_retry(&error, now, endpoints) =>
+                    && (renews || waiting.may_retry(&error, now, endpoints)) =>
             {
                 let after = pause(waiting.attempts, endpoints);
                 Next::Retry { after, failed: Some(ClientError::Rpc(error)) }
@@ -298,7 +316,7 @@ impl Client {
         if command.is_none() {
             self.standing.turn();
         }
-        let member = self.pick(command);
+        let member = self.pick(id, command);
         let waiting = self.requests.get_mut(&id)?;
         waiting.member = member.unwrap_or(NOWHERE);
         waiting.attempts += 1;

@@ -8,6 +8,7 @@ use super::channel::Channel;
 use super::client::{Client, ClientError, Outcome, Outstanding};
 use super::ids::{ClientId, Peer, RequestId};
 use super::load::Generator;
+use super::login::Login;
 use super::packet::Body;
 use super::program::Going;
 use super::stream::FOREVER;
@@ -16,7 +17,7 @@ use super::world::World;
 use crate::base::small::SmallMap;
 use crate::base::{NOWHERE, Time};
 use crate::client::{Ask, Call, FileTask, Printed, Program, Session, Via, settings};
-use crate::server::{MAX_MESSAGE_BYTES, Response, RpcError};
+use crate::server::{MAX_MESSAGE_BYTES, Request, Response, RpcError};
 
 /// A running command.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -26,6 +27,7 @@ pub struct Running {
     since: Time,
     /// The command's connections.
     pub(super) channels: SmallMap<Via, Channel>,
+    pub(super) login: Login,
 }
 
 /// What the command does.
@@ -56,6 +58,7 @@ impl World {
         }
         state.start_command(command, Work::Etcdctl(Box::new(session)), since);
         self.send_next(client, command, asks);
+        self.log_in(client, command);
         command
     }
 
@@ -85,7 +88,22 @@ impl World {
         let took = self.now.since(since);
         let Some(state) = self.client_mut(client) else { return };
         let Some(outcome) = state.outcome(request).cloned() else { return };
+        if state
+            .commands
+            .get(&command)
+            .is_some_and(|running| running.login == Login::Asking(request))
+        {
+            return self.logged_in(client, command, &outcome);
+        }
         match state.work(command) {
+            Some(Work::Etcdctl(session)) if let Some(http) = &session.call().http => {
+                let answer = outcome.as_ref().map_or_else(
+                    |error| pick!(error, ClientError::Rpc(error) => Err(error)),
+                    |it| Some(Ok(it)),
+                );
+                session.end_with(http.print(session.call(), answer));
+                self.send_next(client, command, Vec::new());
+            }
             Some(Work::Etcdctl(session)) => {
                 let asks = session.answer(via, text_of(&outcome), took);
                 if let (Some(FileTask::Save(path)), Ok(Response::Snapshot(saved))) =
@@ -120,11 +138,22 @@ impl World {
         let Some(running) = state.and_then(|state| state.commands.get_mut(&command)) else {
             return;
         };
-        let refused = running.channels.get(&via).is_some_and(Channel::is_refused);
+        let channel = running.channels.get(&via);
+        let (refused, handshake) = (
+            channel.is_some_and(Channel::is_refused),
+            channel.and_then(|channel| channel.handshake_error),
+        );
         let Work::Etcdctl(session) = &mut running.work else { return };
+        // only gRPC's unary calls are logged this way
+        if session.call().http.is_some()
+            || matches!(error, ClientError::Rpc(_))
+                && matches!(request.request, Request::Snapshot(_))
+        {
+            return;
+        }
         let reach = match request.member {
             _ if request.deadline <= request.since => AttemptStage::OverBeforeItBegan,
-            NOWHERE if refused => AttemptStage::Refused,
+            NOWHERE if refused => AttemptStage::Refused(handshake),
             NOWHERE => AttemptStage::Connecting,
             _ => AttemptStage::Sent,
         };
@@ -224,6 +253,15 @@ impl Running {
         self.program().map(Program::printed)
     }
 
+    /// The output so far of any etcdctl command.
+    pub(super) fn written(&self) -> Option<&Printed> {
+        if let Work::Etcdctl(session) = &self.work {
+            Some(session.written())
+        } else {
+            self.printed()
+        }
+    }
+
     /// The command's connections.
     pub fn channels(&self) -> impl Iterator<Item = &Channel> {
         self.channels.values()
@@ -232,7 +270,10 @@ impl Running {
 
 impl Client {
     pub(super) fn start_command(&mut self, command: RequestId, work: Work, since: Time) {
-        self.commands.insert(command, Running { work, since, channels: SmallMap::new() });
+        let mut running =
+            Running { work, since, channels: SmallMap::new(), login: Login::Done(None) };
+        running.login = Login::new(running.call().and_then(|call| call.credentials.as_ref()));
+        self.commands.insert(command, running);
     }
 
     /// The work of a running command.
@@ -264,13 +305,16 @@ impl Client {
 }
 
 /// Returns the answer, or the error in clientv3's words.
-fn text_of(outcome: &Outcome) -> Result<&crate::server::Response, String> {
+pub(super) fn text_of(outcome: &Outcome) -> Result<&crate::server::Response, String> {
     use super::client::ClientError::Rpc;
     outcome.as_ref().map_err(|error| match error {
         // errors that `rpctypes` doesn't know keep gRPC's wording
-        Rpc(unknown @ (RpcError::ProposalDropped | RpcError::TimeoutLeaderTransfer)) => {
-            format!("rpc error: code = Unknown desc = {unknown}")
-        }
+        Rpc(
+            unknown @ (RpcError::ProposalDropped
+            | RpcError::TimeoutLeaderTransfer
+            | RpcError::NoPasswordUser
+            | RpcError::Unconverted { .. }),
+        ) => unknown.with_code(),
         // clientv3 also checks the size before it sends
         Rpc(RpcError::MessageTooLarge { bytes }) => format!(
             "rpc error: code = ResourceExhausted desc = trying to send message larger than max \

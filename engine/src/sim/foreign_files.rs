@@ -14,7 +14,7 @@ use super::packet::Packet;
 use super::scenario::Scenario;
 use super::trace;
 use super::world::World;
-use crate::base::{DiskOp, MachineId};
+use crate::base::{Bytes, DiskOp, MachineId};
 use crate::client::{Printed, RestoreTask};
 use crate::wal;
 use std::collections::BTreeMap;
@@ -34,20 +34,31 @@ impl World {
     pub fn from_disk(scenario: &Scenario, found: &FoundDisk<'_>, tracing: bool) -> (World, Moment) {
         let mut world = World::before(scenario, tracing);
         let machine = &mut world.machines[0];
-        for (path, bytes) in found.files {
-            // preallocated log space that was never written takes no space here either
-            let is_log = path.starts_with(wal::DIR);
-            let written = if is_log { wal::written(bytes) } else { bytes.len() };
-            let path = path.clone();
-            machine.find(&[
-                DiskOp::Append { path: path.clone(), data: bytes[..written].into() },
-                DiskOp::Truncate { path, len: bytes.len() as u64 },
-            ]);
-        }
+        found.files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
         machine.config.force_new_cluster = found.alone;
         let (mut world, start) = world.begin();
         world.machine_mut(MachineId(1)).config.force_new_cluster = false;
         (world, start)
+    }
+
+    /// Returns the files of a data directory that a client has restored, by their paths within it.
+    pub(super) fn directory(&self, dir: &str) -> Vec<(String, Bytes)> {
+        let inside = format!("{}/", dir.trim_end_matches('/'));
+        let files = self.clients().flat_map(|client| client.files.iter());
+        let files = files.filter_map(|(path, bytes)| {
+            Some((path.strip_prefix(&inside)?.trim_start_matches('/').to_string(), bytes.clone()))
+        });
+        files.filter(|(path, _)| path.starts_with("member/")).collect()
+    }
+
+    /// Starts a process from a restored directory, as after a change of `--data-dir` in its manifest.
+    pub(super) fn boot_from(&mut self, member: MachineId, dir: &str) {
+        let files = self.directory(dir);
+        let machine = self.machine_mut(member);
+        machine.disk = Disk::default();
+        files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
+        self.tell_of(member, trace::Machine::DiskRestored { file: dir.into() });
+        self.boot(member);
     }
 
     /// Checks that a member is down and has a log, so that it can continue alone.
@@ -115,6 +126,15 @@ impl World {
 }
 
 impl Machine {
+    fn find_file(&mut self, path: &str, bytes: &[u8]) {
+        // preallocated log space that was never written takes no space here either
+        let written = if path.starts_with(wal::DIR) { wal::written(bytes) } else { bytes.len() };
+        self.find(&[
+            DiskOp::Append { path: path.into(), data: bytes[..written].into() },
+            DiskOp::Truncate { path: path.into(), len: bytes.len() as u64 },
+        ]);
+    }
+
     /// Puts something on the disk that its process didn't write, and makes it durable.
     fn find(&mut self, ops: &[DiskOp]) {
         ops.iter().for_each(|op| self.disk.apply(op));

@@ -44,6 +44,15 @@ impl World {
             self.process_held_messages(to);
             return Some(Event::Lost { packet: id, from, to, kind, why });
         }
+        let arrived = self.now;
+        let reply_to = |id, request: &Request, timeout, token| ReplyTo {
+            caller: from,
+            request: id,
+            deadline: arrived + timeout,
+            token,
+            method: request.method(),
+            arrived,
+        };
         match (packet.body, to) {
             (Body::Raft(message), Peer::Member(member)) => {
                 let more = self.queue.is_followed(self.now, from, to);
@@ -66,16 +75,16 @@ impl World {
                 let (_, command, via) = strange;
                 self.send(to, from, Body::Closed { command, via });
             }
-            (Body::Request { id, request, timeout }, Peer::Member(member)) => {
-                let to = ReplyTo { caller: from, request: id, deadline: self.now + timeout };
+            (Body::Request { id, request, timeout, token }, Peer::Member(member)) => {
+                let to = reply_to(id, &request, timeout, token);
                 if request.is_stream() {
                     self.stream_message(member, to, 0, request);
                 } else {
                     self.asked(member, to, request);
                 }
             }
-            (Body::Say { id, number, request }, Peer::Member(member)) => {
-                let to = ReplyTo { caller: from, request: id, deadline: self.now + FOREVER };
+            (Body::Say { id, number, request, token }, Peer::Member(member)) => {
+                let to = reply_to(id, &request, FOREVER, token);
                 self.stream_message(member, to, number, request);
             }
             (Body::Window { id, bytes }, Peer::Member(member)) => {
@@ -341,7 +350,7 @@ impl World {
                 Effect::Push(to, response) => self.push(member, to, *response),
                 Effect::Forward { to, request_id, request, timeout } => {
                     if let Some(to) = self.way_to(member, to) {
-                        let body = Body::Request { id: request_id, request, timeout };
+                        let body = Body::Request { id: request_id, request, timeout, token: None };
                         self.send(Peer::Member(member), Peer::Member(to), body);
                     }
                 }

@@ -28,6 +28,8 @@ pub struct Load {
     /// How many keys are written and read, at least 1.
     pub keys: u32,
     pub span: Time,
+    /// The least number of bytes in a value.
+    pub size: u32,
 }
 
 /// The kind of requests that a load sends.
@@ -53,6 +55,8 @@ impl LoadKind {
 impl Load {
     /// The most requests that one load may send, so that the page stays responsive.
     pub const REQUESTS_MAX: u64 = 20_000;
+    /// The most bytes that one load may write, so that they fit into the page's memory.
+    pub const BYTES_MAX: u64 = 32_000_000;
     /// The most clients of one load. Each client has a connection to each member.
     pub const CLIENTS_MAX: u32 = 100;
     /// The prefix of every key that a load uses. A number follows it.
@@ -80,7 +84,9 @@ impl Load {
         if !writes {
             return Request::Range(RangeRequest { key, ..RangeRequest::default() });
         }
-        let value = Bytes::from(rng.below(1_000_000).to_string().as_str());
+        let mut value = rng.below(1_000_000).to_string().into_bytes();
+        value.resize(value.len().max(self.size as usize), b'.');
+        let value = Bytes::from(value);
         Request::Put(PutRequest { key, value, ..PutRequest::default() })
     }
 }
@@ -236,6 +242,7 @@ mod tests {
     use super::*;
 
     const LOAD: Load = Load {
+        size: 0,
         per_second: 50,
         kind: LoadKind::Mix,
         clients: 2,

@@ -6,10 +6,12 @@
 //! streams of one seed. The same [`Scenario`] and [`Action`]s always give the same [`World`].
 
 pub mod act;
+mod act_check;
 pub mod action;
 pub mod action_error;
 mod attempt;
 mod boot;
+mod certificate;
 pub mod channel;
 pub mod client;
 mod command;
@@ -23,9 +25,11 @@ pub mod ids;
 mod inbox;
 mod keepalive;
 pub mod load;
+mod login;
 pub mod machine;
 pub mod moment;
 pub mod nemesis;
+mod nemesis_admin;
 mod nemesis_store;
 pub mod network;
 pub mod packet;
@@ -40,9 +44,10 @@ pub mod trace;
 pub mod world;
 
 pub use crate::server::{AutoCompaction, Failpoint, ReadMode, Rule, Rules, Upkeep};
-pub use act::CLOCK_RATES;
+pub use act_check::CLOCK_RATES;
 pub use action::{Action, Meaning, Reach};
 pub use action_error::ActionError;
+pub use certificate::Certificate;
 pub use channel::{Channel, ChannelId, Connection, ConnectionState};
 pub use client::{Client, ClientError, Outcome, Outstanding};
 pub use disk::{CHUNK, Disk, SyncPoint, Torn};

@@ -140,6 +140,7 @@ impl Nemesis {
             kind: self.pick(&[LoadKind::Put, LoadKind::Get, LoadKind::Mix]),
             clients: self.pick(&[1, 3]),
             keys: 5,
+            size: 0,
             span: Time::from_ms(self.rng.between(100, 2_000)),
         };
         Action::Load { client: 1 + self.rng.below(3), load }

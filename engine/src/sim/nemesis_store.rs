@@ -126,7 +126,7 @@ impl Nemesis {
 }
 
 /// Returns a command as if it had been typed.
-fn call(client: ClientId, line: &str) -> Action {
+pub(super) fn call(client: ClientId, line: &str) -> Action {
     let words = argify(line, 0).unwrap_or_default();
     let call = Call::parse(&words).unwrap_or_else(|_| unreachable!("{line} is a command"));
     Action::Call { client, call: Box::new(call) }

@@ -5,6 +5,7 @@
 //! Duplicated and reordered packets show this.
 
 use super::action::{Action, actions};
+use super::certificate::Certificate;
 use super::ids::{ClientId, Peer};
 use super::packet::Packet;
 use super::scenario::Scenario;
@@ -35,6 +36,11 @@ pub struct Network {
     /// How much longer packets take from and to these clients, one way.
     slow: SmallMap<ClientId, Time>,
     groups: Option<Vec<Vec<MachineId>>>,
+    /// The latencies of pairs of members that differ from `latency`.
+    far: SmallMap<(Peer, Peer), (Time, Time)>,
+    /// The certificates that aren't valid, and the links between members that can't be opened because of them.
+    certificates: SmallMap<Peer, Certificate>,
+    rejected: SmallSet<(Peer, Peer)>,
     /// Packets that wait on a held link or for a paused process, and stream messages on a cut link, in the order in which they
     /// would have arrived.
     pub held: Vec<Packet>,
@@ -65,6 +71,9 @@ impl Network {
             paused: SmallSet::new(),
             slow: SmallMap::new(),
             groups: None,
+            far: SmallMap::new(),
+            certificates: SmallMap::new(),
+            rejected: SmallSet::new(),
             held: Vec::new(),
         }
     }
@@ -73,7 +82,7 @@ impl Network {
     /// it.
     pub fn due(&mut self, from: Peer, to: Peer, now: Time) -> Time {
         let (min, max) = match between_members(from, to) {
-            true => self.latency,
+            true => self.latency_of(from, to),
             false => self.client_latency,
         };
         let own_way = self.chance(from, to, self.reorder_per_mille);
@@ -95,8 +104,22 @@ impl Network {
 
     /// Returns when `bytes` arrive that are sent now on a separate connection between members.
     pub fn due_apart(&mut self, from: Peer, to: Peer, now: Time, bytes: u64) -> Time {
-        let (min, max) = self.latency;
+        let (min, max) = self.latency_of(from, to);
         now + Time(self.link(from, to).rng.between(min.us(), max.us())) + snapshot_time(bytes)
+    }
+
+    /// Returns the shortest and the longest time that a packet takes from one member to another.
+    pub fn latency_between(&self, from: MachineId, to: MachineId) -> (Time, Time) {
+        self.latency_of(Peer::Member(from), Peer::Member(to))
+    }
+
+    fn latency_of(&self, from: Peer, to: Peer) -> (Time, Time) {
+        self.far.get(&(from, to)).copied().unwrap_or(self.latency)
+    }
+
+    /// Returns the state of a member's or a client's certificate.
+    pub fn certificate(&self, peer: Peer) -> Certificate {
+        self.certificates.get(&peer).copied().unwrap_or_default()
     }
 
     /// Returns true if this packet is lost by chance.
@@ -125,7 +148,7 @@ impl Network {
 
     /// Returns true if the link from `from` to `to` is cut.
     pub fn is_cut(&self, from: Peer, to: Peer) -> bool {
-        self.cut.contains(&(from, to))
+        self.cut.contains(&(from, to)) || self.rejected.contains(&(from, to))
     }
 
     /// Returns true if packets from `from` to `to` are held.
@@ -175,7 +198,10 @@ impl Network {
 
     /// The links that are cut, one direction each.
     pub fn cuts(&self) -> impl Iterator<Item = (Peer, Peer)> + '_ {
-        self.cut.iter().copied()
+        self.cut
+            .iter()
+            .chain(self.rejected.iter().filter(|link| !self.cut.contains(*link)))
+            .copied()
     }
 
     /// The links whose packets are held.
@@ -221,7 +247,20 @@ impl Network {
             Action::Loss { per_mille } => self.loss_per_mille = *per_mille,
             Action::Duplicate { per_mille } => self.duplicate_per_mille = *per_mille,
             Action::Reorder { per_mille } => self.reorder_per_mille = *per_mille,
-            Action::Latency { min, max } => self.latency = (*min, *max),
+            Action::Latency { min, max } => {
+                (self.latency, self.far) = ((*min, *max), SmallMap::new())
+            }
+            Action::ZoneLatency { zones, min, max } => {
+                let zones = if zones.len() == 1 {
+                    with_rest(zones.clone(), machines)
+                } else {
+                    zones.clone()
+                };
+                self.far.extend(links_across(&zones).into_iter().map(|link| (link, (*min, *max))));
+            }
+            Action::Certificate { peer, certificate } => {
+                _ = self.certificates.insert(*peer, *certificate)
+            }
             actions!(requests)
             | actions!(starts)
             | actions!(raft)
@@ -229,6 +268,7 @@ impl Network {
             | actions!(disks)
             | Action::ClockRate { .. } => {}
         }
+        self.reject_certificates(machines);
         self.take_unheld()
     }
 
@@ -254,24 +294,25 @@ impl Network {
     }
 
     /// Splits the members into groups. Members that aren't named form one more group. Earlier cuts between members end.
-    fn partition(&mut self, mut groups: Vec<Vec<MachineId>>, machines: u64) {
-        let named = |id: &MachineId| groups.iter().any(|group| group.contains(id));
-        let rest: Vec<MachineId> = MachineId::first(machines).filter(|id| !named(id)).collect();
-        if !rest.is_empty() {
-            groups.push(rest);
-        }
+    fn partition(&mut self, groups: Vec<Vec<MachineId>>, machines: u64) {
+        let groups = with_rest(groups, machines);
         self.cut.retain(|link| !between_members(link.0, link.1));
-        for (at, group) in groups.iter().enumerate() {
-            let others = groups[..at].iter().chain(&groups[at + 1..]).flatten();
-            for other in others {
-                let across = |from: &MachineId| (Peer::Member(*from), Peer::Member(*other));
-                self.cut.extend(group.iter().map(across));
-            }
-        }
+        self.cut.extend(links_across(&groups));
         self.groups = Some(groups);
     }
 
-    /// Ends cuts, partitions, loss, duplicates, reordering, holds and slow client links.
+    /// Works out which links can't be opened because of a member's certificate.
+    fn reject_certificates(&mut self, machines: u64) {
+        self.certificates.retain(|_, certificate| *certificate != Certificate::Valid);
+        self.rejected.clear();
+        for member in
+            self.certificates.keys().filter_map(|peer| pick!(*peer, Peer::Member(member) => member))
+        {
+            self.rejected.extend(links_across(&with_rest(vec![vec![member]], machines)));
+        }
+    }
+
+    /// Ends cuts, partitions, loss, duplicates, reordering, holds, slow client links and bad certificates.
     fn heal(&mut self) {
         self.cut.clear();
         self.groups = None;
@@ -280,6 +321,7 @@ impl Network {
         self.reorder_per_mille = 0;
         self.holding.clear();
         self.slow.clear();
+        self.certificates.clear();
     }
 
     /// Takes the packets that no longer have to wait, in their order.
@@ -289,6 +331,27 @@ impl Network {
         self.held = kept;
         free
     }
+}
+
+/// Adds a group for the members that aren't in any.
+fn with_rest(mut groups: Vec<Vec<MachineId>>, machines: u64) -> Vec<Vec<MachineId>> {
+    let named = |id: &MachineId| groups.iter().any(|group| group.contains(id));
+    let rest: Vec<MachineId> = MachineId::first(machines).filter(|id| !named(id)).collect();
+    if !rest.is_empty() {
+        groups.push(rest);
+    }
+    groups
+}
+
+/// Returns the links between members of different groups.
+fn links_across(groups: &[Vec<MachineId>]) -> Vec<(Peer, Peer)> {
+    let mut links = Vec::new();
+    for (at, group) in groups.iter().enumerate() {
+        for other in groups[..at].iter().chain(&groups[at + 1..]).flatten() {
+            links.extend(group.iter().map(|from| (Peer::Member(*from), Peer::Member(*other))));
+        }
+    }
+    links
 }
 
 fn between_members(from: Peer, to: Peer) -> bool {

@@ -5,7 +5,7 @@ use super::ids::{MomentId, PacketId, Peer, RequestId};
 use crate::base::{Bytes, NodeId, Time};
 use crate::client::Via;
 use crate::raft::message::Message;
-use crate::server::{Request, Response, RpcError};
+use crate::server::{Request, Response, RpcError, Token};
 
 /// A packet on its way. Its current position follows from `sent` and `due`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -70,7 +70,7 @@ pub enum Body {
     Snapshot { message: Box<Message>, db: Bytes },
     /// A request from a client to a member, or between members on behalf of a client. `timeout` is the time left to answer it, as
     /// gRPC sends it (`grpc-timeout`).
-    Request { id: RequestId, request: Request, timeout: Time },
+    Request { id: RequestId, request: Request, timeout: Time, token: Option<Token> },
     /// The answer to a request, from a member to a client or to the member that forwarded it.
     Reply { id: RequestId, result: Result<Response, RpcError> },
     /// Member to client: a message on a stream, counted from 1. The request continues.
@@ -78,7 +78,7 @@ pub enum Body {
     /// Member to member: `to` was removed (HTTP 410). Another member may be on that machine by now.
     Gone { to: NodeId },
     /// Client to member: another message on the stream of a request, counted from 1.
-    Say { id: RequestId, number: u64, request: Request },
+    Say { id: RequestId, number: u64, request: Request, token: Option<Token> },
     /// Client to member: this many bytes of a stream were read, so the member may send as many more.
     Window { id: RequestId, bytes: u64 },
     /// Client to member: opens a connection.

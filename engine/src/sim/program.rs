@@ -49,6 +49,7 @@ impl World {
         state.start_command(command, Work::Program(Box::new(going)), now);
         self.open((client, command, Via::All), &endpoints);
         self.do_effects(client, command, effects);
+        self.log_in(client, command);
         command
     }
 
@@ -119,7 +120,7 @@ impl World {
         self.bury(client, command, printed);
     }
 
-    fn bury(&mut self, client: ClientId, command: RequestId, printed: Printed) {
+    pub(super) fn bury(&mut self, client: ClientId, command: RequestId, printed: Printed) {
         let Some(state) = self.client(client) else { return };
         let left: Vec<RequestId> = state.requests_of(command).map(|waiting| waiting.id).collect();
         left.into_iter().for_each(|id| self.hang_up(client, id));

@@ -63,7 +63,7 @@ impl World {
             (deadline, self.queue.push(end, self.moment, due))
         };
         let state = self.client_or_new(client);
-        let member = state.pick(command).unwrap_or(NOWHERE);
+        let member = state.pick(id, command).unwrap_or(NOWHERE);
         let (mut stream, attempts) = (Stream::default(), 1);
         if let Request::Watch(watch) = &request {
             stream.watching.sent(watch);
@@ -95,6 +95,7 @@ impl World {
         let Some(state) = self.client(client) else { return };
         let Some(waiting) = state.requests.get(&id) else { return };
         let (member, deadline, on_wire) = (waiting.member, waiting.deadline, waiting.on_wire());
+        let token = state.token_of(waiting);
         if deadline <= self.now {
             return; // its time was up before it began, and clientv3 sends nothing then
         }
@@ -102,7 +103,7 @@ impl World {
             self.client_or_new(client).asked = Some(member);
             self.tell(trace::Client::RequestSent { client, request: id, member });
             let timeout = deadline.since(self.now);
-            let body = Body::Request { id: on_wire, request, timeout };
+            let body = Body::Request { id: on_wire, request, timeout, token };
             self.send(Peer::Client(client), Peer::Member(member), body);
             self.expect_word(client, id, member);
         }
@@ -208,8 +209,11 @@ impl World {
     }
 
     pub(super) fn client_retry(&mut self, client: ClientId, request: RequestId) -> Option<Event> {
-        let again = self.client_mut(client)?.retry(request)?.request.clone();
+        let state = self.client_mut(client)?;
+        state.drop_token(request, None);
+        let Outstanding { request: again, command, .. } = state.retry(request)?.clone();
         self.client_send(client, request, again);
+        command.into_iter().for_each(|(command, _)| self.log_in(client, command));
         Some(Event::Retry { client, request })
     }
 }

@@ -7,8 +7,10 @@ use super::moment::Event;
 use super::queue::{Due, Synced};
 use super::trace;
 use super::world::World;
+use crate::backend::{Backend, Bucket};
 use crate::base::order::gather;
-use crate::base::{DiskOp, MachineId};
+use crate::base::{Bytes, DiskOp, MachineId, message};
+use crate::mvcc::KeyValue;
 use crate::server::{DiskError, DiskToken, Failpoint, Input};
 use crate::{snap, wal};
 use std::collections::BTreeMap;
@@ -53,6 +55,21 @@ impl Machine {
         };
         let read = |path: &str| (path.to_string(), disk.read_range(path, 0, end(path)));
         gather(disk.paths("member/").map(read))
+    }
+
+    /// Returns the position in the database file of the last byte of the newest value, in every page that has a copy of it.
+    pub(super) fn newest_value(&self) -> Option<Vec<u64>> {
+        let file = self.data_dir().remove(snap::DB)?;
+        let backend = Backend::decode(&file).ok()?;
+        let with_value = |(key, row): (&Bytes, &Bytes)| {
+            let kv = message::decode::<KeyValue>(row).ok().filter(|kv| !kv.value.is_empty())?;
+            // the lease is the only field after the value
+            let end = message::size(&KeyValue { lease: 0, ..kv });
+            Some([&key[..], row.get(..end)?].concat())
+        };
+        let row = backend.rows(Bucket::Key).filter_map(with_value).last()?;
+        let ends = file.windows(row.len()).enumerate().filter(|(_, bytes)| **bytes == row);
+        Some(ends.map(|(at, _)| (at + row.len() - 1) as u64).collect())
     }
 
     /// Carries out a process's disk operations, as far as there's space. Returns what its syncs will make durable.
@@ -129,6 +146,12 @@ impl World {
         self.tell_of(member, trace::Machine::PowerFailed { at });
         self.end_process(member, None);
         self.update_connections();
+    }
+
+    /// Changes the newest value in a member's database. bbolt has no checksums for its data, so the member starts as usual.
+    pub(super) fn corrupt(&mut self, member: MachineId) {
+        let places = self.machine_mut(member).newest_value().unwrap_or_default();
+        places.into_iter().for_each(|offset| self.flip(member, DiskFile::Db, offset));
     }
 
     /// Flips a bit of a file that no process has open.

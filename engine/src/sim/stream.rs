@@ -127,6 +127,7 @@ impl World {
     /// Sends another message from a client on a stream that it has already opened.
     pub(super) fn say(&mut self, client: ClientId, id: RequestId, request: Request) {
         let Some(state) = self.client_mut(client) else { return };
+        let token = state.requests.get(&id).and_then(|waiting| state.token_of(waiting));
         let Some(waiting) = state.requests.get_mut(&id) else { return };
         let member = waiting.member;
         if let Request::Watch(watch) = &request {
@@ -138,7 +139,7 @@ impl World {
         }
         waiting.stream.said += 1;
         let (id, number) = (waiting.on_wire(), waiting.stream.said);
-        let body = Body::Say { id, number, request };
+        let body = Body::Say { id, number, request, token };
         self.send(Peer::Client(client), Peer::Member(member), body);
     }
 
@@ -470,7 +471,14 @@ mod tests {
     }
 
     fn stream() -> ReplyTo {
-        ReplyTo { caller: CLIENT, request: 1, deadline: Time(0) }
+        ReplyTo {
+            caller: CLIENT,
+            request: 1,
+            deadline: Time(0),
+            token: None,
+            method: Default::default(),
+            arrived: Time(0),
+        }
     }
 
     fn gone() -> Response {

@@ -88,6 +88,8 @@ decisions! {
         /// A member's transport has lost its connection to a peer, because the peer's process ended or nothing came for too long.
         PeerInactive { peer: NodeId, ended: bool } =
             format!("peer {peer:x} became inactive: {}", if *ended { "its process ended" } else { "nothing came for 5s" }),
+        /// A connection from a peer or a client failed because of a certificate.
+        HandshakeFailed { from: Peer, error: &'static str } = format!("rejected connection from {from}: {error}"),
         /// A member refuses a message because it comes from another cluster.
         ClusterIdMismatch { peer: NodeId, theirs: u64, ours: u64 } =
             format!("request cluster ID mismatch: {peer:x} is of cluster {theirs:x}, this is {ours:x}"),

@@ -130,6 +130,9 @@ pub fn error_json(error: &RpcError) -> Value {
         Code::FailedPrecondition => "FAILED_PRECONDITION",
         Code::OutOfRange => "OUT_OF_RANGE",
         Code::Unavailable => "UNAVAILABLE",
+        Code::PermissionDenied => "PERMISSION_DENIED",
+        Code::DataLoss => "DATA_LOSS",
+        Code::Unauthenticated => "UNAUTHENTICATED",
     };
     json!({ "code": code, "num": error.code() as i32, "msg": error.to_string() })
 }

@@ -42,10 +42,12 @@ pub enum Value {
 /// The name of a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Operand {
+    Alarm,
     Answered,
     Applied,
     AskedRevision,
     AskedTtl,
+    AuthRevision,
     Behind,
     Bytes,
     Candidate,
@@ -85,6 +87,7 @@ pub enum Operand {
     HeardFrom,
     Hint,
     InUse,
+    HashThere,
     Index,
     Key,
     KeysDeleted,
@@ -123,6 +126,7 @@ pub enum Operand {
     ReadIndex,
     ReadNumber,
     Reads,
+    Quota,
     Reason,
     Refused,
     RefusedIndex,
@@ -159,6 +163,8 @@ pub enum Operand {
     Took,
     Transaction,
     Ttl,
+    User,
+    WarnsAfter,
     Version,
     Victims,
     VotedFor,

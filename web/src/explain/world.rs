@@ -47,6 +47,7 @@ pub(super) fn network(trace: &Network) -> Parts {
     use Network::*;
     let compared = match trace {
         PacketDropped { packet, .. } => vec![one(Operand::Message, packet)],
+        HandshakeFailed { error, .. } => vec![one(Operand::Reason, error)],
         PeerActive { peer } | PeerInactive { peer, .. } => vec![who(Operand::Member, *peer)],
         ClusterIdMismatch { peer, theirs, ours } | IgnoredByPeer { peer, theirs, ours } => {
             vec![who(Operand::Member, *peer), clusters(*theirs, *ours)]

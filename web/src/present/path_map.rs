@@ -152,7 +152,9 @@ fn place(step: &StepKind, home: MachineId) -> MapPlace {
             MapPlace::Client
         }
         S::EventsArrived { .. } | S::Refused { .. } => MapPlace::Client,
-        S::Arrived { member, .. } | S::HandedBack { member, .. } => at(member, Module::Grpc),
+        S::Arrived { member, .. } | S::OverQuota { member, .. } | S::HandedBack { member, .. } => {
+            at(member, Module::Grpc)
+        }
         S::PassedOn { leader, .. } => at(leader, Module::Grpc),
         S::Queued { member, .. }
         | S::Asked { member, .. }
@@ -188,7 +190,9 @@ fn place(step: &StepKind, home: MachineId) -> MapPlace {
             }
         },
         S::Synced { member, .. } => at(member, Module::Wal),
-        S::Applied { member, .. } | S::Decided { member, .. } => at(member, Module::Apply),
+        S::Applied { member, .. } | S::Gated { member, .. } | S::Decided { member, .. } => {
+            at(member, Module::Apply)
+        }
         S::Served { member, .. } | S::Stored { member, .. } => at(member, Module::TreeIndex),
         S::CaughtUp { member, .. } | S::Notified { member, .. } => at(member, Module::Watch),
         S::Granted { member, .. } | S::Revoked { member, .. } => at(member, Module::Lessor),
@@ -210,7 +214,8 @@ fn module(what: &What) -> Module {
             Watch(_) => Module::Watch,
             Lease(_) => Module::Lessor,
             Boot(_) | Propose(_) | Read(_) | Forward(_) | Membership(_) | Leader(_)
-            | Publish(_) | Version(_) | Snapshot(_) | Database(_) | Switch(_) => Module::Server,
+            | Publish(_) | Version(_) | Snapshot(_) | Database(_) | Switch(_) | Alarm(_)
+            | Auth(_) => Module::Server,
         },
     }
 }

@@ -55,7 +55,7 @@ fn a_read_that_is_in_the_log_twice_changes_nothing() {
     let (mut world, mut checks) = world();
     let (leader, _) = others(&world);
     let read = Request::Range(RangeRequest { key: "a".into(), ..RangeRequest::default() });
-    let data = encode(77, &read).expect("it can go through the log");
+    let data = encode(77, &Default::default(), &read).expect("it can go through the log");
     for _ in 0..2 {
         server(&mut world, leader).raft_mut().propose(data.clone()).expect("it leads");
     }
@@ -78,9 +78,12 @@ fn an_entry_that_makes_two_revisions_is_seen() {
 fn an_entry_names_the_write_that_it_asks_for() {
     let entry = |data: Bytes| Entry { data, ..Entry::default() };
     let read = Request::Range(RangeRequest { key: "a".into(), ..RangeRequest::default() });
-    let data = encode(9, &put("a", "1")).expect("a put is an entry");
+    let data = encode(9, &Default::default(), &put("a", "1")).expect("a put is an entry");
     assert_eq!(written_id(&entry(data.clone())), Some(9));
-    assert_eq!(written_id(&entry(encode(9, &read).expect("a read may be one"))), None);
+    assert_eq!(
+        written_id(&entry(encode(9, &Default::default(), &read).expect("a read may be one"))),
+        None
+    );
     assert_eq!(written_id(&entry(Bytes::new())), None, "a leader's first entry");
     let change = Entry { entry_type: EntryType::ConfChange, ..entry(data) };
     assert_eq!(written_id(&change), None);

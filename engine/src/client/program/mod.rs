@@ -10,7 +10,9 @@ mod election;
 mod exec;
 mod keep_alive;
 mod lock;
+mod mirror;
 mod mutex;
+mod perf;
 mod renewals;
 mod service;
 mod session;
@@ -25,8 +27,8 @@ use super::call::{Call, Show};
 use super::print::ShowError;
 use super::printed::{Printed, Stream};
 use super::task::{SESSION_TTL, Task};
-use crate::base::{Text, Time};
-use crate::server::{Request, Response, Rules};
+use crate::base::{Bytes, Text, Time};
+use crate::server::{RangeRequest, Request, Response, Rules};
 
 /// Names a request or a timer within its program.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -39,6 +41,8 @@ pub enum Tag {
     Step,
     /// The stream of a watch.
     Watch,
+    /// The request of one of several clients.
+    Client(u32),
 }
 
 /// An event that a program receives.
@@ -87,6 +91,8 @@ enum Part {
     Observe(election::Observe),
     Work(worker::Worker),
     Register(service::Service),
+    CheckPerf(perf::CheckPerf),
+    Mirror(mirror::Mirror),
 }
 
 /// What a part of a program needs to print, and to end the program.
@@ -144,6 +150,10 @@ impl Program {
                 let session = Session::new(SESSION_TTL, lease);
                 Part::Campaign(election::Campaign::new(name, proposal, session))
             }
+            Task::CheckPerf { prefix, rate, clients, compacts, defragments } => Part::CheckPerf(
+                perf::CheckPerf::new(prefix, (rate, clients), (compacts, defragments)),
+            ),
+            Task::Mirror { from, to } => Part::Mirror(mirror::Mirror::new(from, to)),
             Task::Observe { name } => Part::Observe(election::Observe::new(name)),
             Task::Work { lock, ttl, takes } => Part::Work(worker::Worker::new(lock, ttl, takes)),
             Task::Register { service, address, ttl } => {
@@ -163,6 +173,8 @@ impl Program {
             Part::Observe(observe) => observe.start(now),
             Part::Work(worker) => worker.start(now),
             Part::Register(service) => service.start(now),
+            Part::CheckPerf(check) => check.start(),
+            Part::Mirror(mirror) => mirror.start(),
         }
     }
 
@@ -186,16 +198,23 @@ impl Program {
             Part::Observe(observe) => observe.handle(event, out),
             Part::Work(worker) => worker.handle(event, out),
             Part::Register(service) => service.handle(event, out),
+            Part::CheckPerf(check) => check.handle(event, out),
+            Part::Mirror(mirror) => mirror.handle(event, out),
         }
+    }
+
+    /// Returns true if the terminal has to wait for the program's end, because the program never waits for others.
+    pub fn ends_by_itself(&self) -> bool {
+        matches!(self.part, Part::CheckPerf(_))
     }
 
     /// Returns true if Ctrl+C ends the program at once. Otherwise the program has to clean up first.
     pub fn dies_at_once(&self) -> bool {
         match &self.part {
-            Part::Watch(_) | Part::KeepAlive(_) | Part::Observe(_) => true,
+            Part::Watch(_) | Part::KeepAlive(_) | Part::Observe(_) | Part::Mirror(_) => true,
             Part::Lock(lock) => lock.is_young(),
             Part::Campaign(campaign) => campaign.is_young(),
-            Part::Work(_) | Part::Register(_) => false,
+            Part::Work(_) | Part::Register(_) | Part::CheckPerf(_) => false,
         }
     }
 
@@ -218,4 +237,10 @@ impl Program {
     pub fn is_over(&self) -> bool {
         self.is_over
     }
+}
+
+/// Returns the request for all keys with this prefix.
+pub(super) fn all_keys(prefix: &Bytes) -> RangeRequest {
+    let key = if prefix.is_empty() { super::kv::FROM_KEY.into() } else { prefix.clone() };
+    RangeRequest { key, range_end: super::kv::prefix_end(prefix), ..RangeRequest::default() }
 }

@@ -7,9 +7,10 @@
 //!
 //! A [`Line`] is a value. [`form`] prints it in two forms, and [`read`] finds the newest lines of a recorded world.
 //!
-//! Left out are lines about things that don't exist here: gRPC and its listeners, flags, TLS, quotas, and most of what etcd logs
+//! Left out are lines about things that don't exist here: gRPC and its listeners, flags, and most of what etcd logs
 //! about leases and about the transport's streams. Fields with sizes that only the real encoding knows are left out too.
 
+mod admin;
 pub mod form;
 mod member;
 mod network;
@@ -24,6 +25,7 @@ use crate::base::order::gather;
 use crate::base::small::SmallMap;
 use crate::base::{MachineId, NONE, NodeId, Release, Time};
 use crate::raft::trace::Level as RaftLevel;
+use crate::server::Quota;
 use crate::sim::{AutoCompaction, Moment, MomentId, Scenario, Trace, What, World};
 use std::fmt;
 
@@ -111,6 +113,7 @@ pub struct Setting {
     /// `ReqTimeout` in etcd.
     pub request_timeout: Time,
     pub auto_compaction: AutoCompaction,
+    pub quota: Quota,
     /// The members that were on each machine.
     members: Members,
     /// The release on each machine.
@@ -130,6 +133,7 @@ impl Setting {
             heartbeat: timings.heartbeat,
             request_timeout: Time::from_ms(5000) + election + election,
             auto_compaction: world.scenario().upkeep.auto_compaction,
+            quota: world.scenario().upkeep.quota,
             members: gather(world.machines().map(|m| (m.id, m.members().to_vec()))),
             releases: gather(world.machines().map(|m| (m.id, m.release()))),
         }

@@ -1,6 +1,7 @@
 //! The lines of the transport, as in `etcdserver/api/rafthttp`. A member reads two streams from each peer.
 
 use super::{LogWriter, id, text};
+use crate::base::Peer;
 use crate::sim::trace::{Client, Network};
 
 /// etcd's `version.MinClusterVersion`.
@@ -57,6 +58,26 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
             let msg = "peer became inactive (message send to peer failed)";
             writer.warn("rafthttp/peer_status.go:66", msg, fields);
             lost(writer, second);
+            // etcd repeats this every 5 s
+            let fields = vec![
+                ("round-tripper-name", text("ROUND_TRIPPER_RAFT_MESSAGE")),
+                ("remote-peer-id", id(*peer)),
+                ("error", text(error)),
+            ];
+            writer.warn(
+                "rafthttp/probing_status.go:68",
+                "prober detected unhealthy status",
+                fields,
+            );
+        }
+        Network::HandshakeFailed { from, error } => {
+            let endpoint = if let Peer::Client(_) = from { "client" } else { "peer" };
+            let fields = vec![("server-name", text("")), ("error", text(error))];
+            writer.warn(
+                "embed/config_logging.go:170",
+                &format!("rejected connection on {endpoint} endpoint"),
+                fields,
+            );
         }
         Network::ClusterIdMismatch { peer, theirs, ours } => {
             let fields = vec![

@@ -50,6 +50,7 @@ fn from_scratch(writer: &mut LogWriter<'_>, from: Option<Recovered>) {
 
 /// Logs the start of the server. The cluster version comes from the snapshot or, without a snapshot, later from the log.
 fn starting(writer: &mut LogWriter<'_>, cluster: Option<ClusterVersion>) {
+    super::admin::quota(writer);
     let mut fields =
         vec![("local-member-id", writer.me()), ("local-server-version", writer.server_version())];
     let place = match cluster {
@@ -116,7 +117,10 @@ pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
             );
         }
         // etcd logs nothing for these
-        Publish::OwnTimedOut { own: ServerRequest::Checkpoint { .. }, .. }
+        Publish::OwnTimedOut {
+            own: ServerRequest::Checkpoint { .. } | ServerRequest::Alarm(_),
+            ..
+        }
         | Publish::Published { .. }
         | Publish::NotReadyToServe
         | Publish::OwnWaits { .. }

@@ -1,10 +1,12 @@
 //! The lines of the server, by subject. Longer subjects have files of their own.
 
-use super::{Level, LogWriter, Value, id, member, process, raft, snapshot, span, store, text};
+use super::{
+    Level, LogWriter, Value, admin, id, member, process, raft, snapshot, span, store, text,
+};
 use crate::base::{Index, Term};
 use crate::server::Trace;
 use crate::server::read::READ_INDEX_RETRY;
-use crate::server::trace::{Apply, Leader, Read};
+use crate::server::trace::{Apply, Leader, Propose, Read};
 
 const V3_SERVER: &str = "etcdserver/v3_server.go:920";
 
@@ -22,6 +24,11 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
         Trace::Version(trace) => process::tell_version(writer, trace),
         Trace::Snapshot(trace) => snapshot::log(writer, trace),
         Trace::Database(trace) => store::tell_database(writer, trace),
+        Trace::Alarm(trace) => admin::alarm(writer, trace),
+        Trace::Auth(trace) => admin::auth(writer, trace),
+        Trace::Propose(Propose::Handled { method, took, .. }) => {
+            admin::handled(writer, *method, *took)
+        }
         // etcd logs nothing when a request is refused or waits, because the client learns it from the answer, and hardly anything
         // about leases. Forwarded reads and such switches don't exist in etcd.
         Trace::Lease(_)
@@ -38,6 +45,10 @@ fn apply(writer: &mut LogWriter<'_>, trace: &Apply) {
         Apply::Applied { index, term, .. }
         | Apply::AppliedEmpty { index, term }
         | Apply::ReadEntrySkipped { index, term, .. } => applying(writer, *index, *term),
+        Apply::ApplyFailed { request, error } => admin::apply_failed(writer, request, error),
+        Apply::ApplySlow { request, took, is_read } => {
+            admin::apply_slow(writer, request, *took, *is_read)
+        }
         Apply::TxnDecided { .. } => {}
     }
 }

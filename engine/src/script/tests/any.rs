@@ -136,6 +136,12 @@ pub fn action() -> impl Strategy<Value = Action> {
         (machine(), 500..=2000u32)
             .prop_map(|(member, per_mille)| Action::ClockRate { member, per_mille }),
         machine().prop_map(|member| Action::FsyncFails { member }),
+        machine().prop_map(|member| Action::Corrupt { member }),
+        (machine(), "[a-z]{1,8}").prop_map(|(member, dir)| Action::RestartFrom { member, dir }),
+        (machine(), 0..3usize).prop_map(|(member, kind)| Action::Certificate {
+            peer: crate::sim::Peer::Member(member),
+            certificate: crate::sim::Certificate::NAMED[kind].1
+        }),
         (machine(), prop::option::of(prop::sample::select(Failpoint::NAMED.to_vec())))
             .prop_map(|(member, at)| Action::Failpoint { member, at: at.map(|(_, at)| at) }),
         (machine(), any::<bool>()).prop_map(|(member, full)| Action::DiskFull { member, full }),
@@ -197,6 +203,12 @@ fn scenario() -> impl Strategy<Value = Scenario> {
                 progress_interval: Time(seed % 1_000_000_009 + 1),
                 lease_checkpoint: seed % 2 == 1,
                 lease_checkpoint_persist: seed % 5 == 1,
+                quota: crate::server::Quota((seed % 1_000_003) as i64),
+                initial_corrupt_check: seed % 7 == 1,
+                corrupt_check_time: (seed % 4 == 1)
+                    .then_some(Time(seed % 1_000_000_021 + 1_000_000)),
+                compact_hash_check_time: (seed % 6 == 1)
+                    .then_some(Time(seed % 1_000_000_033 + 1_000_000)),
             },
         })
         .prop_filter("a lease needs check-quorum", |scenario| {
@@ -264,7 +276,9 @@ pub fn command() -> impl Strategy<Value = Command> {
         ]
         .prop_map(Command::Path),
         logs().prop_map(Command::Logs),
-        machine().prop_map(Command::Metrics),
+        (machine(), proptest::option::of("[a-z_]{1,12}"))
+            .prop_map(|(id, part)| Command::Metrics(id, part)),
+        Just(Command::Alerts),
         (machine(), any::<bool>()).prop_map(|(member, older)| Command::Export { member, older }),
         any::<u64>().prop_map(|us| Command::SeekTime(Time(us))),
     ]

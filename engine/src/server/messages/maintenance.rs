@@ -70,14 +70,45 @@ messages! {
         3 blob: Bytes,
     }
 
-    /// Lists all alarms. Like every alarm request, it goes through the log, so an answer proves that there's a quorum.
+    /// Lists, raises or clears alarms. It always goes through the log, so an answer proves that there's a quorum.
     pub struct AlarmRequest {
-        /// Only `GET` is supported here.
         1 action: i32 = ["GET" "ACTIVATE" "DEACTIVATE"],
+        2 "memberID" member_id: NodeId,
+        3 alarm: i32 = ["NONE" "NOSPACE" "CORRUPT"],
     }
 
-    /// The alarms. Nothing here raises one, so the list is always empty.
+    /// An alarm, and the member that raised it.
+    pub struct AlarmMember {
+        1 "memberID" member_id: NodeId,
+        2 alarm: i32 = ["NONE" "NOSPACE" "CORRUPT"],
+    }
+
+    /// The alarms that were listed, raised or cleared.
     pub struct AlarmResponse {
         1 header: ResponseHeader,
+        2 alarms: Vec<AlarmMember>,
+    }
+
+    /// Asks for a hash of a member's whole database.
+    pub struct HashRequest {}
+
+    /// A hash of a member's whole database.
+    pub struct HashResponse {
+        1 header: ResponseHeader,
+        2 hash: u32,
+    }
+
+    /// An HTTP request that asks whether a member is healthy.
+    pub struct HealthRequest {
+        /// The path with its query, such as `/readyz?verbose`.
+        1 path: String,
+        2 method: String,
+    }
+
+    /// The answer to an HTTP request.
+    pub struct HealthResponse {
+        1 header: ResponseHeader,
+        2 status: u32,
+        3 body: String,
     }
 }

@@ -1,17 +1,22 @@
 //! Traces of applying committed entries, after `server.go`, `applyEntryNormal`. For the changes in the store, see
 //! [`mvcc::Trace`](crate::mvcc::Trace).
 
-use crate::base::{Index, Term, decisions};
+use crate::base::{Index, Term, Time, decisions};
 use crate::mvcc::KeyValue;
 use crate::server::txn::Compare;
+use crate::server::{Gates, RpcError};
 
 decisions! {
     /// What happened to a committed entry.
     #[derive(Clone, PartialEq, Debug)]
     pub enum Apply {
         /// A committed entry was applied.
-        Applied { index: Index, term: Term, request_id: u64, revision: i64 } =
+        Applied { index: Index, term: Term, request_id: u64, revision: i64, gates: Gates } =
             text!("applied entry {} (term {}, request {}) at revision {}", index, term, format!("{request_id:x}"), revision),
+        /// The request of an entry was refused. `request` is its form in etcd's log.
+        ApplyFailed { request: Box<str>, error: RpcError } = format!("failed to apply request: {}", error.inner_text()),
+        /// A read or a write took more than 100 ms. A read's time includes the wait for its read index.
+        ApplySlow { request: Box<str>, took: Time, is_read: bool } = format!("apply request took too long: {took}"),
         /// An empty committed entry, which is the first one of a new leader.
         AppliedEmpty { index: Index, term: Term } =
             text!("applied entry {} (term {}): empty, it only marks the term", index, term),

@@ -12,7 +12,7 @@ decisions! {
         /// The pages are safe, and the meta page that leads to them is being written.
         MetaWriting { txid: u64, meta: u64 } = text!("pages of transaction {} are safe, writing meta page {}", txid, meta),
         /// The transaction is complete. After a crash, the database has everything up to entry `index`.
-        BatchCommitted { txid: u64, index: Index } =
+        BatchCommitted { txid: u64, index: Index, took: Time, sizes: (u64, u64) } =
             text!("committed database transaction {}: it has everything up to entry {}", txid, index),
         /// All rows are being copied to a new file. The member pauses until that file has replaced the old one.
         DefragStarted { size: u64, in_use: u64 } = text!("defragmenting: {} bytes, {} in use", size, in_use),

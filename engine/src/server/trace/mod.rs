@@ -1,7 +1,9 @@
 //! The reasons for a server's decisions, with one file per subject. `Display` gives a log line in etcd's style, and in etcd's own
 //! words where etcd logs the same event.
 
+mod alarm;
 mod apply;
+mod auth;
 mod boot;
 mod database;
 mod forward;
@@ -16,7 +18,9 @@ mod switch;
 mod version;
 mod watch;
 
+pub use alarm::Alarm;
 pub use apply::Apply;
+pub use auth::Auth;
 pub use boot::{Boot, Recovered};
 pub use database::Database;
 pub use forward::Forward;
@@ -74,5 +78,9 @@ decisions! {
         Database(Database),
         /// A safety rule or the read mode was switched from outside.
         Switch(Switch),
+        /// The quota was reached, an alarm changed, or hashes were compared.
+        Alarm(Alarm),
+        /// Users or roles changed, or a token was checked.
+        Auth(Auth),
     }
 }

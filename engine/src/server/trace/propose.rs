@@ -1,7 +1,7 @@
 //! Traces of requests that are refused or proposed, after `v3_server.go`, `processInternalRaftRequestOnce`.
 
 use crate::base::{NodeId, Time, decisions};
-use crate::server::RpcError;
+use crate::server::{Code, Method, RpcError};
 
 /// The reason why a proposal hasn't come back, as far as a member can tell (`server.go`, `parseProposeCtxErr`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -47,5 +47,8 @@ decisions! {
         /// A write that was proposed at `since` has timed out.
         RequestTimedOut { request_id: u64, since: Time, why: TimeoutReason } =
             format!("request {request_id:x} ends: {}", why.error()),
+        /// A client's request is over at this member, `took` after it arrived. There's no `code` if it succeeded.
+        Handled { method: Method, code: Option<Code>, took: Time } =
+            text!("answered {} after {}", method.names().1, took),
     }
 }

@@ -19,6 +19,7 @@ decisions! {
             ServerRequest::Publish => format!("failed to publish local member to cluster through raft: {error}"),
             ServerRequest::Version(_) => format!("failed to update cluster version: {error}"),
             ServerRequest::Revoke(id) => format!("failed to revoke lease {id:016x}: {error}"),
+            ServerRequest::Alarm(alarm) => format!("failed to raise the alarm {}: {error}", alarm.name()),
             ServerRequest::Checkpoint { .. } => format!("the time left on leases wasn't saved: {error}"),
             ServerRequest::Compact { revision } => format!("failed auto compaction at revision {revision}: {error}"),
         },
@@ -42,6 +43,7 @@ impl fmt::Display for ServerRequest {
             ServerRequest::Compact { revision } => {
                 write!(f, "the compaction at revision {revision}")
             }
+            ServerRequest::Alarm(alarm) => write!(f, "the alarm {}", alarm.name()),
             ServerRequest::Checkpoint { .. } => f.write_str("the time left on leases"),
         }
     }

@@ -1,5 +1,6 @@
 //! Explains a server's decisions, with one function for each subject. Requests, Raft and the storage have files of their own.
 
+mod admin;
 mod refusal;
 mod requests;
 
@@ -34,6 +35,8 @@ pub(super) fn explain(trace: &Trace) -> Parts {
         Trace::Snapshot(trace) => snapshot(trace),
         Trace::Database(trace) => database(trace),
         Trace::Switch(trace) => switch(trace),
+        Trace::Alarm(trace) => admin::alarm(trace),
+        Trace::Auth(trace) => admin::auth(trace),
     }
 }
 
@@ -175,6 +178,7 @@ fn rules_of(own: &ServerRequest) -> [&'static str; 3] {
     match own {
         Publish => ["PublishWaits", "PublishProposed", "PublishTimedOut"],
         Version(_) => ["VersionWaits", "VersionProposed", "VersionTimedOut"],
+        Alarm(_) => ["AlarmWaits", "AlarmProposed", "AlarmTimedOut"],
         Revoke(_) => ["RevokeWaits", "RevokeProposed", "RevokeTimedOut"],
         Checkpoint { .. } => ["CheckpointWaits", "CheckpointProposed", "CheckpointTimedOut"],
         Compact { .. } => ["CompactionWaits", "CompactionProposed", "CompactionTimedOut"],
@@ -298,7 +302,7 @@ fn database(trace: &Database) -> Parts {
         Database::MetaWriting { txid, meta } => {
             vec![one(Operand::Transaction, txid), one(Operand::MetaPage, meta)]
         }
-        Database::BatchCommitted { txid, index } => {
+        Database::BatchCommitted { txid, index, .. } => {
             vec![one(Operand::Transaction, txid), one(Operand::Consistent, index)]
         }
         Database::DefragStarted { size, in_use } => {

@@ -11,6 +11,7 @@ const LESSOR: &str = "server/lease/lessor.go";
 const MEMBER: &str = "server/etcdserver/api/v3rpc/member.go";
 const INTERCEPTOR: &str = "server/etcdserver/api/v3rpc/interceptor.go";
 const CLUSTER: &str = "server/etcdserver/api/membership/cluster.go";
+const AUTH: &str = "server/auth/store.go";
 const MVCC: &str = "server/storage/mvcc/kvstore_txn.go";
 
 pub(super) fn cites(error: &RpcError) -> &'static [Cite] {
@@ -50,6 +51,23 @@ pub(super) fn cites(error: &RpcError) -> &'static [Cite] {
         NotLeader | BadLeaderTransferee | TimeoutLeaderTransfer => {
             &[Cite::Etcd(SERVER, "MoveLeader")]
         }
+        NoSpace => &[
+            Cite::Etcd("server/etcdserver/api/v3rpc/quota.go", "check"),
+            Cite::Etcd(APPLY, "applierV3Capped"),
+        ],
+        Corrupt => &[Cite::Etcd("server/etcdserver/corrupt.go", "applierV3Corrupt")],
+        RootUserNotExist | RootRoleNotExist => &[Cite::Etcd(AUTH, "AuthEnable")],
+        UserAlreadyExist | RoleAlreadyExist | RoleEmpty => {
+            &[Cite::Etcd(AUTH, "UserAdd"), Cite::Etcd(AUTH, "RoleAdd")]
+        }
+        UserNotFound | RoleNotFound => &[Cite::Etcd(AUTH, "UserGrantRole")],
+        AuthFailed | NoPasswordUser | AuthNotEnabled => &[Cite::Etcd(AUTH, "CheckPassword")],
+        PermissionNotGiven => &[Cite::Etcd(AUTH, "RoleGrantPermission")],
+        RoleNotGranted | InvalidAuthMgmt => &[Cite::Etcd(AUTH, "UserRevokeRole")],
+        PermissionNotGranted => &[Cite::Etcd(AUTH, "RoleRevokePermission")],
+        UserEmpty | PermissionDenied | AuthOldRevision => &[Cite::Etcd(AUTH, "isOpPermitted")],
+        InvalidAuthToken => &[Cite::Etcd(AUTH, "AuthInfoFromCtx")],
+        Unconverted { error } => cites(error),
         NoSpaceLeft => &[Cite::Etcd("server/storage/backend/backend.go", "defrag")],
         NotCapable => &[Cite::Etcd("server/etcdserver/api/capability.go", "IsCapabilityEnabled")],
     }

@@ -17,6 +17,7 @@ pub(super) fn propose(trace: &Propose) -> Parts {
         ProposalWaits { request_id }
         | ProposalLeft { request_id }
         | ProposalForsaken { request_id } => vec![request(*request_id)],
+        Handled { took, .. } => vec![one(Operand::Took, took)],
         RequestTimedOut { since, why, .. } => {
             let since = one(Operand::ProposedAt, since);
             match why {
@@ -39,12 +40,16 @@ pub(super) fn apply(trace: &Apply) -> Parts {
     use Apply::*;
     let mut rule = trace.variant();
     let compared = match trace {
-        Applied { index, term, request_id, revision } => vec![
+        Applied { index, term, request_id, revision, .. } => vec![
             one(Operand::Index, index),
             one(Operand::Term, term),
             request(*request_id),
             one(Operand::Revision, revision),
         ],
+        ApplyFailed { error, .. } => {
+            return (Rule::Of(rule), vec![one(Operand::Reason, error)], refusal::cites(error));
+        }
+        ApplySlow { took, .. } => vec![two(Operand::Took, took, ">", "100ms", Operand::WarnsAfter)],
         AppliedEmpty { index, term } => vec![one(Operand::Index, index), one(Operand::Term, term)],
         ReadEntrySkipped { index, term, request_id } => {
             vec![one(Operand::Index, index), one(Operand::Term, term), request(*request_id)]

@@ -6,10 +6,12 @@ words! {
     later:
     pub struct OperandWords {
         name(Operand): {
+            Alarm => "alarm",
             Answered => "requests answered",
             Applied => "applied here",
             AskedRevision => "requested revision",
             AskedTtl => "requested TTL in seconds",
+            AuthRevision => "revision of users and roles",
             Behind => "watchers still behind",
             Bytes => "bytes",
             Candidate => "candidate",
@@ -46,6 +48,7 @@ words! {
             HardState => "hard state",
             Hash => "hash",
             HaveIt => "members that have it",
+            HashThere => "the other member’s hash",
             HeardFrom => "heard from",
             Hint => "hint (index · term)",
             InUse => "bytes in use",
@@ -84,6 +87,7 @@ words! {
             Progress => "progress",
             ProposedAt => "proposed at",
             Quorum => "quorum",
+            Quota => "quota in bytes",
             ReadIndex => "read index",
             ReadNumber => "read number",
             Reads => "reads",
@@ -123,7 +127,9 @@ words! {
             Took => "took",
             Transaction => "transaction",
             Ttl => "TTL in seconds",
+            User => "user",
             Version => "version",
+            WarnsAfter => "etcd warns after",
             Victims => "victim watchers",
             VotedFor => "already voted for",
             Voters => "voters",

@@ -1,0 +1,66 @@
+//! What an operator does in a cluster with a small quota and with users: fills it, frees space, disarms alarms, and changes
+//! who may write. Authentication is on for a while, and then off again.
+
+use super::action::Action;
+use super::nemesis::Nemesis;
+use super::nemesis_store::call;
+use super::world::World;
+
+impl Nemesis {
+    /// Returns the commands that create the users, in order. `ann` may read and write the keys from `a` to `c`.
+    pub fn create_users() -> impl Iterator<Item = Action> {
+        let lines = [
+            "user add root:r",
+            "user grant-role root root",
+            "user add ann:a",
+            "role add some",
+            "user grant-role ann some",
+            GRANT,
+        ];
+        lines.into_iter().map(|line| call(OPERATOR, line))
+    }
+
+    /// Returns the commands that leave a cluster open and with room, in order.
+    pub fn free_cluster(world: &World) -> Vec<Action> {
+        let revisions = world
+            .machines()
+            .filter_map(|machine| Some(machine.server.as_ref()?.store().revision()));
+        let compaction = format!("compaction {} --physical", revisions.max().unwrap_or(1));
+        let lines = [
+            "--user=root:r auth disable",
+            "alarm disarm",
+            "del big --prefix",
+            &compaction,
+            "defrag --cluster",
+            "alarm disarm",
+        ];
+        lines.map(|line| call(OPERATOR, line)).into()
+    }
+
+    /// Returns one action of the operator, or of a user.
+    pub fn administer(&mut self, world: &World) -> Action {
+        let key = self.pick(&["a", "b", "d", "e"]);
+        let line = match self.rng.below(16) {
+            0..=3 => format!(
+                "--user=root:r put big {}",
+                "x".repeat(self.rng.between(2_000, 30_000) as usize)
+            ),
+            4 | 5 => "alarm disarm".into(),
+            6 => format!("--user=root:r defrag --endpoints={}", self.member(world)),
+            7 => "auth enable".into(),
+            8 | 9 => "--user=root:r auth disable".into(),
+            10 => {
+                format!("--user=root:r {}", self.pick(&[GRANT, "role revoke-permission some a d"]))
+            }
+            11 | 12 => format!("--user=ann:a put {key} {}", self.rng.below(1000)),
+            13 => format!("--user=ann:{} get {key}", self.pick(&["a", "a", "wrong"])),
+            14 => format!("--user=ann:a del {key}"),
+            _ => format!("--user=ann:a watch {key}"),
+        };
+        call(OPERATOR, &line)
+    }
+}
+
+const GRANT: &str = "role grant-permission some readwrite a d";
+/// The operator's client.
+const OPERATOR: u64 = 4;

@@ -36,7 +36,7 @@ pub mod watches;
 pub mod work;
 
 use crate::base::{Index, MachineId, NodeId, Text, Time, ToText};
-use crate::sim::{Event, Moment, MomentId, Peer, World};
+use crate::sim::{Event, Moment, MomentId, Peer, Trace, What, World, trace};
 use calm::{Calm, MemberView};
 use durable::Durable;
 use forgotten::Forgotten;
@@ -143,6 +143,8 @@ pub struct Checks {
     leases: Leases,
     work: Work,
     calm: Calm,
+    /// The last member in whose database a bit was flipped, and the moment.
+    damaged: Option<(MachineId, MomentId)>,
 }
 
 impl Checks {
@@ -185,6 +187,8 @@ impl Checks {
             *self = Checks { begun: world.begun(), ..Checks::default() };
         }
         let mut found = Found::new();
+        self.damaged =
+            moment.traces.iter().find_map(damages).map(|member| (member, id)).or(self.damaged);
         for member in touched(world, moment) {
             let Some(machine) = world.machine(member) else { continue };
             if world.is_elsewhere(machine) {
@@ -233,11 +237,30 @@ impl Checks {
             }
             let is_lost = property == Property::AcknowledgedMeansDurable;
             let names_a_wipe = reasons.len() > 1 || is_lost && self.durable.blames_a_wipe;
+            if matches!(
+                property,
+                Property::StateMachineSafety | Property::StaleRead | Property::Watch
+            ) {
+                let cause = |(member, at)| {
+                    text!(
+                        "the database of {} was damaged at moment {}, and Raft doesn't protect against that",
+                        member,
+                        at
+                    )
+                };
+                reasons.extend(self.damaged.map(cause));
+            }
             let proof = clauses(reasons);
             Violation { moment: id, at: moment.at, property, proof, names_a_wipe }
         };
         found.into_iter().map(violation).collect()
     }
+}
+
+/// Returns the member if a trace says that a bit of its database was flipped.
+fn damages(trace: &Trace) -> Option<MachineId> {
+    let path = pick!(&trace.what, What::Machine(trace::Machine::BitFlipped { path, .. }) => path)?;
+    path.ends_with("/db").then_some(trace.member)
 }
 
 /// Joins the parts of a proof.

@@ -22,7 +22,7 @@ const PATHS: [(&str, &str); 7] = [
 ];
 
 /// Returns the path of a request, such as `kv/range` or `auth/role/grant`.
-fn path_of(request: &Request) -> String {
+pub fn path_of(request: &Request) -> String {
     let (service, method) = request.method().names();
     if let Some((_, path)) = PATHS.iter().find(|(name, _)| *name == method) {
         return path.to_string();

@@ -23,7 +23,7 @@ mod dial;
 pub mod exit;
 pub mod file;
 pub mod flags;
-mod gateway;
+pub mod gateway;
 mod go_int;
 pub mod kv;
 mod line;

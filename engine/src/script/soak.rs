@@ -7,9 +7,11 @@
 use super::share::{Shared, to_text};
 use crate::base::{NodeId, Rng, Time};
 use crate::check::{Checks, states::fingerprint};
-use crate::server::{EtcdServer, PutRequest, ReadMode, Request};
+use crate::server::trace::{Alarm, Propose};
+use crate::server::{Code, EtcdServer, PutRequest, Quota, ReadMode, Request, Trace};
 use crate::sim::{
-    Action, AutoCompaction, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario, Upkeep, World,
+    Action, AutoCompaction, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario, Upkeep, What,
+    World,
 };
 use crate::timeline::Act;
 use std::fmt;
@@ -29,6 +31,8 @@ pub struct Run {
     wipes: bool,
     /// True if a lost disk has broken a promise.
     forgot: bool,
+    alarms: u64,
+    denials: u64,
 }
 
 /// Totals for one run or for many.
@@ -41,6 +45,10 @@ pub struct Totals {
     pub conf_changes: u64,
     /// Runs in which a wiped disk broke a promise.
     pub forgot: u64,
+    /// How often a member applied a new alarm.
+    pub alarms: u64,
+    /// How often a member refused a request of a user.
+    pub denials: u64,
 }
 
 impl Run {
@@ -77,11 +85,26 @@ impl Run {
             lease_checkpoint_persist: rng.chance(500),
             ..Upkeep::default()
         };
+        if is_administered(seed) {
+            scenario.upkeep.quota = Quota(rng.between(60_000, 200_000) as i64);
+            scenario.upkeep.corrupt_check_time = rng.chance(500).then_some(Time::from_ms(3_000));
+        }
         let (world, start) = World::new(&scenario, false);
         let mut checks = Checks::new();
         checks.observe(&world, 0, &start);
         let (now, acts) = (Time(0), Vec::new());
-        Run { scenario, world, checks, now, moment: 0, acts, wipes: false, forgot: false }
+        Run {
+            scenario,
+            world,
+            checks,
+            now,
+            moment: 0,
+            acts,
+            wipes: false,
+            forgot: false,
+            alarms: 0,
+            denials: 0,
+        }
     }
 
     /// Creates the run with this seed, in which members also lose their disks.
@@ -107,6 +130,8 @@ impl Run {
             entries: self.checks.committed(),
             conf_changes: self.checks.conf_changes(),
             forgot: u64::from(self.forgot),
+            alarms: self.alarms,
+            denials: self.denials,
         })
     }
 
@@ -116,11 +141,16 @@ impl Run {
         if self.scenario.max_size_per_msg <= LITTLE {
             self.found()?;
         }
+        let mut users = Nemesis::create_users();
         while self.now < FAULTS {
             let pause = nemesis.pause();
             self.advance(self.now + pause)?;
             let action = nemesis.next(&self.world);
             self.act(action)?;
+            if is_administered(self.scenario.seed) && self.world.leader().is_some() {
+                let action = users.next().unwrap_or_else(|| nemesis.administer(&self.world));
+                self.act(action)?;
+            }
             if self.wipes
                 && let Some(action) = nemesis.lose_disk(&self.world)
             {
@@ -153,6 +183,13 @@ impl Run {
             }
         }
         self.settle()?;
+        if is_administered(self.scenario.seed) {
+            // the revision to compact at is only known after the delete, so each step is read when it's due
+            for step in 0..Nemesis::free_cluster(&self.world).len() {
+                self.act(Nemesis::free_cluster(&self.world).swap_remove(step))?;
+                self.advance(self.now + Time::from_ms(1_500))?;
+            }
+        }
         self.last_put()
     }
 
@@ -188,6 +225,14 @@ impl Run {
 
     fn observe(&mut self, moment: &Moment) -> Result<(), String> {
         self.moment += 1;
+        for trace in &moment.traces {
+            let What::Server(trace) = &trace.what else { continue };
+            self.alarms += u64::from(matches!(trace, Trace::Alarm(Alarm::AlarmRaised { .. })));
+            let denied = Some(Code::PermissionDenied);
+            self.denials += u64::from(
+                matches!(trace, Trace::Propose(Propose::Handled { code, .. }) if *code == denied),
+            );
+        }
         match self.checks.observe(&self.world, self.moment, moment).first() {
             Some(violation) => {
                 self.forgot = violation.names_a_wipe;
@@ -286,6 +331,11 @@ impl Run {
     }
 }
 
+/// Returns true if the run with this seed has a small quota and users.
+fn is_administered(seed: u64) -> bool {
+    seed % 3 == 2
+}
+
 /// The state that must be the same on all members at the end.
 #[derive(PartialEq, Eq)]
 struct SettledState {
@@ -316,16 +366,19 @@ impl AddAssign for Totals {
         self.entries += other.entries;
         self.conf_changes += other.conf_changes;
         self.forgot += other.forgot;
+        self.alarms += other.alarms;
+        self.denials += other.denials;
     }
 }
 
 impl fmt::Display for Totals {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Totals { runs, moments, elections, entries, conf_changes, forgot } = self;
+        let Totals { runs, moments, elections, entries, conf_changes, forgot, alarms, denials } =
+            self;
         write!(
             f,
             "{runs} runs, {moments} moments, {elections} elections, {entries} entries, \
-             {conf_changes} configuration changes"
+             {conf_changes} configuration changes, {alarms} alarms, {denials} denied requests"
         )?;
         if *forgot == 0 { Ok(()) } else { write!(f, ", {forgot} broken by a wiped disk") }
     }

@@ -3,7 +3,8 @@
 
 use super::client::ClientError;
 use crate::base::{Time, json::Object, json::quote, quote::go, timestamp};
-use crate::client::{Session, Via};
+use crate::client::{Session, Via, humanize_bytes};
+use crate::server::RpcError;
 
 /// How far a request had come when its time was up.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -38,6 +39,52 @@ pub(super) fn line(
     object.raw("attempt", &attempt.to_string());
     object.raw("error", &quote(&status(session, via, reach, error)));
     object.finish() + "\n"
+}
+
+/// Formats the lines that `snapshot save` logs about its download, after `client/v3/snapshot/v3_snapshot.go`. `outcome` is the
+/// size of the file, or the member's refusal.
+pub(super) fn download(
+    now: Time,
+    (path, endpoint): (&str, &str),
+    outcome: Result<usize, &RpcError>,
+) -> String {
+    let line = |level: &str, caller: &str, message: &str, fields: &[(&str, &str)]| {
+        let time = timestamp(now);
+        let logger = caller.starts_with("v3/").then_some(("logger", "client"));
+        let head = [("level", level), ("ts", &time)].into_iter().chain(logger);
+        let all = head.chain([("caller", caller), ("msg", message)]).chain(fields.iter().copied());
+        let mut object = Object::default();
+        all.for_each(|(name, value)| object.raw(name, &quote(value)));
+        object.finish() + "\n"
+    };
+    let at = ("endpoint", endpoint);
+    let begun =
+        line(
+            "info",
+            "snapshot/v3_snapshot.go:65",
+            "created temporary db file",
+            &[("path", &format!("{path}.part"))],
+        ) + &line("info", "v3/maintenance.go:212", "opened snapshot stream; downloading", &[])
+            + &line("info", "snapshot/v3_snapshot.go:73", "fetching snapshot", &[at]);
+    match outcome {
+        Ok(size) => {
+            let size = humanize_bytes(size as i64);
+            begun
+                + &line("info", "v3/maintenance.go:220", "completed snapshot read; closing", &[])
+                + &line(
+                    "info",
+                    "snapshot/v3_snapshot.go:88",
+                    "fetched snapshot",
+                    &[at, ("size", &size), ("took", "now")],
+                )
+                + &line("info", "snapshot/v3_snapshot.go:97", "saved", &[("path", path)])
+        }
+        Err(error) => {
+            let message = "failed to receive from snapshot stream; closing";
+            begun
+                + &line("warn", "v3/maintenance.go:222", message, &[("error", &error.with_code())])
+        }
+    }
 }
 
 /// Returns the error with its gRPC code.

@@ -38,6 +38,14 @@ pub(super) enum Work {
     Program(Box<Going>),
 }
 
+/// Returns the size of a snapshot or the member's refusal, or `None` if no member has answered.
+fn downloaded(outcome: &Outcome) -> Option<Result<usize, &RpcError>> {
+    match outcome {
+        Ok(response) => pick!(response, Response::Snapshot(saved) => Ok(saved.blob.len())),
+        Err(error) => pick!(error, ClientError::Rpc(error) => Err(error)),
+    }
+}
+
 impl World {
     /// Starts an etcdctl command for a client.
     pub(super) fn begin_command(&mut self, client: ClientId, call: &Call) -> RequestId {
@@ -85,7 +93,7 @@ impl World {
         (command, via): (RequestId, Via),
         since: Time,
     ) {
-        let took = self.now.since(since);
+        let (now, took) = (self.now, self.now.since(since));
         let Some(state) = self.client_mut(client) else { return };
         let Some(outcome) = state.outcome(request).cloned() else { return };
         if state
@@ -105,6 +113,12 @@ impl World {
                 self.send_next(client, command, Vec::new());
             }
             Some(Work::Etcdctl(session)) => {
+                if let (Some(FileTask::Save(path)), Some(size)) =
+                    (&session.call().file, downloaded(&outcome))
+                {
+                    let lines = attempt::download(now, (path, &session.target(via)), size);
+                    session.log(lines);
+                }
                 let asks = session.answer(via, text_of(&outcome), took);
                 if let (Some(FileTask::Save(path)), Ok(Response::Snapshot(saved))) =
                     (session.call().file.clone(), &outcome)

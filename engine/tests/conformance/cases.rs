@@ -30,9 +30,6 @@ pub fn run(folder: &Path, name: &str, text: &str) -> Outcome {
     if text.contains(tails::BEGIN) {
         return tails::run(&folder.join(name.replace(".txt", ".base.wal.gz")), text);
     }
-    if text.lines().any(|line| line.starts_with("# needs: auth")) {
-        return Outcome::NotYet;
-    }
     if !told::plays(text) {
         return Outcome::OutOfScope("words without lines: stories in tests/goldens");
     }

@@ -33,10 +33,10 @@ impl Session {
             "Leader" => {
                 let first = json!({ "key": format!("{name}/"), "range_end": format!("{name}0"),
                     "sort_order": "ASCEND", "sort_target": "CREATE", "limit": 1 });
-                let found = self.answer("KV.Range", &first)?;
-                match found["kvs"].get(0) {
-                    Some(kv) => json!({ "header": found["header"], "kv": kv }),
-                    None => refused("election: no leader"),
+                match self.answer("KV.Range", &first) {
+                    Ok(found) if found["kvs"].is_null() => refused("election: no leader"),
+                    Ok(found) => json!({ "header": found["header"], "kv": found["kvs"][0] }),
+                    Err(error) => refused(&error),
                 }
             }
             _ if !leader.is_object() => refused("\"leader\" field must be provided"),

@@ -2,15 +2,17 @@
 //! standard input, and its exit code, standard output and standard error must be equal. Other commands may run while one is still
 //! running. That one is then interrupted, as in the recording.
 //!
-//! The IDs of cluster and member and the term are masked in the recording and here, and so are etcdctl's log lines. Commands
-//! about members need a cluster, so only those that etcdctl itself refuses are compared.
+//! The IDs of cluster and member and the term are masked in the recording and here, and so are etcdctl's log lines.
 
 use crate::Outcome;
 use engine::{
     base::{MachineId, Time, V3_5_16},
-    client::{Call, Invocation, call::subcommands},
+    client::{Call, Invocation, Stream},
+    script::run_line,
     sim::{Action, ClientId, Scenario, World},
+    timeline::Timeline,
 };
+use regex::Regex;
 use serde_json::Value;
 
 /// Runs the file on a new member.
@@ -21,10 +23,15 @@ pub fn run(text: &str) -> Outcome {
     let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
     for line in text.lines() {
         let line: Value = serde_json::from_str(line).unwrap_or_default();
-        let Some(argv) = shell.words(&line["argv"]).filter(|argv| is_here(argv)) else {
+        let Some(argv) = shell.words(&line["argv"]) else {
             left_out += 1;
             continue;
         };
+        // the hash covers the IDs of leases, and those depend on when the real server started
+        if argv.iter().any(|word| word == b"hashkv") && !shell.lease.is_empty() {
+            left_out += 1;
+            continue;
+        }
         let (code, out, err) = shell.run(&argv, &line);
         compared += 1;
         // an interrupted command has no exit code in the recording
@@ -38,20 +45,6 @@ pub fn run(text: &str) -> Outcome {
         }
     }
     Outcome::Compared { equal, compared, left_out, differences }
-}
-
-/// Returns true if a command can run with a single member.
-fn is_here(argv: &[Vec<u8>]) -> bool {
-    let word = |at: usize| argv.get(at).and_then(|word| std::str::from_utf8(word).ok());
-    let is_refused = || Call::parse(argv).is_err();
-    match word(0).unwrap_or_default() {
-        "put" | "get" | "del" | "txn" | "compaction" | "lease" | "watch" | "lock" | "elect" => true,
-        "move-leader" => is_refused(),
-        group @ ("member" | "endpoint") => {
-            word(1).is_some_and(|sub| subcommands(group).contains(&sub)) && is_refused()
-        }
-        _ => false,
-    }
 }
 
 struct Shell {
@@ -71,16 +64,32 @@ impl Shell {
 
     fn run(&mut self, argv: &[Vec<u8>], line: &Value) -> (u8, String, String) {
         let input = line["stdin"].as_str().map(str::as_bytes);
-        let call = match Call::read(&V3_5_16, argv, input) {
+        let mut call = match Call::read(&V3_5_16, argv, input) {
             Ok(Invocation::Call(call)) => call,
-            Ok(_) => return (0, "it is no command".into(), String::new()),
+            Ok(_) => {
+                let line = format!("etcdctl {}", String::from_utf8_lossy(&argv.join(&b' ')));
+                let said = run_line(&mut Timeline::new(Scenario::new(1, 1)), &line);
+                return (0, said.to_string(), String::new());
+            }
             // the recorder dropped the stack trace of a panic
             Err(error) if error.message.starts_with("panic: ") => {
                 let said = format!("{}\n(Go stack trace dropped)", error.message);
                 return (error.code, String::new(), said);
             }
-            Err(error) => return (error.code, String::new(), format!("Error: {}", error.message)),
+            Err(error) => {
+                let on = |wanted| {
+                    error
+                        .written()
+                        .into_iter()
+                        .filter(|(stream, _)| *stream == wanted)
+                        .map(|(_, text)| text)
+                        .collect()
+                };
+                return (error.code, on(Stream::Out), on(Stream::Err));
+            }
         };
+        call.endpoints = vec![MachineId(1)];
+        call.named = vec!["127.0.0.1:23791".into()];
         self.clients += 1;
         let client = self.clients;
         self.act(Action::Call { client, call });
@@ -145,6 +154,15 @@ impl Shell {
             let behind = rest.trim_start_matches(|c: char| c.is_ascii_digit());
             text = format!("{before}remaining(<n>{behind}");
         }
+        let text = text
+            .replace(&format!("{member:x}"), "<member>")
+            .replace(&format!("\"ID\":{member}"), "\"ID\":\"*\"");
+        let text = text.replace(":23791", ":23790").replace(":23801", ":23800");
+        let masked = |text: &str, pattern, mask| {
+            Regex::new(pattern).expect("a pattern").replace_all(text, mask).into_owned()
+        };
+        let text =
+            masked(&masked(&text, "took = .*", "took = <t>"), r", [\d.]+ [kM]B,", ", <size>,");
         let logged = |line: &&str| !line.starts_with("{\"level\"");
         text.split_inclusive('\n').filter(logged).collect()
     }

@@ -66,12 +66,13 @@ impl Row {
 const HOME: &str = "/root";
 
 /// Commands that aren't supported yet.
-pub const LATER: &[&str] = &["auth", "check", "compact", "completion", "make-mirror"];
+const LATER: &[&str] = &["completion"];
 
 /// Returns the reason why a line may differ.
 fn reason(row: &Row) -> Option<&'static str> {
-    let rules: [(&'static str, bool); 6] = [
+    let rules: [(&'static str, bool); 7] = [
         ("a command that there is not yet", LATER.contains(&row.verb())),
+        ("a progress bar that was cut off after ten seconds", row.has("check perf")),
         ("our verbs are commands of the shell themselves", row.has(";") || row.has("&&")),
         (
             "no other program and no file stands beside our terminal",
@@ -80,8 +81,8 @@ fn reason(row: &Row) -> Option<&'static str> {
         ("no variables: $NAME is refused", row.has("$")),
         ("what bash says of a quote that is not closed", row.stderr.starts_with("bash: ")),
         (
-            "the lab has no TLS, no users and no name service",
-            ["--user", "--insecure-transport=false", "--cert", "--discovery-srv"]
+            "the lab has no TLS and no name service",
+            ["--insecure-transport=false", "--cert", "--discovery-srv"]
                 .iter()
                 .any(|flag| row.has(flag)),
         ),

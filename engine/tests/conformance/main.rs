@@ -5,6 +5,7 @@
 //! output has a line for each file with the number of equal cases, and a line for each folder with the number of equal files.
 //! Cases that need a missing feature are listed and never counted. Arguments without a dash select files by a part of their name.
 
+mod calls;
 mod cases;
 mod cluster;
 mod confchange;
@@ -16,6 +17,7 @@ mod etcdctl;
 mod etcdctl_lines;
 mod fixtures;
 mod gateway;
+mod http;
 mod interaction;
 mod message_json;
 mod notation;
@@ -46,6 +48,8 @@ const SUITES: &[Suite] = &[
     ("etcd-raft/confchange", confchange::run),
     ("raft-walks/confchange", confchange::run),
     ("transcripts/3.5.16", transcript),
+    ("versions/requests/3.5.16/auth_requests.jsonl", transcript),
+    ("versions/requests/3.5.16/http.jsonl", transcript),
     ("etcdctl-lines.jsonl", etcdctl_lines::run),
     ("cases", case),
     ("wal_matrix.jsonl", wal_matrix::run),
@@ -135,7 +139,11 @@ fn main() -> ExitCode {
         let mut here = Count::default();
         for path in paths {
             let file = path.file_name().unwrap_or_default().to_string_lossy();
-            let name = if *folder == file { file.to_string() } else { format!("{folder}/{file}") };
+            let name = if folder.ends_with(&*file) {
+                folder.to_string()
+            } else {
+                format!("{folder}/{file}")
+            };
             if wanted.is_empty() || wanted.iter().any(|part| name.contains(part.as_str())) {
                 here.add(&name, outcome(&path, &file, *run));
             }

@@ -7,12 +7,13 @@
 use crate::{
     Outcome,
     election::{Candidate, waits_to_be_elected},
-    transcript::{error_json, plain, request, response_json, say},
+    http,
+    transcript::{empty_request, plain, response_json, say},
 };
 use engine::{
     base::{MachineId, Time},
-    client::{Call, Format, Show, Task},
-    server::{DeleteRangeRequest, Request, Response, WatchRequest},
+    client::{Call, Credentials, Format, Show, Task},
+    server::{DeleteRangeRequest, Quota, Request, Response, Token, WatchRequest},
     sim::{Action, ClientError, ClientId, Event, PacketKind, Peer, Scenario, World},
 };
 use serde_json::{Value, json};
@@ -25,17 +26,23 @@ pub fn run(text: &str) -> Outcome {
         Ok(lines) => lines,
         Err(error) => return failure(format!("  not JSON: {error}")),
     };
-    let known = |line: &Value| {
-        line["api"].as_str().is_some_and(|api| APIS.contains(&api) || api.starts_with(ELECTION))
+    let known = |line: &Value| match line["api"].as_str() {
+        Some(api) => {
+            let is_listed = APIS.contains(&api) || NEWER.contains(&api);
+            is_listed || api.starts_with(ELECTION) || empty_request(api).is_some()
+        }
+        None => line.get("path").is_some(),
     };
     if !lines.iter().all(known) {
         return Outcome::NotYet;
     }
-    let mut session = Session::begin();
+    let quota =
+        lines.iter().find_map(|line| crate::calls::number_after(line, "quota-backend-bytes "));
+    let mut session = Session::with_quota(Quota(quota.unwrap_or(0)));
     let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
     for line in &lines {
-        if line["api"] == DEFRAGMENT {
-            left_out += 1; // changes nothing that a client sees
+        if NEWER.iter().any(|api| line["api"] == *api) || !http::is_for_clients(line) {
+            left_out += 1;
             continue;
         }
         compared += 1;
@@ -53,6 +60,8 @@ pub struct Session {
     now: Time,
     /// The number of clients so far. Each call and each stream has its own.
     pub clients: ClientId,
+    /// The token that calls carry.
+    pub token: Option<Token>,
     streams: BTreeMap<String, ClientId>,
     /// Clients that hold a lock or wait for it, by the lock's name and the lease.
     locks: BTreeMap<(String, i64), ClientId>,
@@ -66,14 +75,28 @@ pub struct Session {
 
 impl Session {
     pub fn begin() -> Session {
+        Session::with_quota(Quota::default())
+    }
+
+    fn with_quota(quota: Quota) -> Session {
         let mut scenario = Scenario::new(1, 1);
+        scenario.upkeep.quota = quota;
         scenario.upkeep.progress_interval = Time::from_ms(1_000); // as the recorder had it
         let (world, _) = World::new(&scenario, false);
         let (streams, locks, heard) = Default::default();
         let (candidates, observers) = Default::default();
         let (now, clients) = (Time(0), 0);
-        let mut session =
-            Session { world, now, clients, streams, locks, candidates, observers, heard };
+        let mut session = Session {
+            world,
+            now,
+            clients,
+            streams,
+            locks,
+            candidates,
+            observers,
+            heard,
+            token: None,
+        };
         session.pass(SETTLE);
         session
     }
@@ -101,6 +124,8 @@ impl Session {
                 self.act(Action::Restart { member })?;
                 self.pass(SETTLE);
             }
+            "" => http::compare(self, line)?,
+            "(loop)" => self.repeat(line)?,
             "Watch.Watch" => self.say(line)?,
             "Lock.Lock" => self.compare_lock(line)?,
             _ if api.starts_with(ELECTION) => self.election(&api[ELECTION.len()..], line)?,
@@ -114,21 +139,7 @@ impl Session {
                     return Err(format!("expected {}, got revision {got}", line["resp"]));
                 }
             }
-            _ => {
-                let request = request(api, &line["req"])?;
-                let got = match self.ask(request)? {
-                    Ok(response) => response_json(&response),
-                    Err(ClientError::Rpc(error)) => error_json(&error),
-                    Err(error) => json!(error.to_string()),
-                };
-                let want = match line.get("error") {
-                    Some(error) => error.clone(),
-                    None => plain(&line["resp"]),
-                };
-                if !alike(&want, &got) {
-                    return Err(format!("expected {want}, got {got}"));
-                }
-            }
+            _ => self.call(api, line)?,
         }
         if !self.streams.is_empty() {
             self.pass(QUIET);
@@ -149,7 +160,9 @@ impl Session {
         self.locks.insert((name.clone(), lease), client);
         let task = Some(Task::Lock { name, ttl: 60, lease, command });
         let show = Show { format: Format::Json, ..Show::default() };
-        let call = Call { task, show, ..Call::new(Request::LeaseLeases(Default::default())) };
+        let credentials = self.token.map(Credentials::Token);
+        let call =
+            Call { task, show, credentials, ..Call::new(Request::LeaseLeases(Default::default())) };
         self.act(Action::Call { client, call: Box::new(call) })?;
         Ok(client)
     }
@@ -245,6 +258,7 @@ impl Session {
 
     fn submit(&mut self, client: ClientId, request: Request) -> Result<(), String> {
         let endpoints = vec![MachineId(1)];
+        self.world.give_token(client, self.token);
         self.act(Action::Request { client, request, endpoints, timeout: None })
     }
 
@@ -279,6 +293,7 @@ pub fn alike(want: &Value, got: &Value) -> bool {
         (Value::String(mask), Value::String(got)) if mask.contains("(generated") => {
             mask.split('(').next().is_some_and(|before| got.starts_with(before))
         }
+        (Value::String(mask), Value::String(_)) if mask == "(volatile)" => true,
         (Value::String(mask), Value::Number(_)) => mask == "(generated)" || mask == "(volatile)",
         (Value::Object(a), Value::Object(b)) => {
             a.len() == b.len() && a.iter().all(|(name, a)| b.get(name).is_some_and(|b| alike(a, b)))
@@ -326,23 +341,7 @@ const SETTLE: Time = Time::from_ms(4_000);
 const QUIET: Time = Time::from_ms(300);
 const PATIENCE_MS: u64 = 10_000;
 const ELECTION: &str = "Election.";
-const DEFRAGMENT: &str = "Maintenance.Defragment";
-const APIS: &[&str] = &[
-    "KV.Range",
-    "KV.Put",
-    "KV.DeleteRange",
-    "KV.Txn",
-    "KV.Compact",
-    "Maintenance.HashKV",
-    DEFRAGMENT,
-    "Lease.LeaseGrant",
-    "Lease.LeaseRevoke",
-    "Lease.LeaseKeepAlive",
-    "Lease.LeaseTimeToLive",
-    "Lease.LeaseLeases",
-    "Lock.Lock",
-    "Lock.Unlock",
-    "Watch.Watch",
-    "(wait)",
-    "(restart)",
-];
+/// What a line can do besides calling a method of `rpc.proto`.
+const APIS: &[&str] = &["Lock.Lock", "Lock.Unlock", "(wait)", "(restart)", "(loop)"];
+/// Methods that belong to upgrades, which the engine doesn't support yet.
+const NEWER: &[&str] = &["KV.RangeStream", "Maintenance.Downgrade"];

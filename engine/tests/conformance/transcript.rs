@@ -2,7 +2,7 @@
 //! appear by name, and bytes as text if they're printable, otherwise as `{"hex": …}` or `{"repeat": …, "count": …}`. Only the
 //! revision of the header is kept.
 
-use crate::message_json::{read, to_json};
+use crate::message_json::{from_json, to_json};
 use engine::{
     base::Bytes,
     server::{Code, Request, Response, ResponseHeader, RpcError, WatchCreateRequest, WatchSay},
@@ -11,20 +11,14 @@ use serde_json::{Value, json};
 
 /// Reads the request of a call.
 pub fn request(api: &str, fields: &Value) -> Result<Request, String> {
-    match api {
-        "KV.Range" => read(fields, &bytes).map(Request::Range),
-        "KV.Put" => read(fields, &bytes).map(Request::Put),
-        "KV.DeleteRange" => read(fields, &bytes).map(Request::DeleteRange),
-        "KV.Txn" => read(fields, &bytes).map(Request::Txn),
-        "KV.Compact" => read(fields, &bytes).map(Request::Compact),
-        "Maintenance.HashKV" => read(fields, &bytes).map(Request::HashKV),
-        "Lease.LeaseGrant" => read(fields, &bytes).map(Request::LeaseGrant),
-        "Lease.LeaseRevoke" => read(fields, &bytes).map(Request::LeaseRevoke),
-        "Lease.LeaseKeepAlive" => read(fields, &bytes).map(Request::LeaseKeepAlive),
-        "Lease.LeaseTimeToLive" => read(fields, &bytes).map(Request::LeaseTimeToLive),
-        "Lease.LeaseLeases" => read(fields, &bytes).map(Request::LeaseLeases),
-        _ => Err(format!("no such call: {api}")),
-    }
+    let mut request = empty_request(api).ok_or(format!("no such call: {api}"))?;
+    from_json(request.message_mut(), fields, &bytes)?;
+    Ok(request)
+}
+
+/// Returns the request of a method such as `KV.Put`, with all fields at their defaults.
+pub fn empty_request(api: &str) -> Option<Request> {
+    Request::all().into_iter().find(|request| Some(request.method().names()) == api.split_once('.'))
 }
 
 /// Returns a response as the recorder would have written it.

@@ -5,6 +5,7 @@ use super::etcd::etcdctl;
 use crate::message_json::{read, to_json};
 use engine::{
     base::{Bytes, base64::STANDARD, message::Message},
+    client::gateway::path_of,
     mvcc::Event,
     server::{RangeRequest, RangeResponse, Request, Response, ResponseHeader, WatchCreateRequest},
 };
@@ -20,19 +21,8 @@ pub type Answer = Result<Response, (i64, String)>;
 
 /// Sends one request. An `io` error means that there is no server, or that it doesn't speak HTTP.
 pub fn ask(port: u16, request: &Request) -> io::Result<Answer> {
-    let path = match request {
-        Request::Range(_) => "kv/range",
-        Request::Put(_) => "kv/put",
-        Request::DeleteRange(_) => "kv/deleterange",
-        Request::Txn(_) => "kv/txn",
-        Request::Compact(_) => "kv/compaction",
-        Request::LeaseGrant(_) => "lease/grant",
-        Request::LeaseRevoke(_) => "lease/revoke",
-        Request::LeaseTimeToLive(_) => "lease/timetolive",
-        Request::LeaseLeases(_) => "lease/leases",
-        other => panic!("the gateway is not asked this: {other:?}"),
-    };
-    let (status, answer) = post(port, &format!("/v3/{path}"), &body(request.message()))?;
+    let (status, answer) =
+        post(port, &format!("/v3/{}", path_of(request)), &body(request.message()))?;
     if status != 200 {
         let text = answer["message"].as_str().unwrap_or_default();
         return Ok(Err((number(&answer["code"]), text.to_string())));
@@ -103,10 +93,17 @@ pub fn leader(port: u16) -> Option<u64> {
 
 /// Sends a request as HTTP/1.0, so that the server sends the body in one piece and closes the connection.
 pub fn post(port: u16, path: &str, body: &Value) -> io::Result<(u32, Value)> {
+    post_as(port, "", path, body)
+}
+
+/// Does the same as `post`, with a token unless it's empty.
+pub fn post_as(port: u16, token: &str, path: &str, body: &Value) -> io::Result<(u32, Value)> {
     let mut stream = TcpStream::connect(("127.0.0.1", port))?;
     stream.set_read_timeout(Some(Duration::from_secs(20)))?;
     let body = body.to_string();
-    let head = format!("POST {path} HTTP/1.0\r\nContent-Length: {}\r\n\r\n", body.len());
+    let login =
+        if token.is_empty() { String::new() } else { format!("Authorization: {token}\r\n") };
+    let head = format!("POST {path} HTTP/1.0\r\n{login}Content-Length: {}\r\n\r\n", body.len());
     stream.write_all((head + &body).as_bytes())?;
     let mut text = String::new();
     stream.read_to_string(&mut text)?;

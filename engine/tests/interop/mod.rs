@@ -24,6 +24,7 @@ mod shrink;
 mod snapshots;
 mod store;
 mod store_random;
+mod users;
 mod wal_file;
 
 /// Reads a whole number from the environment.

@@ -11,6 +11,7 @@ use super::{
 };
 use engine::{
     base::{MachineId, Rng, Time},
+    client::curl::{self, Curl},
     mvcc::Event,
     script::Command,
     server::{
@@ -20,20 +21,20 @@ use engine::{
 };
 use std::{thread, time::Duration};
 
-struct Ours {
+pub struct Ours {
     world: World,
     clients: ClientId,
 }
 
 impl Ours {
-    fn new() -> Ours {
-        let (world, _) = World::new(&Scenario::new(1, 1), false);
+    pub fn new(scenario: &Scenario) -> Ours {
+        let (world, _) = World::new(scenario, false);
         let mut ours = Ours { world, clients: 0 };
         ours.pass(5_000, |_| {});
         ours
     }
 
-    fn pass(&mut self, ms: u64, mut see: impl FnMut(&World)) {
+    pub fn pass(&mut self, ms: u64, mut see: impl FnMut(&World)) {
         let until = self.world.now() + Time::from_ms(ms);
         while let Some(moment) = self.world.advance(until) {
             if matches!(
@@ -91,7 +92,23 @@ impl Ours {
         (events, compacted)
     }
 
-    fn restart(&mut self) {
+    /// Runs `curl` with these words, and returns its output.
+    pub fn curl(&mut self, words: &[&str]) -> String {
+        let words: Vec<Vec<u8>> = words.iter().map(|word| (*word).into()).collect();
+        let Ok(Curl::Call(call)) = curl::parse(&words, None) else { panic!("curl makes no call") };
+        self.clients += 1;
+        self.act(Action::Call { client: self.clients, call });
+        loop {
+            if let Some(printed) =
+                self.world.client(self.clients).and_then(|client| client.printed(1))
+            {
+                return printed.stdout();
+            }
+            self.world.advance(Time(u64::MAX)).expect("an answer is on its way");
+        }
+    }
+
+    pub fn restart(&mut self) {
         let member = MachineId(1);
         self.act(Action::Crash { member });
         self.act(Action::Restart { member });
@@ -124,7 +141,7 @@ fn short(value: &impl std::fmt::Debug) -> String {
 fn every_answer_of_a_store_is_that_of_a_real_etcd() {
     let (first, sessions) = (number("INTEROP_SEED", 1), number("INTEROP_SESSIONS", 40));
     let folder = Folder::new("store");
-    let (mut etcd, mut ours) = (Etcd::fresh_3_5(folder.path()), Ours::new());
+    let (mut etcd, mut ours) = (Etcd::fresh_3_5(folder.path()), Ours::new(&Scenario::new(1, 1)));
     etcd.wait_until("first answer", gateway::serves);
     let (mut revision, mut asked, mut refused, mut heard) = (1, 0, 0, 0);
     // the requests since both last started from scratch
@@ -189,7 +206,8 @@ fn every_answer_of_a_store_is_that_of_a_real_etcd() {
 fn script(requests: &[Request]) -> String {
     let differs = |requests: &[Request]| {
         let folder = Folder::new("shrink");
-        let (mut etcd, mut ours) = (Etcd::fresh_3_5(folder.path()), Ours::new());
+        let (mut etcd, mut ours) =
+            (Etcd::fresh_3_5(folder.path()), Ours::new(&Scenario::new(1, 1)));
         etcd.wait_until("first answer", gateway::serves);
         requests.iter().any(|request| {
             let want = gateway::ask(etcd.port, request).expect("it answers").map(comparable);

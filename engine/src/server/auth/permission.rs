@@ -53,12 +53,7 @@ impl AuthStore<'_> {
         }
         let (mut all, end) = (self.permissions(user), range_end(key, end));
         all.retain(|permission| permission.grants(access));
-        if let Some(end) = end.as_deref().filter(|end| *end <= key) {
-            // etcd's interval tree finds a permission around such an empty range
-            let is_around =
-                |it: &Permission| *it.key < *end && it.end().is_none_or(|its| *key < *its);
-            return all.iter().any(is_around);
-        }
+        // a range that ends before it begins only needs its first key, as in etcd's interval tree
         let mut from = key.to_vec();
         loop {
             let has_it =

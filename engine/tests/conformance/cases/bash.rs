@@ -114,7 +114,7 @@ pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
     let lab = Lab::new();
     let path = format!("{}:{}", lab.0.display(), env::var("PATH").unwrap_or_default());
     let mut bash = process::Command::new("bash");
-    bash.args(["-c", AROUND]).env("LINE", line);
+    bash.args(["-c", AROUND]).env_clear().env("LINE", line);
     bash.env("PATH", path).env("LAB", &lab.0).env("LC_ALL", "C.UTF-8");
     if !endpoints.is_empty() {
         bash.env("ETCDCTL_ENDPOINTS", endpoints);

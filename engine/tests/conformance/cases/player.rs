@@ -6,7 +6,7 @@ use super::{
     told::{Head, Part, Typed, parts},
     typing,
 };
-use crate::{Outcome, etcdctl_lines};
+use crate::Outcome;
 use engine::{
     base::MachineId,
     data_dir::Files,
@@ -72,7 +72,7 @@ impl<'a> Player<'a> {
             };
             let outcome = match &part {
                 Part::Told(name, rest) => self.told(name, rest),
-                Part::Typed(typed) if mem::take(&mut self.skips) || is_later(&typed.line) => {
+                Part::Typed(typed) if mem::take(&mut self.skips) => {
                     left_out += 1;
                     continue;
                 }
@@ -242,9 +242,10 @@ impl<'a> Player<'a> {
 /// Starts a settled cluster with the leader that the case has at its start.
 fn begin(head: &Head) -> Timeline {
     let members = head.members.as_deref().unwrap_or("1");
+    let flags = head.flags.as_deref().unwrap_or_default();
     let mut seeds = (1..).map(|seed| {
         let mut timeline = Timeline::new(Scenario::default());
-        let begin = format!("cluster {members} --seed={seed}; run until leader; run 6s");
+        let begin = format!("cluster {members} --seed={seed} {flags}; run until leader; run 6s");
         run_line(&mut timeline, &begin);
         timeline
     });
@@ -253,10 +254,4 @@ fn begin(head: &Head) -> Timeline {
         head.leader.is_none() || leader == head.leader
     };
     seeds.find(is_it).expect("some seed elects it")
-}
-
-/// Returns true if a line needs a command that isn't supported yet.
-fn is_later(line: &str) -> bool {
-    let verb = line.split_whitespace().nth(1).unwrap_or_default();
-    etcdctl_lines::LATER.contains(&verb)
 }

@@ -3,6 +3,7 @@
 //! | direction | what it does |
 //! | --- | --- |
 //! | `# members: 3`, `# leader: n1` | the cluster at the start, which has one member by default |
+//! | `# server flag --NAME=VALUE` | a flag of every member |
 //! | `# endpoints: …` | the endpoints of lines that name none |
 //! | `# after: FILE` | continues in the cluster of another case |
 //! | `# ports: 24864=23793 …` | recorded ports, and those of our members; see [`Head::ports`] |
@@ -43,6 +44,7 @@ const ACTS: [&str; 8] =
 pub struct Head {
     pub members: Option<String>,
     pub leader: Option<String>,
+    pub flags: Option<String>,
     pub endpoints: Option<String>,
     pub after: Option<String>,
     /// Names in the recording, with the names that replace them here.
@@ -69,7 +71,9 @@ impl Head {
         names.extend(pairs(all("name").iter().map(String::as_str), " = "));
         let [members, leader, endpoints, after] =
             ["members", "leader", "endpoints", "after"].map(one);
-        Head { members, leader, endpoints, after, names }
+        let flags = text.lines().find_map(|line| line.strip_prefix("# server flag "));
+        let flags = flags.and_then(|flags| flags.split(';').next()).map(str::to_string);
+        Head { members, leader, flags, endpoints, after, names }
     }
 
     /// Finds the recorded ports of the members. The recorder gave them the lowest ports in the text, one for clients and one for

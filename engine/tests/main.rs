@@ -13,6 +13,7 @@ mod printed_like;
 mod scenarios;
 mod started;
 
+mod alerts;
 mod claims;
 mod data_dir;
 mod digests;

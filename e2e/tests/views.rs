@@ -6,9 +6,9 @@ use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const TABS: [&str; 12] = [
+const TABS: [&str; 14] = [
     "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
-    "clients", "metrics",
+    "clients", "metrics", "alerts", "users",
 ];
 
 async fn click(browser: &Browser, selector: &str) -> Answer {

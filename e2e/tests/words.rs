@@ -60,9 +60,9 @@ const PLAIN_WORDS: &str = r#"(() => {
     return found;
 })()"#;
 
-const TABS: [&str; 12] = [
+const TABS: [&str; 14] = [
     "Raft", "Logs", "WAL", "Pages", "Storage", "Watch", "Leases", "Path", "Why", "Journal",
-    "Clients", "Metrics",
+    "Clients", "Metrics", "Alerts", "Users",
 ];
 
 #[tokio::test]

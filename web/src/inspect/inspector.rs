@@ -6,6 +6,7 @@ use crate::{
     present::{
         frame::Role,
         inspect::{Header, Options},
+        scrollback::FIRST,
     },
     stage::member::term_class,
     text::Words,
@@ -137,7 +138,7 @@ fn first_line(props: &InspectorProps, at: usize) -> Html {
 }
 
 /// Capitalizes the beginning of a sentence, unless it's a member's name such as n3.
-fn begun(said: &str) -> String {
+pub(super) fn begun(said: &str) -> String {
     let mut signs = said.chars();
     match (signs.next(), signs.next()) {
         (Some(_), Some(second)) if second.is_ascii_digit() => said.into(),
@@ -167,6 +168,12 @@ pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> H
     let onclick = send(go, Options { tables: !tables, ..options.clone() });
     let label = if tables { words.inspect.as_picture } else { words.inspect.as_table };
     html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
+}
+
+/// A command that is typed into the terminal on a click.
+pub(super) fn command_button(line: &str, on: &Callback<Msg>) -> Html {
+    let onclick = send(on, Msg::Type(FIRST, line.to_string()));
+    html! { <button {onclick}><code translate="no">{ line.to_string() }</code></button> }
 }
 
 /// Buttons that move a window. A button without a target is disabled.

@@ -3,6 +3,7 @@
 //! This file lists the panels. Each panel has a file of its own, with its answer in one line and its picture. A panel is drawn from
 //! a value and reports only where the visitor wants to go. The values of larger panels are in `present`.
 
+mod alerts;
 mod ask;
 mod clients;
 mod content;
@@ -24,16 +25,18 @@ mod raft;
 mod start;
 mod storage;
 mod tree;
+mod users;
 mod wal;
 mod watch;
 mod why;
 
 pub use inspector::{Inspector, InspectorProps, tab_about};
-use inspector::{form, heading, log_window, window};
+use inspector::{command_button, form, heading, log_window, window};
 
 use crate::{
     msg::Msg,
     present::{
+        alerts::AlertsView,
         clients::ClientsView,
         frame::{Frame, MemberView},
         inspect::{Options, Read},
@@ -47,6 +50,7 @@ use crate::{
         seldom,
         start::StartView,
         storage::StorageView,
+        users::UsersView,
         wal::WalView,
         watch::WatchView,
         why::{WhyView, around, explained},
@@ -56,6 +60,7 @@ use crate::{
 };
 use engine::{
     base::{MachineId, NOWHERE},
+    insight::monitor::Alert,
     lesson::read::PANELS,
     server::EtcdServer,
     sim::{Machine, MomentId},
@@ -80,6 +85,8 @@ pub enum Tab {
     Journal,
     Clients,
     Metrics,
+    Alerts,
+    Users,
 }
 
 /// The panels in the order of their tabs, each with the terms of the glossary that it shows. Lessons use the names in [`PANELS`],
@@ -107,10 +114,12 @@ pub const TABS: [(Tab, &str); PANELS.len()] = [
     (Tab::Journal, "slow-apply heartbeat"),
     (Tab::Clients, "endpoint timeout unknown-outcome idempotent lock fencing-token campaign"),
     (Tab::Metrics, "hash-kv"),
+    (Tab::Alerts, "alarm"),
+    (Tab::Users, ""),
 ];
 
 /// The first tab of each group of panels.
-const GROUPS: [Tab; 5] = [Tab::Raft, Tab::Wal, Tab::Storage, Tab::Path, Tab::Clients];
+const GROUPS: [Tab; 6] = [Tab::Raft, Tab::Wal, Tab::Storage, Tab::Path, Tab::Clients, Tab::Alerts];
 
 /// Returns the panel with this name in lessons.
 pub fn tab_named(name: &str) -> Tab {
@@ -133,6 +142,8 @@ pub enum Panel {
     Why(Rc<WhyView>),
     Clients(Rc<ClientsView>),
     Metrics(Rc<MetricsView>),
+    Alerts(Rc<AlertsView>),
+    Users(Rc<UsersView>),
     /// The process is down. This tab would show its memory, which is gone.
     Down,
 }
@@ -179,6 +190,12 @@ impl Panel {
             Tab::Metrics => seldom(|| {
                 Panel::Metrics(Rc::new(MetricsView::new(timeline, member, options.stretch)))
             }),
+            Tab::Alerts => {
+                seldom(|| Panel::Alerts(Rc::new(AlertsView::new(timeline, read.monitor(timeline)))))
+            }
+            Tab::Users => server.map_or(Panel::Down, |server| {
+                seldom(|| Panel::Users(Rc::new(UsersView::new(server, options))))
+            }),
             Tab::Why => seldom(|| {
                 let member = if options.everybody { NOWHERE } else { member };
                 let mut view = WhyView::new(timeline, explained(timeline, event), member);
@@ -206,6 +223,8 @@ impl Panel {
             Panel::Journal(view) => draw::<journal::JournalPanel, _>(view, props),
             Panel::Clients(view) => draw::<clients::ClientsPanel, _>(view, props),
             Panel::Metrics(view) => draw::<metrics::MetricsPanel, _>(view, props),
+            Panel::Alerts(view) => draw::<alerts::AlertsPanel, _>(view, props),
+            Panel::Users(view) => draw::<users::UsersPanel, _>(view, props),
             Panel::Down => html! { <p class="empty">{ words.inspect.down }</p> },
         }
     }
@@ -275,6 +294,8 @@ pub struct Seen<'a> {
     pub frame: &'a Frame,
     /// The marks on the timeline.
     pub marks: &'a [Mark],
+    /// The alerts at the playhead, the most pressing one first.
+    pub alerts: &'a [Alert],
     pub member: &'a MemberView,
     pub machine: &'a Machine,
 }
@@ -302,6 +323,8 @@ impl Seen<'_> {
             Tab::Journal => Answer::calm(text.log_lines),
             Tab::Clients => clients::answer(self),
             Tab::Metrics => metrics::answer(self),
+            Tab::Alerts => alerts::answer(self),
+            Tab::Users => of_memory(users::answer),
         })
     }
 }
@@ -321,8 +344,16 @@ mod tests {
         let (frame, marks, timeline) = (lab.frame(), lab.marks(), lab.timeline());
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
-        let seen =
-            Seen { words: Words::EN, timeline, frame: &frame, marks: &marks, member, machine };
+        let alerts = &Read::default().monitor(timeline).alerts(timeline.now());
+        let seen = Seen {
+            words: Words::EN,
+            timeline,
+            frame: &frame,
+            marks: &marks,
+            alerts,
+            member,
+            machine,
+        };
         seen.answer(tab).expect("the panel has an answer")
     }
 
@@ -335,6 +366,20 @@ mod tests {
             ("put a 1", Tab::Storage, "1 key at revision 2"),
             ("put a 1", Tab::Path, "put a 1"),
             ("put a 1", Tab::Clients, "no client is waiting"),
+            ("put a 1", Tab::Alerts, "nothing would have called you"),
+            ("crash n1; run 5s", Tab::Alerts, "an alert may fire soon: n1 is down"),
+            ("crash n1; run 12s", Tab::Alerts, "an alert is firing: n1 is down"),
+            (
+                "crash n1; run 12s; restart n1; run 5s",
+                Tab::Alerts,
+                "quiet now, but earlier: n1 is down",
+            ),
+            ("run 1s", Tab::Users, "authentication is off, so any client may do anything"),
+            (
+                "user add root:a; auth enable; run 1s",
+                Tab::Users,
+                "authentication is on, with 1 user",
+            ),
         ] {
             assert_eq!(after(lines, tab).text, text);
         }

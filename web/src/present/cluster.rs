@@ -10,6 +10,7 @@ use engine::base::small::SmallMap;
 use engine::{
     base::{MachineId, Name, Time},
     client::{Call, humanize_bytes},
+    insight::monitor::alarms,
     raft::message::Message,
     script::print,
     server::{Member, Response},
@@ -23,11 +24,17 @@ pub fn frame(timeline: &Timeline) -> Frame {
     let network = world.network();
     let groups = groups(world, network);
     let (packets, piles) = packets(world);
+    let (mut members, alarms) = (members::all(world), alarms(world));
+    for view in &mut members {
+        view.alarm =
+            alarms.iter().find(|(_, name)| name.id == view.member).map(|(alarm, _)| *alarm);
+    }
     Frame {
         moment: timeline.cursor(),
         head: timeline.head(),
         now: timeline.now(),
-        members: members::all(world),
+        members,
+        alarms,
         next: world.next_machine(),
         links: links(world, network),
         packets,

@@ -5,6 +5,7 @@ use super::message::Class;
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     raft,
+    server::AlarmType,
     sim::{ClientId, MomentId, PacketId, Peer, ReadMode, Rules},
 };
 
@@ -33,6 +34,8 @@ pub struct Frame {
     pub reads: ReadMode,
     /// Files that clients have saved.
     pub saved: Vec<(ClientId, String)>,
+    /// The alarms that are raised, each with the member that it names.
+    pub alarms: Vec<(AlarmType, Name)>,
 }
 
 impl Frame {
@@ -142,6 +145,8 @@ pub struct MemberView {
     pub learner: bool,
     /// The process is paused. It can continue where it stopped.
     pub paused: bool,
+    /// An alarm that names this member.
+    pub alarm: Option<AlarmType>,
     pub role: Role,
     pub term: Term,
     pub vote: Name,

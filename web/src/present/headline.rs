@@ -5,7 +5,9 @@ use super::{
     news::News,
 };
 use crate::timeline::Mark;
-use engine::{base::MachineId, check::Property, script::TERMINAL, sim::MomentId};
+use engine::{
+    base::MachineId, check::Property, script::TERMINAL, server::AlarmType, sim::MomentId,
+};
 
 /// What the sentence says. The page has the words.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,6 +61,8 @@ pub enum Headline {
     Down {
         members: Vec<MachineId>,
     },
+    /// An alarm is raised, so the cluster refuses writes.
+    Alarm(AlarmType),
     Leads {
         leader: MachineId,
     },
@@ -71,6 +75,8 @@ pub enum Reason {
     Moment(MomentId),
     /// In the state of the cluster now.
     Now,
+    /// In the alarm that is raised.
+    Alarm,
 }
 
 /// Returns the headline for a frame, and where its reason is. `marks` are the events on the
@@ -93,6 +99,9 @@ pub fn headline(frame: &Frame, marks: &[Mark], excused: MomentId) -> (Headline, 
     let Some(leader) = frame.leader().map(|view| view.id) else {
         return (without_leader(frame, elections > 0), Some(Reason::Now));
     };
+    if let Some((alarm, _)) = frame.alarms.first() {
+        return (Headline::Alarm(*alarm), Some(Reason::Alarm));
+    }
     let headline = match last.map(|mark| &mark.what) {
         Some(News::Elected { member, .. }) if *member == leader => {
             Headline::Elected { leader, is_first: elections == 1 }

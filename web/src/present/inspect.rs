@@ -6,7 +6,8 @@ use super::{
 };
 use engine::{
     base::{MachineId, NodeId},
-    insight::Question,
+    insight::{Question, monitor::Monitor},
+    timeline::Timeline,
 };
 
 /// What the visitor has chosen in the panels. The owner of the selection keeps these options. By
@@ -55,6 +56,16 @@ pub struct Options {
 pub struct Read {
     pub wal: WalIndex,
     pub journal: JournalIndex,
+    monitor: Option<Monitor>,
+}
+
+impl Read {
+    /// Returns the metrics and alerts, read up to the playhead.
+    pub fn monitor(&mut self, timeline: &Timeline) -> &Monitor {
+        let monitor = self.monitor.get_or_insert_with(|| Monitor::new(timeline));
+        monitor.update(timeline);
+        monitor
+    }
 }
 
 /// The selected member in one line.

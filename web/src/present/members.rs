@@ -51,6 +51,7 @@ fn member(world: &World, machine: &Machine) -> MemberView {
         standing,
         learner,
         paused: machine.is_paused(),
+        alarm: None,
         role,
         term: raft.term,
         vote: world.name(raft.vote),

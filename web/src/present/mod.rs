@@ -1,6 +1,7 @@
 //! What the page shows, as plain values made from a world. There's no yew, no web-sys and nothing
 //! to click here.
 
+pub mod alerts;
 pub mod clients;
 pub mod cluster;
 pub mod entry;
@@ -26,6 +27,7 @@ pub mod scrollback;
 pub mod start;
 pub mod storage;
 pub mod suggest;
+pub mod users;
 pub mod wal;
 pub mod wal_index;
 pub mod watch;

@@ -7,6 +7,7 @@ use crate::{
     present::frame::{EntryState, EntryView, MemberView, Role, Standing},
     text::Words,
 };
+use engine::server::AlarmType;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -56,6 +57,7 @@ pub fn Member(props: &MemberProps) -> Html {
                 { body(view.learner, own) }
                 { inside(props, own) }
                 if view.role != Role::Crashed { { badge(view.term, own, *detail) } }
+                { for view.alarm.map(|alarm| alarm_tag(alarm, own)) }
                 { strip(view, *detail, disc + 5.0) }
                 if props.behind > 0 && *detail != Detail::Least {
                     <text class="behind" y={(disc + 33.0).to_string()}>
@@ -123,7 +125,12 @@ pub fn spoken(words: Words, view: &MemberView) -> String {
     if view.role == Role::Crashed {
         return words.stage.member_down(view.id, state);
     }
-    words.stage.member(view.id, state, view.term, view.commit, view.applied, view.last)
+    let member =
+        words.stage.member(view.id, state, view.term, view.commit, view.applied, view.last);
+    match view.alarm {
+        Some(alarm) => words.stage.with_alarm(&member, alarm.name()),
+        None => member,
+    }
 }
 
 /// Sends a message on a click.
@@ -201,6 +208,16 @@ fn badge(term: u64, radius: f64, detail: Detail) -> Html {
             <rect x={(-half).to_string()} y={(-size).to_string()} width={(half * 2.0).to_string()}
                 height={(size * 2.0).to_string()} rx={size.to_string()} />
             <text class="term" y="4.3">{ term }</text>
+        </g>
+    }
+}
+
+/// The name of an alarm, at the top of the rim.
+fn alarm_tag(alarm: AlarmType, radius: f64) -> Html {
+    html! {
+        <g class="alarm" transform={format!("translate(0 {:.1})", -radius)}>
+            <rect x="-36" y="-10" width="72" height="18" rx="9" />
+            <text y="3.3" translate="no">{ alarm.name() }</text>
         </g>
     }
 }

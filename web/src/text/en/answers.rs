@@ -7,7 +7,7 @@ words! {
     /// The answer of each panel, in one line.
     pub struct AnswersWords {
         /// The headings above the panels, which say what they're about.
-        groups: ["Consensus", "Disk", "Store", "Events", "Load"];
+        groups: ["Consensus", "Disk", "Store", "Events", "Load", "Admin"];
         /// Next to the name of the selected member.
         others: "Other members";
 
@@ -61,5 +61,15 @@ words! {
         waits(client: ClientId, member: MachineId): "c{client} is waiting for {member}";
         connects(client: ClientId): "c{client} is waiting for a connection";
         committed(entries: u64): "{entries} entries committed";
+        no_alerts: "nothing would have called you";
+        alarm(name: &str): "the {name} alarm is raised";
+        alert_firing(finding: &str): "an alert is firing: {finding}";
+        alert_pending(finding: &str): "an alert may fire soon: {finding}";
+        alert_over(finding: &str): "quiet now, but earlier: {finding}";
+        auth_off: "authentication is off, so any client may do anything";
+        auth_on(users: usize): {
+            1 => "authentication is on, with {users} user",
+            _ => "authentication is on, with {users} users",
+        };
     }
 }

@@ -1,7 +1,7 @@
 //! The headline above the cluster, and what to do next.
 
 use crate::words;
-use engine::{base::MachineId, sim::MomentId};
+use engine::{base::MachineId, server::AlarmType, sim::MomentId};
 
 words! {
     /// The headline above the cluster, and what to do next.
@@ -73,6 +73,16 @@ words! {
         one_down(members: &str, left: &str, all: &str): "{members} is down. {left} of {all} carry on.";
         many_down(members: &str, left: &str, all: &str): "{members} are down. {left} of {all} carry on.";
         down_more: "Writes need a majority, not everyone.";
+        alarm(AlarmType): {
+            NoSpace => (
+                "The cluster is out of space.",
+                "A database has reached its quota, so every put is refused. Reads and deletes still work."
+            ),
+            Corrupt => (
+                "The members’ data differs.",
+                "Their hashes don’t match, so every change is refused. Reads still work."
+            ),
+        };
         leads(leader: MachineId): "{leader} is the leader.";
         leads_more: "As long as its heartbeats arrive, no other member starts an election.";
 

@@ -22,6 +22,8 @@ words! {
             Journal => "Journal",
             Clients => "Clients",
             Metrics => "Metrics",
+            Alerts => "Alerts",
+            Users => "Users",
         };
         term: "term";
         in_term(role: &str, term: u64): "{role} · term {term}";

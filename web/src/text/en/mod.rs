@@ -1,5 +1,6 @@
 //! English, with one group of words per file. English declares the words that every other language must have.
 
+mod alerts;
 mod answers;
 mod ask;
 mod clients;
@@ -27,6 +28,7 @@ mod storage;
 mod terminal;
 mod time;
 mod tour;
+mod users;
 mod wal;
 mod watch;
 mod why;
@@ -60,6 +62,8 @@ crate::groups! {
         leases: watch::LeasesWords,
         clients: clients::ClientsWords,
         metrics: metrics::MetricsWords,
+        alerts: alerts::AlertsWords,
+        users: users::UsersWords,
         safety: safety::SafetyWords,
         path: path::PathWords,
         ask: ask::AskWords,

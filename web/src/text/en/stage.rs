@@ -44,6 +44,7 @@ words! {
         member(member: MachineId, state: &str, term: u64, commit: u64, applied: u64, last: u64):
             "{member}, {state}, term {term}, commit {commit}, applied {applied}, last {last}";
         member_down(member: MachineId, state: &str): "{member}, {state}";
+        with_alarm(member: &str, alarm: &str): "{member}, {alarm} alarm";
         link(from: &str, to: &str): "link between {from} and {to}";
         link_is_cut(from: &str, to: &str): "link between {from} and {to}, cut";
         link_is_held(from: &str, to: &str): "link between {from} and {to}, held";

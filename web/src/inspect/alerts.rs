@@ -1,0 +1,111 @@
+//! The Alerts panel: the alarms that are raised, and which of etcd's alert rules would have called you.
+
+use super::{Answer, PanelProps, Seen, command_button, inspector::begun};
+use crate::{
+    msg::Msg,
+    present::alerts::{AlarmRow, AlertsView, RuleRow},
+    text::Words,
+    ui::send,
+};
+use engine::{insight::monitor::Alert, server::AlarmType, sim::MomentId};
+use yew::prelude::*;
+
+pub(super) fn answer(seen: &Seen) -> Answer {
+    let text = &seen.words.answers;
+    if let Some((alarm, _)) = seen.frame.alarms.first() {
+        return Answer::urgent(text.alarm(alarm.name()));
+    }
+    let found = |alert: &Alert| seen.words.engine(&alert.finding);
+    match seen.alerts.first() {
+        None => Answer::calm(text.no_alerts),
+        Some(alert) if alert.is_firing() => Answer::urgent(text.alert_firing(&found(alert))),
+        Some(alert) if alert.fired_at.is_none() => Answer::calm(text.alert_pending(&found(alert))),
+        Some(alert) => Answer::calm(text.alert_over(&found(alert))),
+    }
+}
+
+#[component]
+pub(super) fn AlertsPanel(props: &PanelProps<AlertsView>) -> Html {
+    let PanelProps { words, view, on, .. } = props;
+    let (words, text) = (*words, &words.alerts);
+    let quiet = view.quiet.iter().map(|rule| {
+        html! { <><dt><code translate="no">{ rule.name() }</code></dt><dd>{ text.rule(*rule).0 }</dd></> }
+    });
+    html! {
+        <>
+            { for view.alarms.iter().map(|row| alarm(words, row, on)) }
+            { for view.rules.iter().map(|row| rule(words, row, on)) }
+            if view.alarms.is_empty() && view.rules.is_empty() {
+                <div class="empty">
+                    { text.empty }
+                    <p class="commands">{ for TRY.map(|line| command_button(line, on)) }</p>
+                </div>
+            }
+            <p class="remark">{ text.scaled }</p>
+            <details class="give quiet-rules">
+                <summary>{ text.quiet(view.quiet.len()) }</summary>
+                <dl>{ for quiet }</dl>
+            </details>
+        </>
+    }
+}
+
+/// Commands that make a rule fire.
+const TRY: [&str; 2] = ["fsync n1 400ms 800ms", "load 20/s put --for=15s"];
+
+fn alarm(words: Words, row: &AlarmRow, on: &Callback<Msg>) -> Html {
+    let text = &words.alerts;
+    let (meaning, repair) = text.alarm(row.alarm);
+    let command = match row.alarm {
+        AlarmType::NoSpace => "endpoint status -w table",
+        AlarmType::Corrupt => "endpoint hashkv",
+    };
+    html! {
+        <section class="alert">
+            <h3 class="at-risk"><code translate="no">{ row.alarm.name() }</code></h3>
+            <p>
+                <b>{ text.raised(&words.members(&row.members)) }</b>
+                { for row.raised.map(|moment| go_to(words, moment, on)) }
+            </p>
+            { advice(words, (meaning, repair), command, on) }
+        </section>
+    }
+}
+
+fn rule(words: Words, row: &RuleRow, on: &Callback<Msg>) -> Html {
+    let text = &words.alerts;
+    let alerts = row.alerts.iter().map(|alert| {
+        let severity = if alert.finding.is_critical { text.critical } else { text.warning };
+        html! {
+            <p>
+                <b>{ begun(&words.engine(&alert.finding)) }</b><br />
+                <span class="aside">{ severity }{ " · " }{ words.engine(&alert.state()) }</span>
+                { go_to(words, alert.finding.moment, on) }
+            </p>
+        }
+    });
+    let is_firing = row.alerts.iter().any(Alert::is_firing);
+    let command = row.alerts.first().map(|alert| alert.finding.command()).unwrap_or_default();
+    html! {
+        <section class="alert">
+            <h3 class={is_firing.then_some("at-risk")}><code translate="no">{ row.rule.name() }</code></h3>
+            { for alerts }
+            if row.hidden > 0 { <p class="aside">{ text.more(row.hidden) }</p> }
+            { advice(words, text.rule(row.rule), &command, on) }
+        </section>
+    }
+}
+
+fn go_to(words: Words, moment: MomentId, on: &Callback<Msg>) -> Html {
+    html! { <button class="quiet" onclick={send(on, Msg::Explain(moment))}>{ words.alerts.go_to }</button> }
+}
+
+/// What an alert or an alarm means, what to do about it, and the first command to type.
+fn advice(words: Words, sentences: (&str, &str), command: &str, on: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <p class="remark">{ words.alerts.advice(sentences.0, sentences.1) }</p>
+            <p class="commands">{ words.alerts.first_command }{ command_button(command, on) }</p>
+        </>
+    }
+}

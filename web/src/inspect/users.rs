@@ -1,0 +1,92 @@
+//! The Users panel: which user may read and write which keys.
+
+use super::{Answer, PanelProps, Seen, command_button, window};
+use crate::{
+    present::{
+        inspect::Options,
+        storage::KEYS,
+        users::{AccessRow, UsersView},
+    },
+    text::Words,
+    ui::table::{Column, scrolling},
+};
+use engine::server::EtcdServer;
+use yew::prelude::*;
+
+pub(super) fn answer(seen: &Seen, server: &EtcdServer) -> Answer {
+    let (text, auth) = (&seen.words.answers, server.auth_store());
+    Answer::calm(match auth.is_enabled() {
+        true => text.auth_on(auth.users().len()),
+        false => text.auth_off.into(),
+    })
+}
+
+#[component]
+pub(super) fn UsersPanel(props: &PanelProps<UsersView>) -> Html {
+    let PanelProps { words, view, options, go, on } = props;
+    let (words, text) = (*words, &words.users);
+    // the commands stay until the last one has worked
+    let steps = (!view.is_enabled).then(|| {
+        html! {
+            <div class="empty">
+                { if view.users.is_empty() { text.empty } else { text.not_enforced } }
+                <p class="commands">{ for TRY.map(|line| command_button(line, on)) }</p>
+            </div>
+        }
+    });
+    if view.users.is_empty() {
+        return steps.unwrap_or_default();
+    }
+    let names = view.users.iter().map(|(name, _)| Column::from(name.as_str()));
+    let columns: Vec<Column> = [text.keys.into()].into_iter().chain(names).collect();
+    let roles = view.users.iter().map(|(_, roles)| {
+        html! { <td translate="no">{ if roles.is_empty() { "–" } else { roles } }</td> }
+    });
+    let roles = html! { <tr class="silent"><th scope="row">{ text.roles }</th>{ for roles }</tr> };
+    let rows = [roles].into_iter().chain(view.rows.iter().map(|one| row(words, one)));
+    let (from, to) = (view.keys_before, view.keys_before + view.keys_shown);
+    let page = |keys_before| Options { keys_before, ..options.clone() };
+    let back = (from > 0).then(|| page(from.saturating_sub(KEYS)));
+    let next = (to < view.keys_total).then(|| page(to));
+    html! {
+        <>
+            <h3>{ text.title }</h3>
+            { scrolling(text.title, "figures access", &columns, rows) }
+            { window(words, words.storage.keys(from + 1, to, view.keys_total), back, next, go) }
+            if view.users_hidden + view.ranges_hidden > 0 {
+                <p class="remark">{ text.hidden(view.users_hidden, view.ranges_hidden) }</p>
+            }
+            <p class="remark">{ text.legend }</p>
+            { for steps }
+        </>
+    }
+}
+
+/// Commands that give a user a prefix, and turn authentication on.
+const TRY: [&str; 6] = [
+    "user add root:secret",
+    "user add alice:secret",
+    "role add app",
+    "role grant-permission app readwrite /app/ --prefix",
+    "user grant-role alice app",
+    "auth enable",
+];
+
+fn row(words: Words, row: &AccessRow) -> Html {
+    let text = &words.users;
+    let cells = row.access.iter().map(|access| {
+        let (class, word) = match access {
+            (true, true) => ("may both", text.read_write),
+            (true, false) => ("may", text.read),
+            (false, true) => ("may", text.write),
+            (false, false) => ("aside", text.denied),
+        };
+        html! { <td><span {class}>{ word }</span></td> }
+    });
+    html! {
+        <tr class={(!row.is_granted).then_some("stored")}>
+            <th scope="row"><code translate="no">{ &row.keys }</code></th>
+            { for cells }
+        </tr>
+    }
+}

@@ -64,9 +64,11 @@ impl Slots {
         });
         let (timeline, marks) = (lab.timeline(), lab.marks());
         let seen = member.filter(|_| look.panes.is_seen(Pane::Inside, Width::now()));
+        let alerts = seen.map(|_| self.read.borrow_mut().monitor(timeline).alerts(timeline.now()));
+        let alerts = alerts.as_deref().unwrap_or_default();
         let seen = seen.and_then(|member| {
             let machine = timeline.world().machine(member.id)?;
-            Some(Seen { words: lab.words, timeline, frame, marks: &marks, member, machine })
+            Some(Seen { words: lab.words, timeline, frame, marks: &marks, alerts, member, machine })
         });
         let answers = TABS.iter().map(|(tab, _)| seen.as_ref()?.answer(*tab));
         let answers: Vec<Option<Answer>> = answers.collect();

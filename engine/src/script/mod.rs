@@ -27,7 +27,7 @@ pub mod jobs;
 mod load;
 mod logs;
 pub mod member_action;
-mod metrics;
+pub mod metrics;
 pub mod open;
 pub mod output;
 pub mod parse;

@@ -91,6 +91,7 @@ fn sentences(view: &View, headline: &Headline) -> (String, String) {
                 _ => (text.many_down(&names, &left, &all), more),
             }
         }
+        Headline::Alarm(alarm) => (text.alarm(*alarm).0.into(), text.alarm(*alarm).1.into()),
         Headline::Leads { leader } => (text.leads(*leader), text.leads_more.into()),
     }
 }
@@ -108,6 +109,7 @@ fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callbac
         let msg = match reason {
             Reason::Moment(moment) => Msg::Explain(moment),
             Reason::Now => Msg::Inspect(Tab::Why),
+            Reason::Alarm => Msg::Inspect(Tab::Alerts),
         };
         button(text.why, None, msg)
     });

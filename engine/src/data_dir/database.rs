@@ -8,6 +8,7 @@ use crate::{
     bolt,
     lease::{LeaseId, Lessor, LessorConfig},
     mvcc::{KeyValue, Revision, Store},
+    server::AuthStore,
 };
 use std::collections::BTreeMap;
 
@@ -39,12 +40,16 @@ pub struct Database {
     pub prefixes: Vec<Prefix>,
     /// The keys with the largest values.
     pub largest: Vec<Key>,
-    /// The keys with the most rows.
+    /// The keys that were written most often.
     pub busiest: Vec<Key>,
     pub members: Vec<MemberLine>,
     pub leases: Vec<LeaseLine>,
     /// Each alarm's member and kind: `NOSPACE`, `CORRUPT`.
     pub alarms: Vec<(u64, &'static str)>,
+    pub is_auth_enabled: bool,
+    /// The numbers of users and roles.
+    pub users: usize,
+    pub roles: usize,
 }
 
 /// Some rows of the `key` bucket.
@@ -62,6 +67,8 @@ pub struct Key {
     pub value_bytes: u64,
     /// All rows of this key.
     pub all: Amount,
+    /// How often the key was written, at least. A compaction removes rows, but the key's version keeps counting.
+    pub writes: u64,
     pub is_there: bool,
 }
 
@@ -135,10 +142,13 @@ impl Database {
             old,
             prefixes: prefixes(&keys),
             largest: first(&keys, |key| if key.is_there { key.value_bytes } else { 0 }),
-            busiest: first(&keys, |key| key.all.rows),
+            busiest: first(&keys, |key| key.writes),
             members: backend.rows(Bucket::Members).filter_map(|(_, row)| member(row)).collect(),
             leases: lessor.leases().into_iter().map(lease).collect(),
             alarms: backend.rows(Bucket::Alarm).map(|(row, _)| alarm(row)).collect(),
+            is_auth_enabled: AuthStore(backend).is_enabled(),
+            users: AuthStore(backend).users().len(),
+            roles: AuthStore(backend).roles().len(),
         })
     }
 
@@ -151,8 +161,10 @@ impl Database {
     pub fn bytes_after_both(&self) -> u64 {
         let used = self.in_use * u64::from(self.page_size);
         let (kept, all) = (self.kept.bytes, self.kept.bytes + self.old.bytes);
-        // the share of the rows that survive
-        used * (kept >> 10) / (all >> 10).max(1) + u64::from(self.page_size)
+        // the share of the rows that survive, but at least the pages that every file has
+        let left =
+            (used * (kept >> 10) / (all >> 10).max(1)).max(PAGES_MIN * u64::from(self.page_size));
+        (left + u64::from(self.page_size)).min(self.size())
     }
 
     /// The bytes that a defragmentation would free, which are the free pages.
@@ -189,19 +201,24 @@ fn keys(store: &Store) -> (Amount, Amount, Vec<Key>) {
         }
         let key = keys.entry(kv.key).or_default();
         key.all.add(one);
+        key.writes = (key.writes + 1).max(u64::try_from(kv.version).unwrap_or(0));
         (key.value_bytes, key.is_there) = (kv.value.len() as u64, !tombstone);
     }
     let keys = keys.into_iter().map(|(key, of)| Key { key, ..of });
     (kept, old, keys.collect())
 }
 
-/// Groups keys by their prefix up to the second slash, such as `/registry/pods/`. A slash at the very start doesn't count.
+/// Returns the length of a key's prefix up to the second slash, such as `/registry/pods/`. A slash at the very start doesn't count.
+pub(super) fn prefix_len(key: &[u8]) -> usize {
+    let slashes = key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/');
+    slashes.take(2).last().map_or(0, |(at, _)| at + 1)
+}
+
+/// Groups keys by their prefix.
 fn prefixes(keys: &[Key]) -> Vec<Prefix> {
     let mut found: SmallMap<&[u8], Prefix> = SmallMap::new();
     for key in keys {
-        let slashes = key.key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/');
-        let end = slashes.take(2).last().map_or(0, |(at, _)| at + 1);
-        let prefix = found.get_or_default(&key.key[..end]);
+        let prefix = found.get_or_default(&key.key[..prefix_len(&key.key)]);
         prefix.keys += u64::from(key.is_there);
         prefix.all.add(key.all);
     }
@@ -242,5 +259,7 @@ fn alarm(row: &[u8]) -> (u64, &'static str) {
     (numbers.get(&1).copied().unwrap_or(0), kind)
 }
 
+/// Two meta pages, the list of free pages, and the root.
+const PAGES_MIN: u64 = 4;
 /// The most lines in each list.
 pub const LINES_MAX: usize = 12;

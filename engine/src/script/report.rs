@@ -3,13 +3,14 @@
 use super::state_output::table;
 use crate::{
     base::{Text, ToText, quote},
-    data_dir::{Database, Key, Log, Report, SegmentLine, SnapshotLine, Start},
+    data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, SnapshotLine, Start},
 };
 
 /// Returns the whole report, which begins with the verdict.
 pub fn print(report: &Report) -> Text {
     let files = report.files.iter().map(|(path, bytes)| vec![path.to_text(), bytes.to_text()]);
-    let mut parts = vec![verdict(report), table(texts!["file", "bytes"], files)];
+    let answers = [report.advice()].into_iter().chain(report.answers()).map(|it| it + "\n");
+    let mut parts = vec![verdict(report), answers.collect(), table(texts!["file", "bytes"], files)];
     match &report.database {
         None => {}
         Some(Err(error)) => parts.push(text!("the database cannot be read: {}", error) + "\n"),
@@ -24,6 +25,12 @@ pub fn print(report: &Report) -> Text {
         parts.push(text!("when it starts, etcd applies {} committed entries that the database doesn't have yet", entries) + "\n");
     }
     Text::join(parts, "\n")
+}
+
+/// Returns the comparison of several members, which begins with its verdict.
+pub fn print_comparison(comparison: &Comparison) -> Text {
+    let rows = comparison.rows.iter().map(|row| [&[row.name.to_text()], &row.cells[..]].concat());
+    comparison.verdict.clone() + "\n\n" + table(Comparison::columns(), rows)
 }
 
 fn verdict(report: &Report) -> Text {
@@ -121,9 +128,14 @@ fn print_database(database: &Database) -> Text {
 
 fn keys(title: Text, keys: &[Key]) -> Text {
     let rows = keys.iter().map(|key| {
-        vec![quote::lossy(&key.key).into(), key.value_bytes.to_text(), key.all.rows.to_text()]
+        vec![
+            quote::lossy(&key.key).into(),
+            key.value_bytes.to_text(),
+            key.all.rows.to_text(),
+            key.writes.to_text(),
+        ]
     });
-    table([vec![title], texts!["value bytes", "rows"]].concat(), rows)
+    table([vec![title], texts!["value bytes", "rows", "writes"]].concat(), rows)
 }
 
 fn print_log(log: &Log) -> Text {
@@ -136,7 +148,16 @@ fn print_log(log: &Log) -> Text {
         log.commit
     ) + "\n";
     let columns = texts!["segment", "bytes", "written", "records", "entries", ""];
-    head + table(columns, log.segments.iter().map(segment))
+    let writers = log.writers.iter().map(|it| {
+        vec![
+            quote::lossy(&it.prefix).into(),
+            it.user.to_text(),
+            it.puts.to_text(),
+            it.bytes.to_text(),
+        ]
+    });
+    let writers = table(texts!["latest writes", "user", "writes", "bytes"], writers);
+    head + table(columns, log.segments.iter().map(segment)) + "\n" + writers
 }
 
 fn segment(line: &SegmentLine) -> Vec<Text> {

@@ -34,8 +34,11 @@ const IMPORTS: &[(&str, &[&str])] = &[
             "lease",
             "raft::message",
             "raft::ConfChangeType",
+            "server::AuthStore",
             "server::ClusterVersion",
             "server::EntryData",
+            "server::Request",
+            "server::RequestOp",
             "server::V2Put",
             "server::V2Request",
             "server::v2_store_with_version",
@@ -51,6 +54,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
         "script",
         &["data_dir", "insight", "timeline", "check", "sim", "client", "server", BELOW_SERVER],
     ),
+    ("incident", &["base", "insight"]),
     ("lesson", &["script", "timeline", "sim", "client", BELOW_SERVER]),
 ];
 

@@ -95,6 +95,18 @@ pub fn lessons() -> Vec<Whole> {
     paths.iter().map(|path| text(std::fs::read_to_string(path).expect("it is text"))).collect()
 }
 
+/// Returns logs in both forms. Some have a single line, so that damage leaves nothing to read.
+pub fn logs() -> Vec<Whole> {
+    let lines = [
+        "journal --last=200",
+        "journal --json --last=200",
+        "journal --last=1",
+        "journal --json --last=1",
+    ];
+    let logs = |mut timeline| lines.map(|line| run_line(&mut timeline, line).text.to_string());
+    worlds().flat_map(logs).map(text).collect()
+}
+
 /// Returns share texts.
 pub fn shared() -> Vec<Whole> {
     worlds().filter_map(|timeline| write(&timeline)).map(text).collect()

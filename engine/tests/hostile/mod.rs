@@ -77,6 +77,12 @@ fn lessons() {
     target.run(&corpus::lessons());
 }
 
+#[test]
+fn logs() {
+    let target = Target { name: "log", read: targets::log, mend: <[u8]>::to_vec, cases: 2_000 };
+    target.run(&corpus::logs());
+}
+
 impl Target {
     /// Reads the undamaged input, which must succeed, then the damaged cases.
     fn run(&self, corpus: &[Whole]) {

@@ -6,6 +6,7 @@ use crate::started;
 use engine::{
     base::{Time, base64},
     data_dir::{Database, Files, Report, Start},
+    incident::{Incident, is_log},
     script::{self, Command, open::Opening, report},
     sim::{Scenario, World},
     snap, wal,
@@ -111,6 +112,20 @@ pub fn link(whole: &Whole, bytes: &[u8]) -> Result<(), String> {
     let text = String::from_utf8_lossy(bytes);
     let decoded = base64::URL.decode(&text).map_err(|at| format!("byte {at} is none of a link"))?;
     shared(whole, &decoded)
+}
+
+/// Reads the log of a cluster.
+///
+/// # Errors
+/// That no line can be read.
+pub fn log(_: &Whole, bytes: &[u8]) -> Result<(), String> {
+    let incident = Incident::read(&[("etcd.log".into(), bytes.to_vec())]);
+    assert!(incident.is_ok() || !is_log(bytes));
+    let incident = incident.map_err(|error| error.to_string())?;
+    let mut evidence = incident.findings.iter().flat_map(|finding| &finding.evidence);
+    assert!(evidence.all(|at| !incident.lines[*at].timestamp().is_empty()));
+    assert!(incident.lines.iter().all(|line| line.member < incident.members.len()));
+    Ok(())
 }
 
 /// Returns true if an error names a place: a byte, a line, a page, a row, an entry, or the length of a file that ends too early.

@@ -1,0 +1,122 @@
+//! Something that went wrong, its cause, and the sentence for each cause.
+
+use super::{Line, brief};
+use crate::base::{Text, Time};
+
+/// Something that went wrong.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Finding {
+    pub cause: Cause,
+    /// The index of the member that it's about, if that member's log is here.
+    pub member: Option<usize>,
+    /// True if the cluster lost its leader through this.
+    pub is_leader_lost: bool,
+    /// The time of the first sign.
+    pub at: Time,
+    pub sentence: Text,
+    /// The indexes of the lines that show it, the oldest first. There's at least one.
+    pub evidence: Vec<usize>,
+}
+
+/// The cause of a finding. The most serious ones come first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cause {
+    Corrupt,
+    NoSpace,
+    Fatal,
+    OtherCluster,
+    Certificate,
+    /// The process was killed or crashed without a last line.
+    ProcessEnded,
+    /// The member stopped answering, and its log shows nothing at that time.
+    Silent,
+    /// The leader's process didn't run for a while.
+    Stalled,
+    CutOff,
+    /// The leader was running, and the logs don't show why the others didn't hear from it.
+    Unheard,
+    /// The other members can't reach the member.
+    Unreachable,
+    NoQuorum,
+    SlowDisk,
+    Overloaded,
+    ClockDrift,
+    Removed,
+    Stopped,
+    HandedOver,
+}
+
+impl Finding {
+    /// Returns a number that's lower for a more serious finding.
+    pub(super) fn rank(&self) -> u8 {
+        let is_planned = matches!(self.cause, Cause::Removed | Cause::Stopped | Cause::HandedOver);
+        // a leader that's lost by accident comes after wrong data and a full database
+        if self.is_leader_lost && !is_planned { 2 } else { self.cause as u8 }
+    }
+}
+
+impl Cause {
+    /// Says what happened to a member. `line` is the line that shows it best.
+    pub(super) fn sentence(self, member: &str, line: &Line) -> Text {
+        let error = || brief(&line.field("error").replace("\\\"", "\""));
+        match self {
+            Cause::Corrupt => text!("The members' hashes differ, so one of them has wrong data."),
+            Cause::NoSpace => {
+                text!("The database reached its quota (NOSPACE), so etcd refused writes.")
+            }
+            Cause::Fatal if error().is_empty() => Cause::fatal(member, brief(&line.message)),
+            Cause::Fatal => Cause::fatal(member, format!("{}: {}", brief(&line.message), error())),
+            Cause::OtherCluster => {
+                text!("{} and one of its peers belong to different clusters.", member)
+            }
+            Cause::Certificate => text!("A TLS handshake of {} failed: {}.", member, error()),
+            Cause::ProcessEnded => text!(
+                "The process of {} ended without a last line, so it was killed or it crashed.",
+                member
+            ),
+            Cause::Silent => text!(
+                "{} stopped answering without closing its connections, so it froze or its machine went away.",
+                member
+            ),
+            Cause::Stalled => text!(
+                "{} stood still and sent its heartbeats too late. It was paused, or it waited for its CPU or its disk.",
+                member
+            ),
+            Cause::CutOff => text!(
+                "{} kept running but was cut off from the majority, so it stepped down.",
+                member
+            ),
+            Cause::Unheard => text!(
+                "{} kept running, but the others didn't hear from it in time. Look for a pause or a network problem.",
+                member
+            ),
+            Cause::Unreachable => text!(
+                "Connections to {} timed out, so it was cut off, frozen or switched off.",
+                member
+            ),
+            Cause::NoQuorum => text!(
+                "{} has no leader and can't win an election, because no majority votes for it.",
+                member
+            ),
+            Cause::SlowDisk => {
+                text!("{} had a slow disk: one fsync took {}.", member, brief(line.field("took")))
+            }
+            Cause::Overloaded => text!(
+                "{} was too slow to apply requests or send heartbeats. Check its disk and its CPU.",
+                member
+            ),
+            Cause::ClockDrift => text!(
+                "The clocks of {} and a peer differ by {}, so the order of the lines may be wrong.",
+                member,
+                brief(line.field("clock-drift"))
+            ),
+            Cause::Removed => text!("{} was removed from the cluster.", member),
+            Cause::Stopped => text!("{} was asked to shut down.", member),
+            Cause::HandedOver => text!("{} handed over its leadership on request.", member),
+        }
+    }
+
+    fn fatal(member: &str, error: String) -> Text {
+        text!("{} ended with a fatal error: {}.", member, error)
+    }
+}

@@ -2,6 +2,7 @@
 //! a change.
 
 use crate::{
+    files::IncidentLook,
     inspect::Tab,
     lanes::LanesMsg,
     lesson::LessonMsg,
@@ -154,6 +155,8 @@ pub enum FilesMsg {
     /// Save these files. The files of a disk become an archive.
     Take(FileHome),
     SaveReport,
+    /// Look at other lines of the opened logs.
+    Logs(IncidentLook),
 }
 
 /// Where files of the page's own cluster are.

@@ -1,7 +1,11 @@
-//! The files that the page opens: saved runs, lessons, and the files of an etcd, either a real one or a member of this cluster.
+//! The files that the page opens: saved runs, lessons, logs, and the files of an etcd, either a real one or a member of this
+//! cluster.
 
 pub mod archive;
 mod begin;
+mod incident;
+mod incident_journal;
+mod incident_lanes;
 mod sample;
 mod text;
 mod view;
@@ -15,14 +19,19 @@ use archive::{Named, pack};
 pub use begin::{begin, restore};
 use engine::{
     base::MachineId,
-    data_dir::{Files, Report, gather},
-    script::{report::print, state_output::data_dir},
+    data_dir::{Comparison, Files, Report, gather},
+    incident::{Incident, is_log},
+    script::{
+        report::{print, print_comparison},
+        state_output::data_dir,
+    },
     sim::World,
 };
+pub use incident::IncidentLook;
 use std::rc::Rc;
 use text::text_of;
 pub use text::{is_lesson, only_text};
-pub use view::files;
+pub use view::{files, found};
 
 /// The files that were opened last.
 #[derive(Clone, PartialEq, Debug)]
@@ -33,7 +42,9 @@ pub enum Opened {
     Found {
         /// Saved runs and lessons, each with its name.
         texts: Vec<(String, String)>,
-        members: Vec<DataDir>,
+        members: Rc<Vec<DataDir>>,
+        /// The logs of a cluster, and the part of them that's shown.
+        logs: Option<(Rc<Incident>, IncidentLook)>,
         unknown: Vec<String>,
     },
     Refused(Refusal),
@@ -51,10 +62,11 @@ pub struct DataDir {
 impl Opened {
     /// Sorts files by their content. Archives are already unpacked.
     pub fn from_files(chosen: Vec<Named>) -> Opened {
-        let (mut texts, mut files) = (Vec::new(), Vec::new());
+        let (mut texts, mut logs, mut files) = (Vec::new(), Vec::new(), Vec::new());
         for file in chosen {
             match text_of(&file) {
                 Some(text) => texts.push((file.0, text)),
+                None if is_log(&file.1) => logs.push(file),
                 None => files.push(file),
             }
         }
@@ -63,7 +75,20 @@ impl Opened {
             let report = Report::read(&files);
             DataDir { name, files, report }
         });
-        Opened::Found { texts, members: members.collect(), unknown: gathered.unknown }
+        let logs = match (!logs.is_empty()).then(|| Incident::read(&logs)) {
+            None => None,
+            Some(Err(why)) => return Opened::Refused(Refusal::Engine(why)),
+            Some(Ok(incident)) => {
+                let look = IncidentLook::new(&incident);
+                Some((Rc::new(incident), look))
+            }
+        };
+        Opened::Found {
+            texts,
+            members: Rc::new(members.collect()),
+            logs,
+            unknown: gathered.unknown,
+        }
     }
 
     /// Returns the reports as a text for a file.
@@ -73,8 +98,16 @@ impl Opened {
             "" => print(report).to_string(),
             name => format!("{name}\n\n{}", print(report)),
         });
-        each.collect::<Vec<_>>().join("\n")
+        let comparison = compare(members).map(|it| print_comparison(&it).to_string());
+        comparison.into_iter().chain(each).collect::<Vec<_>>().join("\n")
     }
+}
+
+/// Compares the members if there are several.
+fn compare(members: &[DataDir]) -> Option<Comparison> {
+    // files that came without a folder have no name
+    let name = |name| Some(name).filter(|name: &&str| !name.is_empty()).unwrap_or(".");
+    Comparison::new(&members.iter().map(|it| (name(&it.name), &it.report)).collect::<Vec<_>>())
 }
 
 /// Handles a message and returns the files that are open afterwards.
@@ -100,6 +133,13 @@ pub fn change(msg: FilesMsg, world: &World, open: Option<Rc<Opened>>) -> Option<
         FilesMsg::Take(place) => {
             save(from_here(world, &place));
             open
+        }
+        FilesMsg::Logs(next) => {
+            let mut open = open?;
+            if let Opened::Found { logs: Some((_, look)), .. } = Rc::make_mut(&mut open) {
+                *look = next;
+            }
+            Some(open)
         }
         FilesMsg::SaveReport => {
             let text = open.as_ref().map(|open| open.text()).unwrap_or_default();

@@ -1,6 +1,6 @@
 //! The dialog that opens files and shows what is in them.
 
-use super::{DataDir, Opened};
+use super::{DataDir, Opened, compare, incident::incident};
 use crate::{
     msg::{FileHome, FilesMsg, Msg},
     present::{frame::Frame, notice::Refusal},
@@ -13,7 +13,7 @@ use crate::{
 };
 use engine::{
     base::{MachineId, quote::lossy},
-    data_dir::{Database, Key, Log, Report, SegmentLine, Start},
+    data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, Start},
     sim::ClientId,
 };
 use yew::prelude::*;
@@ -90,9 +90,10 @@ fn waiting(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
+/// Shows what the opened files contain.
+pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     let text = &words.files;
-    let (texts, members, unknown) = match open {
+    let (texts, members, logs, unknown) = match open {
         Opened::Reading(progress) => return waiting(words, progress, on),
         Opened::Refused(why) => {
             let why = match why {
@@ -102,9 +103,9 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
             };
             return html! { <p class="bad" role="alert">{ text.refused(&why) }</p> };
         }
-        Opened::Found { texts, members, unknown } => (texts, members, unknown),
+        Opened::Found { texts, members, logs, unknown } => (texts, members, logs, unknown),
     };
-    if members.is_empty() && texts.is_empty() {
+    if members.is_empty() && texts.is_empty() && logs.is_none() {
         return html! { <p class="bad" role="alert">{ text.nothing }</p> };
     }
     let each = members.iter().enumerate().map(|(at, found)| {
@@ -112,6 +113,8 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
         html! {
             <section class="report">
                 if !name.is_empty() { <h3><code translate="no">{ name.clone() }</code></h3> }
+                { verdict(words, report) }
+                <p class="advice"><b>{ text.what_now }</b>{ " " }{ with_code(&words.engine(&report.advice())) }</p>
                 if found.can_begin() {
                     <p class="begin">
                         <button class="primary" onclick={send(on, Msg::Begin(at))}>
@@ -131,6 +134,8 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     html! {
         <>
             if texts.len() > 0 { <p class="row texts">{ text.open_text }{ for texts }</p> }
+            { logs.as_ref().map(|(logs, look)| incident(words, logs, look, on)) }
+            { compare(members).map(|it| comparison(words, &it)) }
             { for each }
             if !unknown.is_empty() { <p class="remark">{ text.unknown(unknown.len()) }</p> }
             if !members.is_empty() {
@@ -142,6 +147,31 @@ fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     }
 }
 
+/// Says which member to restore from, with the numbers that decide it.
+fn comparison(words: Words, comparison: &Comparison) -> Html {
+    let names: Vec<String> = Comparison::columns().iter().map(|name| words.engine(name)).collect();
+    let columns: Vec<Column<'_>> = names.iter().map(|name| name.as_str().into()).collect();
+    let rows = comparison.rows.iter().map(|it| {
+        let cells = it.cells.iter().map(|cell| words.engine(cell));
+        marked_row(it.differs.then_some("bad"), &it.name, cells.collect())
+    });
+    html! {
+        <section class="comparison">
+            <p class="verdict">{ words.engine(&comparison.verdict) }</p>
+            { scrolling(words.files.members, "", &columns, rows) }
+        </section>
+    }
+}
+
+/// Shows the parts of a sentence between backticks as code.
+fn with_code(sentence: &str) -> Html {
+    let part = |(at, part): (usize, &str)| match at % 2 {
+        0 => Html::from(part),
+        _ => html! { <code translate="no">{ part }</code> },
+    };
+    sentence.split('`').enumerate().map(part).collect()
+}
+
 fn one(words: Words, report: &Report) -> Html {
     let text = &words.files;
     let snapshots = report.snapshots.iter().map(|line| {
@@ -151,9 +181,10 @@ fn one(words: Words, report: &Report) -> Html {
         };
         row(&line.name, [term, index])
     });
+    let answers = report.answers().into_iter().map(|it| html! { <li>{ words.engine(&it) }</li> });
     html! {
         <>
-            { verdict(words, report) }
+            <ul class="answered">{ for answers }</ul>
             { match &report.database {
                 None => Html::default(),
                 Some(Err(why)) => html! { <p class="bad">{ text.damaged(&words.engine(why)) }</p> },
@@ -184,7 +215,7 @@ fn verdict(words: Words, report: &Report) -> Html {
         }
     };
     let refusal = report.refusal_by_3_5().map(|why| html! { <p>{ text.refused_by_3_5(why) }</p> });
-    html! { <>{ start }{ refusal }</> }
+    html! { <div class="verdict">{ start }{ refusal }</div> }
 }
 
 fn of_database(words: Words, database: &Database) -> Html {
@@ -237,8 +268,12 @@ fn lists(words: Words, database: &Database) -> Html {
         row(&name, [prefix.keys.to_string(), all.rows.to_string(), size(all.bytes)])
     });
     let keys = |keys: &[Key]| -> Vec<Html> {
-        let line =
-            |key: &Key| row(&lossy(&key.key), [size(key.value_bytes), key.all.rows.to_string()]);
+        let line = |key: &Key| {
+            row(
+                &lossy(&key.key),
+                [size(key.value_bytes), key.all.rows.to_string(), key.writes.to_string()],
+            )
+        };
         keys.iter().map(line).collect()
     };
     let members = database.members.iter().map(|member| {
@@ -252,7 +287,8 @@ fn lists(words: Words, database: &Database) -> Html {
             [words.leases.seconds(&lease.ttl.to_string()), lease.keys.to_string()],
         )
     });
-    let columns = [text.key.into(), text.value.into(), rows];
+    let columns =
+        [text.key.into(), text.value.into(), rows, (text.writes, text.writes_hint).into()];
     html! {
         <div class="lists">
             { list(text.prefixes, &[text.begins.into(), text.keys.into(), rows, text.size.into()], prefixes) }
@@ -291,8 +327,14 @@ fn of_log(words: Words, log: &Log) -> Html {
             ],
         )
     };
+    let writers = log.writers.iter().map(|it| {
+        let user = if it.user.is_empty() { "–" } else { &it.user };
+        row(&lossy(&it.prefix), [user.into(), it.puts.to_string(), size(it.bytes)])
+    });
+    let of_writers = [text.begins, text.user, text.writes, text.size].map(Column::from);
     html! {
         <>
+            if !log.writers.is_empty() { { list(text.writers, &of_writers, writers) } }
             { list(text.log, &columns, log.segments.iter().map(segment)) }
             <p>{ text.log_of(&format!("{:x}", log.node), log.last, log.commit) }</p>
         </>
@@ -304,8 +346,12 @@ fn list(title: &str, columns: &[Column<'_>], rows: impl Iterator<Item = Html>) -
 }
 
 fn row(name: &str, values: impl IntoIterator<Item = String>) -> Html {
+    marked_row(None, name, values.into_iter().collect())
+}
+
+fn marked_row(class: Option<&'static str>, name: &str, values: Vec<String>) -> Html {
     let values = values.into_iter().map(|value| html! { <td>{ value }</td> });
     html! {
-        <tr><th scope="row"><code translate="no">{ name.to_string() }</code></th>{ for values }</tr>
+        <tr {class}><th scope="row"><code translate="no">{ name.to_string() }</code></th>{ for values }</tr>
     }
 }

@@ -8,7 +8,7 @@ pub mod look;
 pub mod picture;
 mod pointer;
 pub mod svg;
-mod symbols;
+pub(crate) mod symbols;
 mod table;
 
 pub use look::{LanesLook, LanesMsg, Scene};

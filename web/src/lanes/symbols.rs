@@ -91,7 +91,7 @@ pub(super) fn cross(x: f64, y: f64) -> String {
     format!("M{:.1} {:.1}l8 8m0 -8l-8 8", x - 4.0, y - 4.0)
 }
 
-pub(super) fn state_class(state: MemberState) -> &'static str {
+pub(crate) fn state_class(state: MemberState) -> &'static str {
     match state {
         MemberState::Follower => "follower",
         MemberState::Learner => "learner",

@@ -7,8 +7,8 @@ words! {
     /// The dialog that opens files and shows what they contain.
     pub struct FilesWords {
         title: "Open";
-        lead: "A saved run, a lesson, etcd’s data directory or a file from it, or a snapshot from etcdctl \
-            snapshot save. Archives work too, and you can drop or paste files anywhere on this page. Nothing \
+        lead: "A saved run, a lesson, the logs of your members, etcd’s data directory or a file from it, or a \
+            snapshot from etcdctl snapshot save. Archives work too, and you can drop or paste files anywhere on this page. Nothing \
             leaves your browser.";
         choose: "Choose files…";
         folder: "Choose a folder…";
@@ -26,7 +26,8 @@ words! {
         save: "Save the report";
         reading: "Reading…";
         stop: "Stop";
-        nothing: "There’s no saved run, no lesson and no file of etcd’s in here.";
+        nothing: "There’s no saved run, no lesson, no log and no other file of etcd’s in here. A log must be in \
+            the JSON or console format of etcd 3.5 or later.";
         /// In front of the names of saved runs and lessons.
         open_text: "Open one:";
         unknown(n: usize): { 1 => "{n} other file was skipped", _ => "{n} other files were skipped" };
@@ -94,5 +95,28 @@ words! {
         snapshot: "file";
         term: "term";
         index: "index";
+        what_now: "What now?";
+        writes: "writes";
+        writes_hint: "A key’s version counts its writes, even after a compaction.";
+        writers: "Latest writes in the log";
+        user: "user";
+
+        /// The visitor's own logs.
+        more_findings(n: usize): { 1 => "{n} more finding", _ => "{n} more findings" };
+        clocks: "Times are in UTC, by each machine’s own clock. If the clocks differ, lines of different members \
+            may be in the wrong order.";
+        lanes: "Each member’s role and term over time";
+        zoom: "Time shown";
+        around(seconds: u64): "±{seconds} s";
+        whole: "all the time";
+        mark: "warning or error";
+        merged: "The lines of all members. Click one to see its rule";
+        lines(first: usize, last: usize, all: usize): "lines {first}–{last} of {all}";
+        earlier: "earlier lines";
+        later_lines: "later lines";
+        no_line: "No line matches.";
+        no_rule: "There’s no rule for this line.";
+        skipped_lines(n: u64): { 1 => "{n} other line was skipped.", _ => "{n} other lines were skipped." };
+        shortened(file: &str): "{file} is very long, so only its end was read.";
     }
 }

@@ -13,6 +13,7 @@ mod lanes;
 mod lessons;
 mod members;
 mod opened;
+mod own_logs;
 mod packets;
 mod page;
 mod raft;

@@ -4,6 +4,7 @@
 mod render;
 
 mod chinese;
+mod incident;
 mod lab;
 mod lanes;
 mod links;

@@ -4,7 +4,11 @@ use super::types::{EPOCH, Time};
 
 /// Formats virtual time as `2025-01-01T00:00:01.500000Z`, as if the world had started at [`EPOCH`].
 pub fn timestamp(at: Time) -> String {
-    let (seconds, us) = (EPOCH + at.us() / 1_000_000, at.us() % 1_000_000);
+    utc(EPOCH + at.us() / 1_000_000, at.us() % 1_000_000)
+}
+
+/// Formats a time since 1970, given in seconds and microseconds.
+pub fn utc(seconds: u64, us: u64) -> String {
     let (days, second) = (seconds / DAY, seconds % DAY);
     let (year, month, day) = date(days);
     let (hour, minute, second) = (second / 3600, second / 60 % 60, second % 60);

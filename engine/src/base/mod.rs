@@ -52,7 +52,7 @@ pub mod url;
 pub mod wire;
 
 pub use cow_tree::CowTree;
-pub use date::timestamp;
+pub use date::{timestamp, utc};
 pub(crate) use decisions::decisions;
 pub use digest::Digest;
 pub use disk::DiskOp;

@@ -132,6 +132,11 @@ impl Etcd {
         true
     }
 
+    /// Returns the ID of the process.
+    pub fn pid(&self) -> u32 {
+        self.child.id()
+    }
+
     /// Returns everything that etcd has logged.
     pub fn log(&self) -> String {
         fs::read_to_string(&self.log).unwrap_or_default()

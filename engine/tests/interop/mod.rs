@@ -14,6 +14,7 @@ mod etcd;
 mod flips;
 mod gateway;
 mod growth;
+mod logs;
 mod members;
 mod moments;
 mod older;

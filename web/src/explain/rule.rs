@@ -25,7 +25,7 @@ pub(super) fn by_rule(name: &'static str, compared: Vec<Compared>) -> Parts {
 }
 
 /// Returns the sources that describe a rule.
-pub(super) fn sources(name: &str) -> &'static [Cite] {
+pub fn sources(name: &str) -> &'static [Cite] {
     static ALL: OnceLock<Vec<(&str, Vec<Cite>)>> = OnceLock::new();
     let all = ALL.get_or_init(|| {
         let lines = include_str!("sources.txt").lines();

@@ -49,7 +49,7 @@ pub(super) fn JournalPanel(props: &PanelProps<JournalView>) -> Html {
 }
 
 /// Moves the focus from line to line with the arrow keys, and to the ends with Home and End.
-fn move_focus(event: &KeyboardEvent) -> Option<()> {
+pub(crate) fn move_focus(event: &KeyboardEvent) -> Option<()> {
     let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
     let here = target.closest("li").ok()??;
     let list = here.parent_element()?;
@@ -180,4 +180,4 @@ fn window(props: &PanelProps<JournalView>) -> Html {
 }
 
 /// The levels to choose from. Panic and fatal lines count as errors.
-const LEVELS: [Level; 4] = [Level::Debug, Level::Info, Level::Warn, Level::Error];
+pub(crate) const LEVELS: [Level; 4] = [Level::Debug, Level::Info, Level::Warn, Level::Error];

@@ -11,7 +11,7 @@ mod entries;
 mod group;
 mod hex;
 mod inspector;
-mod journal;
+pub(crate) mod journal;
 pub mod lattice;
 mod leases;
 mod matrix;

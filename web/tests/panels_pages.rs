@@ -14,7 +14,7 @@ use web::{
 
 fn view(timeline: &Timeline, id: MachineId, options: &Options) -> PagesView {
     let machine = timeline.world().machine(id).expect("it is there");
-    PagesView::new(machine, options).expect("it has a database")
+    PagesView::new(machine, Default::default(), options).expect("it has a database")
 }
 
 fn shown(name: &str, id: MachineId, view: PagesView, options: Options) -> String {

@@ -64,23 +64,7 @@ pub(super) fn request(
     let bad = |message: &str| ArgError::new(words.len, EXIT_BAD_ARGS, message);
     let args: Vec<&[u8]> = words.words.iter().map(|(_, word)| &word[..]).collect();
     Ok(Some(match (command, &args[..]) {
-        ("user add", [name]) => {
-            let (name, no_password) = (lossy(name), words.on("no-password"));
-            let (name, password) = match (words.filled("new-user-password"), name.split_once(':')) {
-                _ if no_password => (name, String::new()),
-                (Some((password, _)), _) => (name, password),
-                (None, Some(("", _))) => return Err(bad("empty user name is not allowed")),
-                (None, Some((name, password))) => (name.into(), password.into()),
-                (None, None) => (name, asked_password(words, input)?),
-            };
-            let options = Some(UserAddOptions { no_password });
-            Request::AuthUserAdd(AuthUserAddRequest {
-                name,
-                password,
-                options,
-                ..Default::default()
-            })
-        }
+        ("user add", [name]) => Request::AuthUserAdd(new_user(lossy(name), words, input)?),
         ("user passwd", [name]) => {
             let (name, password) = (lossy(name), asked_password(words, input)?);
             Request::AuthUserChangePassword(AuthUserChangePasswordRequest {
@@ -131,6 +115,20 @@ pub(super) fn request(
         }
         _ => return Ok(None),
     }))
+}
+
+/// Reads a new user, whose password is in a flag, behind a colon in the name, or in the input.
+fn new_user(name: String, words: &Words, input: Option<&[u8]>) -> Result<AuthUserAddRequest, ArgError> {
+    let no_password = words.on("no-password");
+    let (name, password) = match (words.filled("new-user-password"), name.split_once(':')) {
+        _ if no_password => (name, String::new()),
+        (Some((password, _)), _) => (name, password),
+        (None, Some(("", _))) => return Err(ArgError::new(words.len, EXIT_BAD_ARGS, "empty user name is not allowed")),
+        (None, Some((name, password))) => (name.into(), password.into()),
+        (None, None) => (name, asked_password(words, input)?),
+    };
+    let options = Some(UserAddOptions { no_password });
+    Ok(AuthUserAddRequest { name, password, options, ..Default::default() })
 }
 
 /// The types of a permission, by their numbers.

@@ -170,25 +170,21 @@ pub fn words(scenario: &Scenario) -> String {
 
 /// Parses the flags for what members do by themselves.
 fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
-    let mut upkeep = Upkeep::default();
-    upkeep.lease_checkpoint = words.on(CHECKPOINT);
-    upkeep.lease_checkpoint_persist = words.on(CHECKPOINT_PERSIST);
-    if let Some(interval) = read(words, PROGRESS_INTERVAL, beat)? {
-        upkeep.progress_interval = interval;
-    }
+    let usual = Upkeep::default();
     let mode = words.text(COMPACTION_MODE).map_or(String::new(), |(mode, _)| mode);
     let retention = if mode == COMPACTION_MODES[1] { by_revision } else { by_period };
-    if let Some(kept) = read(words, COMPACTION_RETENTION, retention)? {
-        upkeep.auto_compaction = kept;
-    }
-    upkeep.quota = Quota(words.int(QUOTA).unwrap_or(0));
-    upkeep.initial_corrupt_check = words.on(INITIAL_CHECK);
-    upkeep.corrupt_check_time = read(words, CHECK_TIME, bounded)?
-        .filter(|time| *time > Time(0))
-        .map(|time| time.max(Time::from_ms(1)));
-    let interval = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
-    upkeep.compact_hash_check_time = words.on(COMPACT_CHECK).then_some(interval);
-    Ok(upkeep)
+    let check_time = read(words, CHECK_TIME, bounded)?.filter(|time| *time > Time(0));
+    let hash_time = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
+    Ok(Upkeep {
+        progress_interval: read(words, PROGRESS_INTERVAL, beat)?.unwrap_or(usual.progress_interval),
+        auto_compaction: read(words, COMPACTION_RETENTION, retention)?.unwrap_or(usual.auto_compaction),
+        lease_checkpoint: words.on(CHECKPOINT),
+        lease_checkpoint_persist: words.on(CHECKPOINT_PERSIST),
+        quota: Quota(words.int(QUOTA).unwrap_or(0)),
+        initial_corrupt_check: words.on(INITIAL_CHECK),
+        corrupt_check_time: check_time.map(|time| time.max(Time::from_ms(1))),
+        compact_hash_check_time: words.on(COMPACT_CHECK).then_some(hash_time),
+    })
 }
 
 /// Calls `add` for each of those flags: whether it differs from the default, its name and its value.

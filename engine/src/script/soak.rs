@@ -85,7 +85,7 @@ impl Run {
             lease_checkpoint_persist: rng.chance(500),
             ..Upkeep::default()
         };
-        if is_administered(seed) {
+        if is_administered(seed) && rng.chance(500) {
             scenario.upkeep.quota = Quota(rng.between(60_000, 200_000) as i64);
             scenario.upkeep.corrupt_check_time = rng.chance(500).then_some(Time::from_ms(3_000));
         }
@@ -331,7 +331,7 @@ impl Run {
     }
 }
 
-/// Returns true if the run with this seed has a small quota and users.
+/// Returns true if the run with this seed has users, and an operator who handles alarms.
 fn is_administered(seed: u64) -> bool {
     seed % 3 == 2
 }

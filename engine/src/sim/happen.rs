@@ -44,7 +44,13 @@ impl World {
             self.process_held_messages(to);
             return Some(Event::Lost { packet: id, from, to, kind, why });
         }
-        let arrived = self.now;
+        self.deliver(packet);
+        Some(Event::Deliver { packet: id, from, to, kind })
+    }
+
+    /// Hands a packet to its receiver.
+    fn deliver(&mut self, packet: Packet) {
+        let (from, to, kind, arrived) = (packet.from, packet.to, packet.kind(), self.now);
         let reply_to = |id, request: &Request, timeout, token| ReplyTo {
             caller: from,
             request: id,
@@ -105,7 +111,6 @@ impl World {
             }
             (_, to) => unreachable!("nobody sends {kind:?} to {to:?}"),
         }
-        Some(Event::Deliver { packet: id, from, to, kind })
     }
 
     fn asked(&mut self, member: MachineId, to: ReplyTo, request: Request) {

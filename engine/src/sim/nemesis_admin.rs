@@ -1,10 +1,13 @@
 //! What an operator does in a cluster with a small quota and with users: fills it, frees space, disarms alarms, and changes
 //! who may write. Authentication is on for a while, and then off again.
+//!
+//! A run has either a small quota or authentication. With both, members of 3.5 can come to differ (see `server/apply_chain.rs`).
 
 use super::action::Action;
 use super::nemesis::Nemesis;
 use super::nemesis_store::call;
 use super::world::World;
+use crate::server::Quota;
 
 impl Nemesis {
     /// Returns the commands that create the users, in order. `ann` may read and write the keys from `a` to `c`.
@@ -40,14 +43,15 @@ impl Nemesis {
     /// Returns one action of the operator, or of a user.
     pub fn administer(&mut self, world: &World) -> Action {
         let key = self.pick(&["a", "b", "d", "e"]);
-        let line = match self.rng.below(16) {
-            0..=3 => format!(
+        let is_small = world.scenario().upkeep.quota != Quota::default();
+let line = match self.rng.below(16) {
+            0..=3 if is_small => format!(
                 "--user=root:r put big {}",
                 "x".repeat(self.rng.between(2_000, 30_000) as usize)
             ),
             4 | 5 => "alarm disarm".into(),
             6 => format!("--user=root:r defrag --endpoints={}", self.member(world)),
-            7 => "auth enable".into(),
+            0..=3 | 7 if !is_small => "auth enable".into(),
             8 | 9 => "--user=root:r auth disable".into(),
             10 => {
                 format!("--user=root:r {}", self.pick(&[GRANT, "role revoke-permission some a d"]))

@@ -120,6 +120,7 @@ fn every_line_has_the_level_the_text_and_the_fields_of_a_real_one() {
         "failed to send database snapshot",
         "promote member",
         "rejected Raft message from removed member",
+        "request stats",
         "server error",
         "skip compaction since there is an inflight snapshot",
     ];

@@ -58,9 +58,11 @@ pub(super) fn PagesPanel(props: &PanelProps<PagesView>) -> Html {
 /// The space in use, the size of the file, and the quota.
 fn sizes(words: Words, view: &PagesView) -> Html {
     let text = &words.pages;
+    // a quota that's far larger than the file doesn't fit on the same scale
+    let is_near = |quota: &u64| *quota / 8 <= view.size;
+    let scale = view.quota.filter(is_near).map_or(view.size, |quota| quota.max(view.size));
     let bar = |class: &'static str, name: &'static str, value: u64| {
-        // the quota is far larger, so the bar of the file takes up only part of the width
-        let width = format!("width:{}%", value * 40 / view.size.max(1));
+        let width = format!("width:{}%", value * 40 / scale.max(1));
         html! { <li><span>{ name }</span><i {class} style={width} /><small translate="no">{ size(value) }</small></li> }
     };
     html! {
@@ -68,7 +70,13 @@ fn sizes(words: Words, view: &PagesView) -> Html {
             <ul>
                 { bar("in-use", text.in_use, view.in_use) }
                 { bar("whole", text.file, view.size) }
-                <li><span>{ text.quota }</span><i class="quota" />{ text.quota_size }</li>
+                if let Some(quota) = view.quota {
+                    if is_near(&quota) {
+                        { bar("limit", text.quota, quota) }
+                    } else {
+                        <li><span>{ text.quota }</span><i class="quota" />{ text.quota_size(&size(quota)) }</li>
+                    }
+                }
             </ul>
             <p class="remark">{ text.quota_hint }</p>
         </section>

@@ -7,7 +7,7 @@ use engine::{
     base::{Index, wire::Fields},
     bolt::{Db, ItemContent, PageKind, metas},
     mvcc::{KeyValue, Revision},
-    server::EtcdServer,
+    server::{EtcdServer, Quota},
     sim::Machine,
     snap,
 };
@@ -22,6 +22,8 @@ pub struct PagesView {
     /// The size of the file, and how much of it is in use, in bytes.
     pub size: u64,
     pub in_use: u64,
+    /// The most bytes that the file may have, if there's a limit.
+    pub quota: Option<u64>,
     pub metas: Vec<Meta>,
     pub state: CrashState,
     /// The changes that aren't in the file yet, newest first. If there are many, only the newest are listed.
@@ -113,7 +115,7 @@ const TEXT: usize = 40;
 impl PagesView {
     /// Reads the database on a machine's disk, whether or not its process is running. Returns None
     /// if there's no complete database.
-    pub fn new(machine: &Machine, options: &Options) -> Option<PagesView> {
+    pub fn new(machine: &Machine, quota: Quota, options: &Options) -> Option<PagesView> {
         let server = machine.server.as_ref();
         let found;
         let backend = match server {
@@ -143,6 +145,7 @@ impl PagesView {
             first,
             size,
             in_use,
+quota: quota.bytes(),
             metas: meta_pages(machine),
             state: match server {
                 Some(server) => CrashState::read(server),

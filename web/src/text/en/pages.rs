@@ -13,10 +13,10 @@ words! {
         in_use: "in use";
         file: "file";
         quota: "quota";
-        quota_size: "2 GiB, not to scale";
+        quota_size(size: &str): "{size}, not to scale";
         quota_hint: "The quota counts the size of the file, not the part in use. A compaction frees pages, but \
-            only a defragmentation makes the file smaller. Beyond the quota, a real etcd raises the NOSPACE \
-            alarm and refuses every put, while deletes still work. This one doesn’t do that yet.";
+            only a defragmentation makes the file smaller. Beyond the quota, etcd raises the NOSPACE \
+            alarm and refuses every put, while deletes still work.";
         window(from: u64, to: u64, total: u64): "pages {from}–{to} of {total}";
         kinds(PageKind): {
             Meta => "meta",

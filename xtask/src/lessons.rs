@@ -65,7 +65,7 @@ pub fn example(name: &str) -> Outcome<Command> {
 pub fn texts(release: bool) -> Outcome<Vec<Text>> {
     let lessons = all()?.into_iter().map(|(of, text)| (format!("lessons-{of}"), "md", text));
     let words = words(release)?.into_iter().map(|(of, text)| (format!("words-{of}"), "txt", text));
-    Ok(lessons.chain(words).collect())
+    Ok(lessons.chain(words).chain([crate::shell::text()?]).collect())
 }
 
 /// Writes the texts beside the page.

@@ -10,6 +10,7 @@ mod policy;
 mod repack;
 mod report;
 mod setup;
+mod shell;
 mod shipped;
 mod single;
 mod size;

@@ -11,9 +11,11 @@ pub mod marks;
 pub mod playback;
 mod printing;
 pub mod runs;
+pub mod shell;
 mod start;
 mod typed;
 
+use self::shell::Shells;
 use crate::{
     memory,
     msg::Selection,
@@ -41,7 +43,7 @@ use playback::Playback;
 use runs::{Run, Runs};
 use start::before_first_election;
 use std::rc::Rc;
-use typed::{PendingCommand, Typed, UnderWay, typed};
+use typed::{PendingCommand, Typed, UnderWay};
 
 /// The page's state.
 pub struct Lab {
@@ -76,6 +78,7 @@ pub struct Lab {
     pub parked: Option<Rc<Timeline>>,
     /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
     watch: PromiseWatch,
+    shells: Shells,
 }
 
 impl Lab {
@@ -113,6 +116,7 @@ impl Lab {
             excused: 0,
             parked: None,
             stop_when: None,
+            shells: Shells::default(),
         }
     }
 
@@ -153,6 +157,7 @@ impl Lab {
         let old = std::mem::replace(self, new);
         let before = Rc::new(old.timeline);
         (self.scrollback, self.terminals, self.runs) = (old.scrollback, old.terminals, old.runs);
+        self.shells = old.shells.for_new_cluster();
         let run = text.map(|text| match text {
             Ok(text) => Run::Text(text.into()),
             Err(_) => Run::Here(before.clone()),
@@ -197,7 +202,7 @@ impl Lab {
     /// Prints the answers of finished commands. It checks only those for which `may` returns true.
     fn settle(&mut self, may: impl Fn(&Timeline, &Waiting) -> bool) {
         let mut over = Vec::new();
-        for under_way in std::mem::take(&mut self.waiting) {
+        for mut under_way in std::mem::take(&mut self.waiting) {
             let waiting = &under_way.waiting;
             let output = match may(&self.timeline, waiting) {
                 true => script::run::finish(&self.timeline, waiting),
@@ -217,8 +222,9 @@ impl Lab {
                             self.echo(terminal, &under_way.line, under_way.typed)
                         }
                     };
-                    self.print(&output, block);
-                    self.add(&under_way, &output, block);
+                    if self.deliver(&output, block, under_way.then.job.as_mut()) {
+                        self.add(&under_way, &output, block);
+                    }
                     over.push(under_way.then);
                 }
                 None => self.waiting.push(under_way),
@@ -243,7 +249,7 @@ impl Lab {
             "?" => "help",
             _ => text,
         };
-        let mut commands = typed(terminal, text);
+        let mut commands = self.split(terminal, text);
         if self.queue(&mut commands) {
             return;
         }
@@ -295,7 +301,8 @@ impl Lab {
     /// Runs the commands of a text one after the other and lets virtual time pass until their answers are there. This is for
     /// scripts, so everything after the playhead is dropped without asking.
     pub fn run_to_end(&mut self, text: &str) -> Output {
-        let outputs = typed(FIRST, text).lines.into_iter().map(|line| match line {
+        let outputs = self.split(FIRST, text).lines.into_iter().map(|line| match line {
+            Ok(line) if self.needs_shell(FIRST, &line) => self.run_shell_to_end(line),
             Ok(line) => self.run_line_to_end(&line),
             Err(mistake) => self.refuse(&mistake),
         });
@@ -313,7 +320,13 @@ impl Lab {
             Ok(parsed) => parsed,
         };
         let block = self.echo(FIRST, line, true);
-        let output = match parsed {
+        let output = self.run_command_to_end(parsed, block);
+        self.print(&output, block);
+        output
+    }
+
+    fn run_command_to_end(&mut self, command: Option<Command>, block: Block) -> Output {
+        match command {
             Some(Command::Cluster(scenario)) => {
                 self.replace(Timeline::new(scenario), self.playback.playing);
                 Output { ok: true, ..Output::default() }
@@ -322,17 +335,18 @@ impl Lab {
                 self.watched(block, &command, |timeline| script::run::run(timeline, &command))
             }),
             None => Output { ok: true, ..Output::default() },
-        };
-        self.print(&output, block);
-        output
+        }
     }
 
     /// Runs a command. Returns the commands that may start now, or `None` if this one has to wait for its answer.
     fn carry_out(
         &mut self,
-        PendingCommand { command, line, typed, then }: PendingCommand,
+        PendingCommand { command, line, typed, mut then }: PendingCommand,
     ) -> Option<Typed> {
-        let block = self.echo(then.terminal, &line, typed);
+        let (block, line) = match &mut then.job {
+            Some(job) => self.echo_expanded(job, &line),
+            None => (self.echo(then.terminal, &line, typed), line),
+        };
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
             let playing = !typed || self.playback.playing;
@@ -342,12 +356,12 @@ impl Lab {
             return Some(then);
         }
         if let Some(refusal) = memory::refuse(&command, self.timeline.world()) {
-            self.print(&refusal, block);
+            self.deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
         match self.watched(block, &command, |timeline| script::run::start(timeline, &command)) {
             Started::Done(output) => {
-                self.print(&output, block);
+                self.deliver(&output, block, then.job.as_mut());
                 if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
                     self.scrollback.answer(block, LineKind::Hint(hint), "", None);
                 }

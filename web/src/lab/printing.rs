@@ -84,9 +84,14 @@ impl Lab {
         let mut free = Vec::new();
         for under_way in self.waiting.iter_mut().filter(|under_way| under_way.waiting.keeps_running)
         {
-            let Some(printed) = script::jobs::printed(&self.timeline, &under_way.waiting) else {
+            let Some(mut printed) =
+                script::jobs::printed(&self.timeline, &under_way.waiting).cloned()
+            else {
                 continue;
             };
+            if let Some(job) = &mut under_way.then.job {
+                job.capture(&mut printed);
+            }
             let text = printed.text();
             let (live, length) = under_way.live.unzip();
             if length != Some(text.len()) && !(text.is_empty() && live.is_none()) {
@@ -99,7 +104,7 @@ impl Lab {
                 };
                 under_way.live = Some((id, text.len()));
             }
-            if !under_way.then.lines.is_empty()
+            if !under_way.then.is_empty()
                 && script::jobs::is_standing(&self.timeline, &under_way.waiting)
             {
                 free.push(under_way.then.take());
@@ -153,9 +158,12 @@ impl Lab {
 
     /// Ctrl+C: ends the command of this block without its answer.
     pub fn cancel(&mut self, block: Block) {
-        let of = |under_way: &&UnderWay| under_way.block == block;
-        if let Some(under_way) = self.waiting.iter().find(of) {
-            self.run(end_of(under_way));
+        let of = |under_way: &&mut UnderWay| under_way.block == block;
+        if let Some(under_way) = self.waiting.iter_mut().find(of) {
+            // otherwise a loop would just start its next round
+            under_way.then.job = None;
+            let end = end_of(under_way);
+            self.run(end);
         }
     }
 
@@ -173,6 +181,7 @@ impl Lab {
         }
         self.terminals.retain(|open| *open != terminal);
         self.scrollback.clear(terminal);
+        self.shells.close(terminal);
         let its_own = |under_way: &mut UnderWay| under_way.block.terminal == terminal;
         let over: Vec<UnderWay> = self.waiting.extract_if(.., its_own).collect();
         let ends: Vec<String> = over.iter().map(|one| end_of(one).to_string()).collect();

@@ -42,6 +42,7 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
         let edit = edit.clone();
         Callback::from(move |event: InputEvent| {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
+            crate::lab::shell::prepare_for(&input.value());
             edit.set(Edit::typed(input.value()));
         })
     };
@@ -108,6 +109,7 @@ fn on_paste(edit: &UseStateHandle<Edit>) -> Callback<Event> {
         let text = event.clipboard_data().and_then(|data| data.get_data("text").ok());
         let Some(text) = text.filter(|text| text.trim_end().contains(['\n', '\r'])) else { return };
         event.prevent_default();
+        crate::lab::shell::prepare_for(&text);
         edit.set(edit.pasted(selection(&event.target_unchecked_into()), &text));
     })
 }

@@ -7,7 +7,7 @@ const OWN: [&str; 2] = ["conformance", "wasm"];
 
 #[test]
 fn every_file_of_tests_is_declared() {
-    for krate in ["engine", "web", "e2e"] {
+    for krate in ["engine", "shell", "web", "e2e"] {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(krate).join("tests");
         let program = fs::read_to_string(folder.join("main.rs")).expect("it has a test program");
         let declared: BTreeSet<String> = program

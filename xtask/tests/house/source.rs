@@ -47,7 +47,7 @@ impl Facts {
 
 /// Every source of the workspace.
 pub static ALL: LazyLock<Vec<Facts>> = LazyLock::new(|| {
-    let folders = ["engine", "web", "e2e", "bench", "tools", "xtask"];
+    let folders = ["engine", "shell", "web", "e2e", "bench", "tools", "xtask"];
     let mut sources: Vec<Source> = folders.iter().flat_map(|folder| read(folder)).collect();
     let second = sources.split_off(sources.len() / 2);
     let facts = |sources: Vec<Source>| sources.into_iter().map(Facts::of).collect::<Vec<_>>();

@@ -1,0 +1,66 @@
+//! Finds the addresses of other clusters in a command, and decides which member stands in for each host.
+
+use std::collections::BTreeMap;
+
+/// The flags of etcdctl whose values are addresses.
+pub const FLAGS: [&str; 4] =
+    ["--endpoints", "--peer-urls", "--initial-advertise-peer-urls", "--initial-cluster"];
+
+/// An address that no member has.
+pub struct Foreign<'a> {
+    /// The `name=` of `--initial-cluster`.
+    pub label: &'a str,
+    pub host: &'a str,
+    pub path: &'a str,
+}
+
+/// Returns the parts of an address, unless it's on this machine or is a member's name.
+pub fn foreign(address: &str) -> Option<Foreign<'_>> {
+    let (before, rest) = address.split_once("://").unwrap_or(("", address));
+    let label = before.find('=').map_or("", |at| &before[..=at]);
+    let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    let (host, port) = authority.rsplit_once(':')?;
+    let is_local =
+        ["", "localhost", "0.0.0.0", "[::1]"].contains(&host) || host.starts_with("127.");
+    let is_host = host.chars().all(|c| c.is_ascii_alphanumeric() || ".-_[]:".contains(c));
+    (is_host && !is_local && port.parse::<u16>().is_ok()).then_some(Foreign { label, host, path })
+}
+
+/// Returns the number of the member whose name is a part of `name`, as in `etcd-n2`.
+pub fn named_member(name: &str) -> Option<usize> {
+    let mut parts = name.split(|c: char| !c.is_ascii_alphanumeric());
+    parts.find_map(|part| part.strip_prefix('n')?.parse().ok().filter(|n| (1..100).contains(n)))
+}
+
+/// The member that stands in for each host, pod or container.
+#[derive(Default)]
+pub struct Hosts(BTreeMap<String, usize>);
+
+impl Hosts {
+    /// Returns true if the host already has a member.
+    pub fn has(&self, host: &str) -> bool {
+        self.0.contains_key(host)
+    }
+
+    pub fn assign(&mut self, host: &str, member: usize) {
+        self.0.insert(host.into(), member);
+    }
+
+    /// Returns the member for a host. A new host gets the member with its number, or else the first one that is free.
+    pub fn member(&mut self, host: &str, members: usize) -> usize {
+        if let Some(member) = self.0.get(host) {
+            return *member;
+        }
+        // a member can have an IP address and a name, so the two kinds don't compete
+        let is_ip = |host: &str| host.starts_with(|c: char| c.is_ascii_digit());
+        let rivals = || self.0.iter().filter(|(other, _)| is_ip(other) == is_ip(host));
+        let is_free = |n: &usize| (1..=members).contains(n) && rivals().all(|(_, of)| of != n);
+        let name = if is_ip(host) { host } else { host.split('.').next().unwrap_or(host) };
+        let digit = name.chars().last().and_then(|c| c.to_digit(10)).map(|n| n as usize);
+        let member = named_member(host).or(digit.filter(is_free));
+        let member = member.or((1..=members).find(is_free));
+        let member = member.unwrap_or(rivals().count() % members.max(1) + 1);
+        self.assign(host, member);
+        member
+    }
+}

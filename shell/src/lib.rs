@@ -1,0 +1,26 @@
+//! A small shell for pasted runbooks: variables, loops, pipes, filters, and wrappers such as `kubectl exec`. It follows bash and
+//! GNU's tools. `docs/shell.md` lists what it has and what it leaves out.
+//!
+//! The shell knows nothing of the engine. It stops whenever it needs a command of the lab, and its host runs that command and
+//! resumes it with the answer. So the page can let time pass in between, and a saved run has only the expanded commands.
+
+#[macro_use]
+mod text;
+
+pub mod address;
+#[cfg(all(feature = "interpreter", target_arch = "wasm32"))]
+mod exports;
+#[cfg(feature = "interpreter")]
+mod filters;
+#[cfg(feature = "interpreter")]
+mod jobs;
+pub mod messages;
+#[cfg(feature = "interpreter")]
+mod run;
+#[cfg(feature = "interpreter")]
+mod syntax;
+pub mod wanted;
+
+#[cfg(feature = "interpreter")]
+pub use jobs::Shells;
+pub use text::Text;

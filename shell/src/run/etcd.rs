@@ -1,0 +1,243 @@
+//! Turns `etcdctl`, `etcdutl`, `etcd`, `curl` and the lab's own commands into lines for the host.
+
+use super::io::{Buffer, Io, Sink};
+use super::{Session, Shell, Status, too_many, wrappers::values};
+use crate::address::{self, named_member};
+use crate::messages::{Captured, Event};
+use crate::syntax::own_signs;
+use std::{future::poll_fn, task::Poll};
+
+/// The most commands of the lab in one line.
+const COMMANDS_MAX: usize = 2_000;
+
+/// Member N listens on these ports plus N.
+const CLIENT_PORTS: usize = 23_790;
+const PEER_PORTS: usize = 23_800;
+
+/// The flags that can come before the value of a `put` and take the next word.
+const VALUED: &str = "--endpoints --cacert --cert --key --user --password -w --write-out --lease \
+    --command-timeout --dial-timeout";
+
+/// Returns a word in a form that both the lab and the shell read back. `signs` need no quotes.
+pub fn quote(word: &str, signs: &str) -> String {
+    let is_plain = |c: char| c.is_alphanumeric() || "_-+=/.,:@%".contains(c) || signs.contains(c);
+    if !word.is_empty() && word.chars().all(is_plain) {
+        return word.into();
+    }
+    if !word.contains(|c: char| c == '\'' || c.is_ascii_control()) {
+        return format!("'{word}'");
+    }
+    let mut quoted = String::from("$'");
+    for c in word.chars() {
+        match c {
+            '\n' => quoted += "\\n",
+            '\'' | '\\' => quoted.extend(['\\', c]),
+            _ if c.is_ascii_control() => quoted += &format!("\\x{:02x}", c as u8),
+            _ => quoted.push(c),
+        }
+    }
+    quoted + "'"
+}
+
+/// Returns the words of etcdctl that are neither flags nor their values.
+fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
+    let pairs = args.iter().zip([&""].into_iter().chain(args));
+    let is_operand = |(word, before): &(&&str, &&str)| {
+        **before == "--" || !(word.starts_with('-') || VALUED.split(' ').any(|it| it == **before))
+    };
+    pairs.filter(is_operand).map(|(word, _)| *word).collect()
+}
+
+impl Shell {
+    /// Lets the host run a line, and waits for its answer.
+    pub(super) async fn ask(&self, line: String, io: &Io) -> Status {
+        self.used.borrow_mut().commands += 1;
+        if self.used.borrow().commands > COMMANDS_MAX {
+            return Err(too_many(COMMANDS_MAX).into());
+        }
+        let (stdout, stderr) = (io.stdout != Sink::Stdout, io.stderr != Sink::Stderr);
+        self.emit(Event::Run(line, Captured { stdout, stderr }));
+        let answer = poll_fn(|_| self.answer.take().map_or(Poll::Pending, Poll::Ready)).await;
+        self.write(&io.stderr, if stderr { &answer.stderr } else { "" })?;
+        self.write(&io.stdout, if stdout { &answer.stdout } else { "" })?;
+        Ok(answer.code)
+    }
+
+    pub(super) async fn lab_command(&self, name: &str, args: &[&str], io: &Io) -> Status {
+        let is_verb = self.lab.borrow().verbs.iter().any(|verb| verb == name);
+        // etcdctl accepts the start of a command, such as `compact`
+        let is_request = self.lab.borrow().requests.iter().any(|verb| verb.starts_with(name));
+        let words = [&[name], args].concat();
+        match name {
+            "etcdctl" => self.etcdctl(None, args, io).await,
+            "etcdutl" => self.etcdutl(args, io).await,
+            "curl" => self.curl(args, io).await,
+            _ if name.ends_with(':') && !args.is_empty() => {
+                self.etcdctl(Some(name), args, io).await
+            }
+            _ if is_verb => {
+                let signs = own_signs(name, args.first().unwrap_or(&""));
+                let words: Vec<String> = words.iter().map(|word| quote(word, signs)).collect();
+                self.ask(words.join(" "), io).await
+            }
+            _ if is_request || name.starts_with('-') => self.etcdctl(None, &words, io).await,
+            _ => {
+                let text =
+                    text!("there's no program called {} here: type help to see the commands", name);
+                Err(text.into())
+            }
+        }
+    }
+
+    /// `place` is a client or a machine that was typed before the command, such as `c2:`.
+    async fn etcdctl(&self, place: Option<&str>, args: &[&str], io: &Io) -> Status {
+        let operands = operands(args);
+        let mut line = Vec::new();
+        for (name, value) in self.exported().iter().filter(|(name, _)| name.starts_with("ETCDCTL_"))
+        {
+            let is_address = name == "ETCDCTL_ENDPOINTS";
+            let value = if is_address { self.mapped(value, CLIENT_PORTS) } else { value.clone() };
+            line.push(format!("{name}={}", quote(&value, "")));
+        }
+        let machine = self.session.borrow().scope.machine.map(|member| format!("n{member}: "));
+        line.push(place.map_or(machine.unwrap_or_default() + "etcdctl", |place| quote(place, "")));
+        if let ["member", "add", name, ..] = operands[..] {
+            self.add_host(name, &values(args, "--peer-urls").join(","));
+        }
+        for (word, before) in args.iter().zip([&""].into_iter().chain(args)) {
+            let ports = |flag| if flag == "--endpoints" { CLIENT_PORTS } else { PEER_PORTS };
+            let word = match word.split_once('=') {
+                _ if address::FLAGS.contains(before) => self.mapped(word, ports(*before)),
+                Some((flag, list)) if address::FLAGS.contains(&flag) => {
+                    format!("{flag}={}", self.mapped(list, ports(flag)))
+                }
+                _ => word.to_string(),
+            };
+            line.push(quote(&word, ""));
+        }
+        // other commands leave the input alone, because it may belong to a `while read` around them
+        let is_put = matches!(operands[..], ["put", _]);
+        let asks = matches!(operands[..], ["txn", ..] | ["user", "add" | "passwd", ..]);
+        if io.stdin.is_some() && (is_put || asks || args.contains(&"-i")) {
+            let input = io.read();
+            let needs_dashes = input.starts_with('-') && !args.contains(&"--");
+            line.push(match input.strip_suffix('\n') {
+                None if is_put && needs_dashes => format!("-- {}", quote(&input, "")),
+                None if is_put => quote(&input, ""),
+                text => format!("<<< {}", quote(text.unwrap_or(&input), "")),
+            });
+        }
+        let status = self.ask(line.join(" "), io).await;
+        if let (["member", "list"], Sink::Buffer(output)) = (&operands[..], &io.stdout) {
+            // a member that hasn't started has no name, so runbooks search for the address that they gave it
+            for (member, url) in &self.session.borrow().peer_urls {
+                let ours = format!("http://127.0.0.1:{}", PEER_PORTS + member);
+                output.replace_with(|text| text.replace(&ours, url));
+            }
+        }
+        status
+    }
+
+    /// etcdutl does what etcdctl's commands of the same name do, but they aren't deprecated in it.
+    async fn etcdutl(&self, args: &[&str], io: &Io) -> Status {
+        let (stdout, stderr) = (Buffer::default(), Buffer::default());
+        let sinks = [&stdout, &stderr].map(|buffer| Sink::Buffer(buffer.clone()));
+        let [out, err] = sinks;
+        let inner = Io { stdin: None, stdout: out, stderr: err };
+        let code = self
+            .subshell(async {
+                self.session.borrow_mut().scope.variables.clear();
+                self.etcdctl(None, args, &inner).await
+            })
+            .await?;
+        for (sink, text) in [(&io.stderr, stderr.take()), (&io.stdout, stdout.take())] {
+            let rest = text.strip_prefix("Deprecated: ").and_then(|rest| rest.split_once("\n\n"));
+            self.write(sink, rest.map_or(&text, |(_, rest)| rest))?;
+        }
+        Ok(code)
+    }
+
+    async fn curl(&self, args: &[&str], io: &Io) -> Status {
+        let machine = self.session.borrow().scope.machine;
+        let mut line = vec!["curl".to_string()];
+        for (word, before) in args.iter().zip([&""].into_iter().chain(args)) {
+            let mut word = word.to_string();
+            if let Some(file) = word.strip_prefix('@').filter(|_| before.starts_with('-')) {
+                word = self.read_file(file, None, io)?;
+            } else if !["-d", "--data", "-H", "-u"].contains(before) {
+                word = self.mapped(&word, CLIENT_PORTS);
+                let own =
+                    ["127.0.0.1:2379/", "localhost:2379/", "127.0.0.1:2381/", "localhost:2381/"];
+                let path = own.iter().find_map(|own| Some(word.split_once(own)?.1));
+                if let Some((member, path)) = machine.zip(path) {
+                    word = format!("http://127.0.0.1:{}/{path}", CLIENT_PORTS + member);
+                }
+            }
+            line.push(quote(&word, ""));
+        }
+        self.ask(line.join(" "), io).await
+    }
+
+    /// `etcd …` starts a member. The lab knows its flags from the cluster.
+    pub(super) async fn server(&self, args: &[&str], io: &Io) -> Status {
+        if args.contains(&"--version") {
+            return self.ask("etcdctl version".into(), io).await;
+        }
+        let setting = |flag, name| values(args, flag).pop().map(String::from).or(self.get(name));
+        let name = setting("--name", "ETCD_NAME");
+        let member = name.map_or(self.machine(), |name| self.member_of(&name));
+        let state = setting("--initial-cluster-state", "ETCD_INITIAL_CLUSTER_STATE");
+        let is_new =
+            member > self.lab.borrow().running.len() || state.as_deref() == Some("existing");
+        let mut flags = String::new();
+        if let Some(folder) = setting("--data-dir", "ETCD_DATA_DIR").filter(|_| !is_new) {
+            flags += &format!(" --data-dir={}", quote(&folder, ""));
+        }
+        if args.contains(&"--force-new-cluster") {
+            flags += " --force-new-cluster";
+        }
+        let verb = if flags.is_empty() { "start" } else { "restart" };
+        let code = self.ask(format!("{verb} n{member}{flags}"), io).await?;
+        if code == 0 {
+            self.note(text!(
+                "etcd runs in the background on n{}, with the flags of this cluster",
+                member
+            ))?;
+        }
+        Ok(code)
+    }
+
+    /// Gives the host of a new member a machine: the one that its name says, or one that isn't used yet.
+    fn add_host(&self, name: &str, urls: &str) {
+        let Some(address) = urls.split(',').find_map(address::foreign) else { return };
+        let Session { hosts, peer_urls, .. } = &mut *self.session.borrow_mut();
+        let unused = self.lab.borrow().running.len() + 1;
+        let known = hosts.has(address.host).then(|| hosts.member(address.host, unused));
+        let known = known.filter(|member| !self.is_running(*member));
+        let member = named_member(name).or(named_member(address.host)).or(known).unwrap_or(unused);
+        hosts.assign(address.host, member);
+        hosts.assign(name, member);
+        peer_urls.insert(member, urls.into());
+    }
+
+    /// Replaces the foreign addresses in a list with those of members, and says so.
+    fn mapped(&self, list: &str, ports: usize) -> String {
+        let (mut all, mut old, mut new) = (Vec::new(), Vec::new(), Vec::new());
+        for one in list.split(',') {
+            let Some(address::Foreign { label, host, path }) = address::foreign(one) else {
+                all.push(one.to_string());
+                continue;
+            };
+            let members = self.lab.borrow().running.len();
+            let member = self.session.borrow_mut().hosts.member(host, members);
+            all.push(format!("{label}http://127.0.0.1:{}{path}", ports + member));
+            old.push(&one[label.len()..one.len() - path.len()]);
+            new.push(format!("n{member}"));
+        }
+        if !old.is_empty() {
+            let _ =
+                self.note(text!("the lab uses {} in place of {}", new.join(", "), old.join(", ")));
+        }
+        all.join(",")
+    }
+}

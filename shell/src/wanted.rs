@@ -1,0 +1,75 @@
+//! Decides whether a command needs the shell. The page asks this without loading the interpreter.
+
+use crate::address;
+
+/// Keywords, and programs that the shell runs or has a sentence for. The lab has no command with such a name.
+const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl date dd docker echo \
+    egrep env etcd etcdutl false fgrep for function grep head hostname if journalctl jq kubectl mkdir \
+    mv nerdctl oc paste podman printenv printf sed seq service sh sleep sort source ssh sudo \
+    systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias";
+
+/// Returns a line without the prompt that was copied with it, such as `sh-4.4# ` or `[root@cp1 ~]# `.
+pub fn without_prompt(line: &str) -> &str {
+    let first = line.split('\n').next().unwrap_or_default();
+    let Some(end) = ["$ ", "# "].iter().filter_map(|sign| first.find(sign)).min() else {
+        return line;
+    };
+    let prompt = &line[..end];
+    let is_word = !prompt.contains([' ', '=', '"', '\'']);
+    let is_prompt = match prompt {
+        "" => line.starts_with('$'),
+        "/ " | "~ " => true,
+        _ if prompt.starts_with('[') => prompt.ends_with(']') && prompt.contains('@'),
+        _ => is_word && (prompt.contains('@') || prompt.contains("sh-")),
+    };
+    if is_prompt { &line[end + 2..] } else { line }
+}
+
+/// Returns the name and the value if a word sets a variable.
+pub fn assignment(word: &str) -> Option<(&str, &str)> {
+    word.split_once('=').filter(|(name, _)| is_name(name))
+}
+
+pub(crate) fn is_name(name: &str) -> bool {
+    name.starts_with(|c: char| !c.is_ascii_digit())
+        && name.chars().all(|c| c == '_' || c.is_ascii_alphanumeric())
+}
+
+/// Returns true if the words after `watch` are meant for the program that repeats a command, and not for etcdctl.
+pub(crate) fn repeats(first: &str) -> bool {
+    let starts = ["-n", "-d", "--interval", "etcdctl ", "curl "];
+    starts.iter().any(|start| first.starts_with(start)) || first == "etcdctl"
+}
+
+/// Returns true if the words after `export` are variables, and not a member.
+pub(crate) fn exports(first: &str) -> bool {
+    assignment(first).is_some() || (is_name(first) && first.contains(char::is_uppercase))
+}
+
+/// Returns true if the lab refused `marked` because it's a shell's syntax.
+pub fn is_syntax(marked: &str) -> bool {
+    marked.starts_with(['|', '&', '<', '>', '(', '$', '`', '~']) || marked.contains('{')
+}
+
+/// Returns true if a command of plain words needs the shell. `has_shell` says that the terminal has used its shell before.
+pub fn is_wanted(words: &[&str], has_shell: bool) -> bool {
+    let settings = words.iter().take_while(|word| assignment(word).is_some()).count();
+    let Some((name, rest)) = words[settings..].split_first() else { return settings > 0 };
+    let first = rest.first().copied().unwrap_or_default();
+    let is_meant = match *name {
+        "watch" => repeats(first),
+        "export" => exports(first),
+        "rm" | "set" | "ls" => first.starts_with('-') || (has_shell && *name != "set"),
+        "unset" => has_shell || exports(first),
+        "exit" | "logout" => has_shell,
+        _ => name.contains('/') || NAMES.split(' ').any(|known| known == *name),
+    };
+    let has_foreign = |list: &str| list.split(',').any(|one| address::foreign(one).is_some());
+    let is_foreign = |(word, before): (&&str, &&str)| match word.split_once('=') {
+        _ if *name == "curl" || address::FLAGS.contains(before) => has_foreign(word),
+        Some(("ETCDCTL_ENDPOINTS", list)) => has_foreign(list),
+        Some((flag, list)) => address::FLAGS.contains(&flag) && has_foreign(list),
+        None => false,
+    };
+    is_meant || words.iter().zip([&""].into_iter().chain(words)).any(is_foreign)
+}

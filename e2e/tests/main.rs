@@ -17,6 +17,7 @@ mod own_logs;
 mod packets;
 mod page;
 mod raft;
+mod runbooks;
 mod sound;
 mod speed;
 mod stories;

@@ -53,6 +53,7 @@ pub mod panic;
 pub mod present;
 pub mod reading;
 mod rules;
+mod shell_module;
 mod slots;
 pub mod stage;
 pub mod terminal;

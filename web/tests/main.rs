@@ -21,3 +21,4 @@ mod panels_users;
 mod panels_wal;
 mod panels_watch;
 mod rules;
+mod shell;

@@ -118,12 +118,18 @@ pub(super) fn request(
 }
 
 /// Reads a new user, whose password is in a flag, behind a colon in the name, or in the input.
-fn new_user(name: String, words: &Words, input: Option<&[u8]>) -> Result<AuthUserAddRequest, ArgError> {
+fn new_user(
+    name: String,
+    words: &Words,
+    input: Option<&[u8]>,
+) -> Result<AuthUserAddRequest, ArgError> {
     let no_password = words.on("no-password");
     let (name, password) = match (words.filled("new-user-password"), name.split_once(':')) {
         _ if no_password => (name, String::new()),
         (Some((password, _)), _) => (name, password),
-        (None, Some(("", _))) => return Err(ArgError::new(words.len, EXIT_BAD_ARGS, "empty user name is not allowed")),
+        (None, Some(("", _))) => {
+            return Err(ArgError::new(words.len, EXIT_BAD_ARGS, "empty user name is not allowed"));
+        }
         (None, Some((name, password))) => (name.into(), password.into()),
         (None, None) => (name, asked_password(words, input)?),
     };

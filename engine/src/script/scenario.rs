@@ -177,7 +177,8 @@ fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
     let hash_time = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
     Ok(Upkeep {
         progress_interval: read(words, PROGRESS_INTERVAL, beat)?.unwrap_or(usual.progress_interval),
-        auto_compaction: read(words, COMPACTION_RETENTION, retention)?.unwrap_or(usual.auto_compaction),
+        auto_compaction: read(words, COMPACTION_RETENTION, retention)?
+            .unwrap_or(usual.auto_compaction),
         lease_checkpoint: words.on(CHECKPOINT),
         lease_checkpoint_persist: words.on(CHECKPOINT_PERSIST),
         quota: Quota(words.int(QUOTA).unwrap_or(0)),

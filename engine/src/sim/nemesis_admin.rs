@@ -44,7 +44,7 @@ impl Nemesis {
     pub fn administer(&mut self, world: &World) -> Action {
         let key = self.pick(&["a", "b", "d", "e"]);
         let is_small = world.scenario().upkeep.quota != Quota::default();
-let line = match self.rng.below(16) {
+        let line = match self.rng.below(16) {
             0..=3 if is_small => format!(
                 "--user=root:r put big {}",
                 "x".repeat(self.rng.between(2_000, 30_000) as usize)

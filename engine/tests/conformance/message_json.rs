@@ -74,13 +74,3 @@ pub fn from_json(
     }
     Ok(())
 }
-
-/// Reads an object as a new message.
-pub fn read<M: Message + Default>(
-    fields: &Value,
-    bytes: &dyn Fn(&Value) -> Result<Bytes, String>,
-) -> Result<M, String> {
-    let mut message = M::default();
-    from_json(&mut message, fields, bytes)?;
-    Ok(message)
-}

@@ -2,7 +2,7 @@
 //! types, and only the revision of an answer's header is kept.
 
 use super::etcd::etcdctl;
-use crate::message_json::{read, to_json};
+use crate::message_json::{from_json, to_json};
 use engine::{
     base::{Bytes, base64::STANDARD, message::Message},
     client::gateway::path_of,
@@ -57,7 +57,9 @@ pub fn message<M: Message + Default>(answer: &Value) -> M {
             .map(Bytes::from)
             .map_err(|_| format!("no base64: {value}"))
     };
-    read(answer, &bytes).unwrap_or_else(|error| panic!("{error}: {answer}"))
+    let mut message = M::default();
+    from_json(&mut message, answer, &bytes).unwrap_or_else(|error| panic!("{error}: {answer}"));
+    message
 }
 
 /// Reads keys from a server, which must answer.

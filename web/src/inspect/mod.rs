@@ -171,7 +171,11 @@ impl Panel {
                 let view = WalView::new(machine, &world.names(), options, &mut read.wal);
                 Panel::Wal(Rc::new(WalView { start, ..view }))
             }),
-            Tab::Pages => seldom(|| Panel::Pages(PagesView::new(machine, world.scenario().upkeep.quota, options).map(Rc::new))),
+            Tab::Pages => seldom(|| {
+                Panel::Pages(
+                    PagesView::new(machine, world.scenario().upkeep.quota, options).map(Rc::new),
+                )
+            }),
             Tab::Storage => server.map_or(Panel::Down, |server| {
                 seldom(|| Panel::Storage(Rc::new(StorageView::of_server(server, options))))
             }),

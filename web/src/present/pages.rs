@@ -145,7 +145,7 @@ impl PagesView {
             first,
             size,
             in_use,
-quota: quota.bytes(),
+            quota: quota.bytes(),
             metas: meta_pages(machine),
             state: match server {
                 Some(server) => CrashState::read(server),

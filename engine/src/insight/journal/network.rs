@@ -71,7 +71,10 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
             );
         }
         Network::HandshakeFailed { from, error } => {
-            let endpoint = match from { Peer::Client(_) => "client", Peer::Member(_) => "peer" };
+            let endpoint = match from {
+                Peer::Client(_) => "client",
+                Peer::Member(_) => "peer",
+            };
             let fields = vec![("server-name", text("")), ("error", text(error))];
             writer.warn(
                 "embed/config_logging.go:170",

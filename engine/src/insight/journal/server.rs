@@ -32,7 +32,14 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
         // etcd logs nothing when a request is refused or waits, because the client learns it from the answer, and hardly anything
         // about leases. Forwarded reads and such switches don't exist in etcd.
         Trace::Lease(_)
-        | Trace::Propose(Propose::Refused { .. } | Propose::Proposed { .. } | Propose::ProposalWaits { .. } | Propose::ProposalLeft { .. } | Propose::ProposalForsaken { .. } | Propose::RequestTimedOut { .. })
+        | Trace::Propose(
+            Propose::Refused { .. }
+            | Propose::Proposed { .. }
+            | Propose::ProposalWaits { .. }
+            | Propose::ProposalLeft { .. }
+            | Propose::ProposalForsaken { .. }
+            | Propose::RequestTimedOut { .. },
+        )
         | Trace::Fsync(_)
         | Trace::Forward(_)
         | Trace::Watch(_)

@@ -67,7 +67,8 @@ fn the_journal_of_all_members_tells_of_a_slow_disk_in_order() {
     in_order(&html, &["<b>n2 </b>", ASKED_AGAIN, ASKED_AGAIN, "<b>n1 </b>", SLOW, LATE]);
     assert!(!html.contains("elected leader"), "that is no warning");
     let entries = entries(&html);
-    assert_eq!(entries.len(), 5);
+    in_order(&html, &[LATE, "apply request took too long", "request stats"]);
+    assert_eq!(entries.len(), 7);
     let stops = entries.iter().filter(|entry| entry.contains("tabindex=\"0\"")).count();
     assert_eq!(stops, 1, "the tab key passes by the other lines: {entries:#?}");
 }

@@ -85,7 +85,7 @@ mod tests {
 
     #[test]
     fn a_published_hash_matches_its_password_only() {
-        let published = b"$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyoeW";
+        let published = b"$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW";
         assert!(matches(published, b"U*U"));
         assert!(!matches(published, b"U*U*"));
     }

@@ -230,30 +230,29 @@ impl Checks {
             }
             _ => {}
         }
-        let violation = |(property, proof): (Property, Text)| {
-            let mut reasons = vec![proof];
-            if property.rests_on_disks() {
-                reasons.extend(self.forgotten.mattered(&self.logs));
-            }
-            let is_lost = property == Property::AcknowledgedMeansDurable;
-            let names_a_wipe = reasons.len() > 1 || is_lost && self.durable.blames_a_wipe;
-            if matches!(
-                property,
-                Property::StateMachineSafety | Property::StaleRead | Property::Watch
-            ) {
-                let cause = |(member, at)| {
-                    text!(
-                        "the database of {} was damaged at moment {}, and Raft doesn't protect against that",
-                        member,
-                        at
-                    )
-                };
-                reasons.extend(self.damaged.map(cause));
-            }
-            let proof = clauses(reasons);
-            Violation { moment: id, at: moment.at, property, proof, names_a_wipe }
-        };
-        found.into_iter().map(violation).collect()
+        found.into_iter().map(|broken| self.violation((id, moment.at), broken)).collect()
+    }
+
+    /// Completes a proof with the lost or damaged disks that may explain it.
+    fn violation(
+        &self,
+        (moment, at): (MomentId, Time),
+        (property, proof): (Property, Text),
+    ) -> Violation {
+        let mut reasons = vec![proof];
+        if property.rests_on_disks() {
+            reasons.extend(self.forgotten.mattered(&self.logs));
+        }
+        let is_lost = property == Property::AcknowledgedMeansDurable;
+        let names_a_wipe = reasons.len() > 1 || is_lost && self.durable.blames_a_wipe;
+        let is_about_keys = matches!(
+            property,
+            Property::StateMachineSafety | Property::StaleRead | Property::Watch
+        );
+        if let Some((member, since)) = self.damaged.filter(|_| is_about_keys) {
+            reasons.push(text!("the database of {} was damaged at moment {}, and Raft doesn't protect against that", member, since));
+        }
+        Violation { moment, at, property, proof: clauses(reasons), names_a_wipe }
     }
 }
 

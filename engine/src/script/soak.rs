@@ -183,14 +183,17 @@ impl Run {
             }
         }
         self.settle()?;
-        if is_administered(self.scenario.seed) {
-            // the revision to compact at is only known after the delete, so each step is read when it's due
-            for step in 0..Nemesis::free_cluster(&self.world).len() {
-                self.act(Nemesis::free_cluster(&self.world).swap_remove(step))?;
-                self.advance(self.now + Time::from_ms(1_500))?;
-            }
-        }
         self.last_put()
+    }
+
+    /// Turns authentication off, frees space and disarms the alarms.
+    fn free(&mut self) -> Result<(), String> {
+        // the revision to compact at is only known after the delete, so each step is read when it's due
+        for step in 0..Nemesis::free_cluster(&self.world).len() {
+            self.act(Nemesis::free_cluster(&self.world).swap_remove(step))?;
+            self.advance(self.now + Time::from_ms(1_500))?;
+        }
+        Ok(())
     }
 
     /// Lets time pass until `until`.
@@ -292,6 +295,9 @@ impl Run {
     fn last_put(&mut self) -> Result<(), String> {
         let mut outcome = Ok(());
         for request in 1..=LAST_PUTS {
+            if is_administered(self.scenario.seed) {
+                self.free()?;
+            }
             outcome = self.put(request);
             self.settle()?;
             if outcome.is_ok() {

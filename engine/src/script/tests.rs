@@ -134,7 +134,11 @@ const MISTAKES: &[(&str, &str, &str)] = &[
         "request c2 watch a",
         "watch makes more than one request\nrun it as a command of the client: c2: watch",
     ),
-    ("role add x", "add", "role add isn't available here yet\nthe etcdctl commands so far are get"),
+    (
+        "check datascale",
+        "datascale",
+        "check datascale isn't available here yet\nthe etcdctl commands so far are get",
+    ),
     ("alarm list now", "now", "alarm list command accepts no arguments"),
     ("role list x", "x", "role list command requires no arguments"),
     ("etcdctl crash n1", "crash", "unknown command \"crash\" for \"etcdctl\""),

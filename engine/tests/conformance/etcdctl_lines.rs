@@ -70,9 +70,10 @@ const LATER: &[&str] = &["completion"];
 
 /// Returns the reason why a line may differ.
 fn reason(row: &Row) -> Option<&'static str> {
-    let rules: [(&'static str, bool); 7] = [
+    let rules: [(&'static str, bool); 8] = [
         ("a command that there is not yet", LATER.contains(&row.verb())),
         ("a progress bar that was cut off after ten seconds", row.has("check perf")),
+        ("what stty says while etcdctl asks for a password", row.stderr.starts_with("stty: ")),
         ("our verbs are commands of the shell themselves", row.has(";") || row.has("&&")),
         (
             "no other program and no file stands beside our terminal",

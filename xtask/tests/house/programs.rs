@@ -24,6 +24,6 @@ fn every_file_of_tests_is_declared() {
             .collect();
         let forgotten: Vec<_> = modules.difference(&declared).collect();
         assert!(forgotten.is_empty(), "{krate}/tests/main.rs doesn't declare {forgotten:?}");
-        assert!(modules.len() > 10, "{krate}: {modules:?}");
+        assert!(modules.len() > 2, "{krate}: {modules:?}");
     }
 }

@@ -50,15 +50,7 @@ fn a_real_etcdctl_restores_a_member_from_our_snapshot() {
             etcd::etcdctl_3_5(&["snapshot", "status", &path("x.db"), "-w", format]);
         assert_eq!((code, out.trim_end()), (0, told.as_str()), "{format}: {err}");
     }
-    let peer = etcd::free_url();
-    let cluster = format!("n1={peer}");
-    let flags = ["--initial-cluster", &cluster, "--initial-advertise-peer-urls", &peer];
-    let (file, data) = (path("x.db"), path("data"));
-    let restore = ["snapshot", "restore", &file, "--name", "n1", "--data-dir", &data];
-    let (code, _, err) = etcd::etcdctl_3_5(&[&restore[..], &flags].concat());
-    assert_eq!(code, 0, "{err}");
-    let flags = [&flags[..], &["--listen-peer-urls", &peer]].concat();
-    let mut etcd = Etcd::start(folder.path(), "n1", &flags);
+    let mut etcd = restored(&folder);
     etcd.wait_until("first answer", gateway::serves);
     assert_eq!(etcd::etcdctl(etcd.port, &["get", "", "--prefix"]).trim_end(), keys.trim_end());
     let theirs = etcd::etcdctl(etcd.port, &["endpoint", "hashkv"]);
@@ -68,4 +60,36 @@ fn a_real_etcdctl_restores_a_member_from_our_snapshot() {
         "interop: {} bytes saved, four tables equal, restored with the same hash",
         saved.len()
     );
+}
+
+#[test]
+#[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
+fn our_users_log_in_at_a_real_etcd_that_is_restored_from_our_snapshot() {
+    let mut timeline = Timeline::new(Scenario::new(1, 1));
+    let lines = "run until leader; put a 1; put b 2; user add root:r; user add ann:secret; role add app; \
+        role grant-permission app read a; user grant-role ann app; auth enable; --user=root:r snapshot save x.db";
+    let output = run_line(&mut timeline, lines);
+    assert!(output.ok, "{output}");
+    let saved = &timeline.world().client(TERMINAL).expect("it has asked").files["x.db"];
+    let (folder, _peers) = (Folder::new("saved-users"), await_peer_ports());
+    fs::write(folder.path().join("x.db"), saved).expect("a folder of this test");
+    let mut etcd = restored(&folder);
+    let get = |port, user, key| etcd::run_etcdctl(port, &["--user", user, "get", key]);
+    etcd.wait_until("first login", |port| get(port, "root:r", "b").1 == "b\n2\n");
+    assert_eq!(get(etcd.port, "ann:secret", "a").1, "a\n1\n");
+    assert!(get(etcd.port, "ann:secret", "b").2.contains("permission denied"));
+    assert!(get(etcd.port, "ann:wrong", "a").2.contains("authentication failed"));
+}
+
+/// Restores a member from the folder's `x.db`, and starts it.
+fn restored(folder: &Folder) -> Etcd {
+    let path = |name: &str| folder.path().join(name).to_string_lossy().to_string();
+    let peer = etcd::free_url();
+    let cluster = format!("n1={peer}");
+    let flags = ["--initial-cluster", &cluster, "--initial-advertise-peer-urls", &peer];
+    let (file, data) = (path("x.db"), path("data"));
+    let restore = ["snapshot", "restore", &file, "--name", "n1", "--data-dir", &data];
+    let (code, _, err) = etcd::etcdctl_3_5(&[&restore[..], &flags].concat());
+    assert_eq!(code, 0, "{err}");
+    Etcd::start(folder.path(), "n1", &[&flags[..], &["--listen-peer-urls", &peer]].concat())
 }

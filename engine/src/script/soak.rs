@@ -7,11 +7,10 @@
 use super::share::{Shared, to_text};
 use crate::base::{NodeId, Rng, Time};
 use crate::check::{Checks, states::fingerprint};
-use crate::server::trace::{Alarm, Propose};
-use crate::server::{Code, EtcdServer, PutRequest, Quota, ReadMode, Request, Trace};
+use crate::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError};
 use crate::sim::{
-    Action, AutoCompaction, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario, Upkeep, What,
-    World,
+    Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario,
+    Upkeep, World,
 };
 use crate::timeline::Act;
 use std::fmt;
@@ -31,8 +30,9 @@ pub struct Run {
     wipes: bool,
     /// True if a lost disk has broken a promise.
     forgot: bool,
-    alarms: u64,
-    denials: u64,
+    /// True once a member has had an alarm, and once a request has been denied.
+    had_alarm: bool,
+    had_denial: bool,
 }
 
 /// Totals for one run or for many.
@@ -45,9 +45,9 @@ pub struct Totals {
     pub conf_changes: u64,
     /// Runs in which a wiped disk broke a promise.
     pub forgot: u64,
-    /// How often a member applied a new alarm.
+    /// Runs in which an alarm was raised.
     pub alarms: u64,
-    /// How often a member refused a request of a user.
+    /// Runs in which a user was denied a request.
     pub denials: u64,
 }
 
@@ -102,8 +102,8 @@ impl Run {
             acts,
             wipes: false,
             forgot: false,
-            alarms: 0,
-            denials: 0,
+            had_alarm: false,
+            had_denial: false,
         }
     }
 
@@ -130,8 +130,8 @@ impl Run {
             entries: self.checks.committed(),
             conf_changes: self.checks.conf_changes(),
             forgot: u64::from(self.forgot),
-            alarms: self.alarms,
-            denials: self.denials,
+            alarms: self.had_alarm.into(),
+            denials: self.had_denial.into(),
         })
     }
 
@@ -148,6 +148,7 @@ impl Run {
             let action = nemesis.next(&self.world);
             self.act(action)?;
             if is_administered(self.scenario.seed) && self.world.leader().is_some() {
+                self.note_refusals();
                 let action = users.next().unwrap_or_else(|| nemesis.administer(&self.world));
                 self.act(action)?;
             }
@@ -158,6 +159,16 @@ impl Run {
             }
         }
         Ok(())
+    }
+
+    /// Notes whether there's an alarm, and whether a client's last request was denied.
+    fn note_refusals(&mut self) {
+        let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
+        self.had_alarm |= servers.any(|server| !server.alarms().is_empty());
+        let mut outcomes = self.world.clients().filter_map(|client| client.last());
+        self.had_denial |= outcomes.any(|(_, outcome)| {
+            matches!(outcome, Err(ClientError::Rpc(RpcError::PermissionDenied)))
+        });
     }
 
     /// Lets time pass until every disk has the cluster's initial configuration. Raft takes this for granted: a member
@@ -228,14 +239,6 @@ impl Run {
 
     fn observe(&mut self, moment: &Moment) -> Result<(), String> {
         self.moment += 1;
-        for trace in &moment.traces {
-            let What::Server(trace) = &trace.what else { continue };
-            self.alarms += u64::from(matches!(trace, Trace::Alarm(Alarm::AlarmRaised { .. })));
-            let denied = Some(Code::PermissionDenied);
-            self.denials += u64::from(
-                matches!(trace, Trace::Propose(Propose::Handled { code, .. }) if *code == denied),
-            );
-        }
         match self.checks.observe(&self.world, self.moment, moment).first() {
             Some(violation) => {
                 self.forgot = violation.names_a_wipe;
@@ -384,7 +387,7 @@ impl fmt::Display for Totals {
         write!(
             f,
             "{runs} runs, {moments} moments, {elections} elections, {entries} entries, \
-             {conf_changes} configuration changes, {alarms} alarms, {denials} denied requests"
+             {conf_changes} configuration changes, {alarms} runs with an alarm, {denials} with a denied request"
         )?;
         if *forgot == 0 { Ok(()) } else { write!(f, ", {forgot} broken by a wiped disk") }
     }

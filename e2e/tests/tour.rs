@@ -46,6 +46,9 @@ async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Ans
         let panel = "document.querySelector('.panel-body').innerText";
         browser.until(&format!("{panel}.includes('{shown}')")).await?;
         press(browser).await?;
+        // on a busy machine, the next stop isn't drawn at once
+        let (last, now) = (sentences.last(), "document.querySelector('.tour .more')?.innerText");
+        browser.until(&format!("{now} !== {}", serde_json::json!(last))).await?;
     }
     let count = sentences.len();
     sentences.sort();

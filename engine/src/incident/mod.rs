@@ -1,6 +1,6 @@
 //! Reads the logs of a real cluster's members, merges them into one timeline, and says what happened.
 //!
-//! [`line`] reads a line, and [`kind`] knows what it means. `election` finds out why each leader was lost, and `trouble` finds
+//! [`line`](mod@line) reads a line, and [`kind`] knows what it means. `election` finds out why each leader was lost, and `trouble` finds
 //! everything else that went wrong. A log has only what its process saw, so each [`Finding`] comes with the lines that show it.
 //!
 //! Lines are ordered by the times in them. Nothing corrects for clocks that differ.

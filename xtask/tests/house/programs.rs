@@ -7,7 +7,7 @@ const OWN: [&str; 2] = ["conformance", "wasm"];
 
 #[test]
 fn every_file_of_tests_is_declared() {
-    for krate in ["engine", "shell", "web", "e2e"] {
+    for (krate, more_than) in [("engine", 10), ("shell", 2), ("web", 10), ("e2e", 10)] {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(krate).join("tests");
         let program = fs::read_to_string(folder.join("main.rs")).expect("it has a test program");
         let declared: BTreeSet<String> = program
@@ -24,6 +24,6 @@ fn every_file_of_tests_is_declared() {
             .collect();
         let forgotten: Vec<_> = modules.difference(&declared).collect();
         assert!(forgotten.is_empty(), "{krate}/tests/main.rs doesn't declare {forgotten:?}");
-        assert!(modules.len() > 2, "{krate}: {modules:?}");
+        assert!(modules.len() > more_than, "{krate}: {modules:?}");
     }
 }

@@ -300,6 +300,8 @@ impl Run {
         for request in 1..=LAST_PUTS {
             if is_administered(self.scenario.seed) {
                 self.free()?;
+                // a member may have been added meanwhile, and it has to be started
+                self.settle()?;
             }
             outcome = self.put(request);
             self.settle()?;

@@ -110,7 +110,7 @@ const MESSAGES: &[(&str, Kind, &str)] = &[
     ("failed compaction hash check", Kind::Corrupt, "HashesDiffer"),
     ("request cluster ID mismatch", Kind::OtherCluster, "ClusterIdMismatch"),
     ("due to cluster ID mismatch", Kind::OtherCluster, "IgnoredByPeer"),
-    ("prober found high clock drift", Kind::ClockDrift, ""),
+    ("prober found high clock drift", Kind::ClockDrift, "ClockAhead"),
     ("rejected connection", Kind::Other, "HandshakeFailed"),
     ("/health false due to an alarm", Kind::Other, "HealthFails"),
     ("failed to apply request", Kind::Other, "ApplyFailed"),

@@ -185,10 +185,10 @@ impl Args<'_> {
             let load = self.load(client)?.actions().into_iter().next();
             return load.map(Command::Act).ok_or_else(|| self.missing("RATE"));
         }
-        let verb = self.text().to_string();
         let command = self.call(client)?;
         let Command::Call { call, .. } = command else { return Ok(command) };
         if call.task.is_some() || call.credentials.is_some() {
+            let verb = call.request.command();
             let message = text!("{} makes more than one request", verb);
             let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
             return Err(ParseError::new(self.line, self.whole(), message, remedy));

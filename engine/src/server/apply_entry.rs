@@ -7,7 +7,7 @@ use super::failure::refused;
 use super::{Cx, EntryData, EtcdServer, Fatal, InternalRaftRequest, Request, RpcError};
 use super::{Gate, Response, ServerProposal, ServerRequest, trace};
 use crate::base::Time;
-use crate::raft::message::Entry;
+use crate::raft::{confchange::ConfChangeError, message::Entry};
 
 impl EtcdServer {
     pub(super) fn apply_entry(&mut self, cx: &mut Cx<'_>, entry: &Entry) -> Result<(), Fatal> {
@@ -24,6 +24,11 @@ impl EtcdServer {
             }
             EntryData::Request(request) => self.apply_request(cx, entry, &request)?,
             EntryData::V2(request) => self.apply_v2(cx, index, request)?,
+            // Raft drops such a change, unless the leader was defragmenting and hadn't applied the joint change yet.
+            EntryData::ConfChange(_) if self.node.raft.tracker.config.voters.is_joint() => {
+                let error = Some(ConfChangeError::SimpleInJoint);
+                cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error });
+            }
             EntryData::ConfChange(change) => {
                 let (request_id, asked) = (change.id, self.proposals().contains_key(&change.id));
                 let members = (&mut self.applied.cluster, &mut self.node);

@@ -180,8 +180,22 @@ impl World {
                     }
                 };
                 self.traces.push(|| Trace { member, what: What::Network(network) });
+                if stands && self.is_unknown_to(member, peer) {
+                    let what = Network::UnknownPeer { peer: self.member_at(peer) }.into();
+                    self.traces.push(|| Trace { member, what });
+                }
             }
         }
+    }
+
+    /// Returns true if a member knows its cluster, but has never heard of the member at `peer`.
+    fn is_unknown_to(&self, member: MachineId, peer: MachineId) -> bool {
+        let (own, peer) = (self.member_at(member), self.member_at(peer));
+        self.server_of(own).map(EtcdServer::cluster).is_some_and(|cluster| {
+            cluster.member(own).is_some()
+                && cluster.member(peer).is_none()
+                && !cluster.is_removed(peer)
+        })
     }
 
     /// Adds a machine for a new member, and starts it.

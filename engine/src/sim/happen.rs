@@ -28,6 +28,7 @@ impl World {
         machine.next_tick = now + machine.tick_interval();
         let next = machine.next_tick;
         self.queue.push(next, self.moment, Due::Tick { member, incarnation });
+        self.probe_clocks(member);
         self.input(member, Input::Tick);
         Some(Event::Tick { member })
     }
@@ -166,6 +167,9 @@ impl World {
             }
             (Peer::Member(member), Peer::Client(client), Body::Connected { command, via, .. }) => {
                 return self.connect_again((client, *command, *via), member);
+            }
+            (Peer::Member(from), Peer::Member(to), Body::Raft(message)) if why == Loss::Cut => {
+                self.queue_in_pipeline(from, to, message.msg_type);
             }
             _ => {}
         }

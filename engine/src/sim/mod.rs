@@ -41,6 +41,7 @@ pub mod scenario;
 pub mod storage;
 pub mod stream;
 pub mod trace;
+mod transport;
 pub mod world;
 
 pub use crate::server::{AutoCompaction, Failpoint, ReadMode, Rule, Rules, Upkeep};

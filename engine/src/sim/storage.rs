@@ -94,6 +94,14 @@ impl World {
     /// database.
     pub(super) fn disk(&mut self, member: MachineId, token: DiskToken, ops: &[DiskOp]) {
         let machine = &mut self.machines[member.place()];
+        let lacks_room = |op: &DiskOp| {
+            let (path, len) = pick!(op, DiskOp::Truncate { path, len } => (path, *len))?;
+            (machine.full && path.starts_with(wal::DIR) && machine.disk.grows(op)).then_some(len)
+        };
+        if let Some(bytes) = ops.iter().find_map(lacks_room) {
+            self.tell_of(member, trace::Machine::NotPreallocated { bytes });
+        }
+        let machine = &mut self.machines[member.place()];
         let written = machine.write(ops).map(Vec::into_boxed_slice);
         if written.as_ref().is_ok_and(|points| points.is_empty()) {
             return;

@@ -88,6 +88,13 @@ decisions! {
         /// A member's transport has lost its connection to a peer, because the peer's process ended or nothing came for too long.
         PeerInactive { peer: NodeId, ended: bool } =
             format!("peer {peer:x} became inactive: {}", if *ended { "its process ended" } else { "nothing came for 5s" }),
+        /// A peer has connected that this member doesn't know, because it hasn't applied the entry that adds it.
+        UnknownPeer { peer: NodeId } = format!("failed to find remote peer {peer:x} in cluster"),
+        /// This member's clock is more than a second ahead of a peer's.
+        ClockAhead { peer: NodeId, by: Time } = format!("prober found high clock drift: {by} ahead of {peer:x}"),
+        /// So many messages are waiting for a peer that this one is dropped.
+        SendBufferFull { peer: NodeId, kind: raft::MessageType } =
+            format!("dropped {kind} to {peer:x} since sending buffer is full"),
         /// A connection from a peer or a client failed because of a certificate.
         HandshakeFailed { from: Peer, error: &'static str } = format!("rejected connection from {from}: {error}"),
         /// A member refuses a message because it comes from another cluster.
@@ -109,6 +116,8 @@ decisions! {
         CrashLost { bytes: u64 },
         /// Power failed when the process reached this point.
         PowerFailed { at: server::Failpoint },
+        /// The disk has no room for the next segment of the log. The process continues until it needs that segment.
+        NotPreallocated { bytes: u64 },
         /// A bit of this file flipped.
         BitFlipped { path: String, offset: u64 },
         /// The process was paused.
@@ -136,6 +145,9 @@ impl ToText for Machine {
             Machine::PowerFailed { at } => text!("the power fails at {}", at.name()),
             Machine::BitFlipped { path, offset } => {
                 text!("a bit of {} has flipped, at {}", path, offset)
+            }
+            Machine::NotPreallocated { bytes } => {
+                text!("the disk has no room for the next {} bytes of the log", bytes)
             }
             Machine::Paused => text!("the process is paused"),
             Machine::Resumed { owed } => {

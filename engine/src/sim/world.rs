@@ -14,6 +14,7 @@ use super::packet::{Body, Packet};
 use super::queue::{Due, Queue};
 use super::scenario::Scenario;
 use super::trace::Trace;
+use super::transport::Pipelines;
 use crate::base::small::SmallMap;
 use crate::base::{Digest, MachineId, Sink, Time};
 use crate::server::{Member, Output, ReadMode, Request, Rules, cluster_id};
@@ -37,6 +38,7 @@ pub struct World {
     pub(super) clients: SmallMap<ClientId, Rc<Client>>,
     pub(super) network: Network,
     pub(super) connections: Connections,
+    pub(super) pipelines: Pipelines,
     pub(super) queue: Queue,
     pub(super) next_packet: PacketId,
     /// The number of the current moment.
@@ -63,6 +65,7 @@ impl World {
             clients: SmallMap::new(),
             network: Network::new(scenario),
             connections: Connections::default(),
+            pipelines: Pipelines::new(),
             queue: Queue::default(),
             now: Time(0),
             next_packet: 1,

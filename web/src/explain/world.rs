@@ -48,7 +48,11 @@ pub(super) fn network(trace: &Network) -> Parts {
     let compared = match trace {
         PacketDropped { packet, .. } => vec![one(Operand::Message, packet)],
         HandshakeFailed { error, .. } => vec![one(Operand::Reason, error)],
-        PeerActive { peer } | PeerInactive { peer, .. } => vec![who(Operand::Member, *peer)],
+        PeerActive { peer }
+        | PeerInactive { peer, .. }
+        | UnknownPeer { peer }
+        | ClockAhead { peer, .. }
+        | SendBufferFull { peer, .. } => vec![who(Operand::Member, *peer)],
         ClusterIdMismatch { peer, theirs, ours } | IgnoredByPeer { peer, theirs, ours } => {
             vec![who(Operand::Member, *peer), clusters(*theirs, *ours)]
         }
@@ -82,6 +86,7 @@ pub(super) fn machine(trace: &Machine) -> Parts {
         }
         CrashLost { bytes } => vec![one(Operand::Bytes, bytes)],
         PowerFailed { at } => vec![one(Operand::Failpoint, at.name())],
+        NotPreallocated { bytes } => vec![one(Operand::Bytes, bytes)],
         BitFlipped { path, offset } => vec![one(Operand::File, path), one(Operand::Offset, offset)],
         Paused => vec![],
         Resumed { owed } => vec![one(Operand::Owed, owed)],

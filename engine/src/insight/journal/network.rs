@@ -1,7 +1,8 @@
 //! The lines of the transport, as in `etcdserver/api/rafthttp`. A member reads two streams from each peer.
 
-use super::{LogWriter, id, text};
-use crate::base::Peer;
+use super::{LogWriter, Value, id, span, text};
+use crate::base::{NodeId, Peer};
+use crate::raft::MessageType;
 use crate::sim::trace::{Client, Network};
 
 /// etcd's `version.MinClusterVersion`.
@@ -39,37 +40,31 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
                 writer.info("rafthttp/stream.go:412", msg, fields);
             }
         }
-        Network::PeerInactive { peer, ended } => {
-            let error = if *ended { "unexpected EOF" } else { "i/o timeout" };
-            let lost = |writer: &mut LogWriter<'_>, stream: &str| {
-                let msg = "lost TCP streaming connection with remote peer";
-                let fields = vec![
-                    ("stream-reader-type", text(stream)),
-                    ("local-member-id", writer.me()),
-                    ("remote-peer-id", id(*peer)),
-                    ("error", text(error)),
-                ];
-                writer.warn("rafthttp/stream.go:421", msg, fields);
-            };
-            let [first, second] = STREAMS;
-            lost(writer, first);
-            let why = format!("failed to read {peer:x} on {first} ({error})");
-            let fields = vec![("peer-id", id(*peer)), ("error", text(why))];
-            let msg = "peer became inactive (message send to peer failed)";
-            writer.warn("rafthttp/peer_status.go:66", msg, fields);
-            lost(writer, second);
-            // etcd repeats this every 5 s
+        Network::PeerInactive { peer, ended } => inactive(writer, *peer, *ended),
+        Network::UnknownPeer { peer } => {
             let fields = vec![
-                ("round-tripper-name", text("ROUND_TRIPPER_RAFT_MESSAGE")),
-                ("remote-peer-id", id(*peer)),
-                ("error", text(error)),
+                ("local-member-id", writer.me()),
+                ("remote-peer-id-stream-handler", writer.me()),
+                ("remote-peer-id-from", id(*peer)),
+                ("cluster-id", writer.cluster()),
             ];
-            writer.warn(
-                "rafthttp/probing_status.go:68",
-                "prober detected unhealthy status",
-                fields,
-            );
+            writer.warn("rafthttp/http.go:413", "failed to find remote peer in cluster", fields);
         }
+        Network::ClockAhead { peer, by } => {
+            for tripper in ["ROUND_TRIPPER_SNAPSHOT", "ROUND_TRIPPER_RAFT_MESSAGE"] {
+                let fields = vec![
+                    ("round-tripper-name", text(tripper)),
+                    ("remote-peer-id", id(*peer)),
+                    ("clock-drift", span(*by)),
+                ];
+                writer.warn(
+                    "rafthttp/probing_status.go:82",
+                    "prober found high clock drift",
+                    fields,
+                );
+            }
+        }
+        Network::SendBufferFull { peer, kind } => buffer_full(writer, *peer, *kind),
         Network::HandshakeFailed { from, error } => {
             let endpoint = match from {
                 Peer::Client(_) => "client",
@@ -109,4 +104,45 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
         // etcd doesn't know about it
         Network::PacketDropped { .. } => {}
     }
+}
+
+fn inactive(writer: &mut LogWriter<'_>, peer: NodeId, ended: bool) {
+    let error = if ended { "unexpected EOF" } else { "i/o timeout" };
+    let lost = |writer: &mut LogWriter<'_>, stream: &str| {
+        let msg = "lost TCP streaming connection with remote peer";
+        let fields = vec![
+            ("stream-reader-type", text(stream)),
+            ("local-member-id", writer.me()),
+            ("remote-peer-id", id(peer)),
+            ("error", text(error)),
+        ];
+        writer.warn("rafthttp/stream.go:421", msg, fields);
+    };
+    let [first, second] = STREAMS;
+    lost(writer, first);
+    let why = format!("failed to read {peer:x} on {first} ({error})");
+    let fields = vec![("peer-id", id(peer)), ("error", text(why))];
+    let msg = "peer became inactive (message send to peer failed)";
+    writer.warn("rafthttp/peer_status.go:66", msg, fields);
+    lost(writer, second);
+    // etcd repeats this every 5 s
+    let fields = vec![
+        ("round-tripper-name", text("ROUND_TRIPPER_RAFT_MESSAGE")),
+        ("remote-peer-id", id(peer)),
+        ("error", text(error)),
+    ];
+    writer.warn("rafthttp/probing_status.go:68", "prober detected unhealthy status", fields);
+}
+
+fn buffer_full(writer: &mut LogWriter<'_>, peer: NodeId, kind: MessageType) {
+    let fields = vec![
+        ("message-type", text(kind)),
+        ("local-member-id", writer.me()),
+        ("from", writer.me()),
+        ("remote-peer-id", id(peer)),
+        ("remote-peer-name", text("pipeline")),
+        ("remote-peer-active", Value::Bool(false)),
+    ];
+    let msg = "dropped internal Raft message since sending buffer is full (overloaded network)";
+    writer.warn("rafthttp/peer.go:267", msg, fields);
 }

@@ -4,7 +4,7 @@ use super::{Level, LogWriter, Value, id, raft, span, text};
 use crate::base::Time;
 use crate::server::trace::{Boot, Publish, Recovered, Version};
 use crate::server::version::Silent;
-use crate::server::{ClusterVersion, Fatal, ServerRequest, client_url};
+use crate::server::{ClusterVersion, DiskError, Fatal, ServerRequest, client_url};
 use crate::sim::AutoCompaction;
 use crate::sim::trace::Machine;
 use crate::snap;
@@ -224,6 +224,11 @@ const SERVER: &str = "etcdserver/server.go";
 pub(super) fn tell_machine(writer: &mut LogWriter<'_>, trace: &Machine) {
     match trace {
         Machine::Died(fatal) => died(writer, fatal),
+        Machine::NotPreallocated { bytes } => {
+            let fields = vec![("size", Value::Number(*bytes)), ("error", text(DiskError::NoSpace))];
+            let msg = "failed to preallocate space when creating a new WAL";
+            writer.say(Level::Error, "wal/file_pipeline.go:81", msg, fields);
+        }
         // a process that's killed or stopped has no time to log anything, and no process sees its own clock or disk
         Machine::CrashLost { .. }
         | Machine::PowerFailed { .. }

@@ -59,8 +59,8 @@ decisions! {
         /// A committed change of several members was applied.
         AppliedConfChangeV2 { index: Index, config: Box<GroupConfig> } =
             format!("applied a configuration change at {index}: {config}"),
-        /// A committed change of several members was ignored, because raft can't apply it or because it would bring back a
-        /// removed member.
+        /// A committed change was ignored, because it doesn't fit a joint configuration or because it would bring back a removed
+        /// member.
         ConfChangeV2Rejected { index: Index, error: Option<ConfChangeError> } = match error {
             Some(error) => format!("skipped the configuration change at {index}: {error}"),
             None => format!("skipped the configuration change at {index}: it names a member that was removed"),

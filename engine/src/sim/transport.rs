@@ -1,0 +1,54 @@
+//! The warnings of a member's transport, after `etcdserver/api/rafthttp`: a peer's clock is behind, or messages pile up for a peer
+//! that can't be reached. They only explain what happens, so nothing here is part of a world's state.
+
+use super::trace::{Network, Trace};
+use super::world::World;
+use crate::base::small::SmallMap;
+use crate::base::{MachineId, Time};
+use crate::raft::MessageType;
+
+/// For each link without a connection: when its pipeline will have given up all the messages that it holds.
+pub(super) type Pipelines = SmallMap<(MachineId, MachineId), Time>;
+
+impl World {
+    /// Compares clocks with all connected peers, if that's due at this tick (`monitorProbingStatus`). Only a member whose clock is
+    /// ahead notices a difference.
+    pub(super) fn probe_clocks(&mut self, member: MachineId) {
+        let clock = |world: &World, id: MachineId| world.machines[id.place()].clock(world.now);
+        let own = clock(self, member);
+        if !self.traces.on || own.us() % PROBE.us() >= self.scenario.timings.heartbeat.us() {
+            return;
+        }
+        for peer in self.connections.connected_to(member, self.now).keys() {
+            let (by, peer) = (own.since(clock(self, *peer)), self.member_at(*peer));
+            if by > DRIFT_MAX {
+                self.traces
+                    .push(|| Trace { member, what: Network::ClockAhead { peer, by }.into() });
+            }
+        }
+    }
+
+    /// Counts a message on a cut link. Once the streams have broken, messages go through a pipeline, and a full pipeline drops them
+    /// (`peer.send`).
+    pub(super) fn queue_in_pipeline(&mut self, from: MachineId, to: MachineId, kind: MessageType) {
+        if !self.traces.on || self.connections.connected_to(from, self.now).contains_key(&to) {
+            return;
+        }
+        let (now, peer) = (self.now, self.member_at(to));
+        let empty_at = self.pipelines.get_or_default((from, to));
+        if empty_at.since(now).us() < PIPELINE_SIZE * GIVE_UP_EVERY.us() {
+            *empty_at = now.max(*empty_at) + GIVE_UP_EVERY;
+        } else {
+            let what = Network::SendBufferFull { peer, kind }.into();
+            self.traces.push(|| Trace { member: from, what });
+        }
+    }
+}
+
+/// `statusMonitoringInterval`
+const PROBE: Time = Time::from_ms(30_000);
+const DRIFT_MAX: Time = Time::from_ms(1_000);
+/// `pipelineBufSize`, and the four messages that are being sent (`connPerPipeline`).
+const PIPELINE_SIZE: u64 = 64 + 4;
+/// Each of the four connections waits 2 s for an answer (`PeerDialTimeout`).
+const GIVE_UP_EVERY: Time = Time::from_ms(2_000 / 4);

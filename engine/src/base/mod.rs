@@ -57,7 +57,7 @@ pub(crate) use decisions::decisions;
 pub use digest::Digest;
 pub use disk::DiskOp;
 pub use json::{Json, JsonError};
-pub use release::{Release, V3_5_16};
+pub use release::{Release, V3_5_16, V3_5_36, V3_6_17, V3_7_4};
 pub use rng::Rng;
 pub use shared_vec::SharedVec;
 pub use sink::Sink;

@@ -1,8 +1,8 @@
 //! Parses the words after `cluster`, as in `cluster 5 --seed=7`, into a scenario, and writes them.
 
 use super::value::{bounded, number};
-use crate::base::Time;
 use crate::base::quote::{go, lossy};
+use crate::base::{Release, Time};
 use crate::client::flags::{ArgError, Flag, Takes, Words, flag};
 use crate::client::value::{Wrong, span};
 use crate::server::Quota;
@@ -11,6 +11,7 @@ use crate::wal::segment::SEGMENT_BYTES;
 
 /// Flags of `cluster`.
 pub const FLAGS: &[Flag] = &[
+    flag("version", Takes::OneOf(&VERSIONS)),
     flag("seed", Takes::Text),
     flag("heartbeat-interval", Takes::Text),
     flag("election-ticks", Takes::Text),
@@ -69,6 +70,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
     if let Some(seed) = read(&words, "seed", number)? {
         scenario.seed = seed;
     }
+    scenario.release = read(&words, "version", release)?.unwrap_or(scenario.release);
     let timings = &mut scenario.timings;
     let set = |into: &mut (Time, Time), name| -> Result<(), ArgError> {
         if let Some(spans) = read(&words, name, range)? {
@@ -130,6 +132,7 @@ pub fn words(scenario: &Scenario) -> String {
         }
     };
     let (ours, theirs) = (&scenario.timings, &usual.timings);
+    add(scenario.release != usual.release, "version", scenario.release.short_name());
     add(scenario.seed != usual.seed, "seed", scenario.seed.to_string());
     add(ours.heartbeat != theirs.heartbeat, "heartbeat-interval", ours.heartbeat.to_string());
     add(
@@ -238,6 +241,17 @@ fn by_period(text: &str) -> Result<AutoCompaction, Wrong> {
 fn by_revision(text: &str) -> Result<AutoCompaction, Wrong> {
     let kept = i64::try_from(number(text)?).unwrap_or(i64::MAX);
     Ok(if kept == 0 { AutoCompaction::Off } else { AutoCompaction::Revision(kept) })
+}
+
+/// What `--version` is completed to.
+pub const VERSIONS: [&str; 4] = ["3.5.16", "3.5", "3.6", "3.7"];
+
+/// Parses a release, such as `3.6` or `3.5.16`.
+pub(super) fn release(text: &str) -> Result<&'static Release, Wrong> {
+    Release::named(text).ok_or_else(|| {
+        let message = text!("etcd {} isn't available here", go(text.as_bytes()));
+        (message, text!("write one of {}", Release::ALL.map(|one| one.version).join(", ")))
+    })
 }
 
 /// Parses a read mode, such as `lease`.

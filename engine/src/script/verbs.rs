@@ -168,7 +168,7 @@ fn nothing(_: &Names) -> Vec<String> {
 
 verbs! {
     Faults "cluster";
-        "MEMBERS [--seed=N] [--heartbeat-interval=T] [--election-ticks=N] [--latency=T..T] \
+        "MEMBERS [--version=3.5.16|3.5|3.6|3.7] [--seed=N] [--heartbeat-interval=T] [--election-ticks=N] [--latency=T..T] \
          [--client-latency=T..T] \
          [--fsync=T..T] [--command-timeout=T] \
          [--snapshot-count=N] [--snapshot-catchup-entries=N] [--segment-size-bytes=BYTES] [--max-size-per-msg=BYTES] \

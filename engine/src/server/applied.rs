@@ -159,7 +159,7 @@ impl Applied {
         let members = self.cluster.members().map(|member| {
             let id = id(member.id);
             let row = self.store.backend().get(Bucket::Members, &id);
-            let row = row.filter(|_| !release.rewrites_member_rows).cloned();
+            let row = row.filter(|_| !release.rewrites_member_rows()).cloned();
             (id, row.unwrap_or_else(|| Bytes::from(&*member.to_json())))
         });
         let members = members.collect();

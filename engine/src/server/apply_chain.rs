@@ -99,7 +99,7 @@ fn remove_needless_ranges(
     next: Chain,
 ) -> Result<Response, Failure> {
     if let Request::Txn(txn) = request
-        && applier.release.removes_needless_ranges
+        && applier.release.removes_needless_ranges()
         && !applier.need_result
     {
         return next.apply(applier, &Request::Txn(txn.without_reads()));
@@ -154,7 +154,7 @@ fn quota(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Re
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Release, Time, V3_5_16};
+    use crate::base::{Release, Time, V3_5_16, V3_6_17, V3_7_4};
     use crate::server::{PutRequest, RangeRequest, RequestOp, RpcError, TxnRequest};
     use crate::server::{applied::Applied, apply::Reasons, failure::refused};
 
@@ -174,10 +174,8 @@ mod tests {
     #[test]
     fn the_release_decides_which_fault_of_a_transaction_counts() {
         assert_eq!(refusal(&V3_5_16, true), Some(RpcError::LeaseNotFound));
-        let in_order = Release { checks_puts_first: false, ..V3_5_16 };
-        assert_eq!(refusal(&in_order, true), Some(RpcError::FutureRev));
-        assert_eq!(refusal(&in_order, false), Some(RpcError::LeaseNotFound), "the read is dropped");
-        let with_reads = Release { removes_needless_ranges: false, ..in_order };
-        assert_eq!(refusal(&with_reads, false), Some(RpcError::FutureRev));
+        assert_eq!(refusal(&V3_6_17, true), Some(RpcError::FutureRev));
+        assert_eq!(refusal(&V3_6_17, false), Some(RpcError::LeaseNotFound), "the read is dropped");
+        assert_eq!(refusal(&V3_7_4, false), Some(RpcError::FutureRev));
     }
 }

@@ -9,9 +9,9 @@
 use super::error::RpcError;
 use super::member::Member;
 use super::version::ClusterVersion;
+use crate::base::NodeId;
 use crate::base::order::gather;
 use crate::base::small::{SmallMap, SmallSet};
-use crate::base::{NodeId, Release};
 use crate::raft::{ConfChange, ConfChangeType, ConfState};
 
 /// All members, and the IDs of all members that ever left.
@@ -96,7 +96,7 @@ impl Cluster {
     }
 
     /// Checks that a change still makes sense (etcd `ValidateConfigurationChange`).
-    pub fn validate(&self, change: &MemberChange, release: &Release) -> Result<(), RpcError> {
+    pub fn validate(&self, change: &MemberChange, max_learners: u64) -> Result<(), RpcError> {
         let id = change.member();
         if self.removed.contains(&id) {
             return Err(RpcError::MemberNotFound);
@@ -114,7 +114,7 @@ impl Cluster {
             }
             MemberChange::Added(member) => {
                 let learners = self.members().filter(|member| member.is_learner).count() as u64;
-                if member.is_learner && learners >= release.max_learners {
+                if member.is_learner && learners >= max_learners {
                     Err(RpcError::TooManyLearners)
                 } else {
                     Ok(())
@@ -276,7 +276,7 @@ impl Cluster {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{MachineId, Time, V3_5_16};
+    use crate::base::{MachineId, Time};
     use crate::server::peer_url;
 
     /// Creates a member at the addresses of a machine, with the machine's number as its ID.
@@ -293,7 +293,7 @@ mod tests {
     }
 
     fn validate(cluster: &Cluster, change: &MemberChange) -> Result<(), RpcError> {
-        cluster.validate(change, &V3_5_16)
+        cluster.validate(change, 1)
     }
 
     #[test]

@@ -164,7 +164,7 @@ impl Membership {
         let what = MemberChange::from_conf_change(&change);
         let what = what.map_err(|reason| Fatal::BadEntry { index, reason })?;
         let (member, kind) = (change.node_id, change.change_type);
-        if let Err(refusal) = cluster.validate(&what, cx.release) {
+        if let Err(refusal) = cluster.validate(&what, 1) {
             let error = refusal.clone();
             cx.trace(|| trace::Membership::ConfChangeInvalid { index, member, error });
             change.node_id = NONE;
@@ -233,7 +233,7 @@ pub(super) fn update(
 ) -> Result<ConfChange, RpcError> {
     // etcd keeps the addresses as they were sent, and crashes if it can't parse them. This server refuses them.
     addresses(&peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
-    let is_learner = release.update_keeps_learner && cluster.is_learner(id);
+    let is_learner = release.update_keeps_learner() && cluster.is_learner(id);
     let member = Member { id, peer_urls, is_learner, ..Member::default() };
     Ok(member.conf_change(ConfChangeType::UpdateNode))
 }

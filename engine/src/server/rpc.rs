@@ -256,6 +256,8 @@ rpcs! {
         Status(StatusRequest) -> StatusResponse, "status" = "endpoint status" Again;
         /// `Maintenance.Hash`
         Hash(HashRequest) -> HashResponse, "hash" Again;
+        /// `Maintenance.Downgrade`
+        Downgrade(DowngradeRequest) -> DowngradeResponse, "downgrade" = "downgrade validate" Again;
         /// Not gRPC, but HTTP: `/health`, `/livez`, `/readyz` and `/version`.
         Health(HealthRequest) -> HealthResponse, "health" Once;
         /// `Maintenance.HashKV`

@@ -266,7 +266,7 @@ impl Applier<'_> {
         let mut reads = Ok(());
         for op in ops {
             if let RequestOp::Put(put) = op
-                && (reads.is_ok() || self.release.checks_puts_first)
+                && (reads.is_ok() || self.release.checks_puts_first())
             {
                 self.check_put(put)?;
             } else if let RequestOp::Range(range) = op {

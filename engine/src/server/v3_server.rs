@@ -127,6 +127,7 @@ impl EtcdServer {
             Request::Status(_) => cx.reply(to, Ok(self.status())),
             Request::HashKV(asked) => cx.reply(to, Ok(self.hash_kv(asked.revision)?)),
             Request::Hash(_) => cx.reply(to, Ok(self.hash())),
+            Request::Downgrade(_) => return Err(RpcError::NotCapable.into()),
             Request::Defragment(_) => self.defragment(cx, to),
             Request::Snapshot(_) => self.save_database(cx, to),
         }
@@ -327,6 +328,7 @@ impl EtcdServer {
             .into_iter()
             .chain(self.alarms().iter().map(|alarm| message::text(alarm)))
             .collect();
+        let is_new = self.release.has_storage_version();
         Response::Status(StatusResponse {
             header: self.applied.header(),
             version: self.release.version.into(),
@@ -338,6 +340,15 @@ impl EtcdServer {
             errors,
             db_size_in_use: in_use as i64,
             is_learner: self.applied.cluster.is_learner(self.id),
+            storage_version: is_new
+                .then(|| self.release.cluster_version.semver())
+                .unwrap_or_default(),
+            db_size_quota: if is_new {
+                self.applied.quota.bytes().map_or(self.applied.quota.0, |it| it as i64)
+            } else {
+                0
+            },
+            downgrade_info: is_new.then(DowngradeInfo::default),
         })
     }
 

@@ -9,7 +9,7 @@ use super::queue::{Due, Slot, Synced};
 use super::scenario::Scenario;
 use crate::base::small::SmallMap;
 
-use crate::base::{MachineId, NONE, NodeId, Release, Rng, Time, V3_5_16};
+use crate::base::{MachineId, NONE, NodeId, Release, Rng, Time};
 use crate::server::{
     ClusterState, EtcdServer, Failpoint, Member, ServerConfig, TimerToken, cluster_id,
 };
@@ -108,7 +108,7 @@ impl Machine {
                 members: initial,
                 state: if join { ClusterState::Existing } else { ClusterState::New },
                 force_new_cluster: false,
-                release: &V3_5_16,
+                release: scenario.release,
                 heartbeat,
                 election_ticks: scenario.timings.election_ticks.min(ELECTION_TICKS_MAX) as u32,
                 rules: scenario.rules,

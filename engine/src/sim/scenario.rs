@@ -1,7 +1,7 @@
 //! What a world starts from: a seed, the members and the timings. The same scenario and list of actions always give the same
 //! world.
 
-use crate::base::{MachineId, Time};
+use crate::base::{MachineId, Release, Time, V3_5_16};
 use crate::server::{ReadMode, Rules, Upkeep};
 
 /// The start of a world.
@@ -11,6 +11,8 @@ pub struct Scenario {
     pub seed: u64,
     /// How many members there are, numbered from 1: `n1`, `n2`, … Between 1 and [`Scenario::MEMBERS_MAX`].
     pub members: u64,
+    /// The release that the members begin with.
+    pub release: &'static Release,
     /// How long things take.
     pub timings: Timings,
     /// Which of etcd's safety rules are on.
@@ -42,6 +44,7 @@ impl Scenario {
         Scenario {
             seed,
             members,
+            release: &V3_5_16,
             timings: Timings::default(),
             rules: Rules::default(),
             reads: ReadMode::default(),

@@ -138,6 +138,7 @@ fn read_status(port: u16) -> StatusResponse {
         errors: Vec::new(),
         db_size_in_use: signed("dbSizeInUse"),
         is_learner: status["isLearner"].as_bool().unwrap_or_default(),
+        ..StatusResponse::default()
     }
 }
 

@@ -184,6 +184,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     let flow = prop_oneof![Just((1 << 20, 512)), (1..=1_000_000u64, 1..=1000u32)];
     (any::<u64>(), 1..=9u64, timings, rules, reads, snapshots, flow)
         .prop_map(|(seed, members, timings, rules, reads, snapshots, flow)| Scenario {
+            release: crate::base::Release::ALL[seed as usize % 4],
             seed,
             members,
             timings,

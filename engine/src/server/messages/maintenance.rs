@@ -36,6 +36,30 @@ messages! {
         /// The part of the backend's file that is in use, in bytes.
         9 "dbSizeInUse" db_size_in_use: i64,
         10 "isLearner" is_learner: bool,
+        /// The version of the database's format. This and the next two fields are there since 3.6.
+        11 "storageVersion" storage_version: String,
+        12 "dbSizeQuota" db_size_quota: i64,
+        13 "downgradeInfo" downgrade_info: Option<DowngradeInfo>,
+    }
+
+    /// The state of a downgrade.
+    pub struct DowngradeInfo {
+        1 enabled: bool,
+        2 "targetVersion" target_version: String,
+    }
+
+    /// Checks, begins or cancels a downgrade of the cluster.
+    pub struct DowngradeRequest {
+        1 action: i32 = ["VALIDATE" "ENABLE" "CANCEL"],
+        /// The version to go back to, such as `3.6` or `3.6.0`.
+        2 version: String,
+    }
+
+    /// The downgrade is possible, has begun or is cancelled.
+    pub struct DowngradeResponse {
+        1 header: ResponseHeader,
+        /// The cluster version.
+        2 version: String,
     }
 
     /// Asks for a hash of a member's keys.

@@ -1,0 +1,115 @@
+//! Releases of etcd, and what differs between them. Each member and each etcdctl holds the release that it runs.
+//!
+//! A difference is a method of [`Release`], declared with the release that brought it or ended it. There's one file for each subject.
+
+/// Declares differences. One that's there `since` a release is in all later ones too, and one `before` a release is in all earlier ones.
+macro_rules! differences {
+    (@is $own:ident since $release:ident) => { $own >= &super::$release };
+    (@is $own:ident before $release:ident) => { $own < &super::$release };
+    ($( $(#[$doc:meta])* $name:ident: $when:ident $release:ident; )*) => {
+        impl super::Release { $(
+            $(#[$doc])*
+            pub fn $name(&self) -> bool {
+                differences!(@is self $when $release)
+            }
+        )* }
+    };
+}
+
+mod answers;
+mod server;
+
+use std::fmt;
+
+/// A release of etcd. Later releases compare as greater.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Release {
+    /// The newest version of a cluster that this release can be part of. etcdctl calls it the API version.
+    pub cluster_version: ClusterVersion,
+    patch: u32,
+    /// The version that `endpoint status`, logs and metrics show.
+    pub version: &'static str,
+}
+
+/// The release of a cluster that names none.
+pub static V3_5_16: Release = Release::new(5, 16, "3.5.16");
+/// What `3.5` stands for.
+pub static V3_5_36: Release = Release::new(5, 36, "3.5.36");
+/// What `3.6` stands for.
+pub static V3_6_17: Release = Release::new(6, 17, "3.6.17");
+/// What `3.7` stands for.
+pub static V3_7_4: Release = Release::new(7, 4, "3.7.4");
+
+impl Release {
+    /// All releases, the oldest first.
+    pub const ALL: [&'static Release; 4] = [&V3_5_16, &V3_5_36, &V3_6_17, &V3_7_4];
+
+    const fn new(minor: u32, patch: u32, version: &'static str) -> Release {
+        Release { cluster_version: ClusterVersion { major: 3, minor }, patch, version }
+    }
+
+    /// Returns the release with this full number, or the newest release of a version such as `3.6`.
+    pub fn named(name: &str) -> Option<&'static Release> {
+        let name = name.strip_prefix('v').unwrap_or(name);
+        let is_it = |one: &&Release| one.version == name || one.cluster_version.to_string() == name;
+        Release::ALL.into_iter().rfind(is_it)
+    }
+
+    /// Returns the shortest name that [`Release::named`] reads as this release.
+    pub fn short_name(&self) -> String {
+        let short = self.cluster_version.to_string();
+        if Release::named(&short) == Some(self) { short } else { self.version.into() }
+    }
+}
+
+impl fmt::Display for Release {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.version)
+    }
+}
+
+/// The major and minor version that a cluster speaks. All its members must know it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct ClusterVersion {
+    pub major: u32,
+    pub minor: u32,
+}
+
+impl ClusterVersion {
+    /// The version of a new cluster while some members can't be asked for theirs (`version.MinClusterVersion`).
+    pub const LEAST: ClusterVersion = ClusterVersion { major: 3, minor: 0 };
+
+    /// Returns the form that the log and the disk have: `3.5.0`.
+    pub fn semver(self) -> String {
+        format!("{self}.0")
+    }
+
+    /// Reads the form that the log and the disk have.
+    pub fn from_semver(text: &str) -> Option<ClusterVersion> {
+        let mut numbers = text.split('.').map(|number| number.parse().ok());
+        let (major, minor, _patch) = (numbers.next()??, numbers.next()??, numbers.next()??);
+        let version = ClusterVersion { major, minor };
+        (numbers.next().is_none() && version.semver() == text).then_some(version)
+    }
+}
+
+impl fmt::Display for ClusterVersion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.major, self.minor)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ClusterVersion, V3_5_16};
+
+    #[test]
+    fn a_version_is_written_with_its_patch() {
+        let version = V3_5_16.cluster_version;
+        assert_eq!(version.semver(), "3.5.0");
+        assert_eq!(ClusterVersion::from_semver("3.5.0"), Some(version));
+        for wrong in ["", "3", "3.5", "3.5.1", "3.5.0.0", "03.5.0", "3.-5.0", "a.b.c"] {
+            assert_eq!(ClusterVersion::from_semver(wrong), None, "{wrong}");
+        }
+    }
+}

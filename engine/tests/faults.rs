@@ -22,4 +22,5 @@ fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
     println!("{totals}");
     assert!(totals.elections > runs, "faults must force further elections");
     assert!(totals.alarms > 0 && totals.denials > 0, "quotas and users must come into play");
+    assert!(totals.upgrades > 0, "releases must be mixed");
 }

@@ -73,7 +73,8 @@ pub fn set_rows(backend: &mut Backend, bucket: Bucket, rows: &BTreeMap<Bytes, By
     rows.iter().for_each(|(key, value)| set_row(backend, bucket, key, value));
 }
 
-fn set_row(backend: &mut Backend, bucket: Bucket, key: &Bytes, value: &Bytes) {
+/// Writes a row, unless it already has this value.
+pub fn set_row(backend: &mut Backend, bucket: Bucket, key: &Bytes, value: &Bytes) {
     if backend.get(bucket, key) != Some(value) {
         backend.put(bucket, key.clone(), value.clone());
     }

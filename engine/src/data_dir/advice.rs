@@ -46,9 +46,9 @@ impl Report {
         }
     }
 
-    /// Says how often the leader changed, whether authentication is on, and which alarms and learners there are.
+    /// Says whether the next version would start, how often the leader changed, whether authentication is on, and which alarms and learners there are.
     pub fn answers(&self) -> Vec<Text> {
-        let mut answers = Vec::new();
+        let mut answers = Vec::from_iter(self.upgrade());
         if let Some(log) = &self.log
             && let Some((term, index)) = log.terms.last()
         {

@@ -8,6 +8,8 @@ use crate::base::{Index, Term, Text, ToText};
 pub struct Comparison {
     /// Says which member to restore from, or why that can't be decided.
     pub verdict: Text,
+    /// Says in which order to upgrade the members, if each has a whole data directory.
+    pub upgrade: Option<Text>,
     /// One row for each member, in the order in which they were given.
     pub rows: Vec<Row>,
 }
@@ -61,7 +63,11 @@ impl Comparison {
             let differs = differs(report);
             Row { name: name.to_string(), cells: cells(report, differs), differs }
         };
-        Some(Comparison { verdict, rows: reports.iter().map(row).collect() })
+        Some(Comparison {
+            verdict,
+            upgrade: super::upgrade::plan(reports).filter(|_| is_one_cluster),
+            rows: reports.iter().map(row).collect(),
+        })
     }
 
     /// Returns the headings of the table.

@@ -88,6 +88,8 @@ pub struct MemberLine {
     pub name: String,
     pub peer_urls: Vec<String>,
     pub is_learner: bool,
+    /// True if the row has client addresses, which early 3.5 releases never write.
+    pub has_published: bool,
 }
 
 /// A lease. Its remaining time isn't in the database because only the leader knows it.
@@ -244,6 +246,7 @@ fn member(row: &[u8]) -> Option<MemberLine> {
         name: json.get("name").and_then(Json::text).unwrap_or_default().into(),
         peer_urls: urls.iter().filter_map(|url| url.text().map(str::to_string)).collect(),
         is_learner: json.get("isLearner") == Some(&Json::Bool(true)),
+        has_published: json.get("clientURLs").is_some(),
     })
 }
 

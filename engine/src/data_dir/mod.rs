@@ -5,7 +5,7 @@
 //! and how large they are, how much a compaction and a defragmentation would free, how far the log is ahead of the database, and
 //! what etcd would say if it started from the files. The files are never changed and never trusted: a damaged file is reported
 //! with its damage, and the others are read anyway. [`Comparison`] says which of several members to restore from.
-//! [`for_3_4()`] converts a member's files for an older server.
+//! [`upgrade`] says whether they'd start with the next version. [`for_3_4()`] converts a member's files for an older server.
 
 mod advice;
 pub mod compare;
@@ -14,6 +14,7 @@ pub mod gather;
 pub mod log;
 pub mod older;
 pub mod report;
+pub mod upgrade;
 pub mod verdict;
 pub mod writers;
 

@@ -11,7 +11,7 @@ use crate::{
     backend::{Backend, Bucket, split_sum},
     base::{Bytes, wire::Fields},
     raft::message::Entry,
-    server::{ClusterVersion, V2Put, V2Request, v2_store_with_version},
+    server::{ClusterChange, ClusterRequest, ClusterVersion, v2_store_with_version},
     snap, wal,
 };
 use std::fmt;
@@ -58,9 +58,9 @@ fn entry(entry: &Entry) -> Option<Bytes> {
     if Fields::new(&entry.data).flatten().any(|(number, _)| NEWER.contains(&number)) {
         return Some(Bytes::new());
     }
-    let request = V2Request::decode(&entry.data).ok().flatten()?;
-    let is_newer = matches!(request.put, V2Put::Version(version) if version > OLDER);
-    is_newer.then(|| V2Request { put: V2Put::Version(OLDER), ..request }.encode())
+    let request = ClusterRequest::decode(&entry.data).ok().flatten()?;
+    let is_newer = matches!(request.change, ClusterChange::Version(version) if version > OLDER);
+    is_newer.then(|| ClusterRequest { change: ClusterChange::Version(OLDER), ..request }.encode())
 }
 
 fn snapshot(file: &[u8]) -> Result<Vec<u8>, String> {
@@ -114,7 +114,9 @@ mod tests {
         let mut value = vec![0xa2, 6, 2, 8, 7];
         put_bytes(&mut value, 4, &newer);
         assert_eq!(changed(&value), None, "it stands in somebody's value");
-        let set = |version| V2Request { id: 7, put: V2Put::Version(version) }.encode();
+        let set = |version| {
+            ClusterRequest { id: 7, change: ClusterChange::Version(version), is_v2: true }.encode()
+        };
         assert_eq!(changed(&set(V3_5_16.cluster_version)), Some(set(OLDER)));
         assert_eq!(changed(&set(ClusterVersion::LEAST)), None);
     }

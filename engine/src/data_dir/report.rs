@@ -4,11 +4,12 @@ use super::{
     database::Database,
     gather::Files,
     log::Log,
+    upgrade::{NextStart, release_of},
     verdict::{self, Start},
 };
 use crate::{
     base::V3_5_16,
-    base::{Index, Term, Text},
+    base::{Index, Release, Term, Text},
     server::ClusterVersion,
     snap,
 };
@@ -25,6 +26,10 @@ pub struct Report {
     pub snapshots: Vec<SnapshotLine>,
     /// How a start would go. `None` if there is no log, or only a part of it.
     pub start: Option<Start>,
+    /// The release here that's closest to the one that wrote the files.
+    pub release: &'static Release,
+    /// How the next minor version would start, if this one does.
+    pub next_start: Option<NextStart>,
 }
 
 /// One `.snap` file.
@@ -39,10 +44,17 @@ impl Report {
     pub fn read(files: &Files) -> Report {
         let database = files.get(snap::DB).map(|db| Database::read(db));
         let log = Log::read(files);
+        let start = log
+            .as_ref()
+            .filter(|log| log.is_whole)
+            .map(|_| verdict::start(files, database.as_ref()));
+        let starts = matches!(start, Some(Start::Whole | Start::Repaired { .. }));
+        let release = release_of(database.iter().flatten().next());
         Report {
             files: files.iter().map(|(path, bytes)| (path.clone(), bytes.len() as u64)).collect(),
-            start: (log.as_ref().filter(|log| log.is_whole))
-                .map(|_| verdict::start(files, database.as_ref())),
+            next_start: starts.then(|| NextStart::new(release, files)).flatten(),
+            start,
+            release,
             database,
             log,
             snapshots: files.iter().filter_map(|(path, bytes)| snapshot(path, bytes)).collect(),

@@ -288,7 +288,7 @@ fn becomes(what: &What, last: Option<&Change>) -> Option<(MemberState, Term)> {
         What::Machine(Machine::Died(server::Fatal::Removed)) => Some((MemberState::Removed, term)),
         What::Machine(Machine::Died(_)) => Some((MemberState::Crashed, term)),
         // a removed member's process loses its cache too when it ends, but the member stays removed
-        What::Machine(Machine::CrashLost { .. }) => last
+        What::Machine(Machine::CrashLost { .. } | Machine::Exited) => last
             .filter(|last| last.state != MemberState::Removed)
             .map(|last| (MemberState::Crashed, last.term)),
         // raft only reports its start with the first tick, and a bootstrap is term 1

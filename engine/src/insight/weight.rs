@@ -1,7 +1,10 @@
 //! Ranks the decisions of one moment by how much they explain.
 
 use crate::raft::{self, trace as of};
-use crate::server::{self, trace::Propose};
+use crate::server::{
+    self,
+    trace::{Propose, Row},
+};
 use crate::sim::{Trace, What};
 
 /// Returns the decision that explains most. If several explain the same, returns the last one.
@@ -21,7 +24,15 @@ fn weight(what: &What) -> u8 {
             server::Trace::Propose(Propose::Refused { .. } | Propose::RequestTimedOut { .. }) => 8,
             server::Trace::Alarm(_) => 9,
             server::Trace::Propose(Propose::Handled { .. }) => 0,
-            server::Trace::Membership(_) | server::Trace::Snapshot(_) => 6,
+            server::Trace::Row(
+                Row::ZombiesChecked { .. }
+                | Row::RowUnchecked { .. }
+                | Row::MembersRecovered { .. },
+            ) => 3,
+            server::Trace::Membership(_)
+            | server::Trace::Row(_)
+            | server::Trace::Stop(_)
+            | server::Trace::Snapshot(_) => 6,
             server::Trace::Apply(_) | server::Trace::Leader(_) | server::Trace::Lease(_) => 5,
             server::Trace::Wal(_) | server::Trace::Fsync(_) => 1,
             server::Trace::Raft(trace) => of_raft(trace),

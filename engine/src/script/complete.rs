@@ -112,7 +112,7 @@ fn flags(verb: &str, before: &[String]) -> Vec<Flag> {
         "work" => super::work::WORK.to_vec(),
         "register" => super::work::REGISTER.to_vec(),
         "wipe" => super::member_action::WIPE.to_vec(),
-        "restart" => super::member_action::RESTART.to_vec(),
+        "restart" => super::restart::flags(),
         "run" if before.get(1).is_some_and(|word| word == "until") => RUN.to_vec(),
         _ => call::flags(verb),
     }
@@ -178,8 +178,8 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
             (2, _) => [vec!["->".into()], names.members(), clients.collect()].concat(),
             _ => Vec::new(),
         },
-        "isolate" | "crash" | "wipe" | "pause" | "resume" | "restart" | "fsync" | "campaign"
-        | "log" | "journal" | "logs" | "export" | "metrics" | "wal"
+        "isolate" | "shutdown" | "crash" | "wipe" | "pause" | "resume" | "restart" | "fsync"
+        | "campaign" | "log" | "journal" | "logs" | "export" | "metrics" | "wal"
             if place == 1 =>
         {
             let who = Who::NAMED.iter().filter(|_| MemberAction::named(verb).is_some());

@@ -7,7 +7,7 @@ use crate::base::quote::go;
 use crate::raft::ConfChangeType;
 use crate::raft::message::{Entry, EntryType};
 use crate::server::codec::RequestHeader;
-use crate::server::{EntryData, InternalRaftRequest, V2Put, V2Request};
+use crate::server::{ClusterRequest, EntryData, InternalRaftRequest};
 use crate::sim::Machine;
 use crate::wal::{Decoded, RecordView, inspect};
 
@@ -34,7 +34,7 @@ pub fn line(entry: &Entry) -> String {
     match EntryData::decode(entry) {
         Ok(EntryData::Empty) => head + "\tnorm\t",
         Ok(EntryData::Request(request)) => head + "\tnorm\t" + &internal(&request),
-        Ok(EntryData::V2(request)) => head + "\tnorm\t" + &v2(&request),
+        Ok(EntryData::Cluster(request)) => head + "\tnorm\t" + &of_cluster(&request),
         Ok(EntryData::ConfChange(change)) => {
             let method = method(change.change_type);
             format!("{head}\tconf\tmethod={method} id={:x}", change.node_id)
@@ -55,13 +55,12 @@ fn method(change: ConfChangeType) -> &'static str {
     }
 }
 
-fn v2(request: &V2Request) -> String {
-    let (path, value) = match &request.put {
-        V2Put::Attributes(own) => (own.path(), own.value()),
-        V2Put::Version(version) => (V2Put::VERSION.to_string(), version.semver()),
-        V2Put::Other => return "???".into(),
-    };
-    format!("method=PUT path={} val={}", excerpt(&path, 64, 64), excerpt(&value, 128, 0))
+fn of_cluster(request: &ClusterRequest) -> String {
+    if let Some((_, name, set)) = request.as_v3() {
+        return format!("header:<ID:{} > {name}:<{}> ", request.id, message::text(&*set));
+    }
+    let (method, path, value) = request.as_v2();
+    format!("method={method} path={} val={}", excerpt(&path, 64, 64), excerpt(&value, 128, 0))
 }
 
 /// Quotes a text. If it's long, the middle is left out.

@@ -20,6 +20,7 @@ const PEER: &str = "PEER";
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum MemberAction {
     Crash,
+    Shutdown,
     Wipe(ClusterState),
     Restart,
     Start,
@@ -40,8 +41,9 @@ pub enum Who {
 
 impl MemberAction {
     /// All actions with their names.
-    pub const NAMED: [(&'static str, MemberAction); 10] = [
+    pub const NAMED: [(&'static str, MemberAction); 11] = [
         ("crash", MemberAction::Crash),
+        ("shutdown", MemberAction::Shutdown),
         ("wipe", MemberAction::Wipe(ClusterState::Existing)),
         ("restart", MemberAction::Restart),
         ("start", MemberAction::Start),
@@ -70,6 +72,7 @@ impl MemberAction {
     pub fn action(self, member: MachineId) -> Action {
         match self {
             MemberAction::Crash => Action::Crash { member },
+            MemberAction::Shutdown => Action::Shutdown { member },
             MemberAction::Wipe(state) => Action::Wipe { member, state },
             MemberAction::Restart => Action::Restart { member },
             MemberAction::Start => Action::Start { member },
@@ -84,7 +87,9 @@ impl MemberAction {
         match self {
             MemberAction::Crash | MemberAction::Isolate => machine.is_up(),
             MemberAction::Wipe(_) | MemberAction::Restart | MemberAction::Start => !machine.is_up(),
-            MemberAction::Pause | MemberAction::Campaign => machine.is_up() && !machine.is_paused(),
+            MemberAction::Pause | MemberAction::Campaign | MemberAction::Shutdown => {
+                machine.is_up() && !machine.is_paused()
+            }
             MemberAction::Resume => machine.is_paused(),
         }
     }
@@ -124,10 +129,6 @@ pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
 /// The flags of `wipe`.
 pub const WIPE: &[Flag] = &[flag("state", Takes::OneOf(&ClusterState::NAMES))];
 
-/// The flags of `restart`.
-pub const RESTART: &[Flag] =
-    &[flag("force-new-cluster", Takes::Bool), flag("data-dir", Takes::Text)];
-
 impl Args<'_> {
     /// `wipe n1`, `wipe n1 --state=new`
     pub(super) fn wipe(&mut self) -> Result<Command, ParseError> {
@@ -150,31 +151,6 @@ impl Args<'_> {
             }
             [_, (at, _), ..] => Err(self.too_many(self.at + at)),
         }
-    }
-
-    /// Returns true if `restart` has a flag.
-    pub(super) fn is_forced(&self) -> bool {
-        self.rest().iter().any(|word| word.starts_with(b"--"))
-    }
-
-    /// `restart n1 --force-new-cluster`
-    pub(super) fn restart_as_new_cluster(&mut self) -> Result<Command, ParseError> {
-        let words = Words::parse(&self.rest(), RESTART).map_err(|error| self.arg_error(error))?;
-        let (at, member) = match words.words.as_slice() {
-            [] => return Err(self.missing(MEMBER)),
-            [(at, member)] => (*at, lossy(member)),
-            [_, (at, _), ..] => return Err(self.too_many(self.at + at)),
-        };
-        if let Some((dir, _)) = words.text("data-dir") {
-            let member = node(&member).map_err(|wrong| self.wrong_at(at, wrong))?;
-            return Ok(Command::Act(Action::RestartFrom { member, dir }));
-        }
-        if !words.on("force-new-cluster") {
-            let done = command(MemberAction::Restart, &member);
-            return done.map_err(|wrong| self.wrong_at(at, wrong));
-        }
-        let member = node(&member).map_err(|wrong| self.wrong_at(at, wrong))?;
-        Ok(Command::Act(Action::RestartAlone { member }))
     }
 
     /// `request c2 put a 1`: sends the request of an etcdctl command, without the flags that say how etcdctl prints

@@ -10,6 +10,7 @@
 //! [`crate::client`]. The other half is what you could do by hand to a real cluster in a rack: pull a cable (`cut`),
 //! pull a plug (`crash`), and wait (`run`).
 
+mod act;
 mod asked;
 pub mod clause;
 mod clause_holds;
@@ -35,6 +36,7 @@ pub mod path;
 pub mod print;
 mod quoted;
 pub mod report;
+mod restart;
 pub mod run;
 pub mod scenario;
 mod seen;

@@ -141,7 +141,7 @@ impl Args<'_> {
             "propose-conf-change" => return self.conf_change(),
             "request" => return self.request(),
             "wipe" => return self.wipe(),
-            "restart" | "start" if self.is_forced() => return self.restart_as_new_cluster(),
+            "restart" | "start" if self.has_flag() => return self.restart_with_flags(),
             "cancel" => self.cancel()?,
             "jobs" => self.jobs()?,
             "metrics" => self.metrics()?,

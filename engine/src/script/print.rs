@@ -129,6 +129,7 @@ same_in_every_language!(Goal);
 fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match action {
         Action::Crash { member } => write!(f, "crash {member}"),
+        Action::Shutdown { member } => write!(f, "shutdown {member}"),
         Action::Wipe { member, state: told } => {
             write!(f, "wipe {member}{}", state(MemberAction::Wipe(*told)))
         }
@@ -166,6 +167,7 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 if zones.len() == 1 { " |" } else { "" }
             )
         }
+        Action::Replace { member, how } => f.write_str(&super::restart::line(*member, how)),
         Action::RestartFrom { member, dir } => {
             write!(f, "restart {member} --data-dir={}", quote(dir.as_bytes()))
         }

@@ -30,7 +30,8 @@ pub fn print(report: &Report) -> Text {
 /// Returns the comparison of several members, which begins with its verdict.
 pub fn print_comparison(comparison: &Comparison) -> Text {
     let rows = comparison.rows.iter().map(|row| [&[row.name.to_text()], &row.cells[..]].concat());
-    comparison.verdict.clone() + "\n\n" + table(Comparison::columns(), rows)
+    let verdicts = [comparison.verdict.clone()].into_iter().chain(comparison.upgrade.clone());
+    Text::join(verdicts.collect(), "\n") + "\n\n" + table(Comparison::columns(), rows)
 }
 
 fn verdict(report: &Report) -> Text {

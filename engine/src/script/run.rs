@@ -6,6 +6,7 @@
 //! calls [`finish`] when [`Waiting::ended_in`] returns true. Until then, the world runs the command, with all the
 //! requests that it needs.
 
+use super::act::act;
 use super::clause::Clause;
 use super::command::{Command, Goal};
 use super::member_action::{self, MemberAction};
@@ -13,7 +14,6 @@ pub use super::output::Output;
 use super::{dump, goal, help_output, jobs, logs, metrics, parse, path, state_output, why};
 use crate::base::{MachineId, NOWHERE, Text, Time, ToText};
 use crate::client::{Printed, Stream};
-use crate::server;
 use crate::sim::{Action, ClientId, Moment, RequestId, Trace, What, trace};
 use crate::timeline::{Acted, PromiseWatch, Timeline};
 
@@ -258,39 +258,6 @@ fn shown(printed: &Printed, ignored: &[&str]) -> Output {
     Output::from_printed(printed)
 }
 
-/// Carries out actions and returns what the machines report about them.
-fn act(timeline: &mut Timeline, actions: Vec<Action>) -> Output {
-    let mut lines = Vec::new();
-    for action in actions {
-        match timeline.act(action) {
-            Ok(Acted { moment, .. }) => {
-                lines.extend(timeline.moment(moment).into_iter().flat_map(process_notes));
-            }
-            Err(error) => return Output::failed(error),
-        }
-    }
-    Output::ok(Text::join(lines, "\n"))
-}
-
-/// Returns the events that are worth a line when a process starts or ends.
-fn process_notes(moment: &Moment) -> impl Iterator<Item = Text> + '_ {
-    use server::Trace::{Boot, Snapshot};
-    use server::trace::Boot::{ForcedAlone, Restarted};
-    use server::trace::Snapshot::{SnapshotBroken, SnapshotLoaded, SnapshotOrphan};
-    use trace::Machine::{CrashLost, Died};
-    let worth = |trace: &&Trace| {
-        matches!(
-            trace.what,
-            What::Server(Boot(Restarted { .. } | ForcedAlone { .. }))
-                | What::Server(Snapshot(
-                    SnapshotLoaded { .. } | SnapshotBroken { .. } | SnapshotOrphan { .. }
-                ))
-                | What::Machine(Died(_) | CrashLost { .. })
-        )
-    };
-    moment.traces.iter().filter(worth).map(by_member)
-}
-
 /// Runs a command that lets time pass. When a promise is broken for the first time, the command stops, and the output
 /// is the broken promise instead of the new position.
 fn watched(
@@ -358,7 +325,7 @@ fn run_until(timeline: &mut Timeline, watch: &PromiseWatch, goal: &Goal, limit: 
 }
 
 /// Returns a decision with the name of the member that made it.
-fn by_member(trace: &Trace) -> Text {
+pub(super) fn by_member(trace: &Trace) -> Text {
     match trace.member {
         NOWHERE => trace.to_text(),
         member => text!("{}: {}", member, trace),

@@ -12,6 +12,8 @@ use crate::wal::segment::SEGMENT_BYTES;
 /// Flags of `cluster`.
 pub const FLAGS: &[Flag] = &[
     flag("version", Takes::OneOf(&VERSIONS)),
+    flag("max-learners", Takes::Text),
+    flag("enable-v2", Takes::Bool),
     flag("seed", Takes::Text),
     flag("heartbeat-interval", Takes::Text),
     flag("election-ticks", Takes::Text),
@@ -106,6 +108,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
         scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
     }
     scenario.upkeep = upkeep(&words)?;
+    scenario.flags = etcd_flags(&words);
     for rule in Rule::ALL {
         if let Some(on) = words.switch(rule.name()) {
             scenario.rules.set(rule, on);
@@ -165,10 +168,19 @@ pub fn words(scenario: &Scenario) -> String {
     }
     add(scenario.reads != usual.reads, "reads", scenario.reads.name().to_string());
     add_upkeep(&scenario.upkeep, &mut add);
+    for (name, value) in scenario.flags.iter().map(|flag| crate::sim::flags::split(flag)) {
+        add(true, name, value.into());
+    }
     for rule in scenario.rules.off() {
         add(true, rule.name(), false.to_string());
     }
     out
+}
+
+/// Returns the flags that go to etcd as they are. A release that doesn't have them refuses to start.
+fn etcd_flags(words: &Words) -> Vec<String> {
+    let learners = words.text("max-learners").map(|(count, _)| format!("max-learners={count}"));
+    learners.into_iter().chain(words.on("enable-v2").then(|| "enable-v2=true".into())).collect()
 }
 
 /// Parses the flags for what members do by themselves.

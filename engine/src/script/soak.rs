@@ -5,7 +5,7 @@
 //! same runs. If a run fails, you can open its text in the page.
 
 use super::share::{Shared, to_text};
-use crate::base::{NodeId, Rng, Time};
+use crate::base::{NodeId, Release, Rng, Time};
 use crate::check::{Checks, states::fingerprint};
 use crate::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError};
 use crate::sim::{
@@ -49,6 +49,8 @@ pub struct Totals {
     pub alarms: u64,
     /// Runs in which a user was denied a request.
     pub denials: u64,
+    /// Runs in which a member changed its release.
+    pub upgrades: u64,
 }
 
 impl Run {
@@ -88,6 +90,9 @@ impl Run {
         if is_administered(seed) && rng.chance(500) {
             scenario.upkeep.quota = Quota(rng.between(60_000, 200_000) as i64);
             scenario.upkeep.corrupt_check_time = rng.chance(500).then_some(Time::from_ms(3_000));
+        }
+        if is_upgraded(seed) {
+            scenario.release = Release::ALL[rng.below(4) as usize];
         }
         let (world, start) = World::new(&scenario, false);
         let mut checks = Checks::new();
@@ -132,6 +137,7 @@ impl Run {
             forgot: u64::from(self.forgot),
             alarms: self.had_alarm.into(),
             denials: self.had_denial.into(),
+            upgrades: self.world.machines().any(|machine| machine.releases.len() > 1).into(),
         })
     }
 
@@ -150,6 +156,11 @@ impl Run {
             if is_administered(self.scenario.seed) && self.world.leader().is_some() {
                 self.note_refusals();
                 let action = users.next().unwrap_or_else(|| nemesis.administer(&self.world));
+                self.act(action)?;
+            }
+            if is_upgraded(self.scenario.seed)
+                && let Some(action) = nemesis.upgrade(&self.world)
+            {
                 self.act(action)?;
             }
             if self.wipes
@@ -347,6 +358,11 @@ fn is_administered(seed: u64) -> bool {
     seed % 3 == 2
 }
 
+/// Returns true if the run with this seed begins with any release, and upgrades its members.
+fn is_upgraded(seed: u64) -> bool {
+    seed % 2 == 1
+}
+
 /// The state that must be the same on all members at the end.
 #[derive(PartialEq, Eq)]
 struct SettledState {
@@ -379,17 +395,28 @@ impl AddAssign for Totals {
         self.forgot += other.forgot;
         self.alarms += other.alarms;
         self.denials += other.denials;
+        self.upgrades += other.upgrades;
     }
 }
 
 impl fmt::Display for Totals {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Totals { runs, moments, elections, entries, conf_changes, forgot, alarms, denials } =
-            self;
+        let Totals {
+            runs,
+            moments,
+            elections,
+            entries,
+            conf_changes,
+            forgot,
+            alarms,
+            denials,
+            upgrades,
+        } = self;
         write!(
             f,
             "{runs} runs, {moments} moments, {elections} elections, {entries} entries, \
-             {conf_changes} configuration changes, {alarms} runs with an alarm, {denials} with a denied request"
+             {conf_changes} configuration changes, {alarms} runs with an alarm, {denials} with a denied request, \
+             {upgrades} with an upgrade"
         )?;
         if *forgot == 0 { Ok(()) } else { write!(f, ", {forgot} broken by a wiped disk") }
     }

@@ -8,7 +8,7 @@ use crate::raft::core::Role;
 use crate::raft::log::RaftLog;
 use crate::raft::message::{Entry, EntryType};
 use crate::raft::{ConfChangeSingle, ConfChangeV2};
-use crate::server::{EntryData, EtcdServer, V2Put};
+use crate::server::{ClusterChange, EntryData, EtcdServer};
 use crate::sim::{Disk, Machine, World};
 use crate::wal::record::Decoded;
 use crate::wal::{self, RecordView, inspect};
@@ -111,10 +111,14 @@ pub fn describe(entry: &Entry) -> Text {
     match EntryData::decode(entry) {
         Ok(EntryData::Empty) => text!("empty: a new leader's first"),
         Ok(EntryData::Request(internal)) => print::call(&Call::new(internal.request)).into(),
-        Ok(EntryData::V2(request)) => match request.put {
-            V2Put::Attributes(attributes) => text!("publish {}", attributes.name),
-            V2Put::Version(version) => text!("cluster version {}", version.to_string()),
-            V2Put::Other => text!("a request of etcd 2, or about a downgrade: no key changes"),
+        Ok(EntryData::Cluster(request)) => match request.change {
+            ClusterChange::Attributes(attributes) => text!("publish {}", attributes.name),
+            ClusterChange::Version(version) => text!("cluster version {}", version.to_string()),
+            ClusterChange::Downgrade(Some(target)) => text!("downgrade to {}", target.to_string()),
+            ClusterChange::Downgrade(None) => text!("end of the downgrade"),
+            ClusterChange::Other { method, .. } => {
+                text!("{}, a request of etcd 2: no key changes", method)
+            }
         },
         Ok(EntryData::ConfChange(change)) => {
             format!("{:?} {:x}", change.change_type, change.node_id).into()

@@ -168,7 +168,8 @@ fn nothing(_: &Names) -> Vec<String> {
 
 verbs! {
     Faults "cluster";
-        "MEMBERS [--version=3.5.16|3.5|3.6|3.7] [--seed=N] [--heartbeat-interval=T] [--election-ticks=N] [--latency=T..T] \
+        "MEMBERS [--version=3.5.16|3.5|3.6|3.7] [--max-learners=N] [--enable-v2] \
+         [--seed=N] [--heartbeat-interval=T] [--election-ticks=N] [--latency=T..T] \
          [--client-latency=T..T] \
          [--fsync=T..T] [--command-timeout=T] \
          [--snapshot-count=N] [--snapshot-catchup-entries=N] [--segment-size-bytes=BYTES] [--max-size-per-msg=BYTES] \
@@ -209,9 +210,14 @@ verbs! {
         "register a service, which disappears when its client stops: watch SERVICE/ --prefix";
         "register web 10.0.0.1:80";
     Faults "restart";
-        "MEMBER [--force-new-cluster] [--data-dir=DIR] | all";
-        "start a crashed member from its disk; with --force-new-cluster it runs alone, for when a majority is lost for good";
+        "MEMBER [--version=RELEASE] [--ETCD-FLAG=VALUE] [--without=ETCD-FLAG] [--force-new-cluster] [--data-dir=DIR] | all";
+        "start a member from its disk; with --version or a flag of etcd, a running one is stopped cleanly first; with \
+         --force-new-cluster it runs alone, for when a majority is lost for good";
         "restart n1";
+    Faults "shutdown";
+        "MEMBER | leader | all";
+        "stop a member cleanly (SIGTERM): a leader hands over first, and nothing is lost";
+        "shutdown n1";
     Faults "fsync";
         "MEMBER SHORTEST [LONGEST] | MEMBER fails";
         "set how long a member's disk takes to sync, or make the sync fail, which ends the process";

@@ -10,7 +10,7 @@ use super::auth::{AuthInfo, Tokens};
 use super::failure::Failure;
 use super::quota::Quota;
 use super::{Cluster, Cx, Fatal, InternalRaftRequest, Response, ResponseHeader, v2store};
-use crate::backend::{Backend, Bucket, schema};
+use crate::backend::{Backend, schema};
 use crate::base::{Bytes, Index, NodeId, Release, SharedVec, Sink, Term, Time};
 use crate::lease::{Lessor, LessorConfig};
 use crate::mvcc::{self, Event, Store};
@@ -22,8 +22,12 @@ pub(super) struct Applied {
     pub store: Store,
     /// The leases. Their remaining time isn't in the log, because only the leader keeps it.
     pub lessor: Lessor,
-    /// The members.
+    /// The members in memory. [`super::member_stores`] says where else they are.
     pub cluster: Cluster,
+    /// The v2 store of 3.6. In 3.5 it's the same as `cluster`, and 3.7 has none.
+    pub v2: Option<Cluster>,
+    /// `--max-learners`
+    pub max_learners: u64,
     /// The tokens of users. They're only in memory, so a restart or a snapshot doesn't bring them back.
     pub tokens: Tokens,
     links: Links,
@@ -50,6 +54,8 @@ impl Applied {
             store,
             lessor: Lessor::new(leases),
             cluster: Cluster::default(),
+            v2: None,
+            max_learners: 1,
             tokens: Tokens::default(),
             links: Links::default(),
             quota,
@@ -153,25 +159,6 @@ impl Applied {
         schema::set_conf_state(backend, conf);
     }
 
-    /// Saves the members (`unsafeSaveMemberToBackend`).
-    pub fn save_cluster(&mut self, release: &Release) {
-        let id = |id: NodeId| Bytes::from(&*format!("{id:x}"));
-        let members = self.cluster.members().map(|member| {
-            let id = id(member.id);
-            let row = self.store.backend().get(Bucket::Members, &id);
-            let row = row.filter(|_| !release.rewrites_member_rows()).cloned();
-            (id, row.unwrap_or_else(|| Bytes::from(&*member.to_json())))
-        });
-        let members = members.collect();
-        let removed = self.cluster.removed().map(|gone| (id(gone), "removed".into())).collect();
-        let version = self.cluster.version().map(|version| version.semver());
-        let version = version.map(|version| ("clusterVersion".into(), Bytes::from(&*version)));
-        let backend = self.store.backend_mut();
-        schema::set_rows(backend, Bucket::Members, &members);
-        schema::set_rows(backend, Bucket::MembersRemoved, &removed);
-        schema::set_rows(backend, Bucket::Cluster, &version.into_iter().collect());
-    }
-
     /// Returns the members in the format of etcd 2's store.
     pub fn v2_store(&self) -> Bytes {
         let removed: Vec<NodeId> = self.cluster.removed().collect();
@@ -180,11 +167,14 @@ impl Applied {
     }
 }
 
-/// Reads the members from a snapshot (etcd `RaftCluster.Recover`).
+/// Reads the v2 store in a snapshot, if this release has one.
 ///
 /// # Errors
 /// [`Fatal::Backend`] if the snapshot can't be read.
-pub(super) fn cluster_of(snapshot: &Snapshot) -> Result<Cluster, Fatal> {
+pub(super) fn cluster_of(release: &Release, snapshot: &Snapshot) -> Result<Cluster, Fatal> {
+    if !release.has_v2_store() {
+        return Ok(Cluster::default());
+    }
     let Some(v2store::Loaded { members, removed, version }) = v2store::load(&snapshot.data) else {
         return Err(Fatal::Backend("failed to recover v2store from snapshot".into()));
     };

@@ -14,7 +14,6 @@ impl EtcdServer {
         let (index, term) = (entry.index, entry.term);
         let bad = |reason: String| Fatal::BadEntry { index, reason };
         let data = EntryData::decode(entry).map_err(|error| bad(error.to_string()))?;
-        let of_cluster = !matches!(data, EntryData::Empty | EntryData::Request(_));
         match data {
             EntryData::Empty => {
                 cx.trace(|| trace::Apply::AppliedEmpty { index, term });
@@ -23,34 +22,34 @@ impl EtcdServer {
                 }
             }
             EntryData::Request(request) => self.apply_request(cx, entry, &request)?,
-            EntryData::V2(request) => self.apply_v2(cx, index, request)?,
+            EntryData::Cluster(request) => self.apply_to_cluster(cx, index, request)?,
             // Raft drops such a change, unless the leader was defragmenting and hadn't applied the joint change yet.
-            EntryData::ConfChange(_) if self.node.raft.tracker.config.voters.is_joint() => {
+            EntryData::ConfChange(_)
+                if self.node.raft.tracker.config.voters.is_joint()
+                    && (self.release.has_v2_store() || index > self.applied.consistent.0) =>
+            {
                 let error = Some(ConfChangeError::SimpleInJoint);
                 cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error });
             }
             EntryData::ConfChange(change) => {
                 let (request_id, asked) = (change.id, self.proposals().contains_key(&change.id));
-                let members = (&mut self.applied.cluster, &mut self.node);
+                let members = (&mut self.applied, &mut self.node);
                 let result = self.membership.apply(cx, members, index, change, asked)?;
                 if let Some(to) = self.proposals.end(cx, request_id) {
                     cx.reply(to, result);
                 }
             }
             EntryData::ConfChangeV2(change) => {
-                let members = (&mut self.applied.cluster, &mut self.node);
+                let members = (&mut self.applied, &mut self.node);
                 self.membership.apply_joint(cx, members, index, &change)?;
             }
-        }
-        if of_cluster && index > self.applied.consistent.0 {
-            self.applied.save_cluster(self.release);
         }
         Ok(())
     }
 
     /// Starts the leader's own work, now that it has applied all entries from before its term.
     fn start_leading(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.membership.check_versions_later(cx, Time(0));
+        self.versions.check_later(cx, Time(0));
         let (lessor, full_ttl) = (&mut self.applied.lessor, self.rules.lease_full_ttl);
         let renewals = self.leases.promote(cx, lessor, self.election_timeout, full_ttl);
         renewals.into_iter().try_for_each(|renewal| self.renew(cx, renewal))

@@ -6,9 +6,9 @@ use super::corrupt::CorruptionChecker;
 use super::cx::Counters;
 use super::force_new_cluster::{NewCluster, force_new_cluster};
 use super::snapshot::{Snapshots, put_file_of, record_of};
-use super::snapshot_load::load;
+use super::snapshot_load::{Loaded, load};
 use super::upkeep::{Compactor, Upkeep};
-use super::{EtcdServer, Fatal, Member, Output, ReadMode, Rules, trace};
+use super::{EtcdServer, Fatal, Input, Member, Output, ReadMode, Refusal, Rules, rows, trace};
 use crate::backend::Backend;
 use crate::base::{Bytes, DiskOp, MachineId, NONE, NodeId, Release, Rng, Sink, Time};
 use crate::lease::LessorConfig;
@@ -16,7 +16,7 @@ use crate::mvcc::Store;
 use crate::raft::message::HardState;
 use crate::raft::{self, MemoryStorage, Peer, RawNode};
 use crate::snap;
-use crate::wal::{self, Metadata, Wal};
+use crate::wal::{self, Metadata, ReadAll, Wal};
 use std::collections::BTreeMap;
 
 /// `--initial-cluster-state`: what a process does if its disk is empty.
@@ -73,6 +73,12 @@ pub struct ServerConfig {
     /// The size of a segment of the log (etcd `wal.SegmentSizeBytes`).
     pub segment_bytes: u64,
     pub upkeep: Upkeep,
+    /// `--max-learners`
+    pub max_learners: u64,
+    /// `--enable-v2`
+    pub enable_v2: bool,
+    /// False with `--v2-deprecation=write-only-skip-check`.
+    pub checks_v2_keys: bool,
 }
 
 impl EtcdServer {
@@ -89,7 +95,8 @@ impl EtcdServer {
         let metadata = Metadata { node_id: config.id, cluster_id: config.cluster_id };
         let wal = Wal::create(metadata, config.segment_bytes, ops, &mut out.traces);
         let store = Store::over(new_database(ops));
-        let mut node = new_node(config, MemoryStorage::new(), rng, out.traces.on);
+        let mut node = new_node(config, MemoryStorage::new(), rng, out.traces.on)
+            .expect("every field is set from a checked scenario");
         trace_unusual(config, out);
         match config.state {
             ClusterState::New => {
@@ -118,9 +125,11 @@ impl EtcdServer {
         ops: &mut Vec<DiskOp>,
         out: &mut Output,
     ) -> Result<EtcdServer, Fatal> {
-        let loaded = load(files, ops, out)?;
-        let cluster = loaded.snapshot.as_ref().map(cluster_of).transpose()?;
-        let from = cluster.as_ref().map(|cluster| trace::Recovered { version: cluster.version() });
+        let release = config.release;
+        let loaded = load(config, files, ops, out)?;
+        let v2 =
+            loaded.snapshot.as_ref().map(|snapshot| cluster_of(release, snapshot)).transpose()?;
+        let from = v2.as_ref().map(|cluster| trace::Recovered { version: cluster.version() });
         let start = loaded.snapshot.as_ref().map(record_of).unwrap_or_default();
         let start = wal::Snapshot { conf_state: None, ..start };
         let (mut wal, mut read) =
@@ -131,25 +140,12 @@ impl EtcdServer {
         let config = &ServerConfig { id: node_id, cluster_id, ..config.clone() };
         let alone = config.force_new_cluster.then(|| {
             let log = (&mut wal, &mut read);
-            force_new_cluster(node_id, loaded.snapshot.as_ref(), log, ops, &mut out.traces)
+            force_new_cluster(config, &loaded, log, ops, &mut out.traces)
         });
-        let mut storage = match loaded.snapshot.clone() {
-            Some(snapshot) => MemoryStorage::from_snapshot(snapshot),
-            None => MemoryStorage::new(),
-        };
-        storage.set_hard_state(read.hard_state);
-        storage.append(&read.entries)?;
-        if node_id == NONE {
-            return Err(Fatal::Raft("cannot use none as id".into()));
-        }
-        let (first, last) = (storage.first_index() - 1, storage.last_index());
-        if !(first..=last).contains(&read.hard_state.commit) {
-            let (id, commit) = (config.id, read.hard_state.commit);
-            let reason = format!("{id:x} state.commit {commit} is out of range [{first}, {last}]");
-            return Err(Fatal::Raft(reason));
-        }
+        let storage = raft_storage(config, &loaded, &read)?;
         trace_unusual(config, out);
-        let node = new_node(config, storage, rng, out.traces.on);
+        let last = storage.last_index();
+        let node = new_node(config, storage, rng, out.traces.on)?;
         let HardState { term, commit, .. } = read.hard_state;
         out.trace(|| match alone {
             Some(NewCluster { dropped, removed }) => {
@@ -171,9 +167,27 @@ impl EtcdServer {
         server.applied.restore_store(loaded.backend, now.1, &mut reasons)?;
         server.commits.committed = server.applied.consistent.0;
         out.traces.give(&mut reasons);
-        if let Some(cluster) = cluster {
-            server.applied.cluster = cluster;
+        server.applied.recover_members(release, v2.unwrap_or_default(), &mut out.traces);
+        server.check_cluster_version()?;
+        let (learners, max) = (server.applied.cluster.learners(), config.max_learners);
+        if release.reads_member_rows() && learners.len() as u64 > max {
+            return Err(Refusal::TooManyLearners { learners, max }.by(release));
         }
+        Ok(server)
+    }
+
+    /// Starts a process from these files and lets it apply its log, without writing anything or talking to anyone.
+    ///
+    /// # Errors
+    /// The reason why that process would end.
+    pub fn try_start(
+        config: &ServerConfig,
+        files: &BTreeMap<String, Vec<u8>>,
+    ) -> Result<EtcdServer, Fatal> {
+        let (now, out) = (Time(0), &mut Output::default());
+        let rng = Rng::stream(0, "raft", 0);
+        let mut server = EtcdServer::restart(config, (now, now), rng, files, &mut Vec::new(), out)?;
+        server.handle(now, now, Input::GoOn, out)?;
         Ok(server)
     }
 
@@ -184,6 +198,16 @@ impl EtcdServer {
         (wal, store): (Wal, Store),
     ) -> EtcdServer {
         let election = Time(config.heartbeat.us() * u64::from(config.election_ticks));
+        let leases = LessorConfig {
+            // etcd `minTTL`, in whole seconds
+            min_ttl: (election.us() * 3 / 2).div_ceil(1_000_000) as i64,
+            checkpoint: config.upkeep.lease_checkpoint,
+            checkpoint_persist: config.upkeep.lease_checkpoint_persist,
+            retry: REQUEST_BASE + election + election,
+        };
+        let mut applied = Applied::new(store, leases, config.upkeep.quota);
+        applied.max_learners = config.max_learners;
+        applied.recover_members(config.release, Default::default(), &mut Sink::off());
         EtcdServer {
             id: config.id,
             machine: config.machine,
@@ -192,17 +216,7 @@ impl EtcdServer {
             request_timeout: REQUEST_BASE + election + election,
             node,
             wal,
-            applied: Applied::new(
-                store,
-                LessorConfig {
-                    // etcd `minTTL`, in whole seconds
-                    min_ttl: (election.us() * 3 / 2).div_ceil(1_000_000) as i64,
-                    checkpoint: config.upkeep.lease_checkpoint,
-                    checkpoint_persist: config.upkeep.lease_checkpoint_persist,
-                    retry: REQUEST_BASE + election + election,
-                },
-                config.upkeep.quota,
-            ),
+            applied,
             snapshots: Snapshots {
                 count: config.snapshot_count,
                 catch_up_entries: config.snapshot_catch_up_entries,
@@ -232,11 +246,39 @@ impl EtcdServer {
             last_tick: now,
             leaderless: (0, 0),
             membership: Default::default(),
+            versions: Default::default(),
+            stopping: None,
+            serves_v2: config.enable_v2,
             contention: TimeoutDetector::new(config.heartbeat),
             rules: config.rules,
             read_mode: config.reads,
         }
     }
+}
+
+/// Returns what raft starts from: the snapshot, the hard state and the entries after the snapshot.
+fn raft_storage(
+    config: &ServerConfig,
+    loaded: &Loaded,
+    read: &ReadAll,
+) -> Result<MemoryStorage, Fatal> {
+    let mut snapshot = loaded.snapshot.clone();
+    if !config.release.has_v2_store() {
+        snapshot.get_or_insert_default().metadata.conf_state = rows::conf_state(&loaded.backend);
+    }
+    let mut storage = snapshot.map_or_else(MemoryStorage::new, MemoryStorage::from_snapshot);
+    storage.set_hard_state(read.hard_state);
+    storage.append(&read.entries)?;
+    if config.id == NONE {
+        return Err(Fatal::Raft("cannot use none as id".into()));
+    }
+    let (first, last) = (storage.first_index() - 1, storage.last_index());
+    if !(first..=last).contains(&read.hard_state.commit) {
+        let (id, commit) = (config.id, read.hard_state.commit);
+        let reason = format!("{id:x} state.commit {commit} is out of range [{first}, {last}]");
+        return Err(Fatal::Raft(reason));
+    }
+    Ok(storage)
 }
 
 /// Creates an empty database. It's on the disk before anything else happens.
@@ -259,7 +301,12 @@ fn trace_unusual(config: &ServerConfig, out: &mut Output) {
     }
 }
 
-fn new_node(config: &ServerConfig, storage: MemoryStorage, rng: Rng, tracing: bool) -> RawNode {
+fn new_node(
+    config: &ServerConfig,
+    storage: MemoryStorage,
+    rng: Rng,
+    tracing: bool,
+) -> Result<RawNode, Fatal> {
     let config = raft::Config {
         id: config.id,
         election_tick: config.election_ticks,
@@ -272,8 +319,7 @@ fn new_node(config: &ServerConfig, storage: MemoryStorage, rng: Rng, tracing: bo
         rules: config.rules.of_raft(),
         ..raft::Config::default()
     };
-    RawNode::traced(config, storage, rng, tracing)
-        .expect("every field is set from a checked scenario")
+    RawNode::traced(config, storage, rng, tracing).map_err(|error| Fatal::Raft(error.to_string()))
 }
 
 /// The fixed part of etcd's request timeout, which is `5 s + 2 × election timeout`.

@@ -3,8 +3,6 @@
 //! Raft only knows IDs, voters and learners. The cluster also knows addresses and names, and which IDs are gone for good. Both
 //! change when a configuration change is applied, so every member has the same cluster at the same index. Each change is checked
 //! twice: before it's proposed and again when it's applied, because another change may have been applied in between.
-//!
-//! Left out: downgrades.
 
 use super::error::RpcError;
 use super::member::Member;
@@ -20,6 +18,8 @@ pub struct Cluster {
     members: SmallMap<NodeId, Member>,
     removed: SmallSet<NodeId>,
     version: Option<ClusterVersion>,
+    /// The target of a downgrade that is under way.
+    downgrade: Option<ClusterVersion>,
 }
 
 /// The effect of a configuration change on the cluster.
@@ -92,7 +92,7 @@ impl Cluster {
         version: Option<ClusterVersion>,
     ) -> Cluster {
         let members = gather(members.into_iter().map(|member| (member.id, member)));
-        Cluster { members, removed: gather(removed), version }
+        Cluster { members, removed: gather(removed), version, downgrade: None }
     }
 
     /// Checks that a change still makes sense (etcd `ValidateConfigurationChange`).
@@ -113,7 +113,7 @@ impl Cluster {
                 Err(RpcError::PeerUrlExist)
             }
             MemberChange::Added(member) => {
-                let learners = self.members().filter(|member| member.is_learner).count() as u64;
+                let learners = self.learners().len() as u64;
                 if member.is_learner && learners >= max_learners {
                     Err(RpcError::TooManyLearners)
                 } else {
@@ -195,6 +195,20 @@ impl Cluster {
 
     pub(super) fn set_version(&mut self, version: ClusterVersion) {
         self.version = Some(version);
+    }
+
+    /// Returns the target of the downgrade that is under way.
+    pub fn downgrade(&self) -> Option<ClusterVersion> {
+        self.downgrade
+    }
+
+    pub(super) fn set_downgrade(&mut self, target: Option<ClusterVersion>) {
+        self.downgrade = target;
+    }
+
+    /// Returns the IDs of the learners.
+    pub fn learners(&self) -> Vec<NodeId> {
+        self.members().filter(|member| member.is_learner).map(|member| member.id).collect()
     }
 
     /// Describes the whole cluster on one line, as Go prints it in an error.

@@ -1,7 +1,7 @@
 //! The bytes of a proposal, after `etcdserverpb/raft_internal.proto`. The raft log contains them, and a real etcd reads them when
 //! it opens an exported WAL.
 //!
-//! Left out: downgrades. For everything else that an entry can contain, see [`EntryData`](super::EntryData).
+//! For everything else that an entry can contain, see [`EntryData`](super::EntryData).
 
 use super::auth::AuthInfo;
 use super::rpc::Request;

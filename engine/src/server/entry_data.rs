@@ -1,7 +1,7 @@
 //! The content of a log entry, for applying and for displaying it.
 
+use super::cluster_request::ClusterRequest;
 use super::codec::{CodecError, InternalRaftRequest};
-use super::v2_request::V2Request;
 use crate::base::message::decode;
 
 use crate::raft::message::{ConfChange, ConfChangeV2, Entry, EntryType};
@@ -13,8 +13,8 @@ pub enum EntryData {
     Empty,
     /// A request that goes through the log.
     Request(InternalRaftRequest),
-    /// A member publishes its name, or the leader sets the cluster version.
-    V2(V2Request),
+    /// A member publishes its name, the leader sets the cluster version, or a downgrade begins or ends.
+    Cluster(ClusterRequest),
     /// One member is added, promoted or removed.
     ConfChange(ConfChange),
     /// Several members change at once.
@@ -33,10 +33,10 @@ impl EntryData {
             EntryType::Normal => match InternalRaftRequest::decode(data) {
                 Ok(request) => Ok(EntryData::Request(request)),
                 // this may be a request from 3.6 or from the old store, which uses the same field numbers for other fields
-                Err(error) => match V2Request::of_later(data) {
-                    Ok(Some(request)) => Ok(EntryData::V2(request)),
-                    _ => match V2Request::decode(data)? {
-                        Some(request) => Ok(EntryData::V2(request)),
+                Err(error) => match ClusterRequest::decode_v3(data) {
+                    Ok(Some(request)) => Ok(EntryData::Cluster(request)),
+                    _ => match ClusterRequest::decode(data)? {
+                        Some(request) => Ok(EntryData::Cluster(request)),
                         None => Err(error),
                     },
                 },

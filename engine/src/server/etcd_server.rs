@@ -17,8 +17,10 @@ use super::propose::Proposals;
 use super::raft_loop::InFsync;
 use super::read::Reads;
 use super::server_proposals::ServerProposals;
+use super::stop::Stopping;
 use super::timeouts::GiveUp;
 use super::upkeep::Compactor;
+use super::version::Versions;
 use super::watch::Watches;
 use super::{Effect, Fatal, Input, Output, ReadMode, RpcError, Rules, Snapshots};
 use super::{Timer, TimerToken, trace};
@@ -67,6 +69,11 @@ pub struct EtcdServer {
     /// How often this server has checked for a leader, and how many checks in a row found none.
     pub(super) leaderless: (u64, u32),
     pub(super) membership: Membership,
+    pub(super) versions: Versions,
+    /// Set once the process has been asked to stop.
+    pub(super) stopping: Option<Stopping>,
+    /// `--enable-v2`
+    pub(super) serves_v2: bool,
     /// Detects heartbeats that are sent too late.
     pub(super) contention: TimeoutDetector,
     pub(super) rules: Rules,
@@ -82,6 +89,8 @@ impl EtcdServer {
         let mut cx = self.context(now, clock, out);
         self.compact_rows(&mut cx);
         self.auto_compact_later(&mut cx);
+        self.check_downgrade_later(&mut cx);
+        self.versions.has_changed = true;
         self.start_checks(&mut cx)?;
         self.counters = cx.counters;
         Ok(())
@@ -98,12 +107,16 @@ impl EtcdServer {
     ) -> Result<(), Fatal> {
         let mut cx = self.context(now, clock, out);
         let more = matches!(input, Input::Receive { more: true, .. });
-        self.take_in(&mut cx, input)?;
-        if more {
+        let is_closing = self.stopping == Some(Stopping::Closing);
+        if !is_closing || matches!(input, Input::DiskDone(_) | Input::DiskFailed(..)) {
+            self.take_in(&mut cx, input)?;
+        }
+        if more || is_closing {
             self.drain_raft_traces(&mut cx);
         } else {
             self.drive(&mut cx)?;
             self.watch_batch(&mut cx);
+            self.continue_stop(&mut cx)?;
         }
         self.counters = cx.counters;
         Ok(())
@@ -163,6 +176,7 @@ impl EtcdServer {
             Input::DiskDone(token) => self.disk_done(cx, token)?,
             Input::DiskFailed(token, error) => self.disk_failed(cx, token, error)?,
             Input::Timer(token) => self.timer(cx, token)?,
+            Input::Terminate => self.begin_stop(cx),
             Input::Campaign => fault(self.node.campaign())?,
             Input::Client(to, request) => self.request(cx, to, request)?,
             Input::Cancel(caller, request) => {
@@ -202,6 +216,7 @@ impl EtcdServer {
             Timer::RetryForward(request_id) => self.forwards.retry(cx, request_id),
             Timer::EndOwn(request_id) => self.own_failed(cx, request_id, None)?,
             Timer::MonitorVersions => self.decide_version(cx)?,
+            Timer::MonitorDowngrade => self.check_downgrade(cx)?,
             Timer::ExpireLeases => self.expire_leases(cx)?,
             Timer::AutoCompact => self.auto_compact(cx)?,
             Timer::CompactRows => self.continue_compaction(cx),

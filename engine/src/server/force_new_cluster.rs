@@ -2,12 +2,15 @@
 //! `restartAsStandaloneNode`, `getIDs` and `createConfChangeEnts`. This is the last resort when a majority is lost for good,
 //! because it doesn't check whether the other members have acknowledged more writes.
 
+use super::ServerConfig;
 use super::member::Member;
 use super::membership::removal;
+use super::snapshot_load::Loaded;
+use crate::backend::schema;
 use crate::base::message::{decode, encode};
 use crate::base::order::gather;
 use crate::base::small::SmallSet;
-use crate::base::{Bytes, DiskOp, NodeId, Sink};
+use crate::base::{Bytes, DiskOp, NodeId, Release, Sink};
 use crate::raft::message::{Entry, EntryType, Snapshot};
 use crate::raft::{ConfChange, ConfChangeType};
 use crate::wal::{ReadAll, Trace, Wal};
@@ -21,16 +24,20 @@ pub(super) struct NewCluster {
     pub removed: u64,
 }
 
-/// Drops the entries that aren't known to be committed, and appends changes that leave `me` as the only voter. Everything left
-/// then counts as committed. `read` is the content of the log after `snapshot`, and `ops` write the changes to the disk.
+/// Drops the entries that aren't known to be committed, and appends changes that leave this member as the only voter. Everything left
+/// then counts as committed. `read` is the content of the log after the snapshot, and `ops` write the changes to the disk.
 pub(super) fn force_new_cluster<T: From<Trace>>(
-    me: NodeId,
-    snapshot: Option<&Snapshot>,
+    config: &ServerConfig,
+    loaded: &Loaded,
     (wal, read): (&mut Wal, &mut ReadAll),
     ops: &mut Vec<DiskOp>,
     reasons: &mut Sink<T>,
 ) -> NewCluster {
-    let state = &mut read.hard_state;
+    let (me, snapshot, state) = (config.id, loaded.snapshot.as_ref(), &mut read.hard_state);
+    if config.release.reads_member_rows() {
+        // the changes must come after everything that the database has, or they wouldn't reach the rows
+        state.commit = state.commit.max(schema::consistent_index(&loaded.backend).0);
+    }
     let begin = snapshot.map_or(0, |snapshot| snapshot.metadata.index);
     let last = read.entries.last().map_or(begin, |entry| entry.index);
     if state.commit > last {
@@ -40,7 +47,7 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
     let committed = read.entries.partition_point(|entry| entry.index <= state.commit);
     let dropped = (read.entries.len() - committed) as u64;
     read.entries.truncate(committed);
-    let known = members(snapshot, &read.entries);
+    let known = members(config.release, snapshot, &read.entries);
     let change = |(index, change): (u64, ConfChange)| Entry {
         term: state.term,
         index,
@@ -54,10 +61,14 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
     NewCluster { dropped, removed: known.iter().filter(|id| **id != me).count() as u64 }
 }
 
-/// Returns the members after these entries. A learner that only the snapshot knows isn't counted (etcd `getIDs`).
-fn members(snapshot: Option<&Snapshot>, entries: &[Entry]) -> SmallSet<NodeId> {
+/// Returns the members after these entries. 3.5.16 misses a learner that only the snapshot knows (etcd `getIDs`).
+fn members(release: &Release, snapshot: Option<&Snapshot>, entries: &[Entry]) -> SmallSet<NodeId> {
     let voters = snapshot.into_iter().flat_map(|snapshot| &snapshot.metadata.conf_state.voters);
-    let mut known: SmallSet<NodeId> = gather(voters.copied());
+    let learners = snapshot
+        .filter(|_| release.forces_learners_out())
+        .into_iter()
+        .flat_map(|snapshot| &snapshot.metadata.conf_state.learners);
+    let mut known: SmallSet<NodeId> = gather(voters.chain(learners).copied());
     for entry in entries.iter().filter(|entry| entry.entry_type == EntryType::ConfChange) {
         // an unreadable change ends the process when it's applied
         let Ok(change) = decode::<ConfChange>(&entry.data) else { continue };

@@ -2,9 +2,10 @@
 
 use super::token::{DiskToken, TimerToken};
 use super::trace::Trace;
+use super::{Connection, Refusal};
 use super::{Failpoint, Method, ReadMode, Request, Response, RpcError, Rule, Token};
 use crate::base::small::{SmallMap, SmallSet};
-use crate::base::{Bytes, DiskOp, NodeId, Peer, RequestId, Sink, Text, Time, ToText};
+use crate::base::{Bytes, DiskOp, NodeId, Peer, Release, RequestId, Sink, Text, Time, ToText};
 use crate::mvcc::Revision;
 use crate::raft::message::Message;
 use crate::raft::{ConfChangeV2, RaftError, StorageError};
@@ -68,7 +69,7 @@ pub enum Input {
     Answer { from: NodeId, request: u64, result: Result<Response, RpcError> },
     /// The connected peers, with the time since when each has been connected, and the peers whose address refused the connection.
     /// Arrives before any input that depends on it.
-    Connections { since: SmallMap<NodeId, Time>, refused: SmallSet<NodeId> },
+    Connections { since: SmallMap<NodeId, Connection>, refused: SmallSet<NodeId> },
     /// A peer rejected this member's messages, because this member was removed from the cluster (HTTP 410).
     Gone(NodeId),
     /// A change of several members at once is proposed from outside. etcd's server never proposes one.
@@ -77,6 +78,8 @@ pub enum Input {
     Rule { rule: Rule, on: bool },
     /// The way to serve linearizable reads changes.
     Reads(ReadMode),
+    /// The process is asked to stop (`SIGTERM`).
+    Terminate,
     /// Start an election (`MsgHup`).
     Campaign,
 }
@@ -160,6 +163,8 @@ pub enum Fatal {
     Removed,
     /// The process started with an empty disk, and its configuration doesn't match the existing cluster.
     Start(String),
+    /// The release refuses its flags or the member's files.
+    Refused { release: &'static Release, why: Refusal },
 }
 
 impl ToText for Fatal {
@@ -176,6 +181,7 @@ impl ToText for Fatal {
                 format!("range failed to find revision pair {revision}").into()
             }
             Fatal::Disk { what, error } => format!("{what}: {error}").into(),
+            Fatal::Refused { release, why } => why.words(release).into(),
             Fatal::Removed => "the member has been permanently removed from the cluster".into(),
         }
     }

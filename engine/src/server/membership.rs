@@ -5,27 +5,34 @@
 //! (`--strict-reconfig-check`): enough members must have started, and this member must have been connected to them for
 //! [`HEALTH_INTERVAL`]. Left out: permissions.
 
+use super::applied::Applied;
 use super::cluster::{Cluster, MemberChange, Started};
 use super::member::{Member, promotion_json};
 use super::messages::*;
 use super::trace::{self, MemberRequest};
 use super::version::Silent;
-use super::{Cx, Fatal, Response, RpcError, Timer, TimerToken};
+use super::{Cx, Fatal, Response, RpcError};
 use crate::base::small::{SmallMap, SmallSet};
 use crate::base::{Bytes, Index, NONE, NodeId, Release, Time, url::addresses};
 use crate::raft::{ConfChange, ConfChangeType, ConfChangeV2, Fault, RaftError, RawNode};
 
+/// The transport's connection to a peer.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Connection {
+    pub since: Time,
+    /// What the peer answers at `/version`.
+    pub release: &'static Release,
+}
+
 /// What this process knows about its place in the cluster, besides the [`Cluster`] that the log gives it.
 #[derive(Clone, Default, Hash, Debug)]
 pub(super) struct Membership {
-    /// For each connected peer, the time since when the transport has been connected to it.
-    connections: SmallMap<NodeId, Time>,
+    /// The peers that the transport is connected to.
+    connections: SmallMap<NodeId, Connection>,
     /// Peers whose address refused the connection.
     refused: SmallSet<NodeId>,
     /// True once the process has published its name and addresses. From then on it serves clients.
     is_published: bool,
-    /// Timer for the next check of the cluster's version. Only the leader needs it.
-    version_timer: Option<TimerToken>,
     /// When this member applied its own removal.
     removed_at: Option<Time>,
 }
@@ -34,7 +41,7 @@ impl Membership {
     /// Takes the transport's report about the peers.
     pub fn connections_changed(
         &mut self,
-        since: SmallMap<NodeId, Time>,
+        since: SmallMap<NodeId, Connection>,
         refused: SmallSet<NodeId>,
     ) {
         (self.connections, self.refused) = (since, refused);
@@ -56,7 +63,7 @@ impl Membership {
 
     /// Returns true if the member is this one, or has been connected to it since before `since`.
     fn is_connected(&self, cx: &Cx<'_>, member: NodeId, since: Time) -> bool {
-        member == cx.id || self.connections.get(&member).is_some_and(|at| *at < since)
+        member == cx.id || self.connections.get(&member).is_some_and(|peer| peer.since < since)
     }
 
     /// Returns true if a proposal from `since` could reach the leader. The leader itself needs a quorum.
@@ -74,22 +81,20 @@ impl Membership {
         connected.count() > cluster.members().count() / 2
     }
 
-    /// Schedules the next check of the members' versions, instead of any earlier one.
-    pub fn check_versions_later(&mut self, cx: &mut Cx<'_>, after: Time) {
-        cx.stop_timer(self.version_timer);
-        self.version_timer = Some(cx.set_timer(Timer::MonitorVersions, after));
-    }
-
-    /// Asks all members for their versions, because the check is due. Returns those that don't answer.
-    pub fn check_versions(&mut self, cx: &Cx<'_>, cluster: &Cluster) -> Vec<Silent> {
-        self.version_timer = None;
-        let is_silent = |id: NodeId| id != cx.id && !self.connections.contains_key(&id);
-        let silent = |member: &Member| Silent {
+    /// Returns the release that a member answers with, or why it doesn't answer (`getVersion`).
+    pub fn release_of(&self, cx: &Cx<'_>, member: &Member) -> Result<&'static Release, Silent> {
+        let peer = self.connections.get(&member.id).map(|peer| peer.release);
+        peer.or((member.id == cx.id).then_some(cx.release)).ok_or_else(|| Silent {
             member: member.id,
             peer_url: member.peer_urls.first().cloned().unwrap_or_default(),
             refused: self.refused.contains(&member.id),
-        };
-        cluster.members().filter(|member| is_silent(member.id)).map(silent).collect()
+        })
+    }
+
+    /// Returns the voter that has been connected for the longest time (`longestConnected`).
+    pub fn longest_connected(&self, cluster: &Cluster) -> Option<NodeId> {
+        let since = |member: &Member| Some((self.connections.get(&member.id)?.since, member.id));
+        cluster.voting_members().filter_map(since).min().map(|(_, id)| id)
     }
 
     /// Returns the change that adds a member (etcd `mayAddMember`). It comes before the new member's process starts.
@@ -106,7 +111,13 @@ impl Membership {
         if !is_learner {
             enough(cx, action.clone(), new.id, cluster.ready_to_add())?;
         }
-        self.healthy(cx, cluster, (action, new.id), cluster.voting_members().count() as u64)?;
+        let voters = cluster.voting_members().count() as u64;
+        let needed = if cx.release.adds_with_a_majority() {
+            voters.min(voters.div_ceil(2) + 1)
+        } else {
+            voters
+        };
+        self.healthy(cx, cluster, (action, new.id), needed)?;
         Ok(new.conf_change(match is_learner {
             true => ConfChangeType::AddLearnerNode,
             false => ConfChangeType::AddNode,
@@ -156,7 +167,7 @@ impl Membership {
     pub fn apply(
         &mut self,
         cx: &mut Cx<'_>,
-        (cluster, node): (&mut Cluster, &mut RawNode),
+        (applied, node): (&mut Applied, &mut RawNode),
         index: Index,
         mut change: ConfChange,
         asked: bool,
@@ -164,24 +175,40 @@ impl Membership {
         let what = MemberChange::from_conf_change(&change);
         let what = what.map_err(|reason| Fatal::BadEntry { index, reason })?;
         let (member, kind) = (change.node_id, change.change_type);
-        if let Err(refusal) = cluster.validate(&what, 1) {
+        let is_new = index > applied.consistent.0;
+        if let Err(refusal) = applied.validate(cx, &what, is_new) {
             let error = refusal.clone();
             cx.trace(|| trace::Membership::ConfChangeInvalid { index, member, error });
             change.node_id = NONE;
             node.apply_conf_change(&change.as_v2())?;
             return Ok(Err(refusal));
         }
-        node.apply_conf_change(&change.as_v2())?;
-        let gone = cluster.member(member).cloned();
-        cluster.carry_out(what.clone());
+        // 3.7 has begun with the configuration in its database, which already has this change
+        if is_new || cx.release.has_v2_store() {
+            node.apply_conf_change(&change.as_v2())?;
+        }
+        let gone = applied.cluster.member(member).cloned();
+        applied.change_member(cx, &what, is_new)?;
         let promoted = matches!(what, MemberChange::Promoted(_));
+        let is_ignored = !is_new && cx.release.reads_member_rows();
         cx.trace(|| {
-            let known = cluster.member(member).or(gone.as_ref());
+            let known = applied.cluster.member(member).or(gone.as_ref());
             let peer_urls = known.map(|known| known.peer_urls.clone()).unwrap_or_default();
-            trace::Membership::AppliedConfChange { index, kind, member, peer_urls, promoted, asked }
+            trace::Membership::AppliedConfChange {
+                index,
+                kind,
+                member,
+                peer_urls,
+                promoted,
+                asked,
+                is_ignored,
+            }
         });
-        self.notice_own_removal(cx, cluster, index);
-        Ok(Ok(changed(cluster, what)))
+        if is_new {
+            applied.remove_zombies(cx, "if needed after confState changed");
+        }
+        self.notice_own_removal(cx, &applied.cluster, index);
+        Ok(Ok(changed(&applied.cluster, what)))
     }
 
     /// Applies a change of several members. If raft can't apply it, or if it would bring back a removed member, every member
@@ -189,20 +216,25 @@ impl Membership {
     pub fn apply_joint(
         &mut self,
         cx: &mut Cx<'_>,
-        (cluster, node): (&mut Cluster, &mut RawNode),
+        (applied, node): (&mut Applied, &mut RawNode),
         index: Index,
         change: &ConfChangeV2,
     ) -> Result<(), Fatal> {
-        if change.changes.iter().any(|single| cluster.is_removed(single.node_id)) {
+        let is_new = index > applied.consistent.0;
+        if !is_new && !cx.release.has_v2_store() {
+            return Ok(());
+        }
+        let then = applied.v2.as_ref().filter(|_| !is_new).unwrap_or(&applied.cluster);
+        if change.changes.iter().any(|single| then.is_removed(single.node_id)) {
             cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error: None });
             return Ok(());
         }
         match node.apply_conf_change(change) {
             Ok(state) => {
-                cluster.follow(&state, &Member::list_from_json(&change.context));
+                applied.follow(cx, &state, &Member::list_from_json(&change.context), is_new);
                 let config = || Box::new(node.raft.tracker.config.clone());
                 cx.trace(|| trace::Membership::AppliedConfChangeV2 { index, config: config() });
-                self.notice_own_removal(cx, cluster, index);
+                self.notice_own_removal(cx, &applied.cluster, index);
             }
             Err(RaftError::Fault(Fault::ConfChange(error))) => {
                 cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error: Some(error) });

@@ -6,8 +6,8 @@ use super::failure::{Failure, refused, taken};
 use super::timeouts::GiveUp;
 use super::trace::{self, TimeoutReason, Trace};
 use super::{
-    AuthInfo, AuthenticateRequest, Cx, EtcdServer, Fatal, ReplyTo, Request, RpcError, Waiter,
-    codec, validate,
+    AuthInfo, AuthenticateRequest, ClusterChange, ClusterRequest, ClusterVersion, Cx, EtcdServer,
+    Fatal, ReplyTo, Request, RpcError, Waiter, codec, validate,
 };
 use crate::base::{Bytes, Index, NONE, Time, message::encode};
 use crate::raft::{ConfChange, EntryType};
@@ -104,6 +104,29 @@ impl EtcdServer {
             false => trace::Propose::Proposed { request_id, bytes }.into(),
         };
         self.submit(cx, to, entry, proposed).map(|()| request_id)
+    }
+
+    /// Proposes to begin or to end a downgrade.
+    pub(super) fn propose_downgrade(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        target: Option<ClusterVersion>,
+    ) -> Result<(), Failure> {
+        let request_id = cx.next_id();
+        let data = ClusterRequest {
+            id: request_id,
+            change: ClusterChange::Downgrade(target),
+            is_v2: false,
+        }
+        .encode();
+        let proposed = trace::Propose::Proposed { request_id, bytes: data.len() as u64 };
+        self.submit(
+            cx,
+            to,
+            Parked { request_id, entry_type: EntryType::Normal, data },
+            proposed.into(),
+        )
     }
 
     /// Proposes a membership change (etcd `configure`).

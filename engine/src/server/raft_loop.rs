@@ -242,6 +242,9 @@ impl EtcdServer {
             (self.applied.reported, cx.reported_term) = ((entry.index, entry.term), entry.term);
         }
         if !entries.is_empty() {
+            if self.versions.has_changed {
+                self.follow_versions(cx);
+            }
             self.serve_confirmed(cx)?;
             self.resume_early_tokens(cx)?;
         }

@@ -11,7 +11,10 @@ use super::{
     AlarmType, AuthInfo, ClusterVersion, Cx, EtcdServer, Fatal, MemberAttributes, Parked, ReplyTo,
     Request,
 };
-use super::{RpcError, Timer, TimerToken, V2Put, V2Request, Waiter, client_url, codec, trace};
+use super::{
+    ClusterChange, ClusterRequest, RpcError, Timer, TimerToken, Waiter, client_url, codec, trace,
+};
+use super::{HealthRequest, Refusal};
 use crate::base::{Bytes, Index, NONE, Time};
 use crate::lease::LeaseId;
 use crate::raft::EntryType;
@@ -24,6 +27,10 @@ pub enum ServerRequest {
     Publish,
     /// Sets the cluster version.
     Version(ClusterVersion),
+    /// Ends a downgrade, because all members run the older release.
+    EndDowngrade,
+    /// Reads the v2 store for a health check.
+    V2Read,
     /// Revokes an expired lease.
     Revoke(LeaseId),
     /// Records the remaining time of long leases. If `renewed` is set, it clears the checkpoint of that lease, and a renewal is
@@ -105,18 +112,28 @@ impl EtcdServer {
     pub(super) fn publish(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         let (name, client_urls) = (self.machine.to_string(), vec![client_url(self.machine)]);
         let attributes = MemberAttributes { member: self.id, name, client_urls };
-        self.propose_v2(cx, ServerRequest::Publish, V2Put::Attributes(attributes))
+        self.propose_to_cluster(cx, ServerRequest::Publish, ClusterChange::Attributes(attributes))
     }
 
-    /// Proposes a request to the old store on the server's own account.
-    pub(super) fn propose_v2(
+    /// With `--enable-v2`, a probe of `/health` reads the v2 store through the log (`checkV2Health`).
+    pub(super) fn probe_v2(&mut self, cx: &mut Cx<'_>, probe: &HealthRequest) -> Result<(), Fatal> {
+        if !self.serves_v2 || !probe.path.starts_with("/health") {
+            return Ok(());
+        }
+        let read = ClusterChange::Other { method: "QGET".into(), path: String::new() };
+        self.propose_to_cluster(cx, ServerRequest::V2Read, read)
+    }
+
+    /// Proposes an entry about the cluster, in the form that this release writes.
+    pub(super) fn propose_to_cluster(
         &mut self,
         cx: &mut Cx<'_>,
         own: ServerRequest,
-        put: V2Put,
+        change: ClusterChange,
     ) -> Result<(), Fatal> {
-        let id = cx.next_id();
-        self.submit_own(cx, own, (id, V2Request { id, put }.encode()), None)
+        let (id, is_v2) =
+            (cx.next_id(), !self.release.writes_v3_entries() && own != ServerRequest::EndDowngrade);
+        self.submit_own(cx, own, (id, ClusterRequest { id, change, is_v2 }.encode()), None)
     }
 
     /// Proposes a request on the server's own account.
@@ -203,6 +220,8 @@ impl EtcdServer {
                 self.leases.checkpoint_failed(cx, id, &error)
             }
             ServerRequest::Version(_)
+            | ServerRequest::EndDowngrade
+            | ServerRequest::V2Read
             | ServerRequest::Alarm(_)
             | ServerRequest::Revoke(_)
             | ServerRequest::Checkpoint { renewed: None } => {}
@@ -210,24 +229,36 @@ impl EtcdServer {
         Ok(())
     }
 
-    /// Applies the entry at `index`, which a server proposed on its own account.
-    pub(super) fn apply_v2(
+    /// Applies the entry at `index`, which is about the cluster.
+    pub(super) fn apply_to_cluster(
         &mut self,
         cx: &mut Cx<'_>,
         index: Index,
-        request: V2Request,
+        request: ClusterRequest,
     ) -> Result<(), Fatal> {
-        match request.put {
-            V2Put::Attributes(MemberAttributes { member, name, client_urls }) => {
-                cx.trace(|| trace::Publish::Published { index, member });
-                self.applied.cluster.set_attributes(member, name, client_urls);
+        let (is_new, release) = (index > self.applied.consistent.0, self.release);
+        match request.change {
+            ClusterChange::Other { method, path } => {
+                // 3.7 mistakes a v2 request without a path for an empty read
+                if release.writes_v3_entries() && (release.has_v2_store() || !path.is_empty()) {
+                    return Err(Refusal::V2Entry { method }.by(release));
+                }
             }
-            V2Put::Version(version) => {
-                let before = self.applied.cluster.version();
-                cx.trace(|| trace::Version::Set { index, before, version });
-                self.applied.cluster.set_version(version);
+            _ if request.is_v2 && !release.has_v2_store() => {
+                cx.trace(|| trace::Version::V2Dropped { index })
             }
-            V2Put::Other => {}
+            ClusterChange::Attributes(attributes) => {
+                cx.trace(|| trace::Publish::Published { index, member: attributes.member });
+                self.applied.set_attributes(cx, attributes, is_new);
+            }
+            ClusterChange::Version(version) => self.set_version(cx, index, version)?,
+            ClusterChange::Downgrade(target) => {
+                self.set_downgrade(cx, (index, request.id), target);
+                // 3.5 applies this entry, but doesn't tell the waiter
+                if !release.leads_downgrades() {
+                    return Ok(());
+                }
+            }
         }
         let own = self.own.end(cx, request.id).map(|proposal| proposal.own);
         if let Some(ServerRequest::Version(version)) = own {

@@ -34,6 +34,10 @@ pub struct Snapshots {
     pub catch_up_entries: u64,
     /// The index of the last snapshot (etcd `snapi`).
     pub last: Index,
+    /// True if the next snapshot is due at once, because the cluster version has fallen.
+    pub(super) is_forced: bool,
+    /// The applied index at which the log in memory was last cut without a snapshot.
+    pub(super) last_cut: Index,
     /// The snapshot that is being written.
     pub(super) saving: Option<Saving>,
     /// The `.snap` files on the disk, oldest first.
@@ -65,9 +69,13 @@ impl EtcdServer {
         let (applied, last, count) =
             (self.applied.index, self.snapshots.last, self.snapshots.count);
         let is_busy = self.snapshots.saving.is_some() || self.defrag.is_under_way();
-        if applied.saturating_sub(last) <= count || is_busy {
+        if is_busy {
             return Ok(());
         }
+        if applied.saturating_sub(last) <= count && !(self.snapshots.is_forced && applied > last) {
+            return self.cut_log(cx);
+        }
+        self.snapshots.is_forced = false;
         cx.trace(|| trace::Snapshot::SnapshotTriggered { applied, last, count });
         self.snapshots.last = applied;
         let (conf_state, data) = (self.conf_state(), self.applied.v2_store());
@@ -109,6 +117,29 @@ impl EtcdServer {
         cx.trace(|| trace::Snapshot::SnapshotTaken { index });
         self.snapshots.files.push(saving.path);
         self.release_segments(cx, index);
+        self.compact_log(cx, index)
+    }
+
+    /// Cuts the log in memory every 100 entries, if this release does that (`shouldSnapshotToMemory`). So a follower that has missed
+    /// more than the catch-up entries always gets a snapshot.
+    fn cut_log(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
+        let (applied, snapshots) = (self.applied.index, &mut self.snapshots);
+        if !self.release.cuts_log_often()
+            || applied <= snapshots.last_cut.max(snapshots.last) + CUT_EVERY
+        {
+            return Ok(());
+        }
+        snapshots.last_cut = applied;
+        if applied <= snapshots.catch_up_entries {
+            return Ok(());
+        }
+        let (conf_state, data) = (self.conf_state(), self.applied.v2_store());
+        self.node.storage_mut().create_snapshot(applied, conf_state, data)?;
+        self.compact_log(cx, applied)
+    }
+
+    /// Drops the entries before the snapshot at `index` from memory, except for the catch-up entries (`compactRaftLog`).
+    fn compact_log(&mut self, cx: &mut Cx<'_>, index: Index) -> Result<(), Fatal> {
         let in_flight = self.snapshots.transfers.in_flight().count() as u64;
         if in_flight > 0 {
             cx.trace(|| trace::Snapshot::CompactionSkipped { in_flight });
@@ -187,6 +218,8 @@ pub(super) fn put_file_of(path: &str, data: Bytes, len: u64, ops: &mut Vec<DiskO
     ops.push(DiskOp::Sync { path });
 }
 
+/// etcd `memorySnapshotCount`.
+const CUT_EVERY: Index = 100;
 /// etcd `--max-snapshots`.
 const MAX_SNAPSHOTS: usize = 5;
 

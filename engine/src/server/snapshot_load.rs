@@ -5,11 +5,11 @@
 use super::bootstrap::new_database;
 use super::input::{Fatal, Output};
 use super::snapshot_transfer::no_database;
-use super::trace;
+use super::{Refusal, ServerConfig, rows, trace, v2store};
 use crate::backend::{Backend, schema};
 use crate::base::small::SmallMap;
 use crate::base::{Bytes, DiskOp, Index};
-use crate::raft::message::Snapshot;
+use crate::raft::message::{Snapshot, SnapshotMetadata};
 use crate::{snap, wal};
 use std::collections::BTreeMap;
 
@@ -26,6 +26,7 @@ pub(super) struct Loaded {
 
 /// Reads a member's snapshots and database. `ops` rename, delete or create files where necessary.
 pub(super) fn load(
+    config: &ServerConfig,
     files: &BTreeMap<String, Vec<u8>>,
     ops: &mut Vec<DiskOp>,
     out: &mut Output,
@@ -34,8 +35,19 @@ pub(super) fn load(
     let half = |path: &&String| path.starts_with(TEMPORARY[0]) || path.starts_with(TEMPORARY[1]);
     ops.extend(files.keys().filter(half).map(|path| DiskOp::Remove { path: path.clone() }));
     let known = wal::discover(files).map_err(|error| Fatal::Wal(error.to_string()))?;
+    let (release, recorded) = (config.release, known.last().filter(|it| it.index > 0).cloned());
     let known: Vec<_> = known.iter().map(|snapshot| (snapshot.term, snapshot.index)).collect();
-    let newest = snap::load_newest_available(files, &known, ops);
+    let newest = match release.has_v2_store() {
+        true => snap::load_newest_available(files, &known, ops),
+        false => snap::Newest { snapshot: recorded.map(of_record), ..Default::default() },
+    };
+    let has_v2_keys = |snapshot: &Snapshot| v2store::has_keys(&snapshot.data);
+    if release.writes_v3_entries()
+        && config.checks_v2_keys
+        && newest.snapshot.as_ref().is_some_and(has_v2_keys)
+    {
+        return Err(Refusal::V2Keys.by(release));
+    }
     for (path, error) in &newest.broken {
         let error = error.to_string();
         out.trace(|| trace::Snapshot::SnapshotBroken { path: path.clone(), error });
@@ -62,7 +74,17 @@ pub(super) fn load(
         let sizes = backend.sizes();
         out.trace(|| trace::Snapshot::SnapshotLoaded { index, term, consistent, sizes });
     }
+    let storage = rows::storage_version(&backend);
+    if release.has_storage_version() && storage > release.cluster_version {
+        return Err(Refusal::StorageIsNewer { storage }.by(release));
+    }
     Ok(Loaded { snapshot: newest.snapshot, backend, files: snapshots, received })
+}
+
+/// Makes a snapshot from its record in the log, for a release that doesn't read `.snap` files.
+fn of_record(wal::Snapshot { index, term, conf_state }: wal::Snapshot) -> Snapshot {
+    let metadata = SnapshotMetadata { conf_state: conf_state.unwrap_or_default(), index, term };
+    Snapshot { data: Bytes::new(), metadata }
 }
 
 /// Returns the database, if there is one.

@@ -239,7 +239,17 @@ impl EtcdServer {
         self.database_replaced(cx);
         self.watches.restore(cx);
         self.compact_rows(cx);
-        self.applied.cluster = cluster_of(snapshot)?;
+        self.applied.recover_members(
+            self.release,
+            cluster_of(self.release, snapshot)?,
+            &mut cx.out.traces,
+        );
+        if self.release.rewrites_member_rows() && !self.release.reads_member_rows() {
+            self.applied.remove_zombies(cx, "during snapshot restore");
+            self.applied.correct_learner_rows(&self.applied.cluster.clone(), &mut cx.out.traces);
+        }
+        self.check_cluster_version()?;
+        self.follow_versions(cx);
         (self.applied.index, self.applied.term, self.snapshots.last) = (index, term, index);
         self.node.storage_mut().apply_snapshot(snapshot.clone())?;
         let revision = self.applied.store.revision();

@@ -27,6 +27,8 @@ pub enum Timer {
     EndOwn(u64),
     /// Check the versions of all members, on the leader.
     MonitorVersions,
+    /// Check whether a downgrade is complete.
+    MonitorDowngrade,
     /// Check for expired leases, on the leader.
     ExpireLeases,
     /// Compact old revisions.

@@ -98,6 +98,12 @@ pub(super) fn load(text: &[u8]) -> Option<Loaded> {
     Some(Loaded { members: members.collect(), removed: removed.collect(), version })
 }
 
+/// Returns true if the store has keys of etcd 2, and not only members (`IsMetaStoreOnly`).
+pub(super) fn has_keys(text: &[u8]) -> bool {
+    let keys = |json: Json| json.get("Root")?.get("Children")?.get("1")?.get("Children").cloned();
+    matches!(Json::parse(text).ok().and_then(keys), Some(Json::Object(keys)) if !keys.is_empty())
+}
+
 /// Returns the text with another cluster version in it, or `None` if it has no version or already has this one. Everything else
 /// stays the same, even parts that are unknown here. This works because Go writes a node's path before its value, and escapes
 /// every quote inside a text.

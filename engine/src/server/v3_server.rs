@@ -100,7 +100,10 @@ impl EtcdServer {
             Request::LeaseLeases(_) => cx.reply(to, Ok(lease::list(&self.applied))),
             Request::Watch(watch) => self.watch(cx, to, watch)?,
             Request::Authenticate(_) => self.reads.queue(cx, &mut self.node, to, request)?,
-            Request::Health(_) => self.check_health(cx, to, request)?,
+            Request::Health(ref probe) => {
+                self.probe_v2(cx, probe)?;
+                self.check_health(cx, to, request)?
+            }
             // clients never send this
             Request::LeaseCheckpoint(_) => return Err(RpcError::NotCapable.into()),
             #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
@@ -127,7 +130,10 @@ impl EtcdServer {
             Request::Status(_) => cx.reply(to, Ok(self.status())),
             Request::HashKV(asked) => cx.reply(to, Ok(self.hash_kv(asked.revision)?)),
             Request::Hash(_) => cx.reply(to, Ok(self.hash())),
-            Request::Downgrade(_) => return Err(RpcError::NotCapable.into()),
+            Request::Downgrade(ref asked) => {
+                asked.target()?;
+                self.reads.queue(cx, &mut self.node, to, request)?
+            }
             Request::Defragment(_) => self.defragment(cx, to),
             Request::Snapshot(_) => self.save_database(cx, to),
         }
@@ -233,6 +239,9 @@ impl EtcdServer {
             cx.reply(to, Ok(membership::list(&self.applied.cluster)));
         } else if let Request::Authenticate(login) = request {
             let done = self.log_in(cx, to, login);
+            settle(cx, to, done)?;
+        } else if let Request::Downgrade(asked) = request {
+            let done = self.downgrade_cluster(cx, to, asked);
             settle(cx, to, done)?;
         } else if let Request::Health(asked) = request {
             cx.reply(to, Ok(self.health(asked)));
@@ -340,15 +349,13 @@ impl EtcdServer {
             errors,
             db_size_in_use: in_use as i64,
             is_learner: self.applied.cluster.is_learner(self.id),
-            storage_version: is_new
-                .then(|| self.release.cluster_version.semver())
-                .unwrap_or_default(),
+            storage_version: self.storage_version().map(|it| it.semver()).unwrap_or_default(),
             db_size_quota: if is_new {
                 self.applied.quota.bytes().map_or(self.applied.quota.0, |it| it as i64)
             } else {
                 0
             },
-            downgrade_info: is_new.then(DowngradeInfo::default),
+            downgrade_info: self.downgrade_info(),
         })
     }
 

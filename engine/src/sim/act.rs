@@ -76,7 +76,9 @@ impl World {
             Action::Wipe { member, state } => self.wipe(member, state),
             Action::Restart { member } => self.boot(member),
             Action::RestartAlone { member } => self.boot_as_new_cluster(member),
-            Action::Start { member } => self.add_machine(member),
+            Action::Start { member } => self.replace(member, Default::default()),
+            Action::Replace { member, how } => self.replace(member, how),
+            Action::Shutdown { member } => self.terminate(member),
             Action::RestartFrom { member, dir } => self.boot_from(member, &dir),
             Action::Corrupt { member } => self.corrupt(member),
             Action::ProposeConfChange { member, changes, transition } => {

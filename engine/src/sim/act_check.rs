@@ -53,12 +53,12 @@ impl World {
             Action::Crash { member } | Action::Tear { member, .. } => {
                 self.check_up(*member).map(|_| ())
             }
-            Action::Campaign { member } | Action::Pause { member } => {
-                match self.check_up(*member)?.is_paused() {
-                    true => Err(ActionError::IsPaused { member: *member }),
-                    false => Ok(()),
-                }
-            }
+            Action::Campaign { member }
+            | Action::Pause { member }
+            | Action::Shutdown { member } => match self.check_up(*member)?.is_paused() {
+                true => Err(ActionError::IsPaused { member: *member }),
+                false => Ok(()),
+            },
             Action::Resume { member } => match self.check_up(*member)?.is_paused() {
                 true => Ok(()),
                 false => Err(ActionError::NotPaused { member: *member }),
@@ -69,6 +69,13 @@ impl World {
                     self.check_down(*member)?.has_to_join() && self.known_at(*member).is_none();
                 if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
             }
+            Action::Replace { member, .. } => match self.machine(*member) {
+                None => self.check_start(*member),
+                Some(machine) if machine.is_up() => {
+                    self.check(&Action::Shutdown { member: *member })
+                }
+                Some(_) => self.check(&Action::Restart { member: *member }),
+            },
             Action::RestartAlone { member } => self.check_force_new_cluster(*member),
             Action::Start { member } => self.check_start(*member),
             Action::ProposeConfChange { member, changes, transition } => {

@@ -4,6 +4,7 @@ use super::certificate::Certificate;
 use super::ids::{ClientId, PacketId, Peer, RequestId};
 use super::load::Load;
 use super::machine::RIGHT_CLOCK;
+use super::replace::Replacement;
 use super::storage::DiskFile;
 use crate::base::{MachineId, Time};
 use crate::client::Call;
@@ -54,6 +55,10 @@ pub enum Action {
     SlowClient { client: ClientId, by: Time },
     /// The process starts again from its disk.
     Restart { member: MachineId },
+    /// The process is asked to stop (`SIGTERM`). A leader hands over first, and nothing is lost.
+    Shutdown { member: MachineId },
+    /// A process starts with another release or other flags. If one is running, it's asked to stop first.
+    Replace { member: MachineId, how: Replacement },
     /// The process starts with `--force-new-cluster`. The member keeps everything that it knows to be committed, and is the
     /// only member from then on.
     RestartAlone { member: MachineId },
@@ -127,6 +132,7 @@ macro_rules! actions {
             | Action::Restart { .. }
             | Action::RestartAlone { .. }
             | Action::RestartFrom { .. }
+            | Action::Replace { .. }
     };
     (raft) => {
         Action::ProposeConfChange { .. }
@@ -189,9 +195,12 @@ impl Action {
     /// What the action means when you look back at a run.
     pub fn meaning(&self) -> Meaning {
         match self {
-            Action::Crash { member } | Action::Tear { member, .. } => Meaning::Crash(*member),
+            Action::Crash { member }
+            | Action::Shutdown { member }
+            | Action::Tear { member, .. } => Meaning::Crash(*member),
             Action::Restart { member }
             | Action::RestartAlone { member }
+            | Action::Replace { member, .. }
             | Action::RestartFrom { member, .. } => Meaning::Restart(*member),
             Action::Loss { per_mille }
             | Action::Duplicate { per_mille }
@@ -270,6 +279,8 @@ impl Action {
             | Action::Failpoint { member, .. }
             | Action::DiskFull { member, .. }
             | Action::Corrupt { member }
+            | Action::Shutdown { member }
+            | Action::Replace { member, .. }
             | Action::RestartFrom { member, .. }
             | Action::Flip { member, .. } => Reach::One(Peer::Member(*member)),
             Action::Certificate { peer, .. } => Reach::One(*peer),
@@ -307,6 +318,8 @@ impl Action {
             | Action::Pause { member }
             | Action::Failpoint { member, at: Some(_) }
             | Action::DiskFull { member, full: true }
+            | Action::Shutdown { member }
+            | Action::Replace { member, .. }
             | Action::FsyncFails { member } => *member == from,
             Action::Isolate { member } => [from, to].contains(member),
             Action::Cut { from: a, to: b } | Action::Hold { from: a, to: b } => {

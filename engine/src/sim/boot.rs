@@ -16,7 +16,7 @@ use super::queue::Due;
 use super::world::World;
 use crate::base::order;
 use crate::base::{MachineId, Time};
-use crate::server::{ClusterState, EtcdServer, Fatal, Member, cluster_id};
+use crate::server::{Cluster, ClusterState, EtcdServer, Fatal, Member, Refusal, cluster_id};
 
 impl World {
     /// Starts a member's process from its disk with `--force-new-cluster`, so that it continues alone.
@@ -41,6 +41,9 @@ impl World {
         machine.fsyncs.iter_mut().for_each(|(_, free)| *free = now);
         let rng = machine.process_rng(seed);
         let files = machine.data_dir();
+        if let Err(fatal) = self.configure(id) {
+            return self.die(id, fatal);
+        }
         if files.is_empty()
             && let Err(fatal) = self.find_out(id)
         {
@@ -110,6 +113,7 @@ impl World {
                     return Err(Fatal::Start(NOBODY_ANSWERS.into()));
                 };
                 let (cluster, of) = (peer.cluster(), peer.cluster_id());
+                self.check_joining(id, cluster)?;
                 match cluster.members().find(|member| member.machine() == Some(id)) {
                     Some(member) => (member.id, of),
                     None => {
@@ -124,6 +128,19 @@ impl World {
         let machine = self.machine_mut(id);
         machine.hosts(member, moment);
         machine.config.cluster_id = cluster;
+        Ok(())
+    }
+
+    /// Checks that a new member's release fits the cluster (`isCompatibleWithCluster`, `ValidateMaxLearnerConfig`).
+    fn check_joining(&self, id: MachineId, cluster: &Cluster) -> Result<(), Fatal> {
+        let config = &self.machines[id.place()].config;
+        let (release, learners, max) = (config.release, cluster.learners(), config.max_learners);
+        if let Some(cluster) = cluster.version().filter(|it| *it > release.cluster_version) {
+            return Err(Refusal::Incompatible { cluster }.by(release));
+        }
+        if release.reads_member_rows() && learners.len() as u64 > max {
+            return Err(Refusal::TooManyLearners { learners, max }.by(release));
+        }
         Ok(())
     }
 

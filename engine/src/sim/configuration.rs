@@ -6,9 +6,10 @@ use super::machine::Machine;
 use super::packet::Body;
 use super::trace::{Network, Trace, What};
 use super::world::World;
-use crate::base::{MachineId, NONE, Name, Names, NodeId};
+use crate::base::{MachineId, NONE, Name, Names, NodeId, Release, Time};
 use crate::raft::quorum::VoteResult;
 use crate::raft::tracker::GroupConfig;
+use crate::server::Connection;
 use crate::server::{Cluster, EtcdServer, Input, Member};
 
 impl World {
@@ -109,7 +110,11 @@ impl World {
     /// connections.
     pub(super) fn tell_since(&mut self, machine: MachineId) {
         let since = self.connections.connected_to(machine, self.now);
-        let since = since.into_iter().map(|(peer, since)| (self.member_at(peer), since)).collect();
+        let connection = |(peer, since): (MachineId, Time)| {
+            let machine = &self.machines[peer.place()];
+            (machine.member(), Connection { since, release: machine.release() })
+        };
+        let since = since.into_iter().map(connection).collect();
         let down = self.machines().filter(|machine| !machine.is_up());
         let refused = down.map(Machine::member).collect();
         self.input(machine, Input::Connections { since, refused });
@@ -198,10 +203,11 @@ impl World {
         })
     }
 
-    /// Adds a machine for a new member, and starts it.
-    pub(super) fn add_machine(&mut self, id: MachineId) {
+    /// Adds a machine for a new member. Unless it's given a release, it gets the oldest one that a member runs.
+    pub(super) fn add_machine(&mut self, id: MachineId, release: Option<&'static Release>) {
         debug_assert_eq!(id, self.next_machine());
-        self.machines.push(Machine::new(id, &self.scenario, true));
-        self.boot(id);
+        let oldest = self.serving().filter_map(|id| self.machine(id)).map(Machine::release).min();
+        let release = release.or(oldest).unwrap_or(self.scenario.release);
+        self.machines.push(Machine::new(id, &self.scenario, release, true));
     }
 }

@@ -10,7 +10,7 @@ use super::stream::FOREVER;
 use super::trace::{self, Trace, What};
 use super::world::World;
 use crate::base::{MachineId, NOWHERE, NodeId, Time};
-use crate::server::{Effect, Fatal, Input, ReplyTo, Request, TimerToken};
+use crate::server::{Effect, EtcdServer, Fatal, Input, ReplyTo, Request, TimerToken};
 
 impl World {
     /// Returns a machine if this incarnation of its process is still running.
@@ -81,6 +81,13 @@ impl World {
             {
                 let (_, command, via) = strange;
                 self.send(to, from, Body::Closed { command, via });
+            }
+            // gRPC has told the client to go away, so it tries its next endpoint
+            (Body::Request { id, .. }, Peer::Member(member))
+                if matches!(from, Peer::Client(_))
+                    && self.machines[member.place()].is_stopping() =>
+            {
+                self.send(to, from, Body::Refused { id, delivered: false });
             }
             (Body::Request { id, request, timeout, token }, Peer::Member(member)) => {
                 let to = reply_to(id, &request, timeout, token);
@@ -299,6 +306,9 @@ impl World {
         self.accept(member);
         if let Err(fatal) = done {
             self.die(member, fatal);
+        } else if self.machines[member.place()].server.as_ref().is_some_and(EtcdServer::has_stopped)
+        {
+            self.exit(member);
         }
     }
 
@@ -379,11 +389,6 @@ impl World {
     /// Ends a member's process. Data that wasn't synced is lost, and clients' connections break.
     pub(super) fn end_process(&mut self, member: MachineId, torn: Option<Torn>) {
         let machine = self.machine_mut(member);
-        machine.server = None;
-        machine.failpoint = None;
-        machine.timers.clear();
-        machine.inboxes.clear();
-        machine.owed = None;
         let disk = &machine.disk;
         let lost = |disk: &Disk, path: &str, before: u64| before - disk.written(path).min(before);
         let lengths: Vec<(String, u64)> =
@@ -391,7 +396,18 @@ impl World {
         let torn = torn.filter(|_| machine.disk.may_tear());
         machine.disk.crash(torn);
         let bytes = lengths.iter().map(|(path, before)| lost(&machine.disk, path, *before)).sum();
-        self.tell_of(member, trace::Machine::CrashLost { bytes });
+        self.remove_process(member, trace::Machine::CrashLost { bytes });
+    }
+
+    /// Removes a process that has ended in this way, and breaks its clients' connections.
+    pub(super) fn remove_process(&mut self, member: MachineId, end: trace::Machine) {
+        let machine = self.machine_mut(member);
+        machine.server = None;
+        machine.failpoint = None;
+        machine.timers.clear();
+        machine.inboxes.clear();
+        machine.owed = None;
+        self.tell_of(member, end);
         self.forget_pushes(member);
         self.close_connections(member);
         let broken: Vec<(ClientId, RequestId)> = (self.clients.values())

@@ -6,6 +6,7 @@ use super::disk::Disk;
 use super::ids::{MomentId, Peer, RequestId};
 use super::inbox::Inbox;
 use super::queue::{Due, Slot, Synced};
+use super::replace::Replacement;
 use super::scenario::Scenario;
 use crate::base::small::SmallMap;
 
@@ -58,6 +59,12 @@ pub struct Machine {
     /// Client connections that the kernel has accepted, but no process yet.
     pub(super) backlog: Vec<ChannelId>,
     pub(super) config: ServerConfig,
+    /// etcd's command line: see [`super::flags`].
+    pub flags: Vec<String>,
+    /// The releases that have been here, each with its first moment.
+    pub releases: Vec<(MomentId, &'static Release)>,
+    /// The changes for the next start.
+    pub replacement: Option<Replacement>,
     /// For each [`Synced`]: the random numbers for how long fsyncs take, and when the last fsync that was started ends.
     pub(super) fsyncs: [(Rng, Time); 2],
 }
@@ -74,7 +81,12 @@ impl Machine {
     }
 
     /// Creates a machine. With `join`, it joins a cluster instead of starting a new one.
-    pub(super) fn new(id: MachineId, scenario: &Scenario, join: bool) -> Machine {
+    pub(super) fn new(
+        id: MachineId,
+        scenario: &Scenario,
+        release: &'static Release,
+        join: bool,
+    ) -> Machine {
         let mut rng = Rng::stream(scenario.seed, "machine", id.0);
         let initial: Vec<Member> = scenario.ids().map(Member::initial).collect();
         // a joining member learns its ID when it joins
@@ -108,7 +120,7 @@ impl Machine {
                 members: initial,
                 state: if join { ClusterState::Existing } else { ClusterState::New },
                 force_new_cluster: false,
-                release: scenario.release,
+                release,
                 heartbeat,
                 election_ticks: scenario.timings.election_ticks.min(ELECTION_TICKS_MAX) as u32,
                 rules: scenario.rules,
@@ -119,7 +131,13 @@ impl Machine {
                 snapshot_catch_up_entries: scenario.catch_up_entries,
                 segment_bytes: scenario.segment_bytes.max(1),
                 upkeep: scenario.upkeep,
+                max_learners: 1,
+                enable_v2: false,
+                checks_v2_keys: true,
             },
+            flags: super::flags::of_scenario(scenario, release),
+            releases: vec![(0, release)],
+            replacement: None,
             fsyncs: [rng, Rng::stream(scenario.seed, "database", id.0)].map(|rng| (rng, Time(0))),
         }
     }
@@ -164,6 +182,11 @@ impl Machine {
     /// Returns true if the process does everything on time: it isn't paused, and its clock is right.
     pub fn keeps_time(&self) -> bool {
         !self.is_paused() && self.clock_per_mille == RIGHT_CLOCK
+    }
+
+    /// Returns true if the process has been asked to stop, and hasn't ended yet.
+    pub fn is_stopping(&self) -> bool {
+        self.server.as_ref().is_some_and(EtcdServer::is_stopping)
     }
 
     /// Returns true if the process accepts connections from clients.

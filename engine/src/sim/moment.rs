@@ -57,6 +57,8 @@ decisions! {
 pub enum Event {
     /// The world began, and every member booted.
     Start,
+    /// A process started in place of one that had stopped.
+    Boot { member: MachineId },
     /// A member's clock ticked (one heartbeat interval).
     Tick { member: MachineId },
     /// A packet arrived, and its receiver handled it.
@@ -111,6 +113,7 @@ impl Event {
             | Event::DiskDone { member }
             | Event::DatabaseDone { member }
             | Event::Timer { member }
+            | Event::Boot { member }
             | Event::Unreachable { member, .. }
             | Event::SnapshotStatus { member, .. } => Some(Peer::Member(member)),
             Event::Act { request: Some((client, _)), .. }

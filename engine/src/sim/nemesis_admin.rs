@@ -1,5 +1,5 @@
 //! What an operator does in a cluster with a small quota and with users: fills it, frees space, disarms alarms, and changes
-//! who may write. Authentication is on for a while, and then off again.
+//! who may write, and upgrades members. Authentication is on for a while, and then off again.
 //!
 //! A run has either a small quota or authentication. With both, members of 3.5 can come to differ (see `server/apply_chain.rs`).
 
@@ -7,6 +7,7 @@ use super::action::Action;
 use super::nemesis::Nemesis;
 use super::nemesis_store::call;
 use super::world::World;
+use super::{Machine, Replacement, flags};
 use crate::server::Quota;
 
 impl Nemesis {
@@ -38,6 +39,25 @@ impl Nemesis {
             "alarm disarm",
         ];
         lines.map(|line| call(OPERATOR, line)).into()
+    }
+
+    /// Sometimes replaces a member with the next release, as etcd's documentation allows it: all members must have reached the
+    /// current release, and the cluster version too. The operator first checks that the new release would start.
+    pub fn upgrade(&mut self, world: &World) -> Option<Action> {
+        let machines = || world.serving().filter_map(|id| world.machine(id));
+        let oldest = machines().map(Machine::release).min()?;
+        let is_level = world.cluster()?.version() == Some(oldest.cluster_version);
+        let release = oldest.next().filter(|_| self.rng.chance(250) && is_level)?;
+        let old: Vec<&Machine> = machines().filter(|machine| machine.release() == oldest).collect();
+        let machine = self.pick(&old);
+        let (flags, without) =
+            (flags::of_scenario(world.scenario(), release), machine.flags.clone());
+        let without = without.iter().map(|flag| flags::split(flag).0.into()).collect();
+        let how = Replacement { release: Some(release), flags, without };
+        world
+            .try_replacement(machine, &how)
+            .is_ok()
+            .then_some(Action::Replace { member: machine.id, how })
     }
 
     /// Returns one action of the operator, or of a user.

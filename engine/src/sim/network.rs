@@ -262,6 +262,7 @@ impl Network {
                 _ = self.certificates.insert(*peer, *certificate)
             }
             actions!(requests)
+            | Action::Shutdown { .. }
             | actions!(starts)
             | actions!(raft)
             | actions!(packets)

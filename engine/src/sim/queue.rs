@@ -15,6 +15,8 @@ use std::collections::BTreeMap;
 pub enum Due {
     /// A process's clock ticks.
     Tick { member: MachineId, incarnation: u32 },
+    /// The process starts that replaces a stopped one.
+    Boot { member: MachineId, incarnation: u32 },
     /// A packet arrives.
     Packet(Box<Packet>),
     /// An fsync returns.
@@ -81,7 +83,7 @@ impl Due {
             | Due::Wake { client, .. }
             | Due::Dial { id: (client, ..), .. }
             | Due::Ping { id: (client, ..), .. } => Some(Peer::Client(*client)),
-            Due::Packet(_) => None,
+            Due::Packet(_) | Due::Boot { .. } => None,
         }
     }
 

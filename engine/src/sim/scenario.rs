@@ -33,6 +33,8 @@ pub struct Scenario {
     pub max_inflight_msgs: u32,
     /// What the members do by themselves to maintain their stores.
     pub upkeep: Upkeep,
+    /// Further flags of etcd for every member, such as `max-learners=2`.
+    pub flags: Vec<String>,
 }
 
 impl Scenario {
@@ -54,6 +56,7 @@ impl Scenario {
             max_size_per_msg: 1 << 20,
             max_inflight_msgs: 512,
             upkeep: Upkeep::default(),
+            flags: Vec::new(),
         }
     }
 

@@ -114,6 +114,8 @@ decisions! {
         Died(server::Fatal),
         /// The disk lost this many bytes that weren't synced yet.
         CrashLost { bytes: u64 },
+        /// The process has ended after a clean stop.
+        Exited,
         /// Power failed when the process reached this point.
         PowerFailed { at: server::Failpoint },
         /// The disk has no room for the next segment of the log. The process continues until it needs that segment.
@@ -149,6 +151,7 @@ impl ToText for Machine {
             Machine::NotPreallocated { bytes } => {
                 text!("the disk has no room for the next {} bytes of the log", bytes)
             }
+            Machine::Exited => text!("the process has stopped cleanly"),
             Machine::Paused => text!("the process is paused"),
             Machine::Resumed { owed } => {
                 text!("the process continues; {} thing(s) were waiting for it", owed)

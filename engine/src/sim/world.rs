@@ -61,7 +61,10 @@ impl World {
     /// Creates the machines without starting any of them.
     pub(super) fn before(scenario: &Scenario, tracing: bool) -> World {
         World {
-            machines: scenario.ids().map(|id| Machine::new(id, scenario, false)).collect(),
+            machines: scenario
+                .ids()
+                .map(|id| Machine::new(id, scenario, scenario.release, false))
+                .collect(),
             clients: SmallMap::new(),
             network: Network::new(scenario),
             connections: Connections::default(),
@@ -116,6 +119,7 @@ impl World {
         match due {
             Due::Tick { member, incarnation } => self.tick(member, incarnation),
             Due::Packet(packet) => self.arrive(*packet),
+            Due::Boot { member, incarnation } => self.boot_replacement(member, incarnation),
             Due::Fsync { member, incarnation, file, token, written } => {
                 let written = written.as_deref().map_err(|error| *error);
                 self.fsync_returns((member, incarnation), file, token, written)
@@ -235,6 +239,9 @@ impl World {
             Due::SnapshotStatus { member, peer, failed } => {
                 self.is_running(Peer::Member(*member))
                     && (*failed || !self.is_cut_from(*peer, *member))
+            }
+            Due::Boot { member, incarnation } => {
+                self.machine(*member).is_some_and(|m| m.incarnation == *incarnation)
             }
             Due::Packet(packet) => !self.network.keeps_back(packet),
             Due::Silence { client, request, member } => self.client(*client).is_some_and(|c| {

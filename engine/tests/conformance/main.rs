@@ -21,6 +21,7 @@ mod http;
 mod interaction;
 mod message_json;
 mod notation;
+mod orders;
 mod outcome;
 mod printed_like;
 mod quorum;
@@ -57,6 +58,7 @@ const SUITES: &[Suite] = &[
     ("wal_matrix.jsonl", wal_matrix::run),
     ("fixtures", fixture),
     ("versions/upgrade/disks", disks),
+    ("versions/upgrade/orders.json", orders::run),
 ];
 
 fn transcript(name: &str, text: &str) -> Outcome {

@@ -74,6 +74,7 @@ pub(super) fn machine(trace: &Machine) -> Parts {
             rule = match fatal {
                 Fatal::Removed => "Removed",
                 Fatal::Start(_) => "NotStarted",
+                Fatal::Refused { .. } => "ReleaseRefuses",
                 Fatal::Disk { error: DiskError::Io, .. } => "DiskFailed",
                 Fatal::Disk { error: DiskError::NoSpace, .. } => "DiskFull",
                 Fatal::Wal(_)
@@ -84,6 +85,7 @@ pub(super) fn machine(trace: &Machine) -> Parts {
             };
             vec![one(Operand::Reason, fatal)]
         }
+        Exited => vec![],
         CrashLost { bytes } => vec![one(Operand::Bytes, bytes)],
         PowerFailed { at } => vec![one(Operand::Failpoint, at.name())],
         NotPreallocated { bytes } => vec![one(Operand::Bytes, bytes)],

@@ -54,7 +54,8 @@ impl DataDir {
             _ => 0,
         };
         let alone = restored.is_none() && known != 1;
-        Timeline::from_disk(Scenario::new(1, 1), &FoundDisk { files, alone })
+        let scenario = Scenario { release: self.report.release, ..Scenario::new(1, 1) };
+        Timeline::from_disk(scenario, &FoundDisk { files, alone })
     }
 }
 

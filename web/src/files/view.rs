@@ -158,6 +158,7 @@ fn comparison(words: Words, comparison: &Comparison) -> Html {
     html! {
         <section class="comparison">
             <p class="verdict">{ words.engine(&comparison.verdict) }</p>
+            { for comparison.upgrade.iter().map(|plan| html! { <p class="verdict upgrade">{ words.engine(plan) }</p> }) }
             { scrolling(words.files.members, "", &columns, rows) }
         </section>
     }

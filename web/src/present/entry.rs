@@ -5,7 +5,7 @@ use engine::{
     client::Call,
     raft::{ConfChangeType, ConfChangeV2, Entry},
     script::{print, state_output},
-    server::{EntryData, Request, V2Put},
+    server::{ClusterChange, EntryData, Request},
 };
 
 /// The content of an entry.
@@ -45,10 +45,15 @@ impl EntryContent {
         match EntryData::decode(entry) {
             Ok(EntryData::Empty) => EntryContent::Empty,
             Ok(EntryData::Request(proposal)) => EntryContent::Command(request(proposal.request)),
-            Ok(EntryData::V2(request)) => match request.put {
-                V2Put::Attributes(attributes) => EntryContent::Publish(attributes.name),
-                V2Put::Version(version) => EntryContent::Version(version.to_string()),
-                V2Put::Other => EntryContent::Unreadable(state_output::describe(entry).to_string()),
+            Ok(EntryData::Cluster(request)) => match request.change {
+                ClusterChange::Attributes(attributes) => EntryContent::Publish(attributes.name),
+                ClusterChange::Version(version) => EntryContent::Version(version.to_string()),
+                ClusterChange::Downgrade(target) => EntryContent::Command(
+                    target.map_or("downgrade cancel".into(), |to| format!("downgrade enable {to}")),
+                ),
+                ClusterChange::Other { .. } => {
+                    EntryContent::Unreadable(state_output::describe(entry).to_string())
+                }
             },
             Ok(EntryData::ConfChange(change)) => EntryContent::Change {
                 through: Through::Simple,

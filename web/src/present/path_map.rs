@@ -215,7 +215,7 @@ fn module(what: &What) -> Module {
             Lease(_) => Module::Lessor,
             Boot(_) | Propose(_) | Read(_) | Forward(_) | Membership(_) | Leader(_)
             | Publish(_) | Version(_) | Snapshot(_) | Database(_) | Switch(_) | Alarm(_)
-            | Auth(_) => Module::Server,
+            | Auth(_) | Stop(_) | Row(_) => Module::Server,
         },
     }
 }

@@ -282,7 +282,7 @@ fn open(
 fn put_request_id(fields: &mut Vec<Field>, entry: &Entry) -> Option<()> {
     let (name, id) = match EntryData::decode(entry).ok()? {
         EntryData::Request(request) => ("header.ID", request.id),
-        EntryData::V2(request) => ("ID", request.id),
+        EntryData::Cluster(request) => ("ID", request.id),
         EntryData::Empty | EntryData::ConfChange(_) | EntryData::ConfChangeV2(_) => return None,
     };
     let at = fields.iter().position(|field| field.name == "entry data")?;

@@ -32,6 +32,7 @@ impl Words {
                 text.snapshot_arrived(member, happened.peer)
             }
             Event::Timer { member } => text.timer(member),
+            Event::Boot { member } => text.boot(member),
             Event::DiskDone { member } => text.disk_done(member),
             Event::DatabaseDone { member } => text.database_done(member),
             Event::Timeout { client: id, .. } => text.timeout(&client(id)),

@@ -44,6 +44,9 @@ impl Release {
     /// All releases, the oldest first.
     pub const ALL: [&'static Release; 4] = [&V3_5_16, &V3_5_36, &V3_6_17, &V3_7_4];
 
+    /// The latest release.
+    pub const NEWEST: &'static Release = &V3_7_4;
+
     const fn new(minor: u32, patch: u32, version: &'static str) -> Release {
         Release { cluster_version: ClusterVersion { major: 3, minor }, patch, version }
     }
@@ -53,6 +56,11 @@ impl Release {
         let name = name.strip_prefix('v').unwrap_or(name);
         let is_it = |one: &&Release| one.version == name || one.cluster_version.to_string() == name;
         Release::ALL.into_iter().rfind(is_it)
+    }
+
+    /// Returns the release that an upgrade from this one goes to.
+    pub fn next(&self) -> Option<&'static Release> {
+        Release::ALL.into_iter().find(|later| *later > self)
     }
 
     /// Returns the shortest name that [`Release::named`] reads as this release.
@@ -78,6 +86,14 @@ pub struct ClusterVersion {
 impl ClusterVersion {
     /// The version of a new cluster while some members can't be asked for theirs (`version.MinClusterVersion`).
     pub const LEAST: ClusterVersion = ClusterVersion { major: 3, minor: 0 };
+
+    /// The version of a database that doesn't name one.
+    pub const V3_5: ClusterVersion = ClusterVersion { major: 3, minor: 5 };
+
+    /// Returns true if a cluster can go back from this version to `target`, which is one minor version lower.
+    pub fn may_fall_to(self, target: ClusterVersion) -> bool {
+        self.major == target.major && self.minor.checked_sub(1) == Some(target.minor)
+    }
 
     /// Returns the form that the log and the disk have: `3.5.0`.
     pub fn semver(self) -> String {

@@ -7,6 +7,22 @@ differences! {
     /// A member's row in the database follows its changes. In 3.5.16 the row keeps the state from the entry that added the member, so
     /// a promoted learner's row still has `isLearner`.
     rewrites_member_rows: since V3_5_36;
+    /// `member add` needs connections to the new majority. Before 3.5.30 it needs them to all voters.
+    adds_with_a_majority: since V3_5_36;
+    /// `--force-new-cluster` also removes a learner that only the snapshot knows.
+    forces_learners_out: since V3_5_36;
+    /// A process reads the members from their rows in the database. 3.5 reads them from the v2 store, which it rebuilds from the
+    /// snapshot and the log.
+    reads_member_rows: since V3_6_17;
     /// The database names the version of its format.
     has_storage_version: since V3_6_17;
+    /// Names and the cluster version go through the log as v3 requests, and other v2 requests are refused.
+    writes_v3_entries: since V3_6_17;
+    /// The leader lowers the cluster version for a downgrade, and members answer requests about one.
+    leads_downgrades: since V3_6_17;
+    /// The log in memory is cut every 100 entries, and not only at a snapshot.
+    cuts_log_often: since V3_6_17;
+    /// A process has a v2 store. Without one, it doesn't read `.snap` files, takes raft's configuration from the rows, and drops v2
+    /// requests.
+    has_v2_store: before V3_7_4;
 }

@@ -16,6 +16,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
             not_enough_started(writer, action, *member, (*started, *quorum));
         }
         Unhealthy { action, member, active, .. } => unhealthy(writer, action, *member, *active),
+        AppliedConfChange { is_ignored: true, .. } => {}
         AppliedConfChange { kind, member, peer_urls, promoted, asked, .. } => {
             applied(writer, *kind, (*member, peer_urls), *promoted);
             if *asked {

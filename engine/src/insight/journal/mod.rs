@@ -17,13 +17,15 @@ mod network;
 mod process;
 mod raft;
 pub mod read;
+mod refusal;
 mod server;
 mod snapshot;
 mod store;
+mod version;
 
 use crate::base::order::gather;
 use crate::base::small::SmallMap;
-use crate::base::{MachineId, NONE, NodeId, Release, Time};
+use crate::base::{MachineId, NONE, NodeId, Release, Time, V3_5_16};
 use crate::raft::trace::Level as RaftLevel;
 use crate::server::Quota;
 use crate::sim::{AutoCompaction, Moment, MomentId, Scenario, Trace, What, World};
@@ -116,8 +118,8 @@ pub struct Setting {
     pub quota: Quota,
     /// The members that were on each machine.
     members: Members,
-    /// The release on each machine.
-    releases: SmallMap<MachineId, &'static Release>,
+    /// The releases that were on each machine, each with its first moment.
+    releases: SmallMap<MachineId, Vec<(MomentId, &'static Release)>>,
 }
 
 /// For each machine: its members, and the moment since which each was there.
@@ -135,8 +137,14 @@ impl Setting {
             auto_compaction: world.scenario().upkeep.auto_compaction,
             quota: world.scenario().upkeep.quota,
             members: gather(world.machines().map(|m| (m.id, m.members().to_vec()))),
-            releases: gather(world.machines().map(|m| (m.id, m.release()))),
+            releases: gather(world.machines().map(|m| (m.id, m.releases.clone()))),
         }
+    }
+
+    /// Returns the release that was on a machine at a moment.
+    fn release_at(&self, machine: MachineId, moment: MomentId) -> &'static Release {
+        let mut releases = self.releases.get(&machine).into_iter().flatten();
+        releases.rfind(|(since, _)| *since <= moment).map_or(&V3_5_16, |(_, release)| release)
     }
 
     /// Returns the member that was on a machine at a moment.
@@ -152,6 +160,7 @@ struct LogWriter<'a> {
     setting: &'a Setting,
     machine: MachineId,
     member: NodeId,
+    release: &'static Release,
     said: Vec<LogLine>,
 }
 
@@ -163,8 +172,7 @@ impl LogWriter<'_> {
 
     /// The version of the member's server.
     fn server_version(&self) -> Value {
-        let release = self.setting.releases.get(&self.machine);
-        text(release.map_or("", |release| release.version))
+        text(self.release)
     }
 
     fn cluster(&self) -> Value {
@@ -197,12 +205,25 @@ impl LogWriter<'_> {
 /// Returns the lines that etcd would log for one decision. Most decisions have none.
 pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogLine> {
     let (machine, member) = (trace.member, setting.member_at(trace.member, moment));
-    let mut writer = LogWriter { setting, machine, member, said: Vec::new() };
+    let mut writer = LogWriter {
+        setting,
+        machine,
+        member,
+        release: setting.release_at(machine, moment),
+        said: Vec::new(),
+    };
     match &trace.what {
         What::Server(trace) => server::log(&mut writer, trace),
         What::Client(trace) => network::tell_client(trace),
         What::Network(trace) => network::log(&mut writer, trace),
         What::Machine(trace) => process::tell_machine(&mut writer, trace),
+    }
+    if writer.release != &V3_5_16 {
+        // the line numbers were read off 3.5.16
+        writer
+            .said
+            .iter_mut()
+            .for_each(|line| line.caller = line.caller.split(':').next().unwrap_or_default());
     }
     writer.said
 }

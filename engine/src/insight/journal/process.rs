@@ -2,8 +2,7 @@
 
 use super::{Level, LogWriter, Value, id, raft, span, text};
 use crate::base::Time;
-use crate::server::trace::{Boot, Publish, Recovered, Version};
-use crate::server::version::Silent;
+use crate::server::trace::{Boot, Publish, Recovered, Stop};
 use crate::server::{ClusterVersion, DiskError, Fatal, ServerRequest, client_url};
 use crate::sim::AutoCompaction;
 use crate::sim::trace::Machine;
@@ -90,6 +89,9 @@ pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
             let msg = "failed to update cluster version";
             writer.warn(SERVER, msg, vec![("error", text(error))]);
         }
+        Publish::OwnTimedOut { own: ServerRequest::EndDowngrade, error, .. } => {
+            writer.warn(SERVER, "failed to cancel downgrade", vec![("error", text(error))]);
+        }
         Publish::OwnTimedOut { own: ServerRequest::Revoke(id), error, .. } => {
             let id = ("lease-id", text(format_args!("{id:016x}")));
             let error = ("error", text(error));
@@ -118,7 +120,7 @@ pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
         }
         // etcd logs nothing for these
         Publish::OwnTimedOut {
-            own: ServerRequest::Checkpoint { .. } | ServerRequest::Alarm(_),
+            own: ServerRequest::Checkpoint { .. } | ServerRequest::Alarm(_) | ServerRequest::V2Read,
             ..
         }
         | Publish::Published { .. }
@@ -163,63 +165,34 @@ fn own_attributes(writer: &LogWriter<'_>) -> Vec<(&'static str, Value)> {
     ]
 }
 
-pub(super) fn tell_version(writer: &mut LogWriter<'_>, trace: &Version) {
-    let fields = |version: &ClusterVersion| ("cluster-version", text(version));
+const SERVER: &str = "etcdserver/server.go";
+
+pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
+    let me = ("local-member-id", writer.me());
     match trace {
-        Version::Decided { current, decided, unknown } => {
-            unknown.iter().for_each(|silent| version_unknown(writer, silent));
-            let Some(decided) = decided else { return };
-            match current {
-                None => {
-                    let msg = "setting up initial cluster version using v2 API";
-                    writer.info("etcdserver/server.go:2651", msg, vec![fields(decided)]);
-                }
-                Some(current) => {
-                    let msg = "updating cluster version using v2 API";
-                    let fields = vec![("from", text(current)), ("to", text(decided))];
-                    writer.info("etcdserver/server.go:2656", msg, fields);
-                }
-            }
+        Stop::Signalled => writer.info(
+            "osutil/interrupt_unix.go",
+            &trace.to_string(),
+            vec![("signal", text("terminated"))],
+        ),
+        Stop::HandOverSkipped { lead } => {
+            let why = if *lead == writer.member {
+                " for single voting member cluster"
+            } else {
+                "; local server is not leader"
+            };
+            writer.info(
+                SERVER,
+                &format!("{trace}{why}"),
+                vec![me, ("current-leader-member-id", id(*lead))],
+            );
         }
-        Version::Set { before, version, .. } => {
-            let mut set = vec![("cluster-id", writer.cluster()), ("local-member-id", writer.me())];
-            match before {
-                None => {
-                    set.push(fields(version));
-                    let msg = "set initial cluster version";
-                    writer.info("membership/cluster.go:584", msg, set);
-                    let msg = "enabled capabilities for version";
-                    writer.info("api/capability.go:75", msg, vec![fields(version)]);
-                }
-                Some(before) => {
-                    set.extend([("from", text(before)), ("to", text(version))]);
-                    writer.info("membership/cluster.go:576", "updated cluster version", set);
-                    let msg = "enabled capabilities for version";
-                    writer.info("api/capability.go:75", msg, vec![fields(version)]);
-                }
-            }
+        Stop::HandOverFailed { error } => {
+            writer.warn(SERVER, "leadership transfer failed", vec![me, ("error", text(error))])
         }
-        Version::Updated { version } => {
-            let msg = "cluster version is updated";
-            writer.info("etcdserver/server.go:2675", msg, vec![fields(version)]);
-        }
+        Stop::Closing { .. } => {}
     }
 }
-
-/// Logs the two lines about a member that doesn't answer.
-fn version_unknown(writer: &mut LogWriter<'_>, silent: &Silent) {
-    let address = format!("{}/version", silent.peer_url);
-    let host = address.trim_start_matches("http://").trim_end_matches("/version");
-    let why = if silent.refused { "connect: connection refused" } else { "i/o timeout" };
-    let error = ("error", text(format_args!("Get \"{address}\": dial tcp {host}: {why}")));
-    let remote = ("remote-member-id", id(silent.member));
-    let fields = vec![("address", text(&address)), remote.clone(), error.clone()];
-    writer.warn("etcdserver/cluster_util.go:294", "failed to reach the peer URL", fields);
-    let fields = vec![remote, error];
-    writer.warn("etcdserver/cluster_util.go:158", "failed to get version", fields);
-}
-
-const SERVER: &str = "etcdserver/server.go";
 
 pub(super) fn tell_machine(writer: &mut LogWriter<'_>, trace: &Machine) {
     match trace {
@@ -233,6 +206,7 @@ pub(super) fn tell_machine(writer: &mut LogWriter<'_>, trace: &Machine) {
         Machine::CrashLost { .. }
         | Machine::PowerFailed { .. }
         | Machine::BitFlipped { .. }
+        | Machine::Exited
         | Machine::Paused
         | Machine::Resumed { .. }
         | Machine::ClockSet { .. }
@@ -249,6 +223,7 @@ fn died(writer: &mut LogWriter<'_>, fatal: &Fatal) {
             let msg = "data-dir used by this member must be removed";
             writer.warn("etcdserver/server.go:1155", msg, Vec::new());
         }
+        Fatal::Refused { why, .. } => super::refusal::log(writer, why),
         Fatal::Raft(reason) => raft::say(writer, Level::Panic, reason),
         Fatal::Wal(reason) => {
             let (msg, error) = reason.split_once(": ").unwrap_or((reason, ""));

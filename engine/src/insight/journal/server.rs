@@ -1,7 +1,7 @@
 //! The lines of the server, by subject. Longer subjects have files of their own.
 
 use super::{
-    Level, LogWriter, Value, admin, id, member, process, raft, snapshot, span, store, text,
+    Level, LogWriter, Value, admin, id, member, process, raft, snapshot, span, store, text, version,
 };
 use crate::base::{Index, Term};
 use crate::server::Trace;
@@ -21,7 +21,9 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
         Trace::Membership(trace) => member::log(writer, trace),
         Trace::Leader(trace) => leader(writer, trace),
         Trace::Publish(trace) => process::tell_publish(writer, trace),
-        Trace::Version(trace) => process::tell_version(writer, trace),
+        Trace::Version(trace) => version::tell_version(writer, trace),
+        Trace::Row(trace) => version::tell_row(writer, trace),
+        Trace::Stop(trace) => process::tell_stop(writer, trace),
         Trace::Snapshot(trace) => snapshot::log(writer, trace),
         Trace::Database(trace) => store::tell_database(writer, trace),
         Trace::Alarm(trace) => admin::alarm(writer, trace),

@@ -59,7 +59,9 @@ impl Target {
                 (self.has_leader, self.leader_changed) = (false, moment);
             }
             What::Server(trace) => self.read_server(trace, moment),
-            What::Machine(Machine::Died(_) | Machine::CrashLost { .. }) if self.is_running => {
+            What::Machine(Machine::Died(_) | Machine::CrashLost { .. } | Machine::Exited)
+                if self.is_running =>
+            {
                 (self.is_running, self.up_changed) = (false, moment);
             }
             What::Machine(Machine::Paused) => (self.is_paused, self.up_changed) = (true, moment),

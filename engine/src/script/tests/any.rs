@@ -137,6 +137,17 @@ pub fn action() -> impl Strategy<Value = Action> {
             .prop_map(|(member, per_mille)| Action::ClockRate { member, per_mille }),
         machine().prop_map(|member| Action::FsyncFails { member }),
         machine().prop_map(|member| Action::Corrupt { member }),
+        machine().prop_map(|member| Action::Shutdown { member }),
+        (
+            machine(),
+            0..4usize,
+            prop::collection::vec("x[a-z]{1,4}(=[ -~]{0,5})?", 0..3),
+            prop::collection::vec("[a-z]{1,4}", 0..3)
+        )
+            .prop_map(|(member, release, flags, without)| {
+                let release = Some(crate::base::Release::ALL[release]);
+                Action::Replace { member, how: crate::sim::Replacement { release, flags, without } }
+            }),
         (machine(), "[a-z]{1,8}").prop_map(|(member, dir)| Action::RestartFrom { member, dir }),
         (machine(), 0..3usize).prop_map(|(member, kind)| Action::Certificate {
             peer: crate::sim::Peer::Member(member),
@@ -185,6 +196,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     (any::<u64>(), 1..=9u64, timings, rules, reads, snapshots, flow)
         .prop_map(|(seed, members, timings, rules, reads, snapshots, flow)| Scenario {
             release: crate::base::Release::ALL[seed as usize % 4],
+            flags: (seed % 5 == 0).then(|| "max-learners=2".into()).into_iter().collect(),
             seed,
             members,
             timings,

@@ -46,6 +46,8 @@ decisions! {
             peer_urls: Vec<String>,
             promoted: bool,
             asked: bool,
+            /// True if the database already has the change, and the process has read the members from there.
+            is_ignored: bool,
         } = format!("applied a configuration change at {index}: member {member:x} {}", match kind {
             ConfChangeType::AddNode if *promoted => "promoted",
             ConfChangeType::AddNode => "added",

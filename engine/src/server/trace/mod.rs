@@ -13,7 +13,9 @@ mod membership;
 mod propose;
 mod publish;
 mod read;
+mod row;
 mod snapshot;
+mod stop;
 mod switch;
 mod version;
 mod watch;
@@ -30,7 +32,9 @@ pub use membership::{MemberRequest, Membership};
 pub use propose::{Propose, TimeoutReason};
 pub use publish::Publish;
 pub use read::Read;
+pub use row::Row;
 pub use snapshot::Snapshot;
+pub use stop::Stop;
 pub use switch::Switch;
 pub use version::Version;
 pub use watch::Watch;
@@ -52,6 +56,10 @@ decisions! {
         Lease(lease::Trace),
         /// The process started.
         Boot(Boot),
+        /// The process stops cleanly.
+        Stop(Stop),
+        /// The members' rows in the database were read or written.
+        Row(Row),
         /// A request was refused or proposed to raft.
         Propose(Propose),
         /// Messages had to wait for the disk, or were sent without waiting.

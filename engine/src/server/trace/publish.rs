@@ -18,6 +18,8 @@ decisions! {
         OwnTimedOut { request_id: u64, own: ServerRequest, since: Time, error: RpcError } = match own {
             ServerRequest::Publish => format!("failed to publish local member to cluster through raft: {error}"),
             ServerRequest::Version(_) => format!("failed to update cluster version: {error}"),
+            ServerRequest::EndDowngrade => format!("failed to cancel downgrade: {error}"),
+            ServerRequest::V2Read => format!("failed to read the v2 store: {error}"),
             ServerRequest::Revoke(id) => format!("failed to revoke lease {id:016x}: {error}"),
             ServerRequest::Alarm(alarm) => format!("failed to raise the alarm {}: {error}", alarm.name()),
             ServerRequest::Checkpoint { .. } => format!("the time left on leases wasn't saved: {error}"),
@@ -39,6 +41,8 @@ impl fmt::Display for ServerRequest {
         match self {
             ServerRequest::Publish => f.write_str("this member's name"),
             ServerRequest::Version(version) => write!(f, "cluster version {version}"),
+            ServerRequest::EndDowngrade => f.write_str("the end of the downgrade"),
+            ServerRequest::V2Read => f.write_str("a read of the v2 store"),
             ServerRequest::Revoke(id) => write!(f, "the end of lease {id:016x}"),
             ServerRequest::Compact { revision } => {
                 write!(f, "the compaction at revision {revision}")

@@ -3,15 +3,14 @@
 mod admin;
 mod refusal;
 mod requests;
+mod upgrade;
 
-use super::compare::{Operand, each, one, place, request, several, two, who, yes_no};
+use super::compare::{Operand, each, one, place, request, two, who, yes_no};
 use super::rule::{Parts, Rule, by_rule, sources};
 use super::{raft, storage};
-use engine::base::{NONE, NodeId};
+use engine::base::NONE;
 use engine::raft::ConfChangeType;
-use engine::server::trace::{
-    Boot, Database, Fsync, Leader, Membership, Publish, Snapshot, Switch, Version,
-};
+use engine::server::trace::{Boot, Database, Fsync, Leader, Membership, Publish, Snapshot, Switch};
 use engine::server::{ServerRequest, Trace};
 
 /// Returns the rule, the values and the sources of a server's decision.
@@ -30,7 +29,9 @@ pub(super) fn explain(trace: &Trace) -> Parts {
         Trace::Membership(trace) => membership(trace),
         Trace::Leader(trace) => leader(trace),
         Trace::Publish(trace) => publish(trace),
-        Trace::Version(trace) => version(trace),
+        Trace::Version(trace) => upgrade::version(trace),
+        Trace::Row(trace) => upgrade::row(trace),
+        Trace::Stop(trace) => upgrade::stop(trace),
         Trace::Watch(trace) => requests::watch(trace),
         Trace::Snapshot(trace) => snapshot(trace),
         Trace::Database(trace) => database(trace),
@@ -178,6 +179,7 @@ fn rules_of(own: &ServerRequest) -> [&'static str; 3] {
     match own {
         Publish => ["PublishWaits", "PublishProposed", "PublishTimedOut"],
         Version(_) => ["VersionWaits", "VersionProposed", "VersionTimedOut"],
+        EndDowngrade | V2Read => ["OwnWaits", "OwnProposed", "OwnTimedOut"],
         Alarm(_) => ["AlarmWaits", "AlarmProposed", "AlarmTimedOut"],
         Revoke(_) => ["RevokeWaits", "RevokeProposed", "RevokeTimedOut"],
         Checkpoint { .. } => ["CheckpointWaits", "CheckpointProposed", "CheckpointTimedOut"],
@@ -210,33 +212,6 @@ fn publish(trace: &Publish) -> Parts {
             vec![one(Operand::Index, index), who(Operand::Member, *member)]
         }
         ReadyToServe { waiting } => vec![one(Operand::Waiting, waiting)],
-    };
-    by_rule(rule, compared)
-}
-
-fn version(trace: &Version) -> Parts {
-    use Version::*;
-    let mut rule = trace.variant();
-    let compared = match trace {
-        Decided { decided, unknown, .. } => {
-            let members: Vec<NodeId> = unknown.iter().map(|silent| silent.member).collect();
-            let silent = several(Operand::NotHeardFrom, &members);
-            match decided {
-                Some(version) if unknown.is_empty() => vec![one(Operand::Version, version)],
-                Some(version) => {
-                    rule = "DecidedWithoutAll";
-                    vec![one(Operand::Version, version), silent]
-                }
-                None => {
-                    rule = "Unknown";
-                    vec![silent]
-                }
-            }
-        }
-        Set { index, version, .. } => {
-            vec![one(Operand::Index, index), one(Operand::Version, version)]
-        }
-        Updated { version } => vec![one(Operand::Version, version)],
     };
     by_rule(rule, compared)
 }

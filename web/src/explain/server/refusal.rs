@@ -46,6 +46,12 @@ pub(super) fn cites(error: &RpcError) -> &'static [Cite] {
         ClusterUnhealthy => {
             &[Cite::Etcd(SERVER, "mayAddMember"), Cite::Etcd(SERVER, "mayRemoveMember")]
         }
+        WrongDowngradeVersionFormat
+        | InvalidDowngradeTargetVersion
+        | ClusterVersionUnavailable
+        | DowngradeInProcess
+        | NoInflightDowngrade
+        | UnknownMethod => &[Cite::Etcd(V3_SERVER, "Downgrade")],
         MemberBadUrls => &[Cite::Etcd(MEMBER, "MemberAdd")],
         LearnerNotReady => &[Cite::Etcd(SERVER, "isLearnerReady")],
         NotLeader | BadLeaderTransferee | TimeoutLeaderTransfer => {

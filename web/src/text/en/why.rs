@@ -37,6 +37,7 @@ words! {
         start: "The cluster starts, and so does every member.";
         tick(member: MachineId): "The clock of {member} ticks.";
         timer(member: MachineId): "A timer of {member} runs out.";
+        boot(member: MachineId): "The next process starts on {member}.";
         deliver(to: &str, kind: &str, from: &str): "{to} receives {kind} from {from}.";
         lost(kind: &str, from: &str, to: &str, why: &str): "Lost on the way from {from} to {to}: {kind} ({why}).";
         loss(Loss): {

@@ -184,6 +184,7 @@ pub(super) fn error(error: &RpcError) -> Answer {
         Code::NotFound => 404,
         Code::ResourceExhausted => 429,
         Code::Unknown | Code::DataLoss => 500,
+        Code::Unimplemented => 501,
         Code::Unavailable => 503,
         Code::DeadlineExceeded => 504,
     };

@@ -11,7 +11,7 @@ use super::failure::Failure;
 use super::messages::*;
 use super::quota::Quota;
 use super::rpc::{Request, Response, logged, served};
-use super::{Fatal, RpcError, Trace, sort, trace};
+use super::{Fatal, RpcError, Trace, range_stream, sort, trace};
 use crate::base::{Index, Release, Sink, Time, V3_5_16};
 use crate::lease::{self, LeaseId, Lessor};
 use crate::mvcc::{
@@ -104,7 +104,9 @@ impl Applier<'_> {
     pub(super) fn backend(&mut self, request: &Request) -> Result<Response, Failure> {
         match request {
             Request::Range(request) => {
-                Ok(Response::Range(range(self.store.read(), request, &mut self.reasons.store)?))
+                let read = if request.stream { range_stream::read } else { range };
+                let trace = &mut self.reasons.store;
+                read(self.store.read(), self.release, request, trace).map(Response::Range)
             }
             Request::Put(request) => {
                 self.check_lease(request.lease)?;
@@ -237,13 +239,11 @@ pub(super) fn delete_range(
 /// Reads keys. The store finds them, then they're filtered, sorted and cut, in this order.
 pub(super) fn range(
     txn: ReadTxn<'_>,
+    release: &Release,
     request: &RangeRequest,
     trace: &mut Sink<mvcc::Trace>,
 ) -> Result<RangeResponse, Failure> {
-    let filtered = request.min_mod_revision != 0
-        || request.max_mod_revision != 0
-        || request.min_create_revision != 0
-        || request.max_create_revision != 0;
+    let filtered = request.has_filters();
     // A request with filters or an order has to read the whole range. Otherwise, one key more than the limit shows whether there
     // are more. Without an order, a target other than the key sorts only the keys within the limit.
     let limit = if request.sort_order != SORT_NONE || filtered || request.limit <= 0 {
@@ -263,7 +263,10 @@ pub(super) fn range(
         found.kvs.truncate(request.limit as usize);
     }
     if request.keys_only {
-        found.kvs.iter_mut().for_each(|kv| kv.value = Default::default());
+        let has_leases = !release.reads_keys_from_index() || request.sort_target == SORT_VALUE;
+        for kv in &mut found.kvs {
+            (kv.value, kv.lease) = (Default::default(), if has_leases { kv.lease } else { 0 });
+        }
     }
     let header = ResponseHeader::at(found.revision);
     Ok(RangeResponse { header, kvs: found.kvs, more, count: found.count })
@@ -324,9 +327,10 @@ impl From<lease::Error> for Failure {
     }
 }
 
-const SORT_NONE: i32 = 0;
+pub(super) const SORT_NONE: i32 = 0;
+pub(super) const SORT_ASCEND: i32 = 1;
 const SORT_DESCEND: i32 = 2;
-const SORT_KEY: i32 = 0;
+pub(super) const SORT_KEY: i32 = 0;
 const SORT_VERSION: i32 = 1;
 const SORT_CREATE: i32 = 2;
 const SORT_MOD: i32 = 3;

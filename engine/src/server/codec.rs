@@ -201,6 +201,7 @@ mod tests {
                 max_mod_revision: n[3],
                 min_create_revision: n[4],
                 max_create_revision: n[5],
+                stream: false,
             })
         })
     }

@@ -188,7 +188,10 @@ impl EtcdServer {
         let bytes = blob.len() as u64;
         cx.trace(|| trace::Database::CopySent { bytes });
         blob.extend(sha256(&blob));
-        let response = SnapshotResponse { header: ResponseHeader::default(), blob: blob.into() };
+        let version =
+            self.release.has_storage_version().then(|| self.release.cluster_version.semver());
+        let (header, version) = (ResponseHeader::default(), version.unwrap_or_default());
+        let response = SnapshotResponse { header, blob: blob.into(), version };
         cx.reply(to, Ok(Response::Snapshot(response)));
     }
 

@@ -14,6 +14,7 @@ pub enum Code {
     ResourceExhausted = 8,
     FailedPrecondition = 9,
     OutOfRange = 11,
+    Unimplemented = 12,
     Unavailable = 14,
     DataLoss = 15,
     Unauthenticated = 16,
@@ -60,6 +61,10 @@ errors! {
         TooManyOps = InvalidArgument "etcdserver: too many operations in txn request",
         DuplicateKey = InvalidArgument "etcdserver: duplicate key given in txn request",
         InvalidSortOption = InvalidArgument "etcdserver: invalid sort option",
+        /// gRPC's own error, from a member that's older than 3.7.
+        NoRangeStream = Unimplemented "unknown method RangeStream for service etcdserverpb.KV",
+        StreamCannotSort = Unimplemented "RangeStream does not support custom sort orders",
+        StreamCannotFilter = Unimplemented "RangeStream does not support revision filters",
         Compacted = OutOfRange "etcdserver: mvcc: required revision has been compacted",
         FutureRev = OutOfRange "etcdserver: mvcc: required revision is a future revision",
         RequestTooLarge = InvalidArgument "etcdserver: request is too large",
@@ -84,7 +89,9 @@ errors! {
         ClusterUnhealthy = Unavailable "etcdserver: unhealthy cluster",
         NotLeader = FailedPrecondition "etcdserver: not leader",
         BadLeaderTransferee = FailedPrecondition "etcdserver: bad leader transferee",
-        /// 3.6 returns `FailedPrecondition`. With `Unavailable`, a client tries the next endpoint.
+        /// The same error as the next one, with the code that it has since 3.6.
+        RefusedByLearner = FailedPrecondition "etcdserver: rpc not supported for learner",
+        /// With `Unavailable`, a client tries the next endpoint.
         NotSupportedForLearner = Unavailable "etcdserver: rpc not supported for learner",
         TimeoutLeaderTransfer = Unknown "etcdserver: request timed out, leader transfer took too long",
         /// The client's deadline has passed (gRPC's own error, `context.DeadlineExceeded`).

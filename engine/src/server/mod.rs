@@ -74,6 +74,7 @@ pub mod messages;
 pub mod propose;
 mod quota;
 pub mod raft_loop;
+mod range_stream;
 pub mod read;
 pub mod read_mode;
 pub mod restore;

@@ -287,7 +287,12 @@ impl Request {
 
     /// Returns the gRPC method that takes the request.
     pub fn method(&self) -> Method {
-        Method(self.name())
+        Method(if self.is_range_stream() { "RangeStream" } else { self.name() })
+    }
+
+    /// Returns true if the request is a call of `KV.RangeStream`.
+    pub fn is_range_stream(&self) -> bool {
+        matches!(self, Request::Range(range) if range.stream)
     }
 
     /// Returns a one-word name for the request.
@@ -368,7 +373,7 @@ impl Method {
     pub fn names(self) -> (&'static str, &'static str) {
         let name = self.0.trim_end_matches("Request");
         match name {
-            "Range" | "Put" | "DeleteRange" | "Txn" => ("KV", name),
+            "Range" | "RangeStream" | "Put" | "DeleteRange" | "Txn" => ("KV", name),
             "Compaction" => ("KV", "Compact"),
             "Watch" => ("Watch", name),
             _ if name.starts_with("Lease") => ("Lease", name),

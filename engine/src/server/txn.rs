@@ -15,7 +15,7 @@ use super::trace;
 use super::{RpcError, apply};
 use crate::base::message::messages;
 use crate::base::message::{Field, Given, Item, Message, ReadField, WriteField};
-use crate::base::{Bytes, Sink, Text, quote};
+use crate::base::{Bytes, Release, Sink, Text, quote};
 use crate::mvcc::{KeyRange, KeyValue, RangeOptions, ReadTxn, WriteTxn};
 use std::cmp::Ordering;
 use std::fmt;
@@ -247,14 +247,15 @@ impl Applier<'_> {
             let mut response = TxnResponse { succeeded: way.succeeded, ..Default::default() };
             for op in request.way(way.succeeded) {
                 if let RequestOp::Range(range) = op {
-                    let found = apply::range(read, range, &mut self.reasons.store)?;
+                    let found = apply::range(read, self.release, range, &mut self.reasons.store)?;
                     response.responses.push(ResponseOp::Range(found));
                 }
             }
             response.header.revision = read.revision();
             return Ok(response);
         }
-        let mut response = self.write(|txn| carry_out(txn, request, &way))?;
+        let release = self.release;
+        let mut response = self.write(|txn| carry_out(txn, release, request, &way))?;
         response.header.revision = self.store.revision();
         Ok(response)
     }
@@ -350,6 +351,7 @@ fn fails(read: ReadTxn<'_>, compare: &Compare) -> Result<Option<KeyValue>, Failu
 
 fn carry_out(
     txn: &mut WriteTxn<'_>,
+    release: &Release,
     request: &TxnRequest,
     way: &TxnPath,
 ) -> Result<TxnResponse, Failure> {
@@ -359,14 +361,14 @@ fn carry_out(
         let done = match op {
             RequestOp::Range(range) => {
                 let (read, trace) = txn.read_traced();
-                ResponseOp::Range(apply::range(read, range, trace)?)
+                ResponseOp::Range(apply::range(read, release, range, trace)?)
             }
             RequestOp::Put(put) => ResponseOp::Put(apply::put(txn, put)?),
             RequestOp::DeleteRange(delete) => {
                 ResponseOp::DeleteRange(apply::delete_range(txn, delete)?)
             }
             RequestOp::Txn(inner) => match nested.next() {
-                Some(way) => ResponseOp::Txn(carry_out(txn, inner, way)?),
+                Some(way) => ResponseOp::Txn(carry_out(txn, release, inner, way)?),
                 None => continue,
             },
             // the gRPC layer rejects operations without a request

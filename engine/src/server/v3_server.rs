@@ -39,12 +39,18 @@ impl EtcdServer {
 
     /// Checks a request before it goes anywhere. Returns false if the quota has refused it, and an alarm is on its way.
     fn admit(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: &Request) -> Result<bool, Failure> {
+        if request.is_range_stream() && !self.release.has_range_stream() {
+            return Err(RpcError::NoRangeStream.into());
+        }
         validate::check_message_size(request)?;
         // other members ask for hashes at the peer port, which a learner serves too
         let is_for_learners = validate::is_for_learners(request)
             || matches!(request, Request::HashKV(_)) && !to.is_client();
         if self.applied.cluster.is_learner(self.id) && !is_for_learners {
-            return Err(RpcError::NotSupportedForLearner.into());
+            return Err(Failure::Refused(match self.release.has_exact_codes() {
+                true => RpcError::RefusedByLearner,
+                false => RpcError::NotSupportedForLearner,
+            }));
         }
         let backend = self.applied.store.backend();
         if let Some(quota) = self.applied.quota.exceeded_by(backend, request) {
@@ -369,9 +375,10 @@ impl EtcdServer {
 
     /// Returns a hash of this member's keys, as of the last entry that it has applied.
     fn hash_kv(&self, revision: i64) -> Result<Response, Failure> {
-        let KeyHash { hash, compact_revision, .. } = self.applied.store.hash(revision)?;
+        let KeyHash { hash, compact_revision, revision } = self.applied.store.hash(revision)?;
         let header = self.applied.header();
-        Ok(Response::HashKV(HashKVResponse { header, hash, compact_revision }))
+        let hash_revision = if self.release.names_hash_revision() { revision } else { 0 };
+        Ok(Response::HashKV(HashKVResponse { header, hash, compact_revision, hash_revision }))
     }
 }
 

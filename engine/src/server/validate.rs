@@ -2,6 +2,7 @@
 
 use super::error::RpcError;
 use super::messages::{PutRequest, RangeRequest};
+use super::range_stream;
 use super::rpc::{Request, logged, served};
 use super::validate_txn::check_txn;
 use crate::base::message;
@@ -17,6 +18,7 @@ pub fn check_message_size(request: &Request) -> Result<(), RpcError> {
 /// Checks one request without looking at the store.
 pub fn check(request: &Request) -> Result<(), RpcError> {
     match request {
+        Request::Range(range) if range.stream => check_range(range).and(range_stream::check(range)),
         Request::Range(range) => check_range(range),
         Request::Put(put) => check_put(put),
         Request::DeleteRange(delete) if delete.key.is_empty() => Err(RpcError::EmptyKey),
@@ -28,7 +30,7 @@ pub fn check(request: &Request) -> Result<(), RpcError> {
 
 /// Returns true if a learner serves this request (etcd `isRPCSupportedForLearner`).
 pub fn is_for_learners(request: &Request) -> bool {
-    let is_local = |range: &RangeRequest| range.serializable;
+    let is_local = |range: &RangeRequest| range.serializable && !range.stream;
     matches!(request, Request::Status(_) | Request::Snapshot(_) | Request::Health(_))
         || matches!(request, Request::Range(range) if is_local(range))
 }

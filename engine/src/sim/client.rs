@@ -170,7 +170,9 @@ impl Outstanding {
     /// reports that only for requests it hasn't begun. If a learner doesn't serve the request, another endpoint may, if there is
     /// one (`isSafeRetry`).
     fn may_retry(&self, error: &RpcError, now: Time, endpoints: usize) -> bool {
-        if *error == RpcError::NotSupportedForLearner && endpoints > 1 {
+        if matches!(error, RpcError::NotSupportedForLearner | RpcError::RefusedByLearner)
+            && endpoints > 1
+        {
             return true;
         }
         // an error from the member ends a stream: see `reopens`

@@ -327,6 +327,9 @@ pub(super) fn text_of(outcome: &Outcome) -> Result<&crate::server::Response, Str
             unknown @ (RpcError::ProposalDropped
             | RpcError::TimeoutLeaderTransfer
             | RpcError::NoPasswordUser
+            | RpcError::NoRangeStream
+            | RpcError::StreamCannotSort
+            | RpcError::StreamCannotFilter
             | RpcError::Unconverted { .. }),
         ) => unknown.with_code(),
         // clientv3 also checks the size before it sends

@@ -123,6 +123,7 @@ pub fn error_json(error: &RpcError) -> Value {
         Code::ResourceExhausted => "RESOURCE_EXHAUSTED",
         Code::FailedPrecondition => "FAILED_PRECONDITION",
         Code::OutOfRange => "OUT_OF_RANGE",
+        Code::Unimplemented => "UNIMPLEMENTED",
         Code::Unavailable => "UNAVAILABLE",
         Code::PermissionDenied => "PERMISSION_DENIED",
         Code::DataLoss => "DATA_LOSS",

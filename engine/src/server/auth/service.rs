@@ -97,7 +97,10 @@ impl EtcdServer {
         let store = self.auth_store();
         if request.method().names().0 == "Maintenance" {
             let checked = who.and_then(|who| store.check_admin(&who));
-            return checked.map_err(|error| RpcError::Unconverted { error: Box::new(error) });
+            return checked.map_err(|error| match self.release.has_exact_codes() {
+                true => error,
+                false => RpcError::Unconverted { error: Box::new(error) },
+            });
         }
         store.check(&who?, request, &self.applied.lessor)
     }

@@ -26,6 +26,8 @@ messages! {
         11 max_mod_revision: i64,
         12 min_create_revision: i64,
         13 max_create_revision: i64,
+        /// Not in the message: the client calls `KV.RangeStream` instead of `KV.Range`.
+        0 stream: bool,
     }
 
     /// The keys that a range request found.
@@ -83,5 +85,15 @@ messages! {
     /// The history before a revision was compacted.
     pub struct CompactionResponse {
         1 header: ResponseHeader,
+    }
+}
+
+impl RangeRequest {
+    /// Returns true if the request has bounds for the revisions of its keys.
+    pub fn has_filters(&self) -> bool {
+        self.min_mod_revision != 0
+            || self.max_mod_revision != 0
+            || self.min_create_revision != 0
+            || self.max_create_revision != 0
     }
 }

@@ -74,6 +74,8 @@ messages! {
         2 hash: u32,
         /// The revision of the last compaction; −1 if there was none.
         3 compact_revision: i64,
+        /// The revision up to which the keys were hashed. Since 3.6.
+        4 hash_revision: i64,
     }
 
     /// Rewrites a member's database without free pages.
@@ -92,6 +94,8 @@ messages! {
         1 header: ResponseHeader,
         /// The file, followed by its SHA-256 hash.
         3 blob: Bytes,
+        /// The storage version of the database. Since 3.6.
+        4 version: String,
     }
 
     /// Lists, raises or clears alarms. It always goes through the log, so an answer proves that there's a quorum.

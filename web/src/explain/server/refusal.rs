@@ -18,14 +18,18 @@ pub(super) fn cites(error: &RpcError) -> &'static [Cite] {
     use RpcError::*;
     match error {
         EmptyKey | ValueProvided | LeaseProvided => &[Cite::Etcd(KEY, "checkPutRequest")],
-        InvalidSortOption => &[Cite::Etcd(KEY, "checkRangeRequest")],
+        InvalidSortOption | StreamCannotSort | StreamCannotFilter => {
+            &[Cite::Etcd(KEY, "checkRangeRequest")]
+        }
         KeyNotFound | LeaseNotFound => &[Cite::Etcd(APPLY, "Put")],
         LeaseExist | LeaseTtlTooLarge => &[Cite::Etcd(LESSOR, "Grant")],
         NotPrimary => &[Cite::Etcd(LESSOR, "Renew")],
         TooManyOps => &[Cite::Etcd(KEY, "checkTxnRequest")],
         DuplicateKey => &[Cite::Etcd(KEY, "checkIntervals")],
         Compacted | FutureRev => &[Cite::Etcd(MVCC, "rangeKeys")],
-        MessageTooLarge { .. } => &[Cite::Etcd("server/etcdserver/api/v3rpc/grpc.go", "Server")],
+        MessageTooLarge { .. } | NoRangeStream => {
+            &[Cite::Etcd("server/etcdserver/api/v3rpc/grpc.go", "Server")]
+        }
         RequestTooLarge | TooManyRequests | DeadlineExceeded => {
             &[Cite::Etcd(V3_SERVER, "processInternalRaftRequestOnce")]
         }
@@ -35,7 +39,9 @@ pub(super) fn cites(error: &RpcError) -> &'static [Cite] {
             &[Cite::Etcd(SERVER, "parseProposeCtxErr")]
         }
         ProposalDropped => &[Cite::Raft("raft.go", "stepLeader")],
-        NoLeader | NotSupportedForLearner => &[Cite::Etcd(INTERCEPTOR, "newUnaryInterceptor")],
+        NoLeader | NotSupportedForLearner | RefusedByLearner => {
+            &[Cite::Etcd(INTERCEPTOR, "newUnaryInterceptor")]
+        }
         MemberExist | PeerUrlExist | MemberNotFound | MemberNotLearner | TooManyLearners => {
             &[Cite::Etcd(CLUSTER, "ValidateConfigurationChange")]
         }

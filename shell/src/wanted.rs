@@ -4,7 +4,7 @@ use crate::address;
 
 /// Keywords, and programs that the shell runs or has a sentence for. The lab has no command with such a name.
 const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl date dd docker echo \
-    egrep env etcd etcdutl false fgrep for function grep head hostname if journalctl jq kubectl mkdir \
+    egrep env etcd false fgrep for function grep head hostname if journalctl jq kubectl mkdir \
     mv nerdctl oc paste podman printenv printf sed seq service sh sleep sort source ssh sudo \
     systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias";
 

@@ -98,6 +98,7 @@ fn completion(lab: &Lab, line: &str) -> Completion {
             .collect(),
         ids: world.cluster().into_iter().flat_map(|all| all.members()).map(|m| m.id).collect(),
         clients: world.clients().map(|client| client.id).collect(),
+        etcdctl: world.etcdctl_release(),
     };
     let complete::Completion { start, candidates } = complete::complete(line, &names);
     Completion { replaces: start..line.len(), candidates }

@@ -4,8 +4,8 @@
 use super::exit::EXIT_BAD_ARGS;
 use super::flags::{ArgError, ErrorStyle, Words};
 use super::kv::{FROM_KEY, prefix_end};
-use crate::base::Bytes;
 use crate::base::quote::{go, lossy};
+use crate::base::{Bytes, Release};
 use crate::server::*;
 
 /// How a client shows who it is.
@@ -19,6 +19,9 @@ pub enum Credentials {
 
 /// Reads `--user` and `--password`. Like clientv3, a client without a password doesn't log in.
 pub(super) fn credentials(words: &Words, input: Option<&[u8]>) -> Option<Credentials> {
+    if let Some((token, _)) = words.filled("auth-jwt-token") {
+        return Some(Credentials::Token(Token::new(&token)));
+    }
     let (user, _) = words.filled("user")?;
     let (name, password) = match (words.filled("password"), user.split_once(':')) {
         (Some((password, _)), _) => (user, password),
@@ -156,7 +159,7 @@ fn range(words: &Words, key: &[u8], end: Option<&&[u8]>) -> Result<(Bytes, Bytes
 }
 
 /// `-w simple` for the service `Auth`.
-pub(super) fn simple(request: &Request, response: &Response) -> String {
+pub(super) fn simple(release: &Release, request: &Request, response: &Response) -> String {
     let lines = |names: &[String]| names.iter().map(|name| format!("{name}\n")).collect();
     match (request, response) {
         (Request::AuthEnable(_), _) => "Authentication Enabled\n".into(),
@@ -185,7 +188,11 @@ pub(super) fn simple(request: &Request, response: &Response) -> String {
         (Request::AuthRoleAdd(add), _) => format!("Role {} created\n", add.name),
         (Request::AuthRoleDelete(delete), _) => format!("Role {} deleted\n", delete.role),
         (Request::AuthRoleGet(get), Response::AuthRoleGet(role)) => {
+            let is_all = release.prints_details() && get.role == auth::ROOT && role.perm.is_empty();
             let of = |access| {
+                if is_all {
+                    return "\t[, <open ended>\n".into();
+                }
                 role.perm
                     .iter()
                     .filter(|it| it.grants(access))

@@ -1,30 +1,29 @@
 //! Parses an etcdctl command line into a request. Follows `etcdctl/ctlv3/command/*_command.go` and `global.go`, and
 //! words its errors as they do.
 //!
-//! Left out: transport security.
+//! Left out: certificates.
 
 use super::auth::{self, Credentials};
-use super::commands::{
-    COMMANDS, CommandKind, EFFECTIVE, ETCDCTL, FORMATS, GLOBAL, NEWER, Spec, find, spec,
-};
+use super::commands::{CommandKind, EFFECTIVE, ETCDCTL, FORMATS, GLOBAL, Spec, spec};
 use super::curl::Http;
 use super::dial::{RESOLVER, places};
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_CONNECTION, EXIT_BAD_FEATURE, EXIT_ERROR};
-use super::flags::{ArgError, ErrorStyle, Flag, Words, next_word};
+use super::flags::{ArgError, Flag, Words};
+use super::limits::Limits;
 use super::line::Typed;
 use super::restore::RestoreTask;
 use super::send_to::SendTo;
 use super::task::Task;
-use super::usage::usage;
+
 use super::value::{client_timeout, node};
-use super::{file, file::FileTask, kv, member, task, txn};
+use super::{etcdutl, file, file::FileTask, kv, member, task, txn};
 use crate::base::order;
-use crate::base::quote::lossy;
-use crate::base::{MachineId, Release, Time, V3_5_16};
+
+use crate::base::{Bytes, MachineId, Release, Time};
 use crate::server::{
-    AlarmRequest, DefragmentRequest, HashKVRequest, LeaseGrantRequest, LeaseRevokeRequest,
-    MemberListRequest, MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, Request,
-    SnapshotRequest,
+    AlarmRequest, DefragmentRequest, DowngradeRequest, HashKVRequest, LeaseGrantRequest,
+    LeaseRevokeRequest, MemberListRequest, MemberPromoteRequest, MemberRemoveRequest,
+    MoveLeaderRequest, Request, SnapshotRequest,
 };
 
 /// A parsed etcdctl command line: the request to send, where to send it, and how to print the answer.
@@ -47,9 +46,11 @@ pub struct Call {
     /// `--command-timeout`. If it isn't given, the scenario's timeout applies.
     pub timeout: Option<Time>,
     pub show: Show,
-    /// True if the command deletes a range up to an end key without `--range`. etcdctl 3.5 then warns that 3.6 will
-    /// wait before it deletes such a range.
-    pub warns: bool,
+    /// The ranges that the command deletes up to an end key without `--range`. etcdctl warns about each, and since 3.6 it waits.
+    pub warns: Vec<[Bytes; 2]>,
+    /// True if a flag turns TLS on for endpoints without a scheme.
+    pub encrypts: bool,
+    pub limits: Limits,
     /// True for `alarm disarm`. etcdctl first lists the alarms, then disarms each of them (clientv3 `AlarmDisarm`).
     pub disarms: bool,
     /// Flags that were given but have no effect here. For example, the lab has no files with certificates.
@@ -69,6 +70,8 @@ pub struct Call {
 /// How the answer is printed.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Show {
+    /// The release that prints. It's set when the command starts: see [`Call::for_release`].
+    pub release: &'static Release,
     /// `--write-out`
     pub format: Format,
     /// `--hex`
@@ -109,34 +112,32 @@ pub enum Invocation {
     Call(Box<Call>),
     /// `-h`, `help`, or a group without a command: print the usage of the command that these words name.
     Usage(Vec<String>),
-    /// `version`
-    Version,
+    /// `version`, `etcdutl version` or `options`: the program describes itself.
+    About(&'static str),
 }
 
 /// Returns the commands and groups that this client has.
-pub fn verbs() -> impl Iterator<Item = &'static str> {
-    ETCDCTL
-        .children()
-        .filter(|spec| spec.kind != CommandKind::Later && spec.name != "help")
-        .map(Spec::word)
+pub fn verbs(release: &Release) -> impl Iterator<Item = &'static str> {
+    let commands = ETCDCTL.children(release).into_iter();
+    commands.filter(|spec| spec.kind != CommandKind::Later && spec.name != "help").map(Spec::word)
 }
 
 /// Returns the words that can follow a command's first word to complete it; none if the command is complete.
-pub fn subcommands(verb: &str) -> Vec<&'static str> {
+pub fn subcommands(release: &Release, verb: &str) -> Vec<&'static str> {
     let group = spec(verb).filter(|spec| spec.kind == CommandKind::Group);
-    let inside = group.into_iter().flat_map(Spec::children);
+    let inside = group.into_iter().flat_map(|group| group.children(release));
     let mut words: Vec<_> =
-        inside.filter(|spec| spec.kind == CommandKind::Here).map(Spec::word).collect();
+        inside.filter(|spec| spec.kind != CommandKind::Later).map(Spec::word).collect();
     order::sort(&mut words);
     words
 }
 
 /// Returns the flags that have an effect here, including the global ones; none for an unknown command.
-pub fn flags(command: &str) -> Vec<Flag> {
+pub fn flags(release: &Release, command: &str) -> Vec<Flag> {
     let Some(spec) = spec(command).filter(|spec| spec.kind == CommandKind::Here) else {
         return Vec::new();
     };
-    let mut flags = spec.all_flags();
+    let mut flags = spec.all_flags(release);
     let idle = |flag: &Flag| !EFFECTIVE.contains(&flag.name) && GLOBAL.contains(flag);
     flags.retain(|flag| !idle(flag) && flag.name != "help");
     flags
@@ -168,7 +169,9 @@ impl Call {
             named: Vec::new(),
             timeout: None,
             show: Show::default(),
-            warns: false,
+            warns: Vec::new(),
+            encrypts: false,
+            limits: Limits::default(),
             disarms: false,
             ignored: Vec::new(),
             credentials: None,
@@ -190,67 +193,14 @@ impl Call {
         Call { typed, ..Call::going_on(task) }
     }
 
-    /// Parses the words after `etcdctl`: a command, and flags before or after it. `input` is the standard input.
-    ///
-    /// # Errors
-    /// The first mistake that etcdctl would report, or a command that isn't available here.
-    pub fn read(
+    /// Builds the call of a command from the words after its name.
+    pub(super) fn from_words(
         release: &Release,
-        args: &[Vec<u8>],
+        command: &str,
+        words: &Words,
         input: Option<&[u8]>,
-    ) -> Result<Invocation, ArgError> {
-        let (spec, named_at) = find(args);
-        if spec.kind == CommandKind::Later {
-            return Err(absent(spec, named_at.last().copied().unwrap_or(0)));
-        }
-        if spec.name.is_empty() {
-            no_command(args)?;
-        }
-        let mut words = Words::parse(args, &spec.all_flags()).map_err(|error| {
-            newer(release, spec, args, error)
-                .styled(ErrorStyle::WithUsage(usage(release, spec.name)))
-        })?;
-        let is_argument = |(at, _): &(usize, Vec<u8>)| !named_at.contains(at);
-        let before = |dashes: usize| words.words[..dashes].iter().filter(|word| is_argument(word));
-        words.dashes = words.dashes.map(|dashes| before(dashes).count());
-        words.words.retain(is_argument);
-        if spec.kind == CommandKind::Group || words.on("help") {
-            return Ok(Invocation::Usage(spec.name.split_whitespace().map(String::from).collect()));
-        }
-        match spec.name {
-            "help" => {
-                Ok(Invocation::Usage(words.words.iter().map(|(_, word)| lossy(word)).collect()))
-            }
-            "version" => Ok(Invocation::Version),
-            name => {
-                // the name is written out, because a later version may have more commands that begin the same way
-                let rest = args.iter().enumerate().filter(|(at, _)| !named_at.contains(at));
-                let all = name.split(' ').map(Vec::from).chain(rest.map(|(_, word)| word.clone()));
-                let typed = Typed { words: all.collect(), input: input.unwrap_or_default().into() };
-                Ok(Invocation::Call(Box::new(Call {
-                    typed,
-                    ..Call::from_words(name, &words, input)?
-                })))
-            }
-        }
-    }
-
-    /// Parses words as [`Call::read`] does for the default release, but accepts only a call.
-    ///
-    /// # Errors
-    /// Those of [`Call::read`], and an error for words that etcdctl answers by itself, such as `version`.
-    pub fn parse(args: &[Vec<u8>]) -> Result<Call, ArgError> {
-        match Call::read(&V3_5_16, args, None)? {
-            Invocation::Call(call) => Ok(*call),
-            Invocation::Usage(_) | Invocation::Version => {
-                Err(ArgError::new(0, 0, "etcdctl answers this by itself")
-                    .styled(ErrorStyle::ByTheLab))
-            }
-        }
-    }
-
-    fn from_words(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, ArgError> {
-        let mut call = asked(command, words, input)?;
+    ) -> Result<Call, ArgError> {
+        let mut call = asked(release, command, words, input)?;
         if let SendTo::Each { cluster } = &mut call.how {
             *cluster = words.on("cluster");
         }
@@ -258,6 +208,12 @@ impl Call {
         call.show.prompts = command == "txn" && words.on("interactive");
         let given = GLOBAL.iter().map(|flag| flag.name).filter(|name| words.value(name).is_some());
         call.ignored = given.filter(|name| !EFFECTIVE.contains(name)).collect();
+        if command == "make-mirror" {
+            call.ignored.extend(
+                ["rev", "max-txn-ops"].into_iter().filter(|name| words.value(name).is_some()),
+            );
+        }
+        call.limits = Limits::parse(words)?;
         call.credentials = auth::credentials(words, input);
         if call.credentials.is_none() && words.filled("user").is_some() {
             call.ignored.push("user");
@@ -273,6 +229,11 @@ impl Call {
                 ArgError::new(at, EXIT_BAD_ARGS, message).remedy(remedy)
             })?;
             call.named = text.split(',').map(str::to_string).collect();
+            let asks_for_tls = words.on("insecure-skip-tls-verify")
+                || words.switch("insecure-transport") == Some(false);
+            if asks_for_tls && release.skip_verify_encrypts() {
+                call.encrypt();
+            }
         }
         let timeout = words.text("command-timeout");
         call.timeout = timeout.and_then(|(text, _)| client_timeout(&text).ok());
@@ -288,42 +249,6 @@ impl Call {
         !matches!(request, Request::Txn(_) | Request::LeaseTimeToLive(_) | Request::LeaseLeases(_))
             && !["user ", "role "].iter().any(|group| request.command().starts_with(group))
     }
-}
-
-/// Fails if there is an unknown word in the command's place. cobra reports this before it looks at flags.
-fn no_command(args: &[Vec<u8>]) -> Result<(), ArgError> {
-    let at = next_word(args, 0, &ETCDCTL.all_flags());
-    let dashes = args.iter().position(|word| word == b"--").unwrap_or(args.len());
-    match args.get(at).filter(|_| at < dashes) {
-        Some(word) => Err(ArgError::unknown_command(at, word)),
-        None => Ok(()),
-    }
-}
-
-/// Returns the error for a command that etcdctl has but this client doesn't.
-fn absent(spec: &Spec, at: usize) -> ArgError {
-    let message = text!("{} isn't available here yet", spec.name);
-    let here = COMMANDS.iter().filter(|spec| spec.kind == CommandKind::Here && spec.name != "help");
-    let here: Vec<&str> = here.map(|spec| spec.name).collect();
-    let remedy = text!("the etcdctl commands so far are {}", here.join(", "));
-    ArgError::new(at, EXIT_ERROR, message).remedy(remedy).styled(ErrorStyle::ByTheLab)
-}
-
-/// Adds a hint to the error for an unknown flag if a later release of etcdctl has that flag.
-fn newer(release: &Release, spec: &Spec, args: &[Vec<u8>], error: ArgError) -> ArgError {
-    let Some(word) = args.get(error.at).filter(|_| error.is_unknown_flag) else { return error };
-    let name = lossy(word[2..].split(|byte| *byte == b'=').next().unwrap_or_default());
-    let row = NEWER.iter().find(|(since, command, flags)| {
-        *since > release.cluster_version
-            && ["", spec.name].contains(command)
-            && flags.contains(&&*name)
-    });
-    let Some((since, ..)) = row else { return error };
-    error.remedy(text!(
-        "etcdctl only has it from {} on, and this is {}",
-        since.to_string(),
-        release.version
-    ))
 }
 
 /// Fails if `--discovery-srv` is given, because there is no name service here.
@@ -343,13 +268,17 @@ fn resolved(words: &Words) -> Result<(), ArgError> {
 }
 
 /// Builds the call from a command's name and the words after it.
-fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, ArgError> {
+fn asked(
+    release: &Release,
+    command: &str,
+    words: &Words,
+    input: Option<&[u8]>,
+) -> Result<Call, ArgError> {
     Ok(match command {
         "txn" => {
             check_count(command, words)?;
-            let input = input.unwrap_or_default();
-            let request = Request::Txn(txn::parse(input, words.len)?);
-            Call { warns: txn::warns(input), ..Call::new(request) }
+            let (txn, warns) = txn::parse(release, input.unwrap_or_default(), words.len)?;
+            Call { warns, ..Call::new(Request::Txn(txn)) }
         }
         "alarm disarm" => {
             check_count(command, words)?;
@@ -374,14 +303,23 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
         "put" => Call::new(Request::Put(kv::put(words, input)?)),
         "get" => Call::new(Request::Range(kv::get(words)?)),
         "del" => {
-            let warns = words.words.len() > 1 && !words.on("range");
+            let warns = kv::unconfirmed_range(words).into_iter().collect();
             Call { warns, ..Call::new(Request::DeleteRange(kv::del(words)?)) }
         }
         "member add" => {
             let (add, name) = member::add(words)?;
             Call { name, ..Call::new(Request::MemberAdd(add)) }
         }
-        "member list" => Call::new(Request::MemberList(MemberListRequest { linearizable: true })),
+        "member list" => {
+            // etcdctl's error has the value of `get`'s flag
+            let linearizable = !kv::is_serializable(words, Some("l"))?;
+            Call::new(Request::MemberList(MemberListRequest { linearizable }))
+        }
+        "downgrade validate" => Call::new(Request::Downgrade(member::downgrade(words, 0)?)),
+        "downgrade enable" => Call::new(Request::Downgrade(member::downgrade(words, 1)?)),
+        "downgrade cancel" => {
+            Call::new(Request::Downgrade(DowngradeRequest { action: 2, version: String::new() }))
+        }
         "member promote" => {
             Call::new(Request::MemberPromote(MemberPromoteRequest { id: member::id(words)? }))
         }
@@ -402,9 +340,14 @@ fn asked(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, Arg
             Call::new(Request::HashKV(HashKVRequest { revision }))
         }
         "defrag" => defrag(words)?,
-        "snapshot save" => of_file(file::save(words)?),
-        "snapshot status" => of_file(file::status(words)?),
-        "snapshot restore" => of_file(FileTask::Restore(Box::new(RestoreTask::parse(words)?))),
+        "snapshot save" => of_file(file::save(release, words)?),
+        "snapshot status" | "etcdutl snapshot status" => of_file(file::status(command, words)?),
+        "snapshot restore" | "etcdutl snapshot restore" => {
+            of_file(FileTask::Restore(Box::new(RestoreTask::parse(command, words)?)))
+        }
+        "etcdutl hashkv" | "etcdutl defrag" | "etcdutl migrate" => {
+            of_file(FileTask::Database(Box::new(etcdutl::parse(release, command, words)?)))
+        }
         _ => Call::new(plain(command, words, input)?),
     })
 }
@@ -460,7 +403,7 @@ fn show(words: &Words) -> Result<Show, ArgError> {
         })?,
     };
     let (hex, value_only) = (words.on("hex"), words.on("print-value-only"));
-    Ok(Show { format, hex, value_only, prompts: false, detail: words.on("detail") })
+    Ok(Show { format, hex, value_only, detail: words.on("detail"), ..Show::default() })
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
-//! The flags of etcdctl 3.5.16's commands, as usage shows them. [`super::commands`] refers to these tables.
+//! The flags of etcdctl's and etcdutl's commands in all releases, as usage shows them. [`super::command_table`] refers to these tables.
 
 use super::flags::{Flag, ORDERS, TARGETS, Takes};
-use crate::base::release::ClusterVersion;
 
 const fn text(name: &'static str, default: &'static str, usage: &'static str) -> Flag {
     Flag { name, short: None, takes: Takes::Text, default, usage }
@@ -24,17 +23,23 @@ pub const FORMATS: &[&str] = &["simple", "json", "fields", "table", "protobuf"];
 
 pub(super) const HELP: Flag = Flag { short: Some('h'), ..switch("help", "") };
 
+const WRITE_OUT: Flag = Flag {
+    short: Some('w'),
+    takes: Takes::OneOf(FORMATS),
+    ..text(
+        "write-out",
+        "=\"simple\"",
+        "set the output format (fields, json, protobuf, simple, table)",
+    )
+};
+const CONSISTENCY: Flag = Flag {
+    takes: Takes::OneOf(&["l", "s"]),
+    ..text("consistency", "=\"l\"", "Linearizable(l) or Serializable(s)")
+};
+
 /// The flags that every command has.
 pub const GLOBAL: &[Flag] = &[
-    Flag {
-        short: Some('w'),
-        takes: Takes::OneOf(FORMATS),
-        ..text(
-            "write-out",
-            "=\"simple\"",
-            "set the output format (fields, json, protobuf, simple, table)",
-        )
-    },
+    WRITE_OUT,
     switch("hex", "print byte strings as hex encoded strings"),
     text("endpoints", "=[127.0.0.1:2379]", "gRPC endpoints"),
     span("command-timeout", "=5s", "timeout for short running command (excluding dial timeout)"),
@@ -81,20 +86,34 @@ pub const GLOBAL: &[Flag] = &[
         )
     },
     text("discovery-srv-name", "=\"\"", "service name to query when using DNS discovery"),
+    number(
+        "max-request-bytes",
+        "client-side request send limit in bytes (if 0, it defaults to 2.0 MiB (2 * 1024 * 1024).)",
+    ),
+    number(
+        "max-recv-bytes",
+        "client-side response receive limit in bytes (if 0, it defaults to \"math.MaxInt32\")",
+    ),
+    text(
+        "auth-jwt-token",
+        "=\"\"",
+        "JWT token used for authentication (if this option is used, --user and --password should not be set)",
+    ),
 ];
 
 /// The flags of [`GLOBAL`] that do something here. The others say how a real client reaches its cluster.
 /// They're accepted without effect, so that a line from a runbook can be typed unchanged.
-pub const EFFECTIVE: &[&str] =
-    &["write-out", "hex", "endpoints", "command-timeout", "user", "password"];
-
-/// Flags that etcdctl has only from some version on, with their commands. An empty command stands for all.
-pub const NEWER: &[(ClusterVersion, &str, &[&str])] = &[
-    (V3_6, "", &["max-recv-bytes", "max-request-bytes"]),
-    (V3_6, "get", &["min-create-rev", "max-create-rev", "min-mod-rev", "max-mod-rev"]),
-    (V3_6, "member list", &["consistency"]),
+pub const EFFECTIVE: &[&str] = &[
+    "write-out",
+    "hex",
+    "endpoints",
+    "command-timeout",
+    "user",
+    "password",
+    "max-request-bytes",
+    "max-recv-bytes",
+    "auth-jwt-token",
 ];
-const V3_6: ClusterVersion = ClusterVersion { major: 3, minor: 6 };
 
 pub(super) const PUT: &[Flag] = &[
     text("lease", "=\"0\"", "lease ID (in hexadecimal) to attach to the key"),
@@ -121,10 +140,12 @@ pub(super) const GET: &[Flag] = &[
     switch("keys-only", "Get only the keys"),
     switch("count-only", "Get only the count"),
     switch("print-value-only", "Only write values when using the \"simple\" output format"),
-    Flag {
-        takes: Takes::OneOf(&["l", "s"]),
-        ..text("consistency", "=\"l\"", "Linearizable(l) or Serializable(s)")
-    },
+    CONSISTENCY,
+    number("min-create-rev", "Minimum create revision"),
+    number("max-create-rev", "Maximum create revision"),
+    number("min-mod-rev", "Minimum modification revision"),
+    number("max-mod-rev", "Maximum modification revision"),
+    switch("stream", "Use the RangeStream RPC"),
 ];
 pub(super) const DEL: &[Flag] = &[
     switch("prefix", "delete keys with matching prefix"),
@@ -139,6 +160,7 @@ pub(super) const MEMBER_ADD: &[Flag] = &[
     text("peer-urls", "=\"\"", "comma separated peer URLs for the new member."),
     switch("learner", "indicates if the new member is raft learner"),
 ];
+pub(super) const MEMBER_LIST: &[Flag] = &[CONSISTENCY];
 pub(super) const MEMBER_UPDATE: &[Flag] =
     &[text("peer-urls", "=\"\"", "comma separated peer URLs for the updated member.")];
 pub(super) const ENDPOINT: &[Flag] =
@@ -260,6 +282,15 @@ pub(super) const PERF: &[Flag] = &[
 ];
 pub(super) const MIRROR: &[Flag] = &[
     text("prefix", "=\"\"", "Key-value prefix to mirror"),
+    number("rev", "Specify the kv revision to start to mirror"),
+    Flag {
+        takes: Takes::Count,
+        default: "=128",
+        ..number(
+            "max-txn-ops",
+            "Maximum number of operations permitted in a transaction during syncing updates.",
+        )
+    },
     text(
         "dest-prefix",
         "=\"\"",
@@ -290,5 +321,42 @@ pub(super) const MIRROR: &[Flag] = &[
         "dest-password",
         "=\"\"",
         "Destination password for authentication (if this option is used, --user option shouldn't include password)",
+    ),
+];
+
+/// The flags that every command of etcdutl has.
+pub(super) const ETCDUTL: &[Flag] = &[
+    WRITE_OUT,
+    span(
+        "timeout",
+        "=10s",
+        "time to wait to obtain a file lock on db file, 0 to block indefinitely",
+    ),
+];
+/// etcdutl has other words for one flag of [`RESTORE`], and another default for one.
+pub(super) const RESTORE_WITH_ETCDUTL: &[Flag] = &[
+    text("data-dir", "=\"\"", "Path to the output data directory"),
+    RESTORE[1],
+    RESTORE[2],
+    RESTORE[3],
+    RESTORE[4],
+    RESTORE[5],
+    RESTORE[6],
+    Flag { default: "=10737418240", ..RESTORE[7] },
+    RESTORE[8],
+    RESTORE[9],
+];
+pub(super) const DEFRAG_FILE: &[Flag] =
+    &[text("data-dir", "=\"\"", "Required. Defragments a data directory not in use by etcd.")];
+pub(super) const MIGRATE: &[Flag] = &[
+    text("data-dir", "=\"\"", "Path to the etcd data dir"),
+    text(
+        "target-version",
+        "=\"\"",
+        "Target etcd version to migrate contents of data dir. Minimal value 3.5. Format \"X.Y\" for example 3.6.",
+    ),
+    switch(
+        "force",
+        "Ignore migration failure and forcefully override storage version. Not recommended.",
     ),
 ];

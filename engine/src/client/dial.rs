@@ -48,6 +48,16 @@ impl Call {
         places.for_each(|(place, _)| *place = machine);
     }
 
+    /// Turns TLS on. That only matters for addresses without a scheme, and members hang up on such clients.
+    pub(super) fn encrypt(&mut self) {
+        let is_bare = |name: &String| !name.contains("://") && node(name).is_err() && !is_own(name);
+        self.encrypts = self.named.first().is_some_and(is_bare);
+        if self.encrypts {
+            self.endpoints = self.named.iter().map(|name| place(name, true)).collect();
+            self.ignored.retain(|flag| !flag.starts_with("insecure-"));
+        }
+    }
+
     /// Returns the lab's note that an address on your machine is forwarded to a member, if the call uses that
     /// address.
     pub(super) fn forwarded(&self) -> Option<Text> {

@@ -2,74 +2,114 @@
 //! `etcdutl/snapshot/v3_snapshot.go`. The first saves a member's database to a file on the client's machine, the
 //! second describes such a file.
 
-use super::call::{Call, Format};
+use super::call::Show;
+use super::etcdutl::DatabaseTask;
 use super::exit::EXIT_ERROR;
 use super::flags::{ArgError, Words};
 use super::print::ShowError;
-use super::print_cluster::{in_format, size};
+use super::print_cluster::{in_format, size, some_fields};
 use super::printed::{Printed, Stream};
 use super::restore::{RestoreTask, deprecated};
-use crate::backend::{SnapshotStatus, snapshot_status};
-use crate::base::json::Object;
+use crate::backend::{Backend, Bucket, SnapshotStatus, snapshot_status};
+use crate::base::Release;
+use crate::base::json::{Object, quote};
 use crate::base::quote::lossy;
+use crate::mvcc::{KeyValue, Revision};
+use std::collections::BTreeSet;
 
 /// What a command does with a file on the client's machine.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum FileTask {
     /// `snapshot save`: writes the database that a member sends to this file.
     Save(String),
-    /// `snapshot status`: describes this file. No member is asked.
-    Status(String),
+    /// `snapshot status`: describes this file, after a notice if etcdctl is asked instead of etcdutl. No member is asked.
+    Status { path: String, notice: String },
     /// `snapshot restore`: creates a data directory from the file. No member is asked.
     Restore(Box<RestoreTask>),
+    /// The other commands of etcdutl, which open the file as a database and change it. No member is asked.
+    Database(Box<DatabaseTask>),
 }
 
 impl FileTask {
     /// Returns the file's name.
     pub fn path(&self) -> &str {
         match self {
-            FileTask::Save(path) | FileTask::Status(path) => path,
+            FileTask::Save(path) | FileTask::Status { path, .. } => path,
             FileTask::Restore(task) => &task.path,
+            FileTask::Database(task) => &task.path,
         }
     }
 }
 
-pub(super) fn save(words: &Words) -> Result<FileTask, ArgError> {
-    Ok(FileTask::Save(lossy(words.only("snapshot save expects one argument")?.0)))
+pub(super) fn save(release: &Release, words: &Words) -> Result<FileTask, ArgError> {
+    let name = if release.etcdctl_reads_files() { "" } else { " <filename>" };
+    Ok(FileTask::Save(lossy(words.only(&format!("snapshot save expects one argument{name}"))?.0)))
 }
 
-pub(super) fn status(words: &Words) -> Result<FileTask, ArgError> {
+pub(super) fn status(command: &str, words: &Words) -> Result<FileTask, ArgError> {
+    let notice = deprecated(command);
     let path = words.only("snapshot status requires exactly one argument");
-    Ok(FileTask::Status(lossy(path.map_err(|error| error.before(deprecated("status")))?.0)))
+    let path = lossy(path.map_err(|error| error.before(notice.clone()))?.0);
+    Ok(FileTask::Status { path, notice })
 }
 
-impl Call {
-    /// Returns what `snapshot status` prints for a file. `file` is the file's content, or `None` if it doesn't exist.
-    pub fn tell_file(&self, path: &str, file: Option<&[u8]>) -> Printed {
-        let mut printed = Printed::default();
-        printed.put(Stream::Err, deprecated("status"));
-        let failed = |message| Err(ShowError::new(EXIT_ERROR, message));
-        printed.show(match file.map(snapshot_status) {
-            None => failed(format!("stat {path}: no such file or directory")),
-            Some(Err(error)) => failed(error.to_string()),
-            Some(Ok(status)) => status_text(self.show.format, &status),
-        });
-        printed
+/// Returns what `snapshot status` prints after `notice`. `file` is the file's content, or `None` if it doesn't exist.
+pub fn describe(show: Show, notice: &str, path: &str, file: Option<&[u8]>) -> Printed {
+    let mut printed = Printed::default();
+    printed.put(Stream::Err, notice.to_string());
+    let failed = |message| Err(ShowError::new(EXIT_ERROR, message));
+    printed.show(match file.map(|file| (snapshot_status(file), file)) {
+        None => failed(missing(path)),
+        Some((Err(error), _)) => failed(error.to_string()),
+        Some((Ok(status), file)) => status_text(show, &status, file),
+    });
+    printed
+}
+
+/// Returns Go's error for a file that doesn't exist.
+pub(super) fn missing(path: &str) -> String {
+    format!("stat {path}: no such file or directory")
+}
+
+fn status_text(show: Show, status: &SnapshotStatus, file: &[u8]) -> Result<String, ShowError> {
+    let SnapshotStatus { hash, revision, mut total_key, total_size } = *status;
+    let mut version = None;
+    if show.release.has_etcdutl_of_3_6() {
+        let backend = Backend::decode(file).unwrap_or_default();
+        total_key = count_keys(&backend);
+        version = Some(super::etcdutl::stored_version(&backend).unwrap_or_default());
     }
-}
-
-fn status_text(format: Format, status: &SnapshotStatus) -> Result<String, ShowError> {
-    let SnapshotStatus { hash, revision, total_key, total_size } = *status;
     let cells =
         [format!("{hash:x}"), revision.to_string(), total_key.to_string(), size(total_size as i64)];
     let mut json = Object::default();
     json.number("hash", hash);
-    json.number("revision", revision);
-    json.number("totalKey", total_key);
+    json.raw("revision", &revision.to_string());
+    json.raw("totalKey", &total_key.to_string());
     json.number("totalSize", total_size);
-    let fields = format!(
-        "\"Hash\" : {hash}\n\"Revision\" : {revision}\n\"Keys\" : {total_key}\n\"Size\" : {total_size}\n"
+    version.iter().for_each(|version| json.raw("version", &quote(version)));
+    let fields = some_fields(&[
+        (true, "Hash", hash.to_string()),
+        (true, "Revision", revision.to_string()),
+        (true, "Keys", total_key.to_string()),
+        (true, "Size", total_size.to_string()),
+        (version.is_some(), "Version", version.clone().unwrap_or_default()),
+    ]);
+    let head = format!(
+        "hash,revision,total keys,total size{}",
+        if version.is_some() { ",version" } else { "" }
     );
-    let head = ["hash", "revision", "total keys", "total size"];
-    in_format(format, head, &[cells], fields, json.finish())
+    in_format(show, &head, &[cells.into_iter().chain(version).collect()], fields, json.finish())
+}
+
+/// Counts the keys that aren't deleted at the last revision.
+fn count_keys(backend: &Backend) -> u64 {
+    let mut keys = BTreeSet::new();
+    for (at, row) in backend.rows(Bucket::Key) {
+        let Ok(KeyValue { key, .. }) = KeyValue::decode(row) else { continue };
+        match Revision::of_row_key(at) {
+            Some((_, true)) => keys.remove(&key),
+            _ => keys.insert(key),
+        };
+    }
+    keys.len() as u64
 }

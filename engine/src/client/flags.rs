@@ -3,8 +3,7 @@
 //!
 //! The lab's own commands follow the same rules.
 
-use super::commands::suggestions;
-use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR, EXIT_PANIC};
+use super::exit::{EXIT_BAD_ARGS, EXIT_PANIC};
 use super::go_int::{IntError, go_int, parse_uint};
 use super::printed::Stream;
 use super::value::{Wrong, client_timeout};
@@ -76,10 +75,8 @@ pub enum ErrorStyle {
     Plainly,
     /// The message alone, because etcdctl panics.
     Panic,
-    /// The error comes after this usage. It's printed twice because both cobra and etcdctl print it.
-    WithUsage(String),
-    /// The error comes with these similar commands and is printed twice.
-    WithSuggestions(Vec<&'static str>),
+    /// These texts, which have the message together with a usage or with similar commands.
+    Written(Vec<(Stream, String)>),
     /// etcdctl prints nothing, because the command is fine and only the lab can't run it.
     ByTheLab,
 }
@@ -103,30 +100,13 @@ impl ArgError {
         ArgError::new(at, EXIT_PANIC, message).styled(ErrorStyle::Panic)
     }
 
-    /// Creates the error for a word that names no command.
-    pub fn unknown_command(at: usize, word: &[u8]) -> ArgError {
-        let message = format!("unknown command {} for \"etcdctl\"", go(word));
-        let style = ErrorStyle::WithSuggestions(suggestions(&lossy(word)));
-        ArgError::new(at, EXIT_ERROR, message).styled(style)
-    }
-
     /// Returns what etcdctl writes for this error.
     pub fn written(&self) -> Vec<(Stream, String)> {
         let error = format!("Error: {}", self.message);
         match &self.style {
             ErrorStyle::Panic => vec![(Stream::Err, format!("{}\n", self.message))],
             ErrorStyle::Plainly => vec![(Stream::Err, format!("{}{error}\n", self.before))],
-            ErrorStyle::WithUsage(usage) => {
-                vec![(Stream::Out, usage.clone()), (Stream::Err, format!("{error}\n\n{error}\n"))]
-            }
-            ErrorStyle::WithSuggestions(names) => {
-                let meant = match names.as_slice() {
-                    [] => String::new(),
-                    _ => format!("\n\nDid you mean this?\n\t{}\n", names.join("\n\t")),
-                };
-                let run = "Run 'etcdctl --help' for usage.";
-                vec![(Stream::Err, format!("{error}{meant}\n{run}\n{error}{meant}\n"))]
-            }
+            ErrorStyle::Written(parts) => parts.clone(),
             ErrorStyle::ByTheLab => Vec::new(),
         }
     }

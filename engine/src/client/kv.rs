@@ -1,10 +1,11 @@
 //! Turns the words of `put`, `get` and `del` into a request, after `etcdctl/ctlv3/command/{put,get,del}_command.go`.
 
+use super::call::Call;
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE};
 use super::flags::{ArgError, ORDERS, TARGETS, Words};
 use super::go_int::go_int;
 use super::near::did_you_mean;
-use crate::base::{Bytes, quote};
+use crate::base::{Bytes, Time, quote};
 use crate::server::{DeleteRangeRequest, PutRequest, RangeRequest};
 
 /// Parses `put`. If the value isn't among the words, it's taken from `input`.
@@ -62,18 +63,12 @@ pub(super) fn get(words: &Words) -> Result<RangeRequest, ArgError> {
     if keys_only && count_only {
         return Err(both(words, "keys-only", "count-only"));
     }
-    let serializable = match words.text("consistency") {
-        Some((text, at)) if text != "l" && text != "s" => {
-            let message = format!("unknown consistency flag {}", quote::go(text.as_bytes()));
-            let error = ArgError::new(at, EXIT_BAD_FEATURE, message);
-            return Err(error.remedy(text!("write l for linearizable or s for serializable")));
-        }
-        Some((text, _)) => text == "s",
-        None => false,
-    };
+    let serializable = is_serializable(words, None)?;
     let (key, range_end) = range(words)?;
     let (sort_target, sort_order) = sort(words)?;
     let positive = |name| words.int(name).unwrap_or(0).max(0);
+    let (min_create_revision, max_create_revision) = bounds(words, "create", "Create")?;
+    let (min_mod_revision, max_mod_revision) = bounds(words, "mod", "Mod")?;
     Ok(RangeRequest {
         key,
         range_end,
@@ -84,8 +79,46 @@ pub(super) fn get(words: &Words) -> Result<RangeRequest, ArgError> {
         serializable,
         keys_only,
         count_only,
-        ..RangeRequest::default()
+        min_create_revision,
+        max_create_revision,
+        min_mod_revision,
+        max_mod_revision,
+        stream: words.on("stream"),
     })
+}
+
+/// Reads `--consistency`. `blamed` is the value that an error names, if that isn't the wrong one.
+pub(super) fn is_serializable(words: &Words, blamed: Option<&str>) -> Result<bool, ArgError> {
+    match words.text("consistency") {
+        Some((text, at)) if text != "l" && text != "s" => {
+            let message = format!(
+                "unknown consistency flag {}",
+                quote::go(blamed.unwrap_or(&text).as_bytes())
+            );
+            let error = ArgError::new(at, EXIT_BAD_FEATURE, message);
+            Err(error.remedy(text!("write l for linearizable or s for serializable")))
+        }
+        given => Ok(given.is_some_and(|(text, _)| text == "s")),
+    }
+}
+
+/// Reads a pair of flags such as `--min-mod-rev` and `--max-mod-rev`. An error has the names of etcdctl's variables.
+fn bounds(words: &Words, kind: &str, variable: &str) -> Result<(i64, i64), ArgError> {
+    let flags = ["min", "max"].map(|end| format!("{end}-{kind}-rev"));
+    let [min, max] = flags.each_ref().map(|flag| words.int(flag).unwrap_or(0).max(0));
+    match words.value(&flags[1]) {
+        Some((_, at)) if max > 0 && min > max => {
+            let message = format!("getMin{variable}Rev(={min}) > getMax{variable}Rev(={max})");
+            Err(ArgError::new(at, EXIT_BAD_FEATURE, message))
+        }
+        _ => Ok((min, max)),
+    }
+}
+
+/// Returns the two keys of a `del` that has an end key but no `--range`.
+pub(super) fn unconfirmed_range(words: &Words) -> Option<[Bytes; 2]> {
+    let [(_, key), (_, end)] = &words.words[..] else { return None };
+    (!words.on("range")).then(|| [key, end].map(|word| word.as_slice().into()))
 }
 
 pub(super) fn del(words: &Words) -> Result<DeleteRangeRequest, ArgError> {
@@ -96,6 +129,30 @@ pub(super) fn del(words: &Words) -> Result<DeleteRangeRequest, ArgError> {
     }
     let (key, range_end) = range(words)?;
     Ok(DeleteRangeRequest { key, range_end, prev_kv: words.on("prev-kv") })
+}
+
+impl Call {
+    /// Returns what etcdctl writes to standard error before it deletes ranges without `--range`.
+    pub(super) fn warnings(&self) -> String {
+        let warning = |[key, end]: &[Bytes; 2]| {
+            match self.show.release.waits_before_delete() {
+            true => format!(
+                "Warning: Keys between {} and {} will be deleted. Please interrupt the command within next 2 seconds to \
+                 cancel. You can provide `--range` flag to avoid the delay.\n",
+                quote::go(key), quote::go(end)
+            ),
+            false => "In etcd v3.6, the operation will be suspended for a few seconds to provide the user time to verify \
+                      range.\n".into(),
+        }
+        };
+        self.warns.iter().map(warning).collect()
+    }
+
+    /// Returns how long etcdctl waits after these warnings.
+    pub fn pause(&self) -> Time {
+        let waits = if self.show.release.waits_before_delete() { self.warns.len() } else { 0 };
+        Time::from_ms(2000 * waits as u64)
+    }
 }
 
 /// Returns a linearizable read of one key.

@@ -8,7 +8,7 @@ use super::flags::{ORDERS, TARGETS};
 use super::kv::{FROM_KEY, prefix_end};
 use super::{member, txn};
 use crate::base::message::{self, Item};
-use crate::base::{Bytes, MachineId};
+use crate::base::{Bytes, MachineId, Release};
 use crate::server::{AlarmMember, AlarmRequest, MemberAddRequest, MemberUpdateRequest, Request};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -20,6 +20,8 @@ pub struct Typed {
     pub words: Rc<[Vec<u8>]>,
     /// The standard input.
     pub input: Bytes,
+    /// The release of etcdctl that has read the words.
+    pub release: &'static Release,
 }
 
 impl PartialEq for Typed {
@@ -68,7 +70,7 @@ impl Call {
             let count = if words[at].contains(&b'=') { 1 } else { 2 };
             words.drain(at..words.len().min(at + count));
         }
-        let typed = Typed { words: words.into(), input: self.typed.input.clone() };
+        let typed = Typed { words: words.into(), ..self.typed.clone() };
         Call { endpoints: Vec::new(), named: Vec::new(), typed, ..self.clone() }
     }
 }
@@ -111,6 +113,7 @@ fn arguments(request: &Request) -> (Vec<Vec<u8>>, Option<&'static str>) {
         Request::AuthUserAdd(add) if add.password.is_empty() => add.name.clone(),
         Request::AuthUserAdd(add) => format!("{}:{}", add.name, add.password),
         Request::AuthUserChangePassword(change) => change.name.clone(),
+        Request::Downgrade(downgrade) if !downgrade.version.is_empty() => downgrade.version.clone(),
         Request::Authenticate(login) => login.name.clone(),
         Request::AuthRoleGrantPermission(grant) => {
             let perm = grant.perm.clone().unwrap_or_default();
@@ -149,6 +152,8 @@ fn flag_value(request: &Request, flag: &str) -> Option<String> {
         (Request::Range(get), "sort-by") if get.sort_target != 0 => word(TARGETS, get.sort_target),
         (Request::Range(get), "order") => word(ORDERS, get.sort_order.saturating_sub(1)),
         (Request::Range(get), "consistency") => get.serializable.then(|| "s".into()),
+        (Request::Range(get), "stream") => get.stream.then(|| "true".into()),
+        (Request::MemberList(list), "consistency") => (!list.linearizable).then(|| "s".into()),
         (Request::MemberAdd(add), "learner") => add.is_learner.then(|| "true".into()),
         (
             Request::MemberAdd(MemberAddRequest { peer_urls, .. })
@@ -159,6 +164,7 @@ fn flag_value(request: &Request, flag: &str) -> Option<String> {
             add.options.as_ref()?.no_password.then(|| "true".into())
         }
         (_, "rev") => field_value(request, "revision"),
+        _ if flag.ends_with("-rev") => field_value(request, &(flag.replace('-', "_") + "ision")),
         _ => field_value(request, &flag.replace('-', "_")),
     }
 }

@@ -1,5 +1,5 @@
-//! Turns the words of `member …` and `move-leader` into a request, after
-//! `etcdctl/ctlv3/command/{member,move_leader}_command.go` and `clientv3/cluster.go`.
+//! Turns the words of `member …`, `move-leader` and `downgrade …` into a request, after
+//! `etcdctl/ctlv3/command/{member,move_leader,downgrade}_command.go` and `clientv3/cluster.go`.
 //!
 //! These commands name a member by its ID. If you write the name of its machine instead, you get etcdctl's error, and
 //! the lab tells you the ID.
@@ -10,7 +10,9 @@ use super::value::{hex_id, node};
 use crate::base::quote::lossy;
 use crate::base::url::addresses;
 use crate::base::{NodeId, Text};
-use crate::server::{MemberAddRequest, MemberUpdateRequest, machine_of_peer_url, peer_url};
+use crate::server::{
+    DowngradeRequest, MemberAddRequest, MemberUpdateRequest, machine_of_peer_url, peer_url,
+};
 
 /// Parses `member add NAME`. Returns the request and the name.
 pub(super) fn add(words: &Words) -> Result<(MemberAddRequest, String), ArgError> {
@@ -36,6 +38,18 @@ pub(super) fn add(words: &Words) -> Result<(MemberAddRequest, String), ArgError>
 /// Parses `member update ID`.
 pub(super) fn update(words: &Words) -> Result<MemberUpdateRequest, ArgError> {
     Ok(MemberUpdateRequest { id: id(words)?, peer_urls: peer_urls(words, None)? })
+}
+
+/// Parses `downgrade validate VERSION` or `downgrade enable VERSION`.
+pub(super) fn downgrade(words: &Words, action: i32) -> Result<DowngradeRequest, ArgError> {
+    let (at, message) = match words.words.as_slice() {
+        [] => (words.len, "TARGET_VERSION not provided"),
+        [(at, version)] if version.is_empty() => (*at, "target version not provided"),
+        [(_, version)] => return Ok(DowngradeRequest { action, version: lossy(version) }),
+        [_, (at, _), ..] => (*at, "too many arguments"),
+    };
+    let remedy = text!("write the version before the cluster's, such as 3.6");
+    Err(ArgError::new(at, EXIT_BAD_ARGS, message).remedy(remedy))
 }
 
 /// Parses `--peer-urls`. `advice` says what to write if the flag is missing.

@@ -13,19 +13,26 @@
 //!
 //! [`flags`] splits a command line as `pflag` does, [`value`] reads durations and members, and [`near`] guesses what
 //! a mistyped word should be.
+//!
+//! Each release of etcd has its own etcdctl and etcdutl. [`changes`] says which commands and flags they have.
 
 mod auth;
 pub mod call;
+pub mod changes;
+mod cobra;
 mod command_flags;
+mod command_table;
 pub mod commands;
 pub mod curl;
 mod dial;
+mod etcdutl;
 pub mod exit;
 pub mod file;
 pub mod flags;
 pub mod gateway;
 mod go_int;
 pub mod kv;
+mod limits;
 mod line;
 mod member;
 pub mod near;
@@ -34,6 +41,7 @@ mod print_cluster;
 mod print_store;
 pub mod printed;
 pub mod program;
+mod read;
 mod restore;
 pub mod send_to;
 mod sequence;
@@ -42,6 +50,7 @@ pub mod settings;
 mod table;
 mod target;
 pub mod task;
+mod tool_log;
 pub mod txn;
 pub mod usage;
 pub mod value;
@@ -49,6 +58,7 @@ pub mod watching;
 
 pub use auth::Credentials;
 pub use call::{Call, Format, Invocation, Show};
+pub use etcdutl::DatabaseTask;
 pub use file::FileTask;
 pub use flags::{ArgError, Flag, Takes, Words};
 pub use print::ShowError;

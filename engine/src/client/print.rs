@@ -1,4 +1,4 @@
-//! Prints responses as etcdctl 3.5 does, after `etcdctl/ctlv3/command/printer*.go`.
+//! Prints responses as etcdctl does, after `etcdctl/ctlv3/command/printer*.go`.
 
 use super::call::{Call, Format, Show};
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE, EXIT_PANIC};
@@ -47,7 +47,7 @@ impl Call {
     /// Some combinations of flags are refused only here, after the request was carried out. etcdctl does the same.
     pub fn print(&self, response: &Response) -> Result<String, ShowError> {
         let refuse = |code, message| Err(ShowError::new(code, message));
-        let format = self.show.format;
+        let Show { format, release, .. } = self.show;
         if let Request::Range(get) = &self.request {
             if get.count_only && format != Format::Fields {
                 return refuse(EXIT_BAD_ARGS, "--count-only is only for `--write-out=fields`");
@@ -59,7 +59,9 @@ impl Call {
         let unsupported = || unsupported(format);
         match (format, response) {
             // the response that clientv3 makes up has no header
-            (Format::Fields, _) if self.disarms => Err(nil_pointer()),
+            (Format::Fields, _) if self.disarms && !release.prints_new_messages() => {
+                Err(nil_pointer())
+            }
             (Format::Json, Response::Alarm(it)) if self.disarms => {
                 let mut object = Object::default();
                 object.list(
@@ -76,23 +78,30 @@ impl Call {
             (_, Response::Compact(_) | Response::AuthEnable(_) | Response::AuthDisable(_)) => {
                 Ok(self.simple(response))
             }
-            (_, Response::Snapshot(_)) => {
+            (_, Response::Snapshot(saved)) => {
                 let path = self.file.as_ref().map(FileTask::path).unwrap_or_default();
-                Ok(format!("Snapshot saved at {path}\n"))
+                let version = match release.prints_storage_version() && !saved.version.is_empty() {
+                    true => format!("Server version {}\n", saved.version),
+                    false => String::new(),
+                };
+                Ok(format!("Snapshot saved at {path}\n{version}"))
             }
             (Format::Simple, _) => Ok(self.simple(response)),
             // etcdctl panics here, but the learner has been promoted
-            (_, Response::MemberPromote(_)) => Err(nil_pointer()),
-            (Format::Json, Response::MemberList(list)) if self.show.hex => {
-                Ok(print_cluster::member_list_hex(list))
+            (_, Response::MemberPromote(_)) if release.crashes_on_promotion() => Err(nil_pointer()),
+            (Format::Json, _)
+                if self.show.hex
+                    && let Some(json) = print_cluster::members_hex(release, response) =>
+            {
+                Ok(json)
             }
             (Format::Protobuf, Response::LeaseRevoke(revoke)) => Err(unmarshalled(&revoke.header)),
             // etcd's response has no header
             (Format::Json, Response::MoveLeader(_)) => Ok("{}\n".into()),
             (Format::Json, _) => Ok(print_store::json(response) + "\n"),
-            (Format::Fields, _) => fields_of(response).ok_or_else(unsupported),
+            (Format::Fields, _) => fields_of(self.show, response).ok_or_else(unsupported),
             (Format::Protobuf, _) => protobuf(response).ok_or_else(unsupported),
-            (Format::Table, Response::MemberList(list)) => Ok(member_list(format, list)),
+            (Format::Table, Response::MemberList(list)) => Ok(member_list(self.show, list)),
             (Format::Table, _) => Err(unsupported()),
         }
     }
@@ -134,19 +143,28 @@ impl Call {
                 let rows: String = r.leases.iter().map(|lease| lease_id(lease.id) + "\n").collect();
                 format!("found {} leases\n{rows}", r.leases.len())
             }
-            // 3.5 doesn't mention here that the new member is a learner
+
             (Request::MemberAdd(add), Response::MemberAdd(added)) => {
-                member(added.member.id, "added to")
+                let is_learner = added.member.is_learner && self.show.release.prints_details();
+                member(added.member.id, if is_learner { "added as learner to" } else { "added to" })
                     + &how_to_start(&self.name, &add.peer_urls.join(","), added)
             }
             (Request::MemberRemove(remove), _) => member(remove.id, "removed from"),
             (Request::MemberUpdate(update), _) => member(update.id, "updated in"),
             (Request::MemberPromote(promote), _) => member(promote.id, "promoted in"),
-            (_, Response::MemberList(list)) => member_list(Format::Simple, list),
+            (_, Response::MemberList(list)) => member_list(self.show, list),
             (_, Response::Alarm(it)) => {
-                it.alarms.iter().map(|alarm| message::text(alarm) + "\n").collect()
+                let unwanted = if self.show.release.prints_new_messages() { " " } else { "" };
+                it.alarms
+                    .iter()
+                    .map(|alarm| format!("{}\n", message::text(alarm).trim_end_matches(unwanted)))
+                    .collect()
             }
-            (request, _) => super::auth::simple(request, response),
+            (request, Response::Downgrade(it)) => {
+                let action = request.command().trim_start_matches("downgrade ");
+                format!("Downgrade {action} success, cluster version {}\n", it.version)
+            }
+            (request, _) => super::auth::simple(self.show.release, request, response),
         }
     }
 }
@@ -206,10 +224,12 @@ fn protobuf(response: &Response) -> Option<String> {
 
 /// `-w fields`; `None` if etcdctl has no fields for this response.
 #[expect(clippy::wildcard_enum_match_arm, reason = "etcdctl's own printer refuses all others")]
-fn fields_of(response: &Response) -> Option<String> {
-    let kvs =
-        |prefix, kvs: &[KeyValue]| kvs.iter().map(|kv| kv_fields(prefix, kv)).collect::<String>();
-    let lease = |id: i64, ttl: i64| format!("\"ID\" : {id}\n\"TTL\" : {ttl}\n");
+fn fields_of(show: Show, response: &Response) -> Option<String> {
+    let kvs = |prefix, kvs: &[KeyValue]| {
+        kvs.iter().map(|kv| kv_fields(show, prefix, kv)).collect::<String>()
+    };
+    let lease =
+        |id: i64, ttl: i64| format!("\"ID\" : {}\n\"TTL\" : {ttl}\n", lease_field(show, id));
     let fields = match response {
         Response::Range(RangeResponse { kvs: found, more, count, .. }) => {
             kvs("", found) + &format!("\"More\" : {more}\n\"Count\" : {count}\n")
@@ -219,7 +239,7 @@ fn fields_of(response: &Response) -> Option<String> {
             format!("\"Deleted\" : {}\n", del.deleted) + &kvs("Prev", &del.prev_kvs)
         }
         Response::Txn(txn) => {
-            let ops = txn.responses.iter().filter_map(|op| fields_of(&as_response(op)?));
+            let ops = txn.responses.iter().filter_map(|op| fields_of(show, &as_response(op)?));
             format!("\"Succeeded\" : {}\n{}", txn.succeeded, ops.collect::<String>())
         }
         Response::LeaseGrant(r) => lease(r.id, r.ttl),
@@ -229,33 +249,56 @@ fn fields_of(response: &Response) -> Option<String> {
                 r.keys.iter().map(|key| format!("\"Key\" : {}\n", go(key))).collect();
             lease(r.id, r.ttl) + &format!("\"GrantedTTL\" : {}\n{keys}", r.granted_ttl)
         }
-        Response::LeaseLeases(r) => {
-            r.leases.iter().map(|lease| format!("\"ID\" : {}\n", lease.id)).collect()
+        Response::LeaseLeases(r) => r
+            .leases
+            .iter()
+            .map(|lease| format!("\"ID\" : {}\n", lease_field(show, lease.id)))
+            .collect(),
+        Response::MemberList(list) => {
+            list.members.iter().map(|it| member_fields(show, it)).collect()
         }
-        Response::MemberList(list) => list.members.iter().map(member_fields).collect(),
         Response::Alarm(it) => {
             let name = |it: &AlarmMember| it.alarm_type().map_or("NONE", |alarm| alarm.name());
             it.alarms
                 .iter()
                 .map(|it| {
-                    format!("\"MemberID\" : {}\n\"AlarmType\" : {}\n\n", it.member_id, name(it))
+                    format!(
+                        "\"MemberID\" : {}\n\"AlarmType\" : {}\n\n",
+                        member_id(show, it.member_id),
+                        name(it)
+                    )
                 })
                 .collect()
         }
         Response::LeaseRevoke(_) => String::new(),
         _ => super::auth::fields(response)?,
     };
-    Some(header_fields(response.header()) + &fields)
+    Some(header_fields(show, response.header()) + &fields)
 }
 
-pub(super) fn header_fields(header: &ResponseHeader) -> String {
-    format!(
-        "\"ClusterID\" : {}\n\"MemberID\" : {}\n\"Revision\" : {}\n\"RaftTerm\" : {}\n",
-        header.cluster_id, header.member_id, header.revision, header.raft_term
-    )
+/// Formats the ID of a member or a cluster for `-w fields`.
+pub(super) fn member_id(show: Show, id: u64) -> String {
+    if show.hex && show.release.prints_hex_fields() { format!("{id:x}") } else { id.to_string() }
 }
 
-pub(super) fn kv_fields(prefix: &str, kv: &KeyValue) -> String {
+fn lease_field(show: Show, id: i64) -> String {
+    if show.hex && show.release.prints_hex_fields() { lease_id(id) } else { id.to_string() }
+}
+
+pub(super) fn header_fields(show: Show, header: &ResponseHeader) -> String {
+    print_cluster::some_fields(&[
+        (true, "ClusterID", member_id(show, header.cluster_id)),
+        (true, "MemberID", member_id(show, header.member_id)),
+        (
+            header.revision > 0 || !show.release.prints_hex_fields(),
+            "Revision",
+            header.revision.to_string(),
+        ),
+        (true, "RaftTerm", header.raft_term.to_string()),
+    ])
+}
+
+pub(super) fn kv_fields(show: Show, prefix: &str, kv: &KeyValue) -> String {
     format!(
         "\"{prefix}Key\" : {}\n\"{prefix}CreateRevision\" : {}\n\"{prefix}ModRevision\" : {}\n\
          \"{prefix}Version\" : {}\n\"{prefix}Value\" : {}\n\"{prefix}Lease\" : {}\n",
@@ -264,6 +307,6 @@ pub(super) fn kv_fields(prefix: &str, kv: &KeyValue) -> String {
         kv.mod_revision,
         kv.version,
         go(&kv.value),
-        kv.lease
+        lease_field(show, kv.lease)
     )
 }

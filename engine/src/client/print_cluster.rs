@@ -1,15 +1,16 @@
-//! Prints members and endpoints as etcdctl 3.5 does, after `etcdctl/ctlv3/command/printer*.go`.
+//! Prints members and endpoints as etcdctl does, after `etcdctl/ctlv3/command/printer*.go`.
 
-use super::call::Format;
-use super::print::{ShowError, header_fields, unsupported};
+use super::call::{Format, Show};
+use super::print::{ShowError, header_fields, member_id, unsupported};
 use super::table::table;
 use super::value::go_duration;
-use crate::base::Time;
 use crate::base::json::{Object, quote, quote_all};
 use crate::base::message::{self, Message};
 use crate::base::quote::go;
+use crate::base::{Release, Time};
 use crate::server::{
-    HashKVResponse, Member, MemberAddResponse, MemberListResponse, ResponseHeader, StatusResponse,
+    DowngradeInfo, HashKVResponse, Member, MemberAddResponse, MemberListResponse, Response,
+    ResponseHeader, StatusResponse,
 };
 
 /// The result of `endpoint health` for one endpoint.
@@ -38,31 +39,32 @@ pub(super) fn how_to_start(name: &str, urls: &str, added: &MemberAddResponse) ->
     )
 }
 
-/// Prints a result that has rows in the given format: the rows themselves, or its text for `-w fields` or `-w json`.
-pub(super) fn in_format<const N: usize>(
-    format: Format,
-    head: [&str; N],
-    rows: &[[String; N]],
+/// Prints a result that has rows in the given format: the rows themselves, or its text for `-w fields` or `-w json`. `head`
+/// has the names of the columns, with commas between them.
+pub(super) fn in_format(
+    show: Show,
+    head: &str,
+    rows: &[Vec<String>],
     fields: String,
     json: String,
 ) -> Result<String, ShowError> {
-    match format {
+    match show.format {
         Format::Simple => Ok(rows.iter().map(|row| row.join(", ") + "\n").collect()),
-        Format::Table => Ok(table(head, rows)),
+        Format::Table => Ok(table(show.release, &head.split(',').collect::<Vec<_>>(), rows)),
         Format::Fields => Ok(fields),
         Format::Json => Ok(json + "\n"),
-        Format::Protobuf => Err(unsupported(format)),
+        Format::Protobuf => Err(unsupported(show.format)),
     }
 }
 
 /// Prints the result of `member list` as lines or as a table.
-pub(super) fn member_list(format: Format, list: &MemberListResponse) -> String {
+pub(super) fn member_list(show: Show, list: &MemberListResponse) -> String {
     let rows: Vec<_> = list.members.iter().map(member_row).collect();
-    in_format(format, MEMBER_HEAD, &rows, String::new(), String::new()).unwrap_or_default()
+    in_format(show, MEMBER_HEAD, &rows, String::new(), String::new()).unwrap_or_default()
 }
 
-fn member_row(member: &Member) -> [String; 6] {
-    [
+fn member_row(member: &Member) -> Vec<String> {
+    vec![
         format!("{:x}", member.id),
         if member.name.is_empty() { "unstarted" } else { "started" }.into(),
         member.name.clone(),
@@ -72,8 +74,8 @@ fn member_row(member: &Member) -> [String; 6] {
     ]
 }
 
-fn status_row((endpoint, status): &(String, StatusResponse)) -> [String; 10] {
-    [
+fn status_row(release: &Release, (endpoint, status): &(String, StatusResponse)) -> Vec<String> {
+    let mut row = vec![
         endpoint.clone(),
         format!("{:x}", status.header.member_id),
         status.version.clone(),
@@ -84,7 +86,25 @@ fn status_row((endpoint, status): &(String, StatusResponse)) -> [String; 10] {
         status.raft_index.to_string(),
         status.raft_applied_index.to_string(),
         status.errors.join(", "),
-    ]
+    ];
+    if release.prints_storage_version() {
+        let used = (status.db_size_in_use * 100).checked_div(status.db_size).unwrap_or(100);
+        let sizes =
+            [size(status.db_size_in_use), format!("{}%", 100 - used), size(status.db_size_quota)];
+        let DowngradeInfo { enabled, target_version } =
+            status.downgrade_info.clone().unwrap_or_default();
+        let storage = std::slice::from_ref(&status.storage_version);
+        row = [
+            &row[..3],
+            storage,
+            &row[3..4],
+            &sizes,
+            &row[4..],
+            &[target_version, enabled.to_string()],
+        ]
+        .concat();
+    }
+    row
 }
 
 /// Formats a number of bytes as `dustin/go-humanize` does: in powers of 1000, with one decimal below ten and none
@@ -108,23 +128,40 @@ pub fn size(bytes: i64) -> String {
     format!("{} {}", whole + u128::from(up), UNITS[unit])
 }
 
-/// `member list -w json --hex`. 3.5 writes IDs as strings, misspells a name and leaves out which members are
-/// learners.
-pub(super) fn member_list_hex(list: &MemberListResponse) -> String {
-    let ResponseHeader { cluster_id, member_id, raft_term, .. } = &list.header;
+/// `-w json --hex`, with IDs as strings; `None` for responses that have no such form. Before 3.7 only `member list` has it, and it
+/// leaves out which members are learners. 3.5 also misspells a name.
+pub(super) fn members_hex(release: &Release, response: &Response) -> Option<String> {
+    let is_new = release.prints_new_messages();
+    let added = pick!(response, Response::MemberAdd(added) => added);
+    let changed = added
+        .map(|it| &it.members)
+        .or(pick!(response, Response::MemberRemove(it) => &it.members))
+        .or(pick!(response, Response::MemberUpdate(it) => &it.members))
+        .or(pick!(response, Response::MemberPromote(it) => &it.members));
+    let members =
+        pick!(response, Response::MemberList(it) => &it.members).or(changed.filter(|_| is_new))?;
+    let ResponseHeader { cluster_id, member_id, revision, raft_term } = response.header();
     let mut header = Object::default();
     header.raw("cluster_id", &format!("\"{cluster_id:x}\""));
     header.raw("member_id", &format!("\"{member_id:x}\""));
+    header.number("revision", if is_new { *revision } else { 0 });
     header.number("raft_term", raft_term);
-    let members = list.members.iter().map(|member| {
-        let mut object = Object::default();
-        object.raw("ID", &format!("\"{:x}\"", member.id));
-        object.raw("name", &quote(&member.name));
-        object.raw("peerURLs", &text_list(&member.peer_urls));
-        object.raw("clientURLS", &text_list(&member.client_urls));
-        object.finish()
-    });
-    format!("{{\"header\":{},\"members\":{}}}\n", header.finish(), array(members))
+    let one = |member: &Member| {
+        let id = format!("{{\"ID\":\"{:x}\"", member.id);
+        if is_new {
+            return message::json(member).replacen(&format!("{{\"ID\":{}", member.id), &id, 1);
+        }
+        let client = if release.prints_hex_fields() { "clientURLs" } else { "clientURLS" };
+        let (name, peers, clients) =
+            (quote(&member.name), text_list(&member.peer_urls), text_list(&member.client_urls));
+        format!("{id},\"name\":{name},\"peerURLs\":{peers},\"{client}\":{clients}}}")
+    };
+    let added = added.map(|it| format!(",\"member\":{}", one(&it.member))).unwrap_or_default();
+    Some(format!(
+        "{{\"header\":{}{added},\"members\":{}}}\n",
+        header.finish(),
+        array(members.iter().map(one))
+    ))
 }
 
 /// Formats a list of strings as Go does, which writes `null` for an empty list.
@@ -132,8 +169,12 @@ fn text_list(list: &[String]) -> String {
     if list.is_empty() { "null".into() } else { quote_all(list) }
 }
 
-pub(super) fn member_fields(member: &Member) -> String {
-    let mut out = format!("\"ID\" : {}\n\"Name\" : {}\n", member.id, go(member.name.as_bytes()));
+pub(super) fn member_fields(show: Show, member: &Member) -> String {
+    let mut out = format!(
+        "\"ID\" : {}\n\"Name\" : {}\n",
+        member_id(show, member.id),
+        go(member.name.as_bytes())
+    );
     for url in &member.peer_urls {
         out += &format!("\"PeerURL\" : {}\n", go(url.as_bytes()));
     }
@@ -145,13 +186,40 @@ pub(super) fn member_fields(member: &Member) -> String {
 
 /// Prints the result of `endpoint status`.
 pub(super) fn status_list(
-    format: Format,
+    show: Show,
     list: &[(String, StatusResponse)],
 ) -> Result<String, ShowError> {
-    let rows: Vec<_> = list.iter().map(status_row).collect();
-    let json =
-        array(list.iter().map(|(endpoint, status)| endpoint_json(endpoint, "Status", status)));
-    in_format(format, STATUS_HEAD, &rows, list.iter().map(status_fields).collect(), json)
+    let is_new = show.release.prints_storage_version();
+    let rows: Vec<_> = list.iter().map(|status| status_row(show.release, status)).collect();
+    let json = list.iter().map(|(endpoint, status)| {
+        let mut known = status.clone();
+        // an older client drops the fields that it doesn't know
+        if !is_new {
+            (known.storage_version, known.db_size_quota, known.downgrade_info) = Default::default();
+        }
+        endpoint_json(endpoint, "Status", &known)
+    });
+    let fields = list.iter().map(|status| status_fields(show, status)).collect();
+    let (storage, sizes, downgrade) = match is_new {
+        true => (
+            ",storage version",
+            ",in use,percentage not in use,quota",
+            ",downgrade target version,downgrade enabled",
+        ),
+        false => ("", "", ""),
+    };
+    let head = format!(
+        "endpoint,ID,version{storage},db size{sizes},is leader,is learner,raft term,raft index,raft applied index,errors{downgrade}"
+    );
+    in_format(show, &head, &rows, fields, endpoints_json(show, json))
+}
+
+/// Joins the answers of endpoints. Since 3.6 etcdctl has no list if there are none.
+fn endpoints_json(show: Show, mut answers: impl ExactSizeIterator<Item = String>) -> String {
+    match answers.len() {
+        0 if show.release.dials_each_endpoint() => "null".into(),
+        _ => array(&mut answers),
+    }
 }
 
 fn endpoint_json(endpoint: &str, name: &str, response: &dyn Message) -> String {
@@ -163,39 +231,64 @@ pub(super) fn array(values: impl Iterator<Item = String>) -> String {
     format!("[{}]", values.collect::<Vec<_>>().join(","))
 }
 
-fn status_fields((endpoint, status): &(String, StatusResponse)) -> String {
-    let StatusResponse { version, db_size, leader, is_learner, .. } = status;
-    header_fields(&status.header)
-        + &format!(
-            "\"Version\" : {}\n\"DBSize\" : {db_size}\n\"Leader\" : {leader}\n\
-             \"IsLearner\" : {is_learner}\n\"RaftIndex\" : {}\n\"RaftTerm\" : {}\n\
-             \"RaftAppliedIndex\" : {}\n\"Errors\" : [{}]\n\"Endpoint\" : {}\n\n",
-            go(version.as_bytes()),
-            status.raft_index,
-            status.raft_term,
-            status.raft_applied_index,
-            status.errors.join(" "),
-            go(endpoint.as_bytes())
-        )
+fn status_fields(show: Show, (endpoint, status): &(String, StatusResponse)) -> String {
+    let is_new = show.release.prints_storage_version();
+    let downgrade = status.downgrade_info.clone().unwrap_or_default();
+    let text = |text: &str| go(text.as_bytes());
+    let fields = [
+        (true, "Version", text(&status.version)),
+        (is_new, "StorageVersion", text(&status.storage_version)),
+        (true, "DBSize", status.db_size.to_string()),
+        (is_new, "DBSizeInUse", status.db_size_in_use.to_string()),
+        (is_new, "DBSizeQuota", status.db_size_quota.to_string()),
+        (true, "Leader", status.leader.to_string()),
+        (true, "IsLearner", status.is_learner.to_string()),
+        (true, "RaftIndex", status.raft_index.to_string()),
+        (show.release.prints_term_twice(), "RaftTerm", status.raft_term.to_string()),
+        (true, "RaftAppliedIndex", status.raft_applied_index.to_string()),
+        (true, "Errors", format!("[{}]", status.errors.join(" "))),
+        (true, "Endpoint", text(endpoint)),
+        (is_new, "DowngradeTargetVersion", text(&downgrade.target_version)),
+        (is_new, "DowngradeEnabled", downgrade.enabled.to_string()),
+    ];
+    header_fields(show, &status.header) + &some_fields(&fields) + "\n"
+}
+
+/// Returns the lines of `-w fields` for those names and values that are marked as shown.
+pub(super) fn some_fields(fields: &[(bool, &str, String)]) -> String {
+    let shown = fields.iter().filter(|(is_shown, ..)| *is_shown);
+    shown.map(|(_, name, value)| format!("\"{name}\" : {value}\n")).collect()
 }
 
 /// Prints the result of `endpoint hashkv`.
 pub(super) fn hash_list(
-    format: Format,
+    show: Show,
     list: &[(String, HashKVResponse)],
 ) -> Result<String, ShowError> {
-    let rows: Vec<_> =
-        list.iter().map(|(endpoint, hash)| [endpoint.clone(), hash.hash.to_string()]).collect();
-    let fields = list.iter().map(|(endpoint, HashKVResponse { header, hash, .. })| {
-        let endpoint = go(endpoint.as_bytes());
-        header_fields(header) + &format!("\"Endpoint\" : {endpoint}\n\"Hash\" : {hash}\n\n")
+    let is_new = show.release.prints_storage_version();
+    let row = |(endpoint, hash): &(String, HashKVResponse)| {
+        let revision = is_new.then(|| hash.hash_revision.to_string());
+        [endpoint.clone(), hash.hash.to_string()].into_iter().chain(revision).collect()
+    };
+    let fields = list.iter().map(|(endpoint, hash)| {
+        let fields = [
+            (true, "Endpoint", go(endpoint.as_bytes())),
+            (true, "Hash", hash.hash.to_string()),
+            (is_new, "HashRevision", hash.hash_revision.to_string()),
+        ];
+        header_fields(show, &hash.header) + &some_fields(&fields) + "\n"
     });
-    let json = array(list.iter().map(|(endpoint, hash)| endpoint_json(endpoint, "HashKV", hash)));
-    in_format(format, HASH_HEAD, &rows, fields.collect(), json)
+    let json = list.iter().map(|(endpoint, hash)| {
+        let hash_revision = if is_new { hash.hash_revision } else { 0 };
+        endpoint_json(endpoint, "HashKV", &HashKVResponse { hash_revision, ..hash.clone() })
+    });
+    let head = if is_new { "endpoint,hash,hash revision" } else { "endpoint,hash" };
+    let rows: Vec<_> = list.iter().map(row).collect();
+    in_format(show, head, &rows, fields.collect(), endpoints_json(show, json))
 }
 
 /// Prints the result of `endpoint health` in any format except `simple`.
-pub(super) fn health_list(format: Format, list: &[Health]) -> Result<String, ShowError> {
+pub(super) fn health_list(show: Show, list: &[Health]) -> Result<String, ShowError> {
     let row = |Health { endpoint, took, error }: &Health| {
         [endpoint.clone(), error.is_empty().to_string(), go_duration(*took), error.clone()]
     };
@@ -208,7 +301,8 @@ pub(super) fn health_list(format: Format, list: &[Health]) -> Result<String, Sho
         object.text("error", error);
         object.finish()
     }));
-    in_format(format, HEALTH_HEAD, &rows, rows.iter().map(health_fields).collect(), json)
+    let cells: Vec<_> = rows.iter().map(|row| row.to_vec()).collect();
+    in_format(show, HEALTH_HEAD, &cells, rows.iter().map(health_fields).collect(), json)
 }
 
 fn health_fields([endpoint, health, took, error]: &[String; 4]) -> String {
@@ -218,21 +312,8 @@ fn health_fields([endpoint, health, took, error]: &[String; 4]) -> String {
     )
 }
 
-const MEMBER_HEAD: [&str; 6] = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
-const STATUS_HEAD: [&str; 10] = [
-    "endpoint",
-    "ID",
-    "version",
-    "db size",
-    "is leader",
-    "is learner",
-    "raft term",
-    "raft index",
-    "raft applied index",
-    "errors",
-];
-const HASH_HEAD: [&str; 2] = ["endpoint", "hash"];
-const HEALTH_HEAD: [&str; 4] = ["endpoint", "health", "took", "error"];
+const MEMBER_HEAD: &str = "ID,Status,Name,Peer Addrs,Client Addrs,Is Learner";
+const HEALTH_HEAD: &str = "endpoint,health,took,error";
 const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
 
 #[cfg(test)]

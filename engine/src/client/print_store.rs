@@ -1,10 +1,10 @@
-//! Prints transactions, leases and watches as etcdctl 3.5 does, after `etcdctl/ctlv3/command/printer*.go`.
+//! Prints transactions, leases and watches as etcdctl does, after `etcdctl/ctlv3/command/printer*.go`.
 
 use super::call::{Call, Format, Show};
 use super::print::{header_fields, kv_fields, pair};
 use super::print_cluster::array;
 use crate::base::base64::STANDARD;
-use crate::base::json::Object;
+use crate::base::json::{Object, quote};
 use crate::base::message;
 use crate::base::quote::lossy;
 use crate::lease::LeaseId;
@@ -74,7 +74,8 @@ pub(super) fn watch(show: Show, said: &WatchResponse) -> Option<String> {
     Some(match show.format {
         Format::Simple => said.events.iter().map(|event| event_simple(show, event)).collect(),
         Format::Fields => {
-            header_fields(&said.header) + &said.events.iter().map(event_fields).collect::<String>()
+            header_fields(show, &said.header)
+                + &said.events.iter().map(|event| event_fields(show, event)).collect::<String>()
         }
         Format::Json => {
             let mut object = Object::default();
@@ -86,6 +87,9 @@ pub(super) fn watch(show: Show, said: &WatchResponse) -> Option<String> {
             object.raw("CompactRevision", &said.compact_revision.to_string());
             object.raw("Canceled", &said.canceled.to_string());
             object.raw("Created", &said.created.to_string());
+            if show.release.prints_new_messages() {
+                object.raw("CancelReason", &quote(&said.cancel_reason));
+            }
             object.finish() + "\n"
         }
         // clientv3 drops the other fields of the message
@@ -104,7 +108,7 @@ fn event_simple(show: Show, event: &Event) -> String {
     format!("{}\n{pairs}", event.kind.name())
 }
 
-fn event_fields(event: &Event) -> String {
-    let before: String = event.prev_kv.iter().map(|kv| kv_fields("Prev", kv)).collect();
-    format!("\"Type\" : {}\n{before}{}", event.kind.name(), kv_fields("", &event.kv))
+fn event_fields(show: Show, event: &Event) -> String {
+    let before: String = event.prev_kv.iter().map(|kv| kv_fields(show, "Prev", kv)).collect();
+    format!("\"Type\" : {}\n{before}{}", event.kind.name(), kv_fields(show, "", &event.kv))
 }

@@ -1,16 +1,17 @@
 //! `snapshot restore`: the flags, the checks and the log output. Follows `etcdutl/etcdutl/snapshot_command.go`,
 //! `etcdutl/snapshot/v3_snapshot.go`, `Restore`, and `server/config/config.go`, `VerifyBootstrap`.
 
-use super::command_flags::RESTORE;
+use super::commands::{ETCDUTL, spec};
 use super::exit::{EXIT_BAD_ARGS, EXIT_ERROR};
 use super::flags::{ArgError, Words};
 use super::printed::{Printed, Stream};
+use super::tool_log::ToolLog;
 use crate::base::json::{quote, quote_all};
 use crate::base::order::{gather, sort_by_key};
 use crate::base::quote::{go, lossy};
 use crate::base::small::{SmallMap, SmallSet};
 use crate::base::url::addresses;
-use crate::base::{DiskOp, NONE, Time, timestamp};
+use crate::base::{DiskOp, NONE, Release, Time};
 use crate::server::{Member, Restore, Restored, cluster_id, restore};
 
 /// The words after `snapshot restore`.
@@ -18,33 +19,43 @@ use crate::server::{Member, Restore, Restored, cluster_id, restore};
 pub struct RestoreTask {
     /// The file that `snapshot save` wrote.
     pub path: String,
-    /// The flags that were given, with their values.
+    /// What etcdctl says first; empty for etcdutl.
+    notice: String,
+    /// All flags with their values, which are the defaults unless they were given.
     flags: Vec<(&'static str, String)>,
 }
 
-/// Returns the notice that a command prints to standard error first, because `etcdutl` has the same command.
+/// Returns the notice that a command of etcdctl prints to standard error first, because etcdutl has the same command.
 pub(super) fn deprecated(command: &str) -> String {
-    format!("Deprecated: Use `etcdutl snapshot {command}` instead.\n\n")
+    match command.starts_with(ETCDUTL.name) {
+        true => String::new(),
+        false => format!("Deprecated: Use `etcdutl {command}` instead.\n\n"),
+    }
 }
 
 impl RestoreTask {
-    pub(super) fn parse(words: &Words) -> Result<RestoreTask, ArgError> {
-        let refused = |error: ArgError| error.before(deprecated("restore"));
+    pub(super) fn parse(command: &str, words: &Words) -> Result<RestoreTask, ArgError> {
+        let refused = |error: ArgError| error.before(deprecated(command));
         let (path, _) =
             words.only("snapshot restore requires exactly one argument").map_err(refused)?;
         if (words.int("bump-revision").unwrap_or(0) > 0) != words.on("mark-compacted") {
             let message = "--mark-compacted required if --revision-bump > 0";
             return Err(refused(ArgError::new(words.len, EXIT_BAD_ARGS, message)));
         }
-        let given = RESTORE.iter().filter_map(|flag| Some((flag.name, words.text(flag.name)?.0)));
-        Ok(RestoreTask { path: lossy(path), flags: given.collect() })
+        let flags = spec(command)
+            .iter()
+            .flat_map(|spec| spec.flags)
+            .map(|flag| {
+                let default = flag.default.trim_matches(['=', '"']);
+                (flag.name, words.text(flag.name).map_or(default.into(), |(text, _)| text))
+            })
+            .collect();
+        Ok(RestoreTask { path: lossy(path), notice: deprecated(command), flags })
     }
 
-    /// Returns the value of a flag, or the default that usage shows.
+    /// Returns the value of a flag.
     fn flag(&self, name: &str) -> &str {
-        let given = self.flags.iter().find(|(flag, _)| *flag == name).map(|(_, text)| &**text);
-        let default = RESTORE.iter().find(|flag| flag.name == name).map_or("", |flag| flag.default);
-        given.unwrap_or(default.trim_matches(['=', '"']))
+        self.flags.iter().find(|(flag, _)| *flag == name).map_or("", |(_, text)| text)
     }
 
     /// Returns the directory to restore the member into.
@@ -68,12 +79,13 @@ impl RestoreTask {
     /// - `segment_bytes`: the size of a segment of the log
     pub fn run(
         &self,
+        release: &'static Release,
         saved: Option<&[u8]>,
         taken: impl Fn(&str) -> bool,
         now: Time,
         segment_bytes: u64,
     ) -> (Printed, Vec<DiskOp>) {
-        let mut told = Log { text: deprecated("restore"), now };
+        let mut told = ToolLog { text: self.notice.clone(), now, release };
         let done = self.restore(saved, taken, segment_bytes, &mut told);
         let mut printed = Printed::default();
         if let Err(error) = &done {
@@ -89,7 +101,7 @@ impl RestoreTask {
         saved: Option<&[u8]>,
         taken: impl Fn(&str) -> bool,
         segment_bytes: u64,
-        told: &mut Log,
+        told: &mut ToolLog,
     ) -> Result<Vec<DiskOp>, String> {
         let members = self.members(told)?;
         let dir = self.data_dir();
@@ -105,14 +117,14 @@ impl RestoreTask {
             None => format!("{inner}/wal"),
         };
         let what = format!(
-            "{{\"path\": {}, \"wal-dir\": {}, \"data-dir\": {}, \"snap-dir\": {}, \
-             \"initial-memory-map-size\": 0}}",
+            "\"path\": {}, \"wal-dir\": {}, \"data-dir\": {}, \"snap-dir\": {}, \"initial-memory-map-size\": {}",
             quote(path),
             quote(&wal_dir),
             quote(&dir),
             quote(&format!("{inner}/snap")),
+            self.flag("initial-memory-map-size"),
         );
-        told.line("snapshot/v3_snapshot.go:265", "restoring snapshot", &what);
+        told.line((SOURCE, [265, 265, 305, 306]), "restoring snapshot", &what);
         let saved = saved.ok_or_else(|| format!("open {path}: no such file or directory"))?;
         let name = self.flag("name");
         let me = members.iter().find(|member| member.name == name).map_or(NONE, |member| member.id);
@@ -120,34 +132,13 @@ impl RestoreTask {
         let bump_revision = self.flag("bump-revision").parse().unwrap_or(0);
         let how = Restore { me, members, skip_hash_check, segment_bytes, bump_revision };
         let Restored { ops, revision } = restore(saved, &how)?;
-        let trimming = "Trimming membership information from the backend...";
-        told.line("membership/store.go:141", trimming, "");
-        if bump_revision > 0 {
-            let to = revision.saturating_add(bump_revision);
-            let fields = format!(
-                "{{\"latest-revision\": {revision}, \"bump-amount\": {bump_revision}, \
-                 \"new-latest-revision\": {to}}}"
-            );
-            told.line("snapshot/v3_snapshot.go:356", "bumping latest revision", &fields);
-            let fields = format!("{{\"revision\": {to}}}");
-            told.line("snapshot/v3_snapshot.go:373", "marking revision compacted", &fields);
-        }
-        let cluster = cluster_id(&how.members);
-        for member in &how.members {
-            let fields = format!(
-                "{{\"cluster-id\": \"{cluster:x}\", \"local-member-id\": \"0\", \"added-peer-id\": \"{:x}\", \
-                 \"added-peer-peer-urls\": {}}}",
-                member.id,
-                quote_all(&member.peer_urls),
-            );
-            told.line("membership/cluster.go:421", "added member", &fields);
-        }
-        told.line("snapshot/v3_snapshot.go:293", "restored snapshot", &what);
+        log_changes(told, &format!("{inner}/snap/db"), &how, revision);
+        told.line((SOURCE, [293, 293, 333, 334]), "restored snapshot", &what);
         Ok(ops)
     }
 
     /// Returns all members, sorted by ID. Fails if this member isn't in `--initial-cluster`, or has other URLs there.
-    fn members(&self, told: &mut Log) -> Result<Vec<Member>, String> {
+    fn members(&self, told: &mut ToolLog) -> Result<Vec<Member>, String> {
         let mine = self.flag("initial-advertise-peer-urls").split(',').map(String::from);
         let mine = addresses(&mine.collect::<Vec<_>>())?;
         let mut cluster: SmallMap<&str, Vec<String>> = SmallMap::new();
@@ -179,8 +170,55 @@ impl RestoreTask {
     }
 }
 
+/// The file of etcd that restores.
+const SOURCE: &str = "snapshot/v3_snapshot.go";
+
+/// Logs what a restore has changed in the database `db`, whose last revision was `revision`.
+fn log_changes(log: &mut ToolLog, db: &str, how: &Restore, revision: i64) {
+    let is_new = log.release.has_etcdutl_of_3_6();
+    log.opened(db, "0s");
+    let file = if is_new { "schema/membership.go" } else { "membership/store.go" };
+    log.line(
+        (file, [141, 138, 138, 125]),
+        "Trimming membership information from the backend...",
+        "",
+    );
+    if let amount @ 1.. = how.bump_revision {
+        let to = revision.saturating_add(amount);
+        let fields = format!(
+            "\"latest-revision\": {revision}, \"bump-amount\": {amount}, \"new-latest-revision\": {to}"
+        );
+        log.opened(db, "0s");
+        log.line((SOURCE, [356, 356, 396, 397]), "bumping latest revision", &fields);
+        log.line(
+            (SOURCE, [373, 373, 413, 414]),
+            "marking revision compacted",
+            &format!("\"revision\": {to}"),
+        );
+    }
+    log.opened(db, "0s");
+    let cluster = cluster_id(&how.members);
+    let learner =
+        if log.release.rewrites_member_rows() { ", \"added-peer-is-learner\": false" } else { "" };
+    for member in &how.members {
+        let fields = format!(
+            "\"cluster-id\": \"{cluster:x}\", \"local-member-id\": \"0\", \"added-peer-id\": \"{:x}\", \
+             \"added-peer-peer-urls\": {}{learner}",
+            member.id,
+            quote_all(&member.peer_urls),
+        );
+        log.line(("membership/cluster.go", [421, 421, 424, 408]), "added member", &fields);
+    }
+    log.opened(db, "0s");
+}
+
 /// Checks that `--initial-advertise-peer-urls` has the same URLs as `--initial-cluster` has for this member.
-fn matches(name: &str, mine: &[String], theirs: &[String], told: &mut Log) -> Result<(), String> {
+fn matches(
+    name: &str,
+    mine: &[String],
+    theirs: &[String],
+    told: &mut ToolLog,
+) -> Result<(), String> {
     if mine == theirs {
         return Ok(());
     }
@@ -215,30 +253,3 @@ fn matches(name: &str, mine: &[String], theirs: &[String], told: &mut Log) -> Re
 fn named<'a>(name: &'a str, urls: &'a [String]) -> impl Iterator<Item = String> + 'a {
     urls.iter().map(move |url| format!("{name}={url}"))
 }
-
-/// The log on standard error, in `zap`'s format for people.
-struct Log {
-    text: String,
-    now: Time,
-}
-
-impl Log {
-    fn line(&mut self, caller: &str, message: &str, fields: &str) {
-        let seconds = &timestamp(self.now)[..SECONDS];
-        let fields = if fields.is_empty() { String::new() } else { format!("\t{fields}") };
-        self.text += &format!("{seconds}Z\tinfo\t{caller}\t{message}{fields}\n");
-    }
-
-    fn resolved(&mut self, url: &str) {
-        let host = url.split("://").nth(1).unwrap_or_default().trim_end_matches('/');
-        if host.starts_with("localhost:") {
-            return;
-        }
-        let [url, host] = [url, host].map(quote);
-        let fields = format!("{{\"url\": {url}, \"host\": {host}, \"resolved-addr\": {host}}}");
-        self.line("netutil/netutil.go:112", "resolved URL Host", &fields);
-    }
-}
-
-/// The length of `2025-01-01T00:00:00`.
-const SECONDS: usize = 19;

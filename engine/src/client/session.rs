@@ -1,5 +1,5 @@
 //! A running etcdctl command: decides which requests come next and collects the output. Follows
-//! `etcdctl/ctlv3/command/{ep,move_leader}_command.go` of 3.5.
+//! `etcdctl/ctlv3/command/{ep,move_leader}_command.go`.
 //!
 //! `endpoint status` asks one endpoint after the other, each with the whole `--command-timeout`. `endpoint health`
 //! asks all endpoints at once and prints them in the order in which they finished. The time that it prints for an
@@ -115,9 +115,7 @@ impl Session {
             sequence: VecDeque::new(),
             disarmed: Vec::new(),
         };
-        if call.warns {
-            session.printed.put(Stream::Err, format!("{WILL_WAIT}\n"));
-        }
+        session.printed.put(Stream::Err, call.warnings());
         if matches!(call.request, Request::Snapshot(_)) && session.endpoints.len() != 1 {
             let (what, names) =
                 ("snapshot must be requested to one selected node", session.names());
@@ -171,7 +169,7 @@ impl Session {
     pub fn answer(&mut self, via: Via, answer: Result<&Response, String>, took: Time) -> Vec<Ask> {
         match (self.stage, via) {
             (CallStage::List, _) => return self.listed(answer),
-            (CallStage::Each, Via::One(at)) => return self.status(at, answer),
+            (CallStage::Each, Via::One(at)) => return self.status(at, answer, took),
             (CallStage::Health, Via::One(at)) => return self.health(at, answer, took),
             (CallStage::Seek, Via::One(at)) => return self.leads(at, answer),
             (CallStage::Leader(from), _) => self.moved(from, answer),
@@ -269,17 +267,22 @@ impl Session {
         Vec::new()
     }
 
-    fn status(&mut self, at: usize, answer: Result<&Response, String>) -> Vec<Ask> {
+    fn status(&mut self, at: usize, answer: Result<&Response, String>, took: Time) -> Vec<Ask> {
+        let (took, stop) = match self.call.show.release.prints_details() {
+            true => (format!(". took {}", super::value::go_duration(took)), "."),
+            false => (String::new(), ""),
+        };
         let name = self.endpoints.get(at).map(|endpoint| endpoint.name.clone()).unwrap_or_default();
         match (&self.call.request, answer) {
             (_, Ok(Response::Status(status))) => self.statuses.push((name, status.clone())),
             (_, Ok(Response::HashKV(hash))) => self.hashes.push((name, hash.clone())),
             (Request::Defragment(_), Ok(_)) => {
-                let text = format!("Finished defragmenting etcd member[{name}]\n");
+                let text = format!("Finished defragmenting etcd member[{name}]{took}\n");
                 self.printed.put(Stream::Out, text);
             }
             (Request::Defragment(_), Err(error)) => {
-                let text = format!("Failed to defragment etcd member[{name}] ({error})\n");
+                let text =
+                    format!("Failed to defragment etcd member[{name}]{took}{stop} ({error})\n");
                 self.printed.put(Stream::Err, text);
                 self.printed.code = EXIT_ERROR;
             }
@@ -363,7 +366,7 @@ impl Session {
 
     /// Asks the next endpoint, or finishes the call if all endpoints have been asked.
     fn next_in_row(&mut self, at: usize) -> Vec<Ask> {
-        let (request, format) = (&self.call.request, self.call.show.format);
+        let (request, show) = (&self.call.request, self.call.show);
         let seeks = self.stage != CallStage::Each;
         let next = if seeks { Request::Status(StatusRequest {}) } else { request.clone() };
         // `move-leader` has a single timeout for all its requests
@@ -374,11 +377,11 @@ impl Session {
             self.fail(EXIT_BAD_ARGS, &format!("no leader endpoint given at [{}]", self.names()));
         } else if let Request::HashKV(_) = request {
             let error = self.error.take();
-            self.end_with_error(hash_list(format, &self.hashes), error.as_deref());
+            self.end_with_error(hash_list(show, &self.hashes), error.as_deref());
         } else if let Request::Defragment(_) = request {
             self.end(Ok(String::new()));
         } else {
-            self.end(status_list(format, &self.statuses));
+            self.end(status_list(show, &self.statuses));
         }
         Vec::new()
     }
@@ -390,7 +393,7 @@ impl Session {
             }
             Ok(String::new())
         } else {
-            health_list(self.call.show.format, &self.healths)
+            health_list(self.call.show, &self.healths)
         };
         let is_unhealthy = self.healths.iter().any(|health| !health.error.is_empty());
         self.end_with_error(output, is_unhealthy.then_some("unhealthy cluster"));
@@ -436,9 +439,6 @@ impl Health {
     }
 }
 
-/// etcdctl 3.5's warning when a range is deleted without `--range`.
-const WILL_WAIT: &str = "In etcd v3.6, the operation will be suspended for a few seconds to provide the user \
-                         time to verify range.";
 /// The prompts of `txn --interactive`, one for each part. Here the whole input is known before the command starts, so
 /// they're printed together.
 const PROMPTS: &str =

@@ -20,7 +20,12 @@ pub fn notes_before(call: &Call, now: Time) -> Printed {
     printed.put(Stream::Lab, call.forwarded().unwrap_or_default());
     for setting in &call.settings {
         let said = "unrecognized environment variable";
-        let object = line("warn", now, "flags/flag.go:93", said, setting);
+        let caller = if call.show.release.reads_api_variable() {
+            "flags/flag.go:93"
+        } else {
+            "flags/flag.go:94"
+        };
+        let object = line("warn", now, caller, said, setting);
         printed.put(Stream::Log, object.finish() + "\n");
     }
     printed

@@ -1,12 +1,17 @@
 //! Draws a table as `olekukonko/tablewriter` 0.0.5 does for etcdctl. The head is centered and in capitals, cells are
-//! aligned to the right, and texts wider than [`WRAPPED`] take several lines.
+//! aligned to the right, and texts wider than [`WRAPPED`] take several lines. etcdctl 3.7 has version 1 of that
+//! library, which draws boxes and wraps nothing.
+
+use crate::base::Release;
 
 /// Draws a table with a head and rows.
-pub(super) fn table<const N: usize>(head: [&str; N], rows: &[[String; N]]) -> String {
-    let head = head.map(str::to_ascii_uppercase);
-    let rows: Vec<[Vec<String>; N]> =
-        rows.iter().map(|row| row.each_ref().map(|cell| wrap(cell))).collect();
-    let widths: Vec<usize> = (0..N)
+pub(super) fn table(release: &Release, head: &[&str], rows: &[Vec<String>]) -> String {
+    let is_box = release.draws_boxes();
+    let head: Vec<String> = head.iter().map(|cell| cell.to_ascii_uppercase()).collect();
+    let lines = |cell: &String| if is_box { vec![cell.trim().to_string()] } else { wrap(cell) };
+    let rows: Vec<Vec<Vec<String>>> =
+        rows.iter().map(|row| row.iter().map(lines).collect()).collect();
+    let widths: Vec<usize> = (0..head.len())
         .map(|at| {
             let cells = rows.iter().flat_map(|row| &row[at]).map(|line| width(line));
             // a wrapped text takes the whole width, even if none of its lines does
@@ -14,24 +19,32 @@ pub(super) fn table<const N: usize>(head: [&str; N], rows: &[[String; N]]) -> St
             cells.chain([width(&head[at]), if wrapped { WRAPPED } else { 0 }]).max().unwrap_or(0)
         })
         .collect();
-    let bar = widths.iter().map(|w| format!("+{}", "-".repeat(w + 2))).collect::<String>() + "+\n";
-    let mut out = bar.clone();
+    let (dash, wall) = if is_box { ("─", '│') } else { ("-", '|') };
+    let bar = |corners: [&str; 3]| {
+        let [left, middle, right] = if is_box { corners } else { ["+"; 3] };
+        let dashes: Vec<String> = widths.iter().map(|w| dash.repeat(w + 2)).collect();
+        format!("{left}{}{right}\n", dashes.join(middle))
+    };
+    let mut out = bar(["┌", "┬", "┐"]);
     for (cell, w) in head.iter().zip(&widths) {
         // if the number of spaces is odd, the extra one is on the right
-        out += &format!("| {cell:^w$} ");
+        out += &format!("{wall} {cell:^w$} ");
     }
-    out += &format!("|\n{bar}");
+    out += &format!("{wall}\n");
+    if !(is_box && rows.is_empty()) {
+        out += &bar(["├", "┼", "┤"]);
+    }
     for row in &rows {
         let height = row.iter().map(Vec::len).max().unwrap_or(0);
         for line in 0..height {
             for (cell, w) in row.iter().zip(&widths) {
                 let text = cell.get(line).map(String::as_str).unwrap_or_default();
-                out += &format!("| {text:>w$} ");
+                out += &format!("{wall} {text:>w$} ");
             }
-            out += "|\n";
+            out += &format!("{wall}\n");
         }
     }
-    out + &bar
+    out + &bar(["└", "┴", "┘"])
 }
 
 fn width(text: &str) -> usize {
@@ -76,12 +89,13 @@ const WRAPPED: usize = 30;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::{V3_5_16, V3_7_4};
 
     #[test]
     fn a_long_text_is_wrapped_and_takes_the_whole_width() {
         let rows = [
-            ["a".to_string(), "etcdserver: rpc not supported for learner".to_string()],
-            ["bb".to_string(), String::new()],
+            vec!["a".to_string(), "etcdserver: rpc not supported for learner".to_string()],
+            vec!["bb".to_string(), String::new()],
         ];
         let drawn = "\
 +----+--------------------------------+
@@ -92,7 +106,12 @@ mod tests {
 | bb |                                |
 +----+--------------------------------+
 ";
-        assert_eq!(table(["id", "error"], &rows), drawn);
+        assert_eq!(table(&V3_5_16, &["id", "error"], &rows), drawn);
+    }
+
+    #[test]
+    fn an_empty_box_ends_under_its_head() {
+        assert_eq!(table(&V3_7_4, &["id", "a"], &[]), "┌────┬───┐\n│ ID │ A │\n└────┴───┘\n");
     }
 
     #[test]

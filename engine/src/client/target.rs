@@ -19,11 +19,13 @@ impl Session {
 
     /// Returns the host by which gRPC names a client's target.
     pub fn target(&self, via: Via) -> String {
-        match (self.stage, via) {
-            (CallStage::Leader(_) | CallStage::Health, Via::One(at)) => {
+        let has_own_client = self.call.show.release.dials_each_endpoint()
+            || matches!(self.stage, CallStage::Leader(_) | CallStage::Health);
+        match via {
+            Via::One(at) if has_own_client => {
                 self.endpoints.get(at).map(Endpoint::authority).unwrap_or_default()
             }
-            _ => self.first.clone(),
+            Via::One(_) | Via::All => self.first.clone(),
         }
     }
 
@@ -33,7 +35,7 @@ impl Session {
             Via::One(at) => (self.endpoints.get(at), self.endpoints.get(at)),
             Via::All => (self.endpoints.last(), self.endpoints.first()),
         };
-        let secure = first.is_some_and(|first| is_secure(&first.name));
+        let secure = self.call.encrypts || first.is_some_and(|first| is_secure(&first.name));
         last.map(|last| refusal(&last.address(), secure)).unwrap_or_default()
     }
 }

@@ -5,31 +5,36 @@
 //! Each line is one request. Words are separated by blanks, and double quotes work as in Go. Of a word in single
 //! quotes, only the first bytes are kept: as many as the line has words, minus two. That's a bug of 3.5.16.
 
+use super::cobra::usage_in_txn;
 use super::commands::spec;
 use super::exit::EXIT_INVALID_INPUT;
 use super::flags::{ArgError, Words};
 use super::go_int::parse_int;
 use super::kv;
 use super::line::request_words;
-use super::usage::cobra_usage;
-use crate::base::Bytes;
 use crate::base::quote::{go, lossy, unquote};
+use crate::base::{Bytes, Release};
 use crate::server::txn::{SIGNS, TARGETS};
-use crate::server::{Compare, Operand, Request, RequestOp, TxnRequest};
+use crate::server::{Compare, Operand, RangeRequest, Request, RequestOp, TxnRequest};
 
-/// Reads a transaction from etcdctl's standard input.
-pub(super) fn parse(input: &[u8], at: usize) -> Result<TxnRequest, ArgError> {
+/// Reads a transaction from etcdctl's standard input. Also returns the ranges for [`super::Call::warns`].
+pub(super) fn parse(
+    release: &Release,
+    input: &[u8],
+    at: usize,
+) -> Result<(TxnRequest, Vec<[Bytes; 2]>), ArgError> {
+    let mut warns = Vec::new();
     let mut rest = input;
     let mut txn = TxnRequest::default();
     while let Some(line) = next_line(&mut rest, at)? {
-        txn.compare.push(compare(&line, at)?);
+        txn.compare.push(compare(release, &line, at)?);
     }
     for operations in [&mut txn.success, &mut txn.failure] {
         while let Some(line) = next_line(&mut rest, at)? {
-            operations.push(operation(&line, at)?);
+            operations.push(operation(release, &line, at, &mut warns)?);
         }
     }
-    Ok(txn)
+    Ok((txn, warns))
 }
 
 /// Takes the next line of the current part from `rest`; `None` at the end of the part.
@@ -51,7 +56,7 @@ fn invalid(at: usize, message: String) -> ArgError {
 }
 
 /// `mod("a") = "3"`
-fn compare(line: &str, at: usize) -> Result<Compare, ArgError> {
+fn compare(release: &Release, line: &str, at: usize) -> Result<Compare, ArgError> {
     let Some((target, rest)) = line.split_once('(') else {
         let error = invalid(at, format!("malformed comparison: {line}"));
         return Err(error.remedy(text!("write the comparisons first, then an empty line")));
@@ -67,7 +72,7 @@ fn compare(line: &str, at: usize) -> Result<Compare, ArgError> {
         );
     };
     let number = || {
-        parse_int(&lossy(value), 10)
+        parse_int(&lossy(value), if target == "lease" { 16 } else { 10 })
             .map_err(|_| invalid(at, format!("invalid txn compare request: {line}")))
     };
     let (known, operand) = match target {
@@ -75,9 +80,13 @@ fn compare(line: &str, at: usize) -> Result<Compare, ArgError> {
         "c" | "create" => ("create", Operand::CreateRevision(number()?)),
         "m" | "mod" => ("mod", Operand::ModRevision(number()?)),
         "val" | "value" => ("value", Operand::Value(value.as_slice().into())),
+        "lease" if release.compares_leases() => ("lease", Operand::Lease(number()?)),
         "lease" => {
             let error = ArgError::panic(at, "panic: bad value");
-            return Err(error.remedy(text!("etcdctl 3.5 can't compare leases: it crashes")));
+            return Err(error.remedy(text!(
+                "etcdctl {} can't compare leases: it crashes",
+                release.cluster_version.to_string()
+            )));
         }
         _ => {
             let message = format!("malformed comparison: {line} (unknown target {target})");
@@ -140,8 +149,13 @@ fn closing(text: &str) -> Option<usize> {
 }
 
 /// `put a 1`, `get a --prefix`, `del a`
-fn operation(line: &str, at: usize) -> Result<RequestOp, ArgError> {
-    let args = argify(line, at)?;
+fn operation(
+    release: &Release,
+    line: &str,
+    at: usize,
+    warns: &mut Vec<[Bytes; 2]>,
+) -> Result<RequestOp, ArgError> {
+    let args = argify(release, line, at)?;
     if args.len() < 2 {
         return Err(invalid(at, format!("invalid txn compare request: {line}")));
     }
@@ -150,30 +164,21 @@ fn operation(line: &str, at: usize) -> Result<RequestOp, ArgError> {
     let Some(spec) = spec(&verb).filter(|_| ["put", "get", "del"].contains(&verb.as_str())) else {
         return Err(wrong().remedy(text!("a transaction can put, get and del")));
     };
-    let words = Words::parse(&args[1..], &spec.own_flags())
-        .map_err(|error| wrong().remedy(error.message).before(cobra_usage(spec)))?;
+    let words = Words::parse(&args[1..], &spec.own_flags(release))
+        .map_err(|error| wrong().remedy(error.message).before(usage_in_txn(release, spec)))?;
     let here = |error: ArgError| ArgError { at, ..error };
     Ok(match verb.as_str() {
         "put" => RequestOp::Put(kv::put(&words, None).map_err(here)?),
-        "get" => RequestOp::Range(kv::get(&words).map_err(here)?),
-        _ => RequestOp::DeleteRange(kv::del(&words).map_err(here)?),
+        "get" => RequestOp::Range(RangeRequest { stream: false, ..kv::get(&words).map_err(here)? }),
+        _ => {
+            warns.extend(kv::unconfirmed_range(&words));
+            RequestOp::DeleteRange(kv::del(&words).map_err(here)?)
+        }
     })
 }
 
-/// Returns true if the transaction deletes a range up to an end key without `--range`: see [`super::Call::warns`].
-pub(super) fn warns(input: &[u8]) -> bool {
-    let ends = |line: &str| {
-        let words = argify(line, 0).unwrap_or_default();
-        let is_flag = |word: &&Vec<u8>| word.starts_with(b"-");
-        words.first().is_some_and(|verb| verb == b"del")
-            && words.iter().filter(|word| !is_flag(word)).count() > 2
-            && !words.iter().any(|word| word == b"--range")
-    };
-    lossy(input).lines().any(ends)
-}
-
 /// Splits a line into words (etcdctl `argify`).
-pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, ArgError> {
+pub fn argify(release: &Release, line: &str, at: usize) -> Result<Vec<Vec<u8>>, ArgError> {
     let mut found: Vec<&str> = Vec::new();
     let mut rest = line;
     while let Some(first) = rest.chars().next() {
@@ -194,6 +199,7 @@ pub fn argify(line: &str, at: usize) -> Result<Vec<Vec<u8>>, ArgError> {
     }
     let count = found.len();
     let word = |word: &&str| match word.as_bytes() {
+        [b'\'', inside @ .., _] if !release.cuts_quoted_words() => Ok(inside.to_vec()),
         [b'\'', ..] => {
             let length = word.len();
             let slice = word.as_bytes().get(1..count - 1).map(<[u8]>::to_vec);
@@ -244,19 +250,26 @@ fn word(word: &[u8]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::{V3_5_16, V3_5_36};
 
     #[test]
     fn a_transaction_comes_back_from_its_lines() {
         let text = "mod(\"a\") = \"3\"\nvalue(\"b c\") != \"x\\n\"\n\nput a \"b c\" --lease=7\nget a --prefix\n\ndel a\n\n";
-        let txn = parse(text.as_bytes(), 0).unwrap_or_else(|error| panic!("{}", error.message));
+        let (txn, _) =
+            parse(&V3_5_16, text.as_bytes(), 0).unwrap_or_else(|error| panic!("{}", error.message));
         assert_eq!((txn.compare.len(), txn.success.len(), txn.failure.len()), (2, 2, 1));
         assert_eq!(lines(&txn), text);
     }
 
     #[test]
     fn words_in_single_quotes_are_cut_as_in_etcdctl() {
-        let words = argify("put \"other key\" 'single \"quoted\" \\n'", 0).expect("it is read");
+        let words =
+            argify(&V3_5_16, "put \"other key\" 'single \"quoted\" \\n'", 0).expect("it is read");
         assert_eq!(words, [&b"put"[..], b"other key", b"s"]);
-        assert_eq!(argify("line two\"", 0).expect("it is read"), [&b"line"[..], b"two\""]);
+        assert_eq!(argify(&V3_5_36, "'a b'", 0).expect("it is read"), [b"a b"]);
+        assert_eq!(
+            argify(&V3_5_16, "line two\"", 0).expect("it is read"),
+            [&b"line"[..], b"two\""]
+        );
     }
 }

@@ -306,7 +306,7 @@ fn checked(text: &str) -> Result<Vec<String>, Wrong> {
     let text = &as_typed(text);
     let lines = commands(text).into_iter().map(|line| {
         let line = line.map_err(|error| (error.message, error.remedy))?;
-        parse(line).map_err(|error| (error.message, error.remedy))?;
+        crate::script::parse::parse_for_any(line).map_err(|error| (error.message, error.remedy))?;
         Ok(line.to_string())
     });
     lines.collect()

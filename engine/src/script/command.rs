@@ -63,8 +63,8 @@ pub enum Command {
     Help(Option<String>),
     /// `etcdctl help`, `put -h`, `member`: etcdctl's usage of the command that these words name.
     Usage(Vec<String>),
-    /// `version`: the version of etcdctl.
-    Version,
+    /// `version`, `etcdutl version`, `options`: the program describes itself.
+    About(&'static str),
 }
 
 /// A question that `why` answers about the current world.
@@ -220,7 +220,7 @@ impl Command {
             | Command::Jobs(_)
             | Command::Help(_)
             | Command::Usage(_)
-            | Command::Version => Vec::new(),
+            | Command::About(_) => Vec::new(),
         }
     }
 }

@@ -6,9 +6,9 @@ use super::parse::{CONF_CHANGE, RUN};
 use super::token::pieces;
 use super::{Clause, clause, help, scenario, verbs};
 use crate::base::quote::lossy;
-use crate::base::{MachineId, NodeId};
-use crate::client::call;
+use crate::base::{MachineId, NodeId, Release};
 use crate::client::flags::{Flag, Takes};
+use crate::client::{call, commands};
 use crate::sim::{ClientId, LoadKind};
 
 /// The names in the current world.
@@ -18,6 +18,8 @@ pub struct Names {
     /// The IDs of the cluster's members.
     pub ids: Vec<NodeId>,
     pub clients: Vec<ClientId>,
+    /// The release of etcdctl.
+    pub etcdctl: &'static Release,
 }
 
 impl Names {
@@ -70,14 +72,16 @@ pub fn complete(line: &str, names: &Names) -> Completion {
         let verbs = before.len() == 1;
         before.remove(0);
         if verbs {
-            return pick(start, begun, call::verbs().map(str::to_string));
+            return pick(start, begun, call::verbs(names.etcdctl).map(str::to_string));
         }
     }
     let Some(verb) = before.first().cloned() else {
-        let all = help::entries().map(|e| e.name.to_string());
+        let is_there =
+            |e: &&help::Entry| commands::spec(e.name).is_none_or(|spec| spec.is_in(names.etcdctl));
+        let all = help::entries().filter(is_there).map(|e| e.name.to_string());
         return pick(start, begun, all.chain(["etcdctl".to_string()]));
     };
-    let flags = flags(&verb, &before);
+    let flags = flags(names.etcdctl, &verb, &before);
     let waiting = before.last().and_then(|word| named(&flags, word)).filter(|_| before.len() > 1);
     if let Some(flag) = waiting.filter(|flag| flag.takes != Takes::Bool) {
         return pick(start, begun, values(flag, names));
@@ -98,12 +102,8 @@ fn pick(start: usize, begun: &str, among: impl IntoIterator<Item = String>) -> C
     Completion { start, candidates: candidates.collect() }
 }
 
-fn flags(verb: &str, before: &[String]) -> Vec<Flag> {
+fn flags(release: &Release, verb: &str, before: &[String]) -> Vec<Flag> {
     match verb {
-        "member" | "endpoint" => {
-            let sub = before.get(1).map(String::as_str).unwrap_or_default();
-            call::flags(&format!("{verb} {sub}"))
-        }
         "cluster" => scenario::FLAGS.to_vec(),
         "journal" | "logs" => super::logs::FLAGS.to_vec(),
         "wal" => super::asked::WAL.to_vec(),
@@ -114,8 +114,14 @@ fn flags(verb: &str, before: &[String]) -> Vec<Flag> {
         "wipe" => super::member_action::WIPE.to_vec(),
         "restart" => super::member_action::RESTART.to_vec(),
         "run" if before.get(1).is_some_and(|word| word == "until") => RUN.to_vec(),
-        _ => call::flags(verb),
+        _ => call::flags(release, command(release, before)),
     }
+}
+
+/// Returns the name of the command of etcdctl or etcdutl that the words begin with.
+fn command(release: &Release, words: &[String]) -> &'static str {
+    let words: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into_bytes()).collect();
+    commands::find(release, &words).0.name
 }
 
 fn named<'a>(flags: &'a [Flag], word: &str) -> Option<&'a Flag> {
@@ -201,8 +207,10 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
         "run" if place == 3 && before[1] == "until" => names.members(),
         "pause" if place > 1 && before[1] == "when" => clause(2),
         "move-leader" if place == 1 => ids(names),
-        "member" | "endpoint" if place == 1 => {
-            call::subcommands(verb).into_iter().map(str::to_string).collect()
+        _ if command(names.etcdctl, before) == before.join(" ")
+            && let words @ [_, ..] = &call::subcommands(names.etcdctl, &before.join(" "))[..] =>
+        {
+            words.iter().map(|word| word.to_string()).collect()
         }
         "member" if place == 2 => match before[1].as_str() {
             "add" => {
@@ -227,6 +235,7 @@ mod tests {
             members: [1, 2, 3].map(MachineId).to_vec(),
             ids: vec![0xa1, 0xb2],
             clients: vec![1],
+            etcdctl: &crate::base::V3_5_16,
         };
         let cases = [
             ("pa", vec!["pause", "partition", "path"]),
@@ -280,5 +289,15 @@ mod tests {
         }
         let found = complete("get a --endpoints=n1,", &names);
         assert_eq!(found.apply("get a --endpoints=n1,", "n2"), "get a --endpoints=n1,n2 ");
+        let newer = Names { etcdctl: &crate::base::V3_7_4, ..names.clone() };
+        for (line, old, new) in [
+            ("downgrade ", vec![], vec!["cancel", "enable", "validate"]),
+            ("get a --st", vec![], vec!["--stream"]),
+            ("snapshot ", vec!["restore", "save", "status"], vec!["save"]),
+            ("etcdutl migrate --f", vec![], vec!["--force"]),
+        ] {
+            assert_eq!(complete(line, &names).candidates, old, "{line}");
+            assert_eq!(complete(line, &newer).candidates, new, "{line}");
+        }
     }
 }

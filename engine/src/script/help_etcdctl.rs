@@ -189,6 +189,25 @@ pub const ETCDCTL: &[Entry] = &[
         "copy keys to another prefix, and then every change; it runs until you stop it",
         "make-mirror n1 --prefix=a/ --dest-prefix=b/",
     ),
+    etcdctl(
+        "downgrade validate",
+        "VERSION",
+        "check whether the cluster can go back to the version before; since etcdctl 3.6",
+        "downgrade validate 3.6",
+    ),
+    etcdctl(
+        "downgrade enable",
+        "VERSION",
+        "lower the cluster version, so that you can restart each member with the older release",
+        "downgrade enable 3.6",
+    ),
+    etcdctl("downgrade cancel", "", "stop a downgrade", "downgrade cancel"),
+    etcdctl(
+        "etcdutl",
+        "snapshot restore|snapshot status|hashkv|defrag|migrate",
+        "work with a saved snapshot or a restored directory, without asking a member",
+        "etcdutl snapshot status backup.db",
+    ),
     etcdctl("version", "", "show the version of etcdctl", "version"),
 ];
 

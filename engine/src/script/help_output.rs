@@ -3,16 +3,19 @@
 use super::help;
 use super::output::Output;
 use crate::base::Release;
-use crate::client::commands::{CommandKind, find, spec};
+use crate::client::changes::moved_to_etcdutl;
+use crate::client::commands::{CommandKind, ETCDCTL, find, spec};
 use crate::client::usage;
 use crate::client::{Printed, Stream};
 
 /// `help`, `help put`: for etcdctl's commands, its own usage comes first.
 pub(super) fn help(release: &Release, name: Option<&str>) -> Output {
     let (theirs, ours) = match name {
-        None => (Some(usage::usage(release, "")), help::overview()),
+        None => (Some(usage::usage(release, &ETCDCTL)), help::overview()),
         Some(name) => {
-            let theirs = spec(name).map(|_| usage::usage(release, name));
+            let theirs = spec(name)
+                .filter(|spec| spec.is_in(release))
+                .map(|spec| usage::usage(release, spec));
             (theirs, help::entry(name).map(help::details).unwrap_or_default())
         }
     };
@@ -26,25 +29,30 @@ pub(super) fn help(release: &Release, name: Option<&str>) -> Output {
 /// `etcdctl help member add`
 pub(super) fn usage(release: &Release, words: &[String]) -> Output {
     let bytes: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into_bytes()).collect();
-    let (spec, _) = find(&bytes);
+    let (spec, named) = find(release, &bytes);
     let mut printed = Printed::default();
     if spec.kind == CommandKind::Later {
         return Output::failed(text!("{} isn't available here yet", spec.name));
     }
-    if !spec.name.is_empty() || words.is_empty() {
-        printed.put(Stream::Out, usage::usage(release, spec.name));
+    if !spec.is_program() || words.len() == named.len() {
+        printed.put(Stream::Out, usage::usage(release, spec));
+        if let Some(note) = moved_to_etcdutl(release, spec.name) {
+            printed.put(Stream::Lab, note + "\n");
+        }
     } else {
-        printed.put(Stream::Out, usage::usage_of_nothing(release));
-        let topics: Vec<String> = words.iter().map(|word| format!("`{word}`")).collect();
+        let (stream, usage) = usage::usage_of_nothing(release, spec);
+        let topics: Vec<String> =
+            words[named.len()..].iter().map(|word| format!("`{word}`")).collect();
         printed.put(Stream::Err, format!("Unknown help topic [{}]\n", topics.join(" ")));
+        printed.parts.insert(usize::from(stream == Stream::Err), (stream, usage.into()));
     }
     Output::from_printed(printed)
 }
 
-/// `version`
-pub(super) fn version(release: &Release) -> Output {
+/// `version`, `options`
+pub(super) fn about(release: &Release, command: &str) -> Output {
     let mut printed = Printed::default();
-    printed.put(Stream::Out, usage::version(release));
+    printed.put(Stream::Out, usage::about(release, command));
     Output::from_printed(printed)
 }
 
@@ -71,7 +79,10 @@ mod tests {
         }
         assert_eq!(ok("put a --help -w json"), usage(&["put"]));
         assert_eq!(ok("help me"), usage(&["me"]));
-        assert_eq!((ok("version x"), ok("ver")), (Command::Version, Command::Version));
+        assert_eq!(
+            (ok("version x"), ok("ver")),
+            (Command::About("version"), Command::About("version"))
+        );
     }
 
     #[test]

@@ -2,6 +2,7 @@
 //! the page shows the hints next to the output.
 
 use super::token::pieces;
+use crate::base::V3_7_4;
 use crate::base::quote::lossy;
 use crate::client::commands::find;
 use crate::client::flags::Words;
@@ -30,11 +31,11 @@ pub fn of_line(line: &str) -> Option<Hint> {
     let is_before =
         |word: &Vec<u8>| word == b"etcdctl" || word.ends_with(b":") || word.contains(&b'=');
     let words: Vec<Vec<u8>> = words.skip_while(is_before).collect();
-    let (spec, named_at) = find(&words);
+    let (spec, named_at) = find(&V3_7_4, &words);
     if !["put", "get"].contains(&spec.name) {
         return None;
     }
-    let read = Words::parse(&words, &spec.all_flags()).ok()?.words;
+    let read = Words::parse(&words, &spec.all_flags(&V3_7_4)).ok()?.words;
     let mut given =
         read.iter().filter(|(at, _)| !named_at.contains(at)).map(|(_, word)| lossy(word));
     let curly = |word: &String| word.starts_with(['“', '”', '„', '‘', '’']);

@@ -12,8 +12,8 @@ use super::token::{Token, pieces};
 use super::value::{self, bounded, client, number};
 use super::verbs::{self, Argument};
 use crate::base::quote::lossy;
-use crate::base::{Text, Time, V3_5_16};
-use crate::client::commands::is_command;
+use crate::base::{Release, Text, Time, V3_5_16};
+use crate::client::commands::{ETCDCTL, is_command};
 use crate::client::flags::{Flag, Takes, Words, flag};
 use crate::client::near::{did_you_mean, nearest};
 use crate::client::value::{Wrong, node};
@@ -33,7 +33,7 @@ pub fn commands(text: &str) -> Vec<Result<&str, ParseError>> {
 /// Parses a line for a world whose members are known. Errors about a member can then say more, and `leader` stands
 /// for the current leader wherever a member is expected.
 pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError> {
-    parse_for(Some(world), line).or_else(|mistake| {
+    parse_for(world.etcdctl_release(), line).or_else(|mistake| {
         let is_leader = line.get(mistake.span.clone()) == Some("leader") && mistake.line == line;
         match goal::leader(world).or(world.leader()).filter(|_| is_leader) {
             Some(leader) => {
@@ -47,10 +47,16 @@ pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError
 
 /// Parses the command in a line; `None` for an empty line or a comment.
 pub fn parse(line: &str) -> Result<Option<Command>, ParseError> {
-    parse_for(None, line)
+    parse_for(&V3_5_16, line)
 }
 
-fn parse_for(world: Option<&World>, line: &str) -> Result<Option<Command>, ParseError> {
+/// Parses a line of a link or a lesson, which may be meant for any release of etcdctl. The world knows which one when the line runs.
+pub fn parse_for_any(line: &str) -> Result<Option<Command>, ParseError> {
+    let later = || Release::ALL[1..].iter().find_map(|release| parse_for(release, line).ok());
+    parse(line).or_else(|mistake| later().ok_or(mistake))
+}
+
+fn parse_for(release: &'static Release, line: &str) -> Result<Option<Command>, ParseError> {
     if line.len() > LINE_MAX {
         return Err(too_long(line));
     }
@@ -60,7 +66,7 @@ fn parse_for(world: Option<&World>, line: &str) -> Result<Option<Command>, Parse
         let message = text!("there's more than one command here");
         return Err(ParseError::new(line, second.span, message, text!("run them one at a time")));
     }
-    Args { world, line, tokens: first.tokens, at: 0 }.command().map(Some)
+    Args { release, line, tokens: first.tokens, at: 0 }.command().map(Some)
 }
 
 fn too_long(line: &str) -> ParseError {
@@ -86,8 +92,8 @@ pub const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANS
 
 /// The words of a line, read from left to right.
 pub(super) struct Args<'a> {
-    /// The world that the line is typed in, if it's known.
-    world: Option<&'a World>,
+    /// The release of etcdctl that reads the line.
+    pub(super) release: &'static Release,
     pub(super) line: &'a str,
     pub(super) tokens: Vec<Token>,
     pub(super) at: usize,
@@ -239,7 +245,7 @@ impl Args<'_> {
             (_, Some(near)) => did_you_mean(&near),
             (_, None) => text!("help lists all commands"),
         };
-        let error = ArgError::unknown_command(0, name.as_bytes());
+        let error = ArgError::unknown_command(self.release, &ETCDCTL, 0, name.as_bytes());
         let span = self.tokens[self.at - 1].span.clone();
         let mistake = ParseError::new(self.line, span, error.message.clone(), remedy);
         mistake.written(error.code, error.written())
@@ -250,15 +256,15 @@ impl Args<'_> {
             self.at += 1;
         }
         let input = self.input();
-        let release = self.world.map_or(&V3_5_16, |world| world.etcdctl_release(client));
-        let asked = Call::read(release, &self.rest(), input.as_deref()).map_err(|error| {
+
+        let asked = Call::read(self.release, &self.rest(), input.as_deref()).map_err(|error| {
             let (code, written) = (error.code, error.written());
             self.arg_error(error).written(code, written)
         })?;
         Ok(match asked {
             Invocation::Call(call) => Command::Call { client, call },
             Invocation::Usage(words) => Command::Usage(words),
-            Invocation::Version => Command::Version,
+            Invocation::About(command) => Command::About(command),
         })
     }
 

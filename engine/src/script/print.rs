@@ -91,7 +91,7 @@ impl fmt::Display for Command {
                 words.iter().try_for_each(|word| write!(f, " {}", quote(word.as_bytes())))
             }
             Command::Expect(clause) => write!(f, "expect {clause}"),
-            Command::Version => f.write_str("version"),
+            Command::About(command) => f.write_str(command),
         }
     }
 }

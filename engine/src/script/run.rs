@@ -118,7 +118,7 @@ fn stand(timeline: &mut Timeline, waiting: &Waiting) -> Output {
 
 /// Runs a command, but doesn't wait for the answer to a request.
 pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
-    let release = timeline.world().etcdctl_release(super::TERMINAL);
+    let release = timeline.world().etcdctl_release();
     Started::Done(match command {
         Command::Call { client, call } => {
             let action = Action::Call { client: *client, call: call.clone() };
@@ -182,7 +182,7 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
         Command::Jobs(of) => Output::ok(jobs::jobs(timeline, *of)),
         Command::Help(name) => help_output::help(release, name.as_deref()),
         Command::Usage(words) => help_output::usage(release, words),
-        Command::Version => help_output::version(release),
+        Command::About(command) => help_output::about(release, command),
     })
 }
 

@@ -6,7 +6,7 @@ use crate::base::MachineId;
 use crate::base::quote::lossy;
 use crate::client::{
     Stream, Words,
-    commands::{EFFECTIVE, GLOBAL, is_command},
+    commands::{EFFECTIVE, ETCDCTL, GLOBAL, is_command},
     settings::{CONFLICT, conflict},
 };
 
@@ -21,6 +21,10 @@ impl Args<'_> {
             return Ok(unknown);
         }
         let settings: Vec<Token> = self.tokens.drain(..count).collect();
+        let mut first = self.tokens.iter().filter(|token| !token.bytes.ends_with(b":"));
+        if first.next().is_some_and(|program| program.bytes == b"etcdutl") {
+            return Ok(unknown);
+        }
         for token in settings {
             let Some((name, value)) = setting(&token.bytes) else { continue };
             let Some(name) = name.strip_prefix("ETCDCTL_").filter(|_| !value.is_empty()) else {
@@ -29,13 +33,17 @@ impl Args<'_> {
             let flag = name.to_ascii_lowercase().replace('_', "-");
             let is_watch = self.tokens.iter().any(|token| token.bytes == b"watch");
             match name {
-                "API" => self.api(&token, value)?,
+                "API" if self.release.reads_api_variable() => self.api(&token, value)?,
                 "WATCH_KEY" | "WATCH_RANGE_END" if is_watch => self.tokens.push(Token {
                     bytes: value.to_vec(),
                     span: token.span.clone(),
                     is_input: false,
                 }),
-                _ if GLOBAL.iter().any(|known| known.name == flag) => {
+                _ if ETCDCTL
+                    .declared_flags(self.release)
+                    .iter()
+                    .any(|known| known.name == flag) =>
+                {
                     self.global(&token, name, &flag, value)?;
                 }
                 _ => unknown.push(lossy(&token.bytes)),

@@ -28,7 +28,7 @@
 use std::error::Error;
 
 use super::command::Command;
-use super::parse::parse;
+use super::parse::parse_for_any as parse;
 use super::print;
 pub use super::seen::RunSummary;
 use crate::base::pasted::{plain, typed};

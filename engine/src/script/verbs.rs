@@ -11,7 +11,7 @@ use super::scenario;
 use super::value::{
     bounded, client, disk_file, failpoint, is_full, number, on_off, per_mille, rate, rule,
 };
-use crate::base::{MachineId, Time};
+use crate::base::{MachineId, Release, Time};
 use crate::client::value::{Wrong, node};
 use crate::server::{ReadMode, Rule};
 use crate::sim::{Action, Certificate, ClientId, DiskFile, Failpoint, Peer};
@@ -162,6 +162,13 @@ const CERTIFICATE: Argument<Certificate> = Argument {
     offer: |_| Certificate::NAMED.map(|(name, _)| name.to_string()).to_vec(),
 };
 
+const ETCDCTL: Argument<Option<&Release>> = Argument {
+    name: "VERSION",
+    read: |text| (text != "auto").then(|| scenario::release(text)).transpose(),
+    write: |release| release.map_or("auto".into(), |release| release.version.into()),
+    offer: |_| Release::ALL.map(Release::short_name).into_iter().chain(["auto".into()]).collect(),
+};
+
 fn nothing(_: &Names) -> Vec<String> {
     Vec::new()
 }
@@ -183,6 +190,10 @@ verbs! {
          [--experimental-compact-hash-check-enabled] [--experimental-compact-hash-check-time=TIME]";
         "start again with a new cluster";
         "cluster 5 --seed=7";
+    Faults "etcdctl-version" => Etcdctl { release: ETCDCTL };
+        "3.5.16|3.5|3.6|3.7|auto";
+        "choose the release of etcdctl and etcdutl; with auto it's the newest one in the cluster";
+        "etcdctl-version 3.6";
     Faults "crash";
         "MEMBER | leader | all";
         "kill a process, as kill -9 does; everything that was synced stays on its disk. Also: kill, stop";

@@ -305,6 +305,8 @@ impl Request {
         match self {
             Request::Alarm(AlarmRequest { action: AlarmRequest::ACTIVATE, .. }) => "alarm raise",
             Request::Alarm(AlarmRequest { action: AlarmRequest::DEACTIVATE, .. }) => "alarm disarm",
+            Request::Downgrade(DowngradeRequest { action: 1, .. }) => "downgrade enable",
+            Request::Downgrade(DowngradeRequest { action: 2, .. }) => "downgrade cancel",
             #[allow(unreachable_patterns, reason = "some alarms have arms of their own")]
             logged!() | served!() => self.rpc().command,
         }

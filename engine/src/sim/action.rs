@@ -5,7 +5,7 @@ use super::ids::{ClientId, PacketId, Peer, RequestId};
 use super::load::Load;
 use super::machine::RIGHT_CLOCK;
 use super::storage::DiskFile;
-use crate::base::{MachineId, Time};
+use crate::base::{MachineId, Release, Time};
 use crate::client::Call;
 use crate::raft::{ConfChangeTransition, ConfChangeType};
 use crate::server::{ClusterState, Failpoint, ReadMode, Request, Rule};
@@ -25,6 +25,8 @@ pub enum Action {
     Cancel { client: ClientId, command: Option<RequestId> },
     /// A line is typed into a running command that reads its standard input.
     Type { client: ClientId, command: RequestId, line: String },
+    /// All clients get this release of etcdctl. With `None` they have the newest one of the members.
+    Etcdctl { release: Option<&'static Release> },
     /// The process dies. The disk keeps what was synced.
     Crash { member: MachineId },
     /// The process dies, and `sectors` of the written and unsynced sectors had already reached the disk.
@@ -120,6 +122,7 @@ macro_rules! actions {
             | Action::Load { .. }
             | Action::Cancel { .. }
             | Action::Type { .. }
+            | Action::Etcdctl { .. }
     };
     (starts) => {
         Action::Wipe { .. }
@@ -286,6 +289,7 @@ impl Action {
             | Action::ZoneLatency { .. }
             | Action::Rule { .. }
             | Action::Reads { .. }
+            | Action::Etcdctl { .. }
             | actions!(packets) => Reach::All,
         }
     }

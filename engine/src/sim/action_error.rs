@@ -51,7 +51,7 @@ decisions! {
                 next, next, peer_url(*next), next),
         NoSuchCertificate = text!("only a member's certificate can have the wrong name, and only a client's can be missing"),
         NoValue { member: MachineId } = text!("{} has no value in its database yet: put a key first", member),
-        NoSuchDirectory { dir: String } = text!("there's no data directory at {}: create it with `snapshot restore FILE --data-dir={}`", dir, dir),
+        NoSuchDirectory { dir: String } = text!("there's no data directory at {}: create it with `etcdutl snapshot restore FILE --data-dir={}`", dir, dir),
         TooManyMachines = text!("there have been {} machines already, and there's no room for more", World::MACHINES_MAX),
         TooManyMembers = text!("a cluster can have at most {} members: run `member remove` first", Scenario::MEMBERS_MAX),
         WasRemoved { member: MachineId } =

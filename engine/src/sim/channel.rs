@@ -260,6 +260,9 @@ impl World {
     pub(super) fn send_waiting(&mut self, id @ (client, command, via): ChannelId) {
         for request in self.requests_over(id, NOWHERE) {
             let Some(state) = self.client_mut(client) else { return };
+            if state.requests.get(&request).is_some_and(|waiting| waiting.attempts == 0) {
+                continue;
+            }
             let Some(member) = state.pick(request, Some((command, via))) else { continue };
             let Some(waiting) = state.requests.get_mut(&request) else { continue };
             waiting.member = member;

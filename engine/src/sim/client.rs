@@ -10,7 +10,7 @@ use super::ids::{ClientId, RequestId};
 use super::queue::{Due, Slot};
 use super::stream::Stream;
 use crate::base::small::SmallMap;
-use crate::base::{Bytes, MachineId, NOWHERE, Release, Time, V3_5_16};
+use crate::base::{Bytes, MachineId, NOWHERE, Time};
 use crate::client::{Printed, Task, Via};
 use crate::server::{Code, Request, Response, RpcError, Token};
 use std::collections::{BTreeMap, VecDeque};
@@ -20,8 +20,6 @@ use std::fmt;
 #[derive(Clone, PartialEq, Hash, Debug)]
 pub struct Client {
     pub id: ClientId,
-    /// The release of etcdctl on the client's machine.
-    pub release: &'static Release,
     /// The endpoints for requests that don't belong to a command.
     pub standing: Ring,
     /// The token of those requests.
@@ -65,7 +63,7 @@ pub struct Outstanding {
     pub deadline: Time,
     /// The queue slot of the client's timeout.
     pub timeout: Slot,
-    /// How often the request was sent.
+    /// How often the request was sent. It's 0 only while etcdctl waits before it deletes a range.
     pub attempts: u32,
     /// The last attempt has failed, and the next one isn't due yet.
     pub(super) is_resting: bool,
@@ -205,7 +203,7 @@ impl Client {
     pub fn new(id: ClientId) -> Client {
         Client {
             id,
-            release: &V3_5_16,
+
             standing: Ring::default(),
             token: None,
             next_request: 1,

@@ -3,7 +3,7 @@
 //!
 //! [`Session`] decides which request is next. A command's ID is the ID of its first request.
 
-use super::attempt::{self, AttemptStage};
+use super::attempt::{self, Attempt, AttemptStage};
 use super::channel::Channel;
 use super::client::{Client, ClientError, Outcome, Outstanding};
 use super::ids::{ClientId, Peer, RequestId};
@@ -11,13 +11,14 @@ use super::load::Generator;
 use super::login::Login;
 use super::packet::Body;
 use super::program::Going;
+use super::queue::Due;
 use super::stream::FOREVER;
 use super::trace;
 use super::world::World;
 use crate::base::small::SmallMap;
 use crate::base::{NOWHERE, Time};
-use crate::client::{Ask, Call, FileTask, Printed, Program, Session, Via, settings};
-use crate::server::{MAX_MESSAGE_BYTES, Request, Response, RpcError};
+use crate::client::{Ask, Call, FileTask, Printed, Program, Session, Via, file, settings};
+use crate::server::{MAX_MESSAGE_BYTES, Request, Response, RpcError, SnapshotResponse};
 
 /// A running command.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -38,10 +39,10 @@ pub(super) enum Work {
     Program(Box<Going>),
 }
 
-/// Returns the size of a snapshot or the member's refusal, or `None` if no member has answered.
-fn downloaded(outcome: &Outcome) -> Option<Result<usize, &RpcError>> {
+/// Returns a snapshot or the member's refusal, or `None` if no member has answered.
+fn downloaded(outcome: &Outcome) -> Option<Result<&SnapshotResponse, &RpcError>> {
     match outcome {
-        Ok(response) => pick!(response, Response::Snapshot(saved) => Ok(saved.blob.len())),
+        Ok(response) => pick!(response, Response::Snapshot(saved) => Ok(saved)),
         Err(error) => pick!(error, ClientError::Rpc(error) => Err(error)),
     }
 }
@@ -49,15 +50,33 @@ fn downloaded(outcome: &Outcome) -> Option<Result<usize, &RpcError>> {
 impl World {
     /// Starts an etcdctl command for a client.
     pub(super) fn begin_command(&mut self, client: ClientId, call: &Call) -> RequestId {
+        let call = &match call.for_release(self.etcdctl_release()) {
+            Ok(call) => call,
+            Err(printed) => return self.end_at_once(client, printed),
+        };
         if call.task.is_some() {
             return self.begin_program(client, call);
         }
-        if let Some(task @ (FileTask::Status(_) | FileTask::Restore(_))) = &call.file {
-            return self.on_file(client, call, task);
+        if let Some(printed) = self.on_file(client, call) {
+            return self.end_at_once(client, printed);
         }
         let all: Vec<_> = self.serving().collect();
         let mut session = Session::new(call, &all).after(settings::notes_before(call, self.now));
-        let asks = session.start();
+        let mut asks = session.start();
+        while let Some(at) =
+            asks.iter().position(|ask| call.limits.check_request(&ask.request).is_some())
+        {
+            let Ask { via, request, .. } = asks.remove(at);
+            let error = call.limits.check_request(&request).unwrap_or_default();
+            session.log(attempt::line(
+                self.now,
+                &session,
+                via,
+                Attempt::first(&request, NOWHERE),
+                &error,
+            ));
+            asks.extend(session.answer(via, Err(error), Time(0)));
+        }
         let since = self.now;
         let state = self.client_or_new(client);
         let command = state.next_request();
@@ -66,19 +85,43 @@ impl World {
         }
         state.start_command(command, Work::Etcdctl(Box::new(session)), since);
         self.send_next(client, command, asks);
+        self.hold_back(client, command, call.pause());
         self.log_in(client, command);
         command
     }
 
-    /// Runs a command that only needs a file. It sends no requests and ends at once.
-    fn on_file(&mut self, client: ClientId, call: &Call, task: &FileTask) -> RequestId {
-        let state = self.client_or_new(client);
-        let command = state.take_number();
-        let saved = state.files.get(task.path()).cloned();
-        let printed = match task {
-            FileTask::Restore(task) => self.restore(client, task, saved.as_deref()),
-            FileTask::Save(path) | FileTask::Status(path) => call.tell_file(path, saved.as_deref()),
-        };
+    /// Keeps a request that has just begun from being sent for a while.
+    fn hold_back(&mut self, client: ClientId, request: RequestId, pause: Time) {
+        let waiting = self.client_mut(client).and_then(|state| state.requests.get_mut(&request));
+        if let Some(waiting) = waiting.filter(|_| pause > Time(0)) {
+            (waiting.is_resting, waiting.attempts) = (true, 0);
+            self.queue.push(self.now + pause, self.moment, Due::Retry { client, request });
+        }
+    }
+
+    /// Runs a command that only needs a file, and returns its output; `None` for all other commands.
+    fn on_file(&mut self, client: ClientId, call: &Call) -> Option<Printed> {
+        let task = call.file.as_ref()?;
+        let saved = self.client_or_new(client).files.get(task.path()).cloned();
+        match task {
+            FileTask::Save(_) => None,
+            FileTask::Status { path, notice } => {
+                Some(file::describe(call.show, notice, path, saved.as_deref()))
+            }
+            FileTask::Restore(task) => Some(self.restore(client, task, saved.as_deref())),
+            FileTask::Database(task) => {
+                let (printed, written) = task.run(call.show, saved.as_deref(), self.now);
+                self.client_or_new(client)
+                    .files
+                    .extend(written.map(|bytes| (task.path.clone(), bytes)));
+                Some(printed)
+            }
+        }
+    }
+
+    /// Records a command that has sent no request.
+    fn end_at_once(&mut self, client: ClientId, printed: Printed) -> RequestId {
+        let command = self.client_or_new(client).take_number();
         let code = printed.code;
         self.client_or_new(client).end(command, printed);
         self.tell(trace::Client::CommandEnded { client, command, code });
@@ -103,6 +146,7 @@ impl World {
         {
             return self.logged_in(client, command, &outcome);
         }
+        let asked = state.asked;
         match state.work(command) {
             Some(Work::Etcdctl(session)) if let Some(http) = &session.call().http => {
                 let answer = outcome.as_ref().map_or_else(
@@ -113,13 +157,27 @@ impl World {
                 self.send_next(client, command, Vec::new());
             }
             Some(Work::Etcdctl(session)) => {
-                if let (Some(FileTask::Save(path)), Some(size)) =
+                if let (Some(FileTask::Save(path)), Some(saved)) =
                     (&session.call().file, downloaded(&outcome))
                 {
-                    let lines = attempt::download(now, (path, &session.target(via)), size);
+                    let lines = attempt::download(
+                        session.call().show.release,
+                        now,
+                        (path, &session.target(via)),
+                        saved,
+                    );
                     session.log(lines);
                 }
-                let asks = session.answer(via, text_of(&outcome), took);
+                let mut answer = text_of(&outcome);
+                let call = session.call();
+                // a snapshot comes in small parts
+                let response = outcome.as_ref().ok().filter(|_| call.file.is_none());
+                if let Some(error) = response.and_then(|it| call.limits.check_response(it)) {
+                    let attempt = Attempt::first(&call.request, asked.unwrap_or(NOWHERE));
+                    session.log(attempt::line(now, session, via, attempt, &error));
+                    answer = Err(error);
+                }
+                let asks = session.answer(via, answer, took);
                 if let (Some(FileTask::Save(path)), Ok(Response::Snapshot(saved))) =
                     (session.call().file.clone(), &outcome)
                 {
@@ -160,6 +218,7 @@ impl World {
         let Work::Etcdctl(session) = &mut running.work else { return };
         // only gRPC's unary calls are logged this way
         if session.call().http.is_some()
+            || request.request.is_range_stream()
             || matches!(error, ClientError::Rpc(_))
                 && matches!(request.request, Request::Snapshot(_))
         {
@@ -171,8 +230,14 @@ impl World {
             NOWHERE => AttemptStage::Connecting,
             _ => AttemptStage::Sent,
         };
-        let attempt = (request.attempts - 1, reach);
-        let line = attempt::line(now, session, via, attempt, error);
+        let member = if reach == AttemptStage::Sent { request.member } else { NOWHERE };
+        let attempt = Attempt {
+            number: request.attempts.saturating_sub(1),
+            method: request.request.method(),
+            member,
+        };
+        let line =
+            attempt::line(now, session, via, attempt, &attempt::status(session, via, reach, error));
         session.log(line);
     }
 
@@ -187,7 +252,9 @@ impl World {
             }
             let Work::Etcdctl(session) = &running.work else { return };
             let deadline = match session.call().has_timeout() {
-                true => running.since + session.call().timeout.unwrap_or(most),
+                true => {
+                    running.since + session.call().pause() + session.call().timeout.unwrap_or(most)
+                }
                 false => FOREVER,
             };
             self.open((client, command, ask.via), &ask.endpoints);

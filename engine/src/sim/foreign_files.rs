@@ -101,7 +101,7 @@ impl World {
             }
         };
         let (now, segment_bytes) = (self.now, self.scenario.segment_bytes);
-        let (printed, ops) = task.run(saved, taken, now, segment_bytes);
+        let (printed, ops) = task.run(self.etcdctl_release(), saved, taken, now, segment_bytes);
         match machine {
             _ if ops.is_empty() => {}
             // a member here looks for its log in its data directory, so it's put there

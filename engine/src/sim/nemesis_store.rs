@@ -127,7 +127,7 @@ impl Nemesis {
 
 /// Returns a command as if it had been typed.
 pub(super) fn call(client: ClientId, line: &str) -> Action {
-    let words = argify(line, 0).unwrap_or_default();
+    let words = argify(&crate::base::V3_5_16, line, 0).unwrap_or_default();
     let call = Call::parse(&words).unwrap_or_else(|_| unreachable!("{line} is a command"));
     Action::Call { client, call: Box::new(call) }
 }

@@ -15,9 +15,12 @@ use crate::server::{Request, Response, RpcError};
 use std::rc::Rc;
 
 impl World {
-    /// The release of etcdctl that a client has, or will have once it sends something.
-    pub fn etcdctl_release(&self, client: ClientId) -> &'static Release {
-        self.client(client).map_or(Client::new(client).release, |state| state.release)
+    /// The release of etcdctl and etcdutl that all clients have: the chosen one, or else the newest one of the members.
+    pub fn etcdctl_release(&self) -> &'static Release {
+        let members = self.serving().filter_map(|id| self.machine(id));
+        self.etcdctl
+            .or_else(|| members.map(|machine| machine.release()).max())
+            .unwrap_or(self.scenario.release)
     }
 
     pub(super) fn client_submit(

@@ -32,6 +32,8 @@ pub struct World {
     /// The rules in force now, and how reads are served now.
     pub(super) rules: Rules,
     pub(super) reads: ReadMode,
+    /// The release of etcdctl that was chosen, if any.
+    pub(super) etcdctl: Option<&'static crate::base::Release>,
     pub(super) now: Time,
     pub(super) machines: Vec<Machine>,
     /// Shared with the copies of the world that are kept along the way.
@@ -75,6 +77,7 @@ impl World {
             traces: Sink::new(tracing),
             rules: scenario.rules,
             reads: scenario.reads,
+            etcdctl: None,
             cluster_id: cluster_id(&scenario.ids().map(Member::initial).collect::<Vec<_>>()),
             begun: 0,
             scenario: scenario.clone(),
@@ -368,6 +371,7 @@ impl Hash for World {
         (self.cluster_id, self.begun).hash(state);
         self.rules.hash(state);
         self.reads.hash(state);
+        self.etcdctl.hash(state);
         self.now.hash(state);
         self.machines.hash(state);
         self.clients.hash(state);

@@ -173,7 +173,11 @@ impl Shell {
         let (time, command) = words.split_first().unwrap_or((&"", &[]));
         duration(time)?;
         let code = self.call(command, io).await?;
-        if code != 0 || !command.iter().any(|word| ["watch", "keep-alive"].contains(word)) {
+        // `lock` only keeps running if no command follows the lock's name
+        let from_lock = command.iter().skip_while(|word| **word != "lock");
+        let keeps_running = from_lock.filter(|word| !word.starts_with('-')).count() == 2
+            || command.iter().any(|word| ["watch", "keep-alive", "elect"].contains(word));
+        if code != 0 || !keeps_running {
             return Ok(code);
         }
         self.sleep(time, io).await?;

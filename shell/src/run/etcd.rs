@@ -1,6 +1,6 @@
 //! Turns `etcdctl`, `etcdutl`, `etcd`, `curl` and the lab's own commands into lines for the host.
 
-use super::io::{Buffer, Io, Sink};
+use super::io::{Io, Sink};
 use super::{Session, Shell, Status, too_many, wrappers::values};
 use crate::address::{self, named_member};
 use crate::messages::{Captured, Event};
@@ -70,7 +70,7 @@ impl Shell {
         let words = [&[name], args].concat();
         match name {
             "etcdctl" => self.etcdctl(None, args, io).await,
-            "etcdutl" => self.etcdutl(args, io).await,
+            "etcdutl" => self.etcdctl(None, &words, io).await,
             "curl" => self.curl(args, io).await,
             _ if name.ends_with(':') && !args.is_empty() => {
                 self.etcdctl(Some(name), args, io).await
@@ -89,18 +89,23 @@ impl Shell {
         }
     }
 
-    /// `place` is a client or a machine that was typed before the command, such as `c2:`.
+    /// `place` is a client or a machine that was typed before the command, such as `c2:`. For etcdutl, the first argument is
+    /// `etcdutl`, and it reads no variables.
     async fn etcdctl(&self, place: Option<&str>, args: &[&str], io: &Io) -> Status {
         let operands = operands(args);
         let mut line = Vec::new();
-        for (name, value) in self.exported().iter().filter(|(name, _)| name.starts_with("ETCDCTL_"))
+        let is_etcdutl = args.first() == Some(&"etcdutl");
+        for (name, value) in
+            self.exported().iter().filter(|(name, _)| name.starts_with("ETCDCTL_") && !is_etcdutl)
         {
             let is_address = name == "ETCDCTL_ENDPOINTS";
             let value = if is_address { self.mapped(value, CLIENT_PORTS) } else { value.clone() };
             line.push(format!("{name}={}", quote(&value, "")));
         }
         let machine = self.session.borrow().scope.machine.map(|member| format!("n{member}: "));
-        line.push(place.map_or(machine.unwrap_or_default() + "etcdctl", |place| quote(place, "")));
+        let program = machine.unwrap_or_default() + if is_etcdutl { "" } else { "etcdctl" };
+        let first = place.map_or(program.trim_end().into(), |place| quote(place, ""));
+        line.extend(Some(first).filter(|first| !first.is_empty()));
         if let ["member", "add", name, ..] = operands[..] {
             self.add_host(name, &values(args, "--peer-urls").join(","));
         }
@@ -136,25 +141,6 @@ impl Shell {
             }
         }
         status
-    }
-
-    /// etcdutl does what etcdctl's commands of the same name do, but they aren't deprecated in it.
-    async fn etcdutl(&self, args: &[&str], io: &Io) -> Status {
-        let (stdout, stderr) = (Buffer::default(), Buffer::default());
-        let sinks = [&stdout, &stderr].map(|buffer| Sink::Buffer(buffer.clone()));
-        let [out, err] = sinks;
-        let inner = Io { stdin: None, stdout: out, stderr: err };
-        let code = self
-            .subshell(async {
-                self.session.borrow_mut().scope.variables.clear();
-                self.etcdctl(None, args, &inner).await
-            })
-            .await?;
-        for (sink, text) in [(&io.stderr, stderr.take()), (&io.stdout, stdout.take())] {
-            let rest = text.strip_prefix("Deprecated: ").and_then(|rest| rest.split_once("\n\n"));
-            self.write(sink, rest.map_or(&text, |(_, rest)| rest))?;
-        }
-        Ok(code)
     }
 
     async fn curl(&self, args: &[&str], io: &Io) -> Status {

@@ -114,10 +114,10 @@ fn restore_all(client: ClientId, path: &str, members: &[MachineId]) -> String {
             "--name={member} --initial-cluster={cluster} --initial-advertise-peer-urls={url}"
         );
         let mut words: Vec<Vec<u8>> =
-            format!("snapshot restore {flags}").split(' ').map(Vec::from).collect();
+            format!("etcdutl snapshot restore {flags}").split(' ').map(Vec::from).collect();
         match path.starts_with('-') {
             true => words.extend([b"--".to_vec(), path.into()]),
-            false => words.insert(2, path.into()),
+            false => words.insert(3, path.into()),
         }
         Some(Command::Call { client, call: Box::new(Call::parse(&words).ok()?) })
     });

@@ -7,7 +7,7 @@ use crate::{
     stage::signs::message,
     text::Words,
 };
-use engine::{client::value::node, lesson::Piece, script::parse};
+use engine::{client::value::node, lesson::Piece, script::parse::parse_for_any};
 use yew::prelude::*;
 
 /// Text without links, for a button or a title.
@@ -30,7 +30,7 @@ fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
     match piece {
         Piece::Plain(text) => text.clone().into(),
         Piece::Strong(text) => html! { <strong>{ text.clone() }</strong> },
-        Piece::Code(text) => match parse(text) {
+        Piece::Code(text) => match parse_for_any(text) {
             Ok(Some(_)) => {
                 let (title, msg) = (words.lesson.run, Msg::Type(FIRST, text.clone()));
                 html! {

@@ -114,7 +114,7 @@ fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) 
         let text = text.trim_end_matches('\n');
         match stream {
             Stream::Out => html! { <div class="stdout">{ without_flags(words, text) }</div> },
-            Stream::Err => html! { <div class="stderr">{ printed(text) }</div> },
+            Stream::Err => html! { <div class="stderr">{ without_usage(words, text) }</div> },
             Stream::Lab => html! { <div class="aside">{ printed(text) }</div> },
             Stream::Log => html! {
                 { folded(words.terminal.client_log, text) }
@@ -152,11 +152,26 @@ fn folded(title: &'static str, text: &str) -> Html {
 
 /// Folds the flags at the end of a command's usage. Every command has them, and most are about certificates.
 fn without_flags(words: Words, text: &str) -> Html {
-    let is_root = text.starts_with("NAME:\n\tetcdctl - ");
+    let is_root =
+        text.lines().nth(1).is_some_and(|name| name.trim_start().starts_with("etcdctl - "));
     let title = if is_root { "\nOPTIONS:\n" } else { "\nGLOBAL OPTIONS:\n" };
     match text.split_once(title).filter(|_| text.starts_with("NAME:\n")) {
         Some((usage, flags)) => {
             html! { <>{ printed(usage) }{ folded(words.terminal.flags, flags) }</> }
+        }
+        None => printed(text),
+    }
+}
+
+/// Folds the usage that etcdctl 3.7 and etcdutl print after an error, so that the error stays next to the lab's advice.
+fn without_usage(words: Words, text: &str) -> Html {
+    match text
+        .find("\nUsage:\n")
+        .filter(|_| text.starts_with("Error: "))
+        .map(|at| text.split_at(at))
+    {
+        Some((error, usage)) => {
+            html! { <>{ printed(error) }{ folded(words.terminal.usage, usage.trim_start()) }</> }
         }
         None => printed(text),
     }
@@ -192,9 +207,13 @@ fn printed(text: &str) -> Html {
     }
 }
 
-/// Returns true if the text has a table by etcdctl, which begins and ends with a line like this.
+/// Returns true if the text has a table by etcdctl, which begins with a line like one of these.
 fn has_table(text: &str) -> bool {
-    text.lines().any(|line| line.starts_with("+--") && line.ends_with("--+"))
+    text.lines().any(|line| {
+        [("+--", "--+"), ("┌──", "──┐")]
+            .iter()
+            .any(|(left, right)| line.starts_with(left) && line.ends_with(right))
+    })
 }
 
 #[cfg(test)]
@@ -204,6 +223,7 @@ mod tests {
     #[test]
     fn a_table_is_known_by_its_frame() {
         assert!(has_table("Failed to get the status\n+----+----+\n| ID | NAME |"));
+        assert!(has_table("┌────┬────┐\n│ ID │ NAME │"));
         assert!(!has_table("a\n+1\n-----"));
     }
 }

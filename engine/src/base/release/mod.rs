@@ -17,6 +17,7 @@ macro_rules! differences {
 }
 
 mod answers;
+mod etcdctl;
 mod server;
 
 use std::fmt;

@@ -1,7 +1,8 @@
 //! The programs that `lock` and `watch` can start. A browser can't run other programs, so there are only etcdctl
-//! itself and four of the smallest shell commands. As everywhere here, the word `etcdctl` may be left out.
+//! itself and a few of the smallest shell commands. As everywhere here, the word `etcdctl` may be left out.
 
 use super::Out;
+use crate::base::Release;
 use crate::base::quote::{go, lossy};
 use crate::client::call::Call;
 use crate::client::exit::EXIT_ERROR;
@@ -39,7 +40,14 @@ pub(super) fn start(
             out.put(Stream::Out, lines.collect::<String>());
             Started::Ended(0)
         }
-        _ => match call(command) {
+        b"sh" | b"bash"
+            if let [flag, script] = words
+                && flag == b"-c"
+                && let Some(code) = shell(&lossy(script), variables, out) =>
+        {
+            Started::Ended(code)
+        }
+        _ => match call(out.show.release, command) {
             Some(call) => Started::Asks(call.request),
             None => {
                 let name = go(name);
@@ -49,10 +57,36 @@ pub(super) fn start(
     }
 }
 
+/// Runs the script of `sh -c` and returns its exit code. `None` unless the script has only `echo` and `exit`, with plain words
+/// and variables.
+fn shell(script: &str, variables: &[(&str, String)], out: &mut Out<'_>) -> Option<u8> {
+    let (mut printed, mut code) = (String::new(), 0);
+    for command in script.split(';') {
+        if command.contains(['"', '\'', '`', '\\', '|', '&', '<', '>', '(', '{']) {
+            return None;
+        }
+        let expand =
+            |text: String, (name, value): &(&str, String)| text.replace(&format!("${name}"), value);
+        let command = variables.iter().fold(command.to_string(), expand);
+        match command.split_whitespace().collect::<Vec<_>>()[..] {
+            ["echo", ref words @ ..] => printed += &(words.join(" ") + "\n"),
+            ["exit", number] => {
+                code = number.parse().ok()?;
+                break;
+            }
+            _ => return None,
+        }
+    }
+    out.put(Stream::Out, printed);
+    Some(code)
+}
+
 /// Parses an etcdctl command, if it's one that needs a single request.
-fn call(command: &[Vec<u8>]) -> Option<Call> {
+fn call(release: &'static Release, command: &[Vec<u8>]) -> Option<Call> {
     let words = command.strip_prefix(&[b"etcdctl".to_vec()]).unwrap_or(command);
-    Call::parse(words).ok().filter(|call| call.how == SendTo::Once && call.task.is_none())
+    let call = Call::parse_for(release, words, None).ok()?.for_release(release).ok()?;
+    (call.how == SendTo::Once && call.task.is_none() && !words.starts_with(&[b"etcdutl".to_vec()]))
+        .then_some(call)
 }
 
 /// Prints the answer to an etcdctl command. Returns the exit code.
@@ -61,7 +95,7 @@ pub(super) fn answered(
     answer: Result<&Response, String>,
     out: &mut Out<'_>,
 ) -> u8 {
-    let Some(call) = call(command) else { return EXIT_ERROR };
+    let Some(call) = call(out.show.release, command) else { return EXIT_ERROR };
     let (error, code) = match answer.map(|response| call.print(response)) {
         Ok(Ok(text)) => {
             out.put(Stream::Out, text);

@@ -165,7 +165,7 @@ impl WatchCommand {
         if line == END_OF_INPUT {
             return out.fail(EXIT_INVALID_INPUT, "error reading watch request line: EOF");
         }
-        let args = match txn::argify(line, 0) {
+        let args = match txn::argify(out.show.release, line, 0) {
             Ok(args) => args,
             Err(error) => return out.fail(error.code, &error.message),
         };
@@ -179,8 +179,9 @@ impl WatchCommand {
                 complain(out, "command type or key is not provided")
             }
             Some((verb, rest)) if verb == b"watch" => {
-                let flags =
-                    commands::spec("watch").map(|spec| spec.own_flags()).unwrap_or_default();
+                let flags = commands::spec("watch")
+                    .map(|spec| spec.own_flags(out.show.release))
+                    .unwrap_or_default();
                 let task = Words::parse(rest, &flags).and_then(|words| read(&words));
                 match task {
                     Ok(Task::Watch { create, .. }) => self.say(WatchSay::Create(create)),

@@ -59,6 +59,8 @@ words! {
         cancel: "cancel (Ctrl+C)";
         /// Unfolds the lines that etcdctl's client logs for every failed attempt.
         client_log: "the client’s log";
+        /// Unfolds the usage that follows an error.
+        usage: "how to use this command";
         /// Unfolds the options that every command has.
         flags: "options that every command has";
         did_you_mean: "Did you mean";

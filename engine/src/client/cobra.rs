@@ -1,0 +1,109 @@
+//! Prints usage in the default format of `spf13/cobra`, as etcdutl and etcdctl 3.7 do. etcdctl hides its global flags, and puts
+//! its commands into groups (`etcdctl/ctlv3/ctl.go`, `command/groups.go`).
+
+use super::commands::{CommandKind, Spec};
+use super::flags::{Flag, Takes};
+use super::usage::{description, examples, flag_names, flag_text};
+use crate::base::Release;
+use crate::base::order::sort_by_key;
+
+/// The groups of etcdctl's commands.
+const GROUPS: [(&str, &str); 5] = [
+    ("Key-value", "compaction del get lease put txn watch"),
+    ("Cluster maintenance", "alarm defrag downgrade endpoint member move-leader snapshot"),
+    ("Concurrency", "elect lock"),
+    ("Authentication", "auth role user"),
+    ("Utility", "check completion help make-mirror options version"),
+];
+
+/// Returns what `--help` prints.
+pub(super) fn help(release: &Release, spec: &Spec) -> String {
+    if spec.is_etcdutl() {
+        return usage(release, spec);
+    }
+    let long = description(release, spec);
+    format!(
+        "{}\n\n{}Use \"etcdctl options\" for a list of global command-line options (applies to all commands).\n",
+        if long.is_empty() { spec.short } else { long.trim_end() },
+        usage(release, spec)
+    )
+}
+
+/// Returns the usage that follows an error.
+pub(super) fn usage(release: &Release, spec: &Spec) -> String {
+    let is_group = spec.kind == CommandKind::Group;
+    let line = if is_group { format!("{} [command]", spec.path()) } else { spec.use_line() };
+    let mut out = format!("Usage:\n  {line}\n{}", examples(release, spec));
+    if spec.name.is_empty() {
+        for (title, words) in GROUPS {
+            let is_inside = |word: &str| words.split(' ').any(|known| known == word);
+            out += &format!("\n{title} commands\n{}", commands(release, spec, &is_inside));
+        }
+    } else {
+        if is_group {
+            out += &format!("\nAvailable Commands:\n{}", commands(release, spec, &|_| true));
+        }
+        out += &format!("\nFlags:\n{}", flags(release, spec, spec.own_flags(release)));
+    }
+    let mut inherited = spec.inherited(release);
+    inherited.retain(|flag| spec.is_etcdutl() || !super::commands::GLOBAL.contains(flag));
+    if !inherited.is_empty() {
+        out += &format!("\nGlobal Flags:\n{}", flags(release, spec, inherited));
+    }
+    if is_group {
+        let path = spec.path();
+        out +=
+            &format!("\nUse \"{path} [command] --help\" for more information about a command.\n");
+    }
+    out
+}
+
+/// Returns the usage of a command in a transaction, which belongs to no program.
+pub(super) fn usage_in_txn(release: &Release, spec: &Spec) -> String {
+    let flags = flags(release, spec, spec.own_flags(release));
+    format!("Usage:\n   {} {} [flags]\n\nFlags:\n{flags}\n", spec.word(), spec.arguments)
+}
+
+fn commands(release: &Release, group: &Spec, is_listed: &dyn Fn(&str) -> bool) -> String {
+    let mut commands = group.children(release);
+    sort_by_key(&mut commands, |spec| spec.word());
+    let width = commands.iter().map(|spec| spec.word().len()).fold(NAME_WIDTH, usize::max);
+    let row = |spec: &&Spec| {
+        let (word, short) = (spec.word(), spec.short);
+        match spec.kind == CommandKind::Group && word != "snapshot" {
+            true => {
+                format!("  {word:width$} {short}. Use `etcdctl {word} --help` to see subcommands\n")
+            }
+            false => format!("  {word:width$} {short}\n"),
+        }
+    };
+    commands.iter().filter(|spec| is_listed(spec.word())).map(row).collect()
+}
+
+/// Returns a line for each flag, with its type and its default.
+pub(super) fn flags(release: &Release, spec: &Spec, mut flags: Vec<Flag>) -> String {
+    sort_by_key(&mut flags, |flag| flag.name);
+    let kind = |flag: &Flag| match flag.takes {
+        Takes::Bool => "",
+        Takes::Number => " int",
+        Takes::Count => " uint",
+        Takes::Span => " duration",
+        Takes::Text if flag.name == "endpoints" => " strings",
+        Takes::Text | Takes::OneOf(_) => " string",
+    };
+    let cell = |flag: &Flag| flag_names(flag) + kind(flag);
+    let width = flags.iter().map(|flag| cell(flag).len()).max().unwrap_or(0) + 3;
+    let row = |flag: &Flag| {
+        // cobra leaves out defaults that are zero or empty
+        let default = match flag.default.trim_start_matches('=') {
+            "" | "\"\"" | "0" | "[=false]" => String::new(),
+            "[=true]" => " (default true)".into(),
+            default => format!(" (default {default})"),
+        };
+        format!("{:width$}{}{default}\n", cell(flag), flag_text(release, spec, flag))
+    };
+    flags.iter().map(row).collect()
+}
+
+/// The least width of the column with the commands' names.
+const NAME_WIDTH: usize = 11;

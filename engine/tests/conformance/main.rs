@@ -24,6 +24,7 @@ mod notation;
 mod outcome;
 mod printed_like;
 mod quorum;
+mod release_lines;
 mod runbooks;
 mod session;
 mod transcript;
@@ -52,6 +53,7 @@ const SUITES: &[Suite] = &[
     ("versions/requests/3.5.16/auth_requests.jsonl", transcript),
     ("versions/requests/3.5.16/http.jsonl", transcript),
     ("etcdctl-lines.jsonl", etcdctl_lines::run),
+    ("versions/lines", release_lines::run),
     ("cases", case),
     ("runbooks", runbooks::run),
     ("wal_matrix.jsonl", wal_matrix::run),

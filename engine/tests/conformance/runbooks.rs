@@ -88,7 +88,8 @@ fn answer(output: &Output) -> Answer {
     Answer { stdout: of(Stream::Out), stderr: of(Stream::Err), code: output.exit() }
 }
 
-fn facts(timeline: &Timeline) -> Lab {
+/// Returns what the shell has to know about the lab.
+pub fn facts(timeline: &Timeline) -> Lab {
     let first_word = |name: &str| name.split(' ').next().unwrap_or(name).to_string();
     let verbs = help::entries().filter(|it| it.group != help::Group::Etcdctl).map(|it| it.name);
     // help has no entries for the other names of `crash` and `journal`

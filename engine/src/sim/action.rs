@@ -6,7 +6,7 @@ use super::load::Load;
 use super::machine::RIGHT_CLOCK;
 use super::replace::Replacement;
 use super::storage::DiskFile;
-use crate::base::{MachineId, Time};
+use crate::base::{MachineId, Release, Time};
 use crate::client::Call;
 use crate::raft::{ConfChangeTransition, ConfChangeType};
 use crate::server::{ClusterState, Failpoint, ReadMode, Request, Rule};
@@ -26,6 +26,8 @@ pub enum Action {
     Cancel { client: ClientId, command: Option<RequestId> },
     /// A line is typed into a running command that reads its standard input.
     Type { client: ClientId, command: RequestId, line: String },
+    /// All clients get this release of etcdctl. With `None` they have the newest one of the members.
+    Etcdctl { release: Option<&'static Release> },
     /// The process dies. The disk keeps what was synced.
     Crash { member: MachineId },
     /// The process dies, and `sectors` of the written and unsynced sectors had already reached the disk.
@@ -125,6 +127,7 @@ macro_rules! actions {
             | Action::Load { .. }
             | Action::Cancel { .. }
             | Action::Type { .. }
+            | Action::Etcdctl { .. }
     };
     (starts) => {
         Action::Wipe { .. }
@@ -297,6 +300,7 @@ impl Action {
             | Action::ZoneLatency { .. }
             | Action::Rule { .. }
             | Action::Reads { .. }
+            | Action::Etcdctl { .. }
             | actions!(packets) => Reach::All,
         }
     }

@@ -25,6 +25,7 @@ mod orders;
 mod outcome;
 mod printed_like;
 mod quorum;
+mod release_lines;
 mod runbooks;
 mod session;
 mod transcript;
@@ -53,6 +54,7 @@ const SUITES: &[Suite] = &[
     ("versions/requests/3.5.16/auth_requests.jsonl", transcript),
     ("versions/requests/3.5.16/http.jsonl", transcript),
     ("etcdctl-lines.jsonl", etcdctl_lines::run),
+    ("versions/lines", release_lines::run),
     ("cases", case),
     ("runbooks", runbooks::run),
     ("wal_matrix.jsonl", wal_matrix::run),

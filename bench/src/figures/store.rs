@@ -110,7 +110,7 @@ fn catch_up(watchers: u64) -> f64 {
     let mut watchable = watched(watchers, 1, 2, store.revision(), false);
     let start = now_ms();
     while !watchable.unsynced().is_empty() {
-        watchable.sync(&store);
+        watchable.sync(&store, &engine::base::V3_5_16);
         drain(&mut watchable);
     }
     now_ms() - start

@@ -6,19 +6,19 @@ use super::Credentials;
 use super::call::Call;
 use super::dial::place;
 use super::flags::{ArgError, Flag, Takes, Words, flag};
-use super::gateway::{self, Answer};
+use super::gateway::{self, Refusal};
 use super::line::Typed;
 use super::printed::{Printed, Stream};
 use super::send_to::SendTo;
 use crate::base::quote::lossy;
-use crate::base::{MachineId, Time};
-use crate::server::{HealthRequest, Request, Response, RpcError, Token};
+use crate::base::{MachineId, Release, Time};
+use crate::server::{HealthRequest, Request, Response, RpcError, Token, machine_of_peer_url};
 
 /// How curl prints an answer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Http {
     /// The gateway's answer to a request that it can't read.
-    refusal: Option<Answer>,
+    refusal: Option<Refusal>,
     /// `--fail`
     fails: bool,
     /// `--output`: the body isn't printed.
@@ -78,14 +78,12 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
     let method = words
         .text("request")
         .map_or(if body.is_some() { "POST" } else { "GET" }.into(), |(method, _)| method);
-    let plain = Request::Health(HealthRequest { path: path.into(), method: method.clone() });
+    let peer = machine_of_peer_url(&format!("http://{}", &endpoint[host_at..]));
+    let at_peer_port = peer.is_some();
+    let plain =
+        Request::Health(HealthRequest { path: path.into(), method: method.clone(), at_peer_port });
     let gateway_path = ["/v3/", "/v3beta/"].iter().find_map(|version| path.strip_prefix(version));
-    let is_stream = |path: &str| {
-        ["watch", "lock/", "election/", "lease/keepalive", "maintenance/snapshot"]
-            .iter()
-            .any(|it| path.starts_with(it))
-    };
-    let (request, refusal) = match gateway_path {
+    let (request, refusal) = match gateway_path.filter(|_| !at_peer_port) {
         Some(path) if is_stream(path) => {
             let error = ArgError::new(*url_at, 2, text!("curl can't reach this service here"));
             return Err(error.remedy(text!(
@@ -105,7 +103,7 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
         words.text("max-time").and_then(|(text, _)| super::value::span(&format!("{text}s")).ok());
     let mut call = Call {
         how: SendTo::Once,
-        endpoints: vec![place(&endpoint, false)],
+        endpoints: vec![peer.unwrap_or_else(|| place(&endpoint, false))],
         named: vec![endpoint],
         timeout: Some(seconds.unwrap_or(MAX_TIME)),
         credentials: token(&words).map(Credentials::Token),
@@ -114,11 +112,16 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
         ..Call::new(request)
     };
     at.into_iter().for_each(|machine| call.typed_at(machine));
-    Ok(if path == "/metrics" {
+    Ok(if path == "/metrics" && !at_peer_port {
         Curl::Metrics(call.endpoints[0])
     } else {
         Curl::Call(Box::new(call))
     })
+}
+
+fn is_stream(path: &str) -> bool {
+    let streams = ["watch", "lock/", "election/", "lease/keepalive", "maintenance/snapshot"];
+    streams.iter().any(|it| path.starts_with(it))
 }
 
 /// curl would wait forever, but no answer of etcd takes this long.
@@ -137,16 +140,21 @@ fn token(words: &Words) -> Option<Token> {
 }
 
 impl Http {
-    /// Returns what curl prints for a member's answer. `None` means that no answer came.
-    pub fn print(&self, call: &Call, answer: Option<Result<&Response, &RpcError>>) -> Printed {
+    /// Returns what curl prints for the answer of a member that runs `release`. `None` means that no answer came.
+    pub fn print(
+        &self,
+        call: &Call,
+        release: &Release,
+        answer: Option<Result<&Response, &RpcError>>,
+    ) -> Printed {
         let mut printed = Printed::default();
         let (status, body) = match (answer, &self.refusal, &call.request) {
             (None, ..) => (0, String::new()),
-            (Some(_), Some(refusal), _) => refusal.clone(),
+            (Some(_), Some(refusal), _) => refusal.answer(release),
             (Some(Ok(Response::Health(answer))), ..) => (answer.status, answer.body.clone()),
             (Some(Ok(response)), ..) => gateway::response(response),
-            (Some(Err(error)), _, Request::Health(asked)) => asked.failed(error),
-            (Some(Err(error)), ..) => gateway::error(error),
+            (Some(Err(error)), _, Request::Health(asked)) => asked.failed(error, release),
+            (Some(Err(error)), ..) => gateway::error(error, release),
         };
         let (code, error) = match status {
             0 => (

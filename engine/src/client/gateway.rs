@@ -1,6 +1,7 @@
 //! etcd's JSON gateway, which turns HTTP requests below `/v3/` into gRPC. Keys and values are in base64, and numbers of 64 bits are
-//! strings. Errors are worded as in Debian's build of 3.5.16 and in 3.6.
+//! strings. The releases differ in the wording of errors: see [`Release::has_old_gateway`].
 
+use crate::base::Release;
 use crate::base::base64::{STANDARD, URL};
 use crate::base::json::{Json, Object, quote};
 use crate::base::message::{Item, Message};
@@ -9,6 +10,40 @@ use crate::server::{Code, Request, Response, RpcError};
 
 /// The status and the body of an HTTP answer.
 pub type Answer = (u32, String);
+
+/// The reason why the gateway can't make a request from what it got.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Refusal {
+    NoSuchPath,
+    NotPost,
+    /// The body can't be read. `old` is the message of the old gateway, if that's another one.
+    Body {
+        message: String,
+        old: Option<String>,
+    },
+}
+
+impl Refusal {
+    fn body(message: String) -> Refusal {
+        Refusal::Body { message, old: None }
+    }
+
+    /// Returns the answer of a member that runs this release.
+    pub(super) fn answer(&self, release: &Release) -> Answer {
+        match (self, release.has_old_gateway()) {
+            (Refusal::NoSuchPath, true) => (404, "Not Found\n".into()),
+            (Refusal::NoSuchPath, false) => failure(Code::NotFound, "Not Found", release),
+            (Refusal::NotPost, true) => (405, "Method Not Allowed\n".into()),
+            (Refusal::NotPost, false) => {
+                failure(Code::Unimplemented, "Method Not Allowed", release)
+            }
+            (Refusal::Body { old: Some(message), .. }, true)
+            | (Refusal::Body { message, .. }, _) => {
+                failure(Code::InvalidArgument, message, release)
+            }
+        }
+    }
+}
 
 /// The paths that don't follow from the name of their method, after `/v3/`.
 const PATHS: [(&str, &str); 7] = [
@@ -41,20 +76,20 @@ pub fn path_of(request: &Request) -> String {
 }
 
 /// Reads a request from the path after `/v3/` and the body.
-pub(super) fn request(method: &str, path: &str, body: &[u8]) -> Result<Request, Answer> {
+pub(super) fn request(method: &str, path: &str, body: &[u8]) -> Result<Request, Refusal> {
     let path = if path.starts_with("kv/lease/") { &path[3..] } else { path };
     let is_public =
         |request: &Request| !matches!(request, Request::Health(_) | Request::LeaseCheckpoint(_));
     let found =
         Request::all().into_iter().filter(is_public).find(|request| path_of(request) == path);
-    let mut request = found.ok_or((404, error_body(Code::NotFound as u32, "Not Found")))?;
+    let mut request = found.ok_or(Refusal::NoSuchPath)?;
     if method != "POST" {
-        return Err((501, error_body(12, "Method Not Allowed")));
+        return Err(Refusal::NotPost);
     }
-    let invalid = |message: String| (400, error_body(Code::InvalidArgument as u32, &message));
     if !body.trim_ascii().is_empty() {
-        let json = Json::parse(body).map_err(|error| invalid(syntax_error(body, error.at)))?;
-        fill(request.message_mut(), &json, body).map_err(invalid)?;
+        let json =
+            Json::parse(body).map_err(|error| Refusal::body(syntax_error(body, error.at)))?;
+        fill(request.message_mut(), &json, body)?;
     }
     Ok(request)
 }
@@ -71,9 +106,9 @@ fn syntax_error(body: &[u8], at: usize) -> String {
 }
 
 /// Reads an object into a message. Unknown fields are ignored, and names may be in camel case.
-fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), String> {
+fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Refusal> {
     let Json::Object(fields) = json else {
-        return Err("proto: syntax error: an object was expected".into());
+        return Err(Refusal::body("proto: syntax error: an object was expected".into()));
     };
     for (name, value) in fields {
         let snake = |c: char| {
@@ -82,7 +117,7 @@ fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Strin
         let number = message
             .number_of(name)
             .or_else(|| message.number_of(&name.chars().map(snake).collect::<String>()));
-        let Some(number) = number else { continue };
+        let Some(number @ 1..) = number else { continue };
         for item in value
             .list()
             .unwrap_or(std::slice::from_ref(value))
@@ -94,12 +129,21 @@ fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Strin
                 None => set(message, number, item).map_err(|kind| {
                     let value = item.text().map(quote).unwrap_or_default();
                     let column = String::from_utf8_lossy(body).find(&value).unwrap_or(0) + 1;
-                    format!("proto:\u{a0}(line 1:{column}): invalid value for {kind}field {name}: {value}")
+                    let message = format!("proto:\u{a0}(line 1:{column}): invalid value for {kind}field {name}: {value}");
+                    let old = item.text().filter(|_| !kind.is_empty()).map(base64_error);
+                    Refusal::Body { message, old }
                 })?,
             }
         }
     }
     Ok(())
+}
+
+/// Words a mistake in base64 as Go does: it's at the first wrong character, or else at the group that isn't complete.
+fn base64_error(text: &str) -> String {
+    let is_wrong = |byte: u8| !byte.is_ascii_alphanumeric() && !b"+/".contains(&byte);
+    let at = text.bytes().position(is_wrong).unwrap_or(text.len() / 4 * 4);
+    format!("illegal base64 data at input byte {at}")
 }
 
 /// Sets one field. An error is the field's type, if it's known, with a space behind it.
@@ -176,8 +220,12 @@ fn json(message: &dyn Message) -> String {
 }
 
 /// Returns the answer for an error.
-pub(super) fn error(error: &RpcError) -> Answer {
-    let status = match error.code() {
+pub(super) fn error(error: &RpcError, release: &Release) -> Answer {
+    failure(error.code(), &error.to_string(), release)
+}
+
+fn failure(code: Code, message: &str, release: &Release) -> Answer {
+    let status = match code {
         Code::InvalidArgument | Code::FailedPrecondition | Code::OutOfRange => 400,
         Code::Unauthenticated => 401,
         Code::PermissionDenied => 403,
@@ -188,9 +236,8 @@ pub(super) fn error(error: &RpcError) -> Answer {
         Code::Unavailable => 503,
         Code::DeadlineExceeded => 504,
     };
-    (status, error_body(error.code() as u32, &error.to_string()))
-}
-
-fn error_body(code: u32, message: &str) -> String {
-    format!("{{\"code\":{code},\"message\":{}}}", quote(message))
+    let message = quote(message);
+    let again =
+        if release.has_old_gateway() { format!("\"error\":{message},") } else { String::new() };
+    (status, format!("{{{again}\"code\":{},\"message\":{message}}}", code as u32))
 }

@@ -53,6 +53,12 @@ impl KeyIndex {
         KeyIndex { modified: revision, ended: Vec::new(), live }
     }
 
+    /// Returns a deleted key of which only the tombstone is still known (etcd `restoreTombstone`).
+    pub fn restored_tombstone(revision: Revision) -> KeyIndex {
+        let KeyIndex { modified, live, .. } = KeyIndex::restored(revision, revision, 1);
+        KeyIndex { modified, ended: vec![Rc::new(live)], live: Generation::default() }
+    }
+
     /// Adds a revision and returns the new version. The first revision of a generation creates the key.
     pub fn put(&mut self, revision: Revision) -> KeyVersion {
         assert!(revision > self.modified, "put at {revision}, modified at {}", self.modified);

@@ -8,7 +8,7 @@ use super::compaction::Compactions;
 use super::{KeyValue, Revision, Store, Trace, TreeIndex};
 use crate::{
     backend::{Backend, Bucket, schema},
-    base::{Sink, Text, ToText, wire::WireError},
+    base::{Release, Sink, Text, ToText, V3_5_16, wire::WireError},
 };
 
 /// A row that etcd never writes.
@@ -53,15 +53,16 @@ impl Store {
     /// # Errors
     /// Returns a [`RestoreError`] if a row isn't one of a store; etcd panics.
     pub fn restore(backend: Backend) -> Result<Store, RestoreError> {
-        Store::restore_traced(backend, &mut Sink::off())
+        Store::restore_traced(backend, &V3_5_16, &mut Sink::off())
     }
 
-    /// Does the same, and records the reasons.
+    /// Does the same in the way of a release, and records the reasons.
     ///
     /// # Errors
     /// As [`Store::restore`].
     pub fn restore_traced(
         backend: Backend,
+        release: &Release,
         trace: &mut Sink<Trace>,
     ) -> Result<Store, RestoreError> {
         let (mut index, mut current_revision) = (TreeIndex::default(), 1);
@@ -81,6 +82,9 @@ impl Store {
             current_revision = revision.main;
             match (index.key_index(&kv.key).is_some(), tombstone) {
                 // A tombstone without the generation that it ended, because that was compacted.
+                (false, true) if release.restores_tombstones() => {
+                    index.restore_tombstone(&kv.key, revision)
+                }
                 (false, true) => {}
                 (_, true) => drop(index.tombstone(&kv.key, revision)),
                 (true, false) => drop(index.put(&kv.key, revision)),

@@ -40,6 +40,11 @@ impl TreeIndex {
         self.tree.insert(key.clone(), Rc::new(key_index));
     }
 
+    /// Adds a deleted key whose rows before the tombstone were compacted.
+    pub fn restore_tombstone(&mut self, key: &Bytes, revision: Revision) {
+        self.tree.insert(key.clone(), Rc::new(KeyIndex::restored_tombstone(revision)));
+    }
+
     /// Removes what a compaction at main revision `at` makes unreadable. Returns the revisions whose rows stay (etcd
     /// `treeIndex.Compact`).
     pub(super) fn compact(&mut self, at: i64) -> BTreeSet<Revision> {

@@ -12,9 +12,9 @@ use super::watcher::{
 };
 use super::watcher_group::{Ids, WatcherGroup};
 use super::{Event, Store};
-use crate::base::CowTree;
 use crate::base::order::gather;
 use crate::base::small::{SmallMap, SmallSet};
+use crate::base::{CowTree, Release};
 use std::rc::Rc;
 
 /// All watchers at one member.
@@ -28,6 +28,8 @@ pub struct Watchable {
     streams: WatchStreams,
     last_watcher: WatcherId,
     last_stream: StreamId,
+    /// True once a watcher's start revision was forgotten, so that it may get events from before it.
+    pub has_forgotten_a_start: bool,
 }
 
 /// Events for one watcher (etcd `eventBatch`).
@@ -122,11 +124,12 @@ impl Watchable {
             true => wish.start_revision.max(current + 1),
             false => wish.start_revision,
         };
-        let Wish { watched, no_put, no_delete, .. } = wish;
+        let Wish { watched, start_revision, no_put, no_delete, .. } = wish;
         let watcher = Watcher {
             stream,
             watch_id,
             watched,
+            start_revision,
             min_revision,
             no_put,
             no_delete,
@@ -224,7 +227,7 @@ impl Watchable {
 
     /// Lets watchers that start in the past catch up, at most `WATCHERS_MAX` of them. Returns true if some are left that could
     /// continue at once.
-    pub fn sync(&mut self, store: &Store) -> bool {
+    pub fn sync(&mut self, store: &Store, release: &Release) -> bool {
         let before = self.unsynced.len();
         let (current, compacted) = (store.revision(), store.compact_revision());
         let mut chosen: SmallSet<WatcherId> = gather(self.unsynced.iter().take(WATCHERS_MAX));
@@ -251,8 +254,10 @@ impl Watchable {
             let more = batch.as_ref().and_then(|batch| batch.more);
             let said = batch.as_ref().is_none_or(|batch| self.make_up(id, batch, current));
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
-            // 3.5.16 forgets here that a watcher may start later, and can send it an event twice; 3.5.18 doesn't
-            watcher.min_revision = more.unwrap_or(watcher.min_revision.max(current + 1));
+            // 3.5.16 forgets here that a watcher may start later, and then sends it older events
+            let start = if release.respects_watch_start() { watcher.min_revision } else { 0 };
+            self.has_forgotten_a_start |= watcher.min_revision > start.max(current + 1);
+            watcher.min_revision = more.unwrap_or(start.max(current + 1));
             if said && more.is_some() {
                 continue;
             }
@@ -312,13 +317,18 @@ impl Watchable {
     }
 
     /// Reports the revision to one watcher, or with −1 to all watchers of a stream, if they have got every event so far.
-    pub fn progress(&mut self, stream: StreamId, watch_id: i64, revision: i64) {
+    pub fn progress(&mut self, stream: StreamId, watch_id: i64, revision: i64, release: &Release) {
         let Some(of) = self.streams.all.get_mut(&stream) else { return };
         let asked: Vec<WatcherId> = match watch_id {
             ALL => of.watchers.values().copied().collect(),
             one => of.watchers.get(&one).copied().into_iter().collect(),
         };
-        if !asked.is_empty() && asked.iter().all(|id| self.synced.contains(*id)) {
+        let is_early =
+            |watcher: &Watcher| revision < watcher.start_revision && release.respects_watch_start();
+        let is_ready = |id: &WatcherId| {
+            self.synced.contains(*id) && !self.watchers.get(id).is_some_and(is_early)
+        };
+        if !asked.is_empty() && asked.iter().all(is_ready) {
             self.streams
                 .say(stream, WatcherResponse { watch_id, revision, ..WatcherResponse::default() });
         }

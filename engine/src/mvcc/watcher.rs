@@ -20,6 +20,8 @@ pub struct Watcher {
     /// The ID that the client uses.
     pub watch_id: i64,
     pub watched: Watched,
+    /// The revision that the client asked for; 0 means from now on.
+    pub(super) start_revision: i64,
     /// The watcher gets no change below this revision, because it already has it or didn't ask for it.
     pub min_revision: i64,
     pub no_put: bool,
@@ -66,6 +68,7 @@ pub struct WatchStream {
 pub enum WatchError {
     EmptyRange,
     DuplicateId,
+    NegativeRevision,
 }
 
 impl WatchError {
@@ -74,6 +77,9 @@ impl WatchError {
         match self {
             WatchError::EmptyRange => "mvcc: watcher range is empty",
             WatchError::DuplicateId => "mvcc: duplicate watch ID provided on the WatchStream",
+            WatchError::NegativeRevision => {
+                "etcdserver: mvcc: required revision has been compacted"
+            }
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `metrics n1`: what Prometheus reads at `/metrics`, with the names of etcd 3.5.16. `alerts`: what etcd's alert rules make of it.
+//! `metrics n1`: what Prometheus reads at `/metrics`, with etcd's names. `alerts`: what etcd's alert rules make of it.
 //!
 //! Gauges follow from the member's state, and counters from the recorded moments ([`crate::insight::monitor`]). A real member has many
 //! more metrics, and prints the counters of every gRPC method and code, even those at zero.
@@ -116,7 +116,7 @@ const GRPC_CODES: &str = "OK Canceled Unknown InvalidArgument DeadlineExceeded N
 fn grpc_labels(method: Method) -> String {
     let (service, name) = method.names();
     let kind = match name {
-        "Snapshot" => "server_stream",
+        "Snapshot" | "RangeStream" => "server_stream",
         _ if method_is_stream(name) => "bidi_stream",
         _ => "unary",
     };
@@ -184,6 +184,11 @@ fn raft(server: &EtcdServer, of: &Gauges) -> Vec<String> {
     ];
     if let Some(version) = server.cluster().version() {
         lines.push(line(&format!("cluster_version{{cluster_version=\"{version}\"}}"), 1));
+    }
+    if server.release().counts_known_peers() {
+        let known =
+            |id| format!("network_known_peers{{Local=\"{:x}\",Remote=\"{id:x}\"}}", server.id());
+        lines.extend(server.cluster().members().map(|member| line(&known(member.id), 1)));
     }
     lines
 }

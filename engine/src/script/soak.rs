@@ -6,7 +6,7 @@
 
 use super::share::{Shared, to_text};
 use crate::base::{NodeId, Rng, Time};
-use crate::check::{Checks, states::fingerprint};
+use crate::check::{Checks, Property, Violation, states::fingerprint};
 use crate::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError};
 use crate::sim::{
     Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario,
@@ -239,7 +239,14 @@ impl Run {
 
     fn observe(&mut self, moment: &Moment) -> Result<(), String> {
         self.moment += 1;
-        match self.checks.observe(&self.world, self.moment, moment).first() {
+        // 3.5.16 repeats events for a watch that continues at a member which then loads an older snapshot
+        let is_known = |violation: &Violation| {
+            let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
+            violation.property == Property::Watch
+                && servers.any(|server| server.watches().watchable().has_forgotten_a_start)
+        };
+        let violations = self.checks.observe(&self.world, self.moment, moment);
+        match violations.iter().find(|violation| !is_known(violation)) {
             Some(violation) => {
                 self.forgot = violation.names_a_wipe;
                 Err(violation.to_string())

@@ -68,7 +68,7 @@ impl Applier<'_> {
                     backend.put(Bucket::Alarm, key, Bytes::new());
                 }
                 if same.is_empty() {
-                    *self.links = Links::raised(alarm);
+                    *self.links = Links::raised(alarm, self.release);
                     self.reasons.alarm.push(|| trace::Alarm::AlarmRaised { alarm, from });
                 }
                 vec![one]
@@ -84,6 +84,9 @@ impl Applier<'_> {
             (0, _) => same,
             _ => Vec::new(),
         };
+        if !self.release.obeys_one_alarm() {
+            *self.links = Links::restored(self.store.backend());
+        }
         AlarmResponse { header, alarms }
     }
 }

@@ -121,13 +121,13 @@ impl Applied {
     /// Replaces the store and the leases with the content of a database.
     pub fn restore_store(
         &mut self,
-        backend: Backend,
+        (backend, release): (Backend, &Release),
         clock: Time,
         trace: &mut Sink<mvcc::Trace>,
     ) -> Result<(), Fatal> {
         self.consistent = schema::consistent_index(&backend);
         self.links = Links::restored(&backend);
-        let store = Store::restore_traced(backend, trace);
+        let store = Store::restore_traced(backend, release, trace);
         let mut store = store.map_err(|error| Fatal::Backend(error.to_string()))?;
         store.keep_hashes_of(&self.store);
         let config = self.lessor.config();

@@ -257,7 +257,7 @@ pub(super) fn range(
     if filtered {
         found.kvs.retain(|kv| passes(request, kv));
     }
-    sort_kvs(request, &mut found.kvs);
+    sort_kvs(request, &mut found.kvs)?;
     let more = request.limit > 0 && found.kvs.len() as u64 > request.limit as u64;
     if more {
         found.kvs.truncate(request.limit as usize);
@@ -279,7 +279,13 @@ fn passes(request: &RangeRequest, kv: &KeyValue) -> bool {
         && inside(kv.create_revision, request.min_create_revision, request.max_create_revision)
 }
 
-fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) {
+fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) -> Result<(), Fatal> {
+    // only 3.5 lets an unknown order or target get here
+    if !(SORT_NONE..=SORT_DESCEND).contains(&request.sort_order) {
+        return Ok(());
+    } else if !(SORT_KEY..=SORT_VALUE).contains(&request.sort_target) {
+        return Err(Fatal::NilPointer);
+    }
     let descend = request.sort_order == SORT_DESCEND;
     let less = |a: &KeyValue, b: &KeyValue| {
         let (a, b) = if descend { (b, a) } else { (a, b) };
@@ -295,6 +301,7 @@ fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) {
     if descend || request.sort_target != SORT_KEY {
         sort::sort(kvs, less);
     }
+    Ok(())
 }
 
 impl ResponseHeader {

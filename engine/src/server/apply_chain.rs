@@ -5,15 +5,16 @@
 //! or look at the result: the quota lets a write pass, and only then reports that there's no space. Reads that don't go through
 //! the log ask the backend directly, as in etcd.
 //!
-//! An alarm's link is always in that place after a restart (`restoreAlarms`). But a running 3.5 that raises an alarm puts the link
+//! An alarm's link is always in that place after a restart (`restoreAlarms`). But a running 3.5.16 that raises an alarm puts the link
 //! directly around the backend, so users and the quota are skipped until the alarm is disarmed.
-//! That's a fault of 3.5: during an alarm, any client may delete any key, and a member that has restarted disagrees.
+//! That's a fault: during an alarm, any client may delete any key, and a member that has restarted disagrees.
 
 use super::alarm::{AlarmType, has_alarm};
 use super::apply::Applier;
 use super::failure::Failure;
 use super::{Request, Response, RpcError, quota};
 use crate::backend::Backend;
+use crate::base::Release;
 
 /// The links before the backend, outermost first.
 pub(super) const CHAIN: Chain = Chain(&[remove_needless_ranges, corrupt, capped, auth, quota]);
@@ -60,11 +61,11 @@ pub struct Links {
 
 impl Links {
     /// Returns the links of a running process that has just applied an alarm.
-    pub(super) fn raised(alarm: AlarmType) -> Links {
+    pub(super) fn raised(alarm: AlarmType, release: &Release) -> Links {
         Links {
             corrupt: alarm == AlarmType::Corrupt,
             capped: alarm == AlarmType::NoSpace,
-            is_bare: true,
+            is_bare: release.alarm_skips_checks(),
         }
     }
 
@@ -133,7 +134,8 @@ fn capped(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<R
 /// Refuses what the user in the entry's header may not do (`authApplierV3`).
 fn auth(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
     if !applier.links.is_bare && applier.auth_store().is_enabled() {
-        let verdict = applier.auth_store().check(applier.sender, request, applier.lessor);
+        let verdict =
+            applier.auth_store().check(applier.sender, request, (applier.lessor, applier.release));
         applier.gates.record(Gate::Auth, verdict)?;
     }
     next.apply(applier, request)
@@ -154,7 +156,7 @@ fn quota(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Re
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Release, Time, V3_5_16, V3_6_17, V3_7_4};
+    use crate::base::{Time, V3_5_16, V3_6_17, V3_7_4};
     use crate::server::{PutRequest, RangeRequest, RequestOp, RpcError, TxnRequest};
     use crate::server::{applied::Applied, apply::Reasons, failure::refused};
 

@@ -131,7 +131,13 @@ impl EtcdServer {
         let config = &ServerConfig { id: node_id, cluster_id, ..config.clone() };
         let alone = config.force_new_cluster.then(|| {
             let log = (&mut wal, &mut read);
-            force_new_cluster(node_id, loaded.snapshot.as_ref(), log, ops, &mut out.traces)
+            force_new_cluster(
+                (node_id, config.release),
+                loaded.snapshot.as_ref(),
+                log,
+                ops,
+                &mut out.traces,
+            )
         });
         let mut storage = match loaded.snapshot.clone() {
             Some(snapshot) => MemoryStorage::from_snapshot(snapshot),
@@ -168,7 +174,7 @@ impl EtcdServer {
             server.snapshots.transfers.found(index, db);
         }
         let mut reasons = Sink::new(out.traces.on);
-        server.applied.restore_store(loaded.backend, now.1, &mut reasons)?;
+        server.applied.restore_store((loaded.backend, server.release), now.1, &mut reasons)?;
         server.commits.committed = server.applied.consistent.0;
         out.traces.give(&mut reasons);
         if let Some(cluster) = cluster {

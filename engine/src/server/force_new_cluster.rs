@@ -7,7 +7,7 @@ use super::membership::removal;
 use crate::base::message::{decode, encode};
 use crate::base::order::gather;
 use crate::base::small::SmallSet;
-use crate::base::{Bytes, DiskOp, NodeId, Sink};
+use crate::base::{Bytes, DiskOp, NodeId, Release, Sink};
 use crate::raft::message::{Entry, EntryType, Snapshot};
 use crate::raft::{ConfChange, ConfChangeType};
 use crate::wal::{ReadAll, Trace, Wal};
@@ -24,7 +24,7 @@ pub(super) struct NewCluster {
 /// Drops the entries that aren't known to be committed, and appends changes that leave `me` as the only voter. Everything left
 /// then counts as committed. `read` is the content of the log after `snapshot`, and `ops` write the changes to the disk.
 pub(super) fn force_new_cluster<T: From<Trace>>(
-    me: NodeId,
+    (me, release): (NodeId, &Release),
     snapshot: Option<&Snapshot>,
     (wal, read): (&mut Wal, &mut ReadAll),
     ops: &mut Vec<DiskOp>,
@@ -40,7 +40,7 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
     let committed = read.entries.partition_point(|entry| entry.index <= state.commit);
     let dropped = (read.entries.len() - committed) as u64;
     read.entries.truncate(committed);
-    let known = members(snapshot, &read.entries);
+    let known = members(snapshot, &read.entries, release);
     let change = |(index, change): (u64, ConfChange)| Entry {
         term: state.term,
         index,
@@ -54,10 +54,13 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
     NewCluster { dropped, removed: known.iter().filter(|id| **id != me).count() as u64 }
 }
 
-/// Returns the members after these entries. A learner that only the snapshot knows isn't counted (etcd `getIDs`).
-fn members(snapshot: Option<&Snapshot>, entries: &[Entry]) -> SmallSet<NodeId> {
+/// Returns the members after these entries. 3.5.16 misses a learner that only the snapshot knows (etcd `getIDs`).
+fn members(snapshot: Option<&Snapshot>, entries: &[Entry], release: &Release) -> SmallSet<NodeId> {
     let voters = snapshot.into_iter().flat_map(|snapshot| &snapshot.metadata.conf_state.voters);
     let mut known: SmallSet<NodeId> = gather(voters.copied());
+    if let Some(snapshot) = snapshot.filter(|_| release.forces_learners_out()) {
+        snapshot.metadata.conf_state.learners.iter().for_each(|id| _ = known.insert(*id));
+    }
     for entry in entries.iter().filter(|entry| entry.entry_type == EntryType::ConfChange) {
         // an unreadable change ends the process when it's applied
         let Ok(change) = decode::<ConfChange>(&entry.data) else { continue };

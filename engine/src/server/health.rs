@@ -1,20 +1,25 @@
 //! What a member answers over HTTP, after `etcdserver/api/etcdhttp/health.go` of 3.5.16.
 //!
-//! `/health` fails during any alarm. `/readyz` only fails for `CORRUPT` or without a quorum, and `/livez` only asks whether the
-//! process can read its own store. So Kubernetes' probes stay green during a `NOSPACE` alarm.
+//! `/health` fails during any alarm. `/readyz` only fails for `CORRUPT`, without a quorum, or since 3.5.19 on a learner. `/livez`
+//! only asks whether the process can read its own store. So Kubernetes' probes stay green during a `NOSPACE` alarm.
 
+use super::alarm::has_alarm;
 use super::{
-    AlarmType, Cx, EtcdServer, Fatal, HealthRequest, HealthResponse, ReplyTo, Request, Response,
-    RpcError, trace,
+    AlarmType, ClusterVersion, Cx, EtcdServer, Fatal, HealthRequest, HealthResponse, Member,
+    ReplyTo, Request, Response, RpcError, trace,
 };
-use crate::base::NONE;
+use crate::base::json::{Object, quote};
+use crate::base::{NONE, Release};
 
 const CORRUPTION: &str = "data_corruption";
+const NON_LEARNER: &str = "non_learner";
 const LINEARIZABLE: &str = "linearizable_read";
+/// The paths at the port for peers that need no other member to call them (`etcdhttp/peer.go`).
+const PEER_ROUTES: &[&str] = &["/version", "/members", "/downgrade/enabled"];
 /// The checks behind each probe.
 const PROBES: [(&str, &[&str]); 2] = [
     ("/livez", &["serializable_read"]),
-    ("/readyz", &[CORRUPTION, "serializable_read", LINEARIZABLE]),
+    ("/readyz", &[CORRUPTION, "serializable_read", LINEARIZABLE, NON_LEARNER]),
 ];
 
 impl HealthRequest {
@@ -28,27 +33,41 @@ impl HealthRequest {
     }
 
     /// Returns the checks of `/livez` or `/readyz` that the request asks for, or `None` for another path.
-    fn checks(&self) -> Option<Vec<&'static str>> {
-        let (root, all) = PROBES.iter().find(|(root, _)| self.route().starts_with(root))?;
+    fn checks(&self, release: &Release) -> Option<Vec<&'static str>> {
+        let is_asked =
+            |(root, _): &&(&str, _)| self.route().starts_with(root) && !self.at_peer_port;
+        let (root, all) = PROBES.iter().find(is_asked)?;
+        let mut all = all
+            .iter()
+            .copied()
+            .filter(|check| *check != NON_LEARNER || release.has_learner_check());
         match &self.route()[root.len()..] {
-            "" => Some(
-                all.iter()
-                    .copied()
-                    .filter(|check| !self.has(&format!("exclude={check}")))
-                    .collect(),
-            ),
-            one => all
-                .iter()
-                .find(|check| one.strip_prefix('/') == Some(check))
-                .map(|check| vec![*check]),
+            "" => Some(all.filter(|check| !self.has(&format!("exclude={check}"))).collect()),
+            one => all.find(|check| one.strip_prefix('/') == Some(check)).map(|check| vec![check]),
         }
     }
 
-    /// Returns the answer if the check's linearizable read has failed with this error.
-    pub fn failed(&self, error: &RpcError) -> (u32, String) {
-        match self.route() {
-            "/health" => unhealthy(&format!("RANGE ERROR:{error}")),
-            _ => (UNAVAILABLE, format!("[-]{LINEARIZABLE} failed: {error}\n\n")),
+    /// Returns the answer if the check's linearizable read has failed with this error. The other checks came first, and passed.
+    pub fn failed(&self, error: &RpcError, release: &Release) -> (u32, String) {
+        match self.checks(release) {
+            Some(checks) => {
+                self.report(&checks, &|check| (check == LINEARIZABLE).then(|| error.to_string()))
+            }
+            None => unhealthy(&format!("RANGE ERROR:{error}")),
+        }
+    }
+
+    /// Returns the answer of a probe. `fault` says why a check fails.
+    fn report(&self, checks: &[&str], fault: &dyn Fn(&str) -> Option<String>) -> (u32, String) {
+        let line = |check: &&str| match fault(check) {
+            Some(why) => format!("[-]{check} failed: {why}\n"),
+            None => format!("[+]{check} ok\n"),
+        };
+        let lines: String = checks.iter().map(line).collect();
+        match (lines.contains("[-]"), self.has("verbose")) {
+            (true, _) => (UNAVAILABLE, lines + "\n"),
+            (false, true) => (OK, lines + "ok\n"),
+            (false, false) => (OK, "ok\n".into()),
         }
     }
 }
@@ -62,13 +81,13 @@ impl EtcdServer {
         request: Request,
     ) -> Result<(), Fatal> {
         let Request::Health(asked) = &request else { return Ok(()) };
-        let is_health = asked.route() == "/health";
+        let is_health = asked.route() == "/health" && !asked.at_peer_port;
         if let Some((alarm, from)) = self.failing_alarm(asked).filter(|_| is_health) {
             cx.trace(|| trace::Alarm::HealthFails { alarm, from });
         }
         let response = self.health(asked);
         let reads = is_health && !asked.has("serializable=true")
-            || asked.checks().is_some_and(|all| all.contains(&LINEARIZABLE));
+            || asked.checks(self.release).is_some_and(|all| all.contains(&LINEARIZABLE));
         if reads && matches!(&response, Response::Health(answer) if answer.status == OK) {
             return self.reads.queue(cx, &mut self.node, to, request);
         }
@@ -84,26 +103,17 @@ impl EtcdServer {
 
     /// Returns the answer, assuming that reads work.
     pub(super) fn health(&self, asked: &HealthRequest) -> Response {
-        let (status, body) = match (asked.route(), asked.checks()) {
-            (route, None) if !["/health", "/version"].contains(&route) => {
-                (404, "404 page not found\n".into())
-            }
+        let routes = if asked.at_peer_port { PEER_ROUTES } else { &["/health", "/version"] };
+        let (status, body) = match (asked.route(), asked.checks(self.release)) {
+            (route, None) if !routes.contains(&route) => (404, "404 page not found\n".into()),
             _ if asked.method != "GET" => (405, "Method Not Allowed\n".into()),
-            (_, Some(checks)) => self.probe(&checks, asked.has("verbose")),
-            ("/version", _) => {
-                let cluster = self
-                    .applied
-                    .cluster
-                    .version()
-                    .map_or("not_decided".into(), |version| version.semver());
-                (
-                    OK,
-                    format!(
-                        r#"{{"etcdserver":"{}","etcdcluster":"{cluster}"}}"#,
-                        self.release.version
-                    ),
-                )
+            (_, Some(checks)) => asked.report(&checks, &|check| self.fault(check)),
+            ("/version", _) => (OK, self.versions_json()),
+            ("/members", _) => {
+                let members: Vec<Member> = self.applied.cluster.members().cloned().collect();
+                (OK, Member::list_json(&members) + "\n")
             }
+            ("/downgrade/enabled", _) => (OK, false.to_string()),
             _ => match self.failing_alarm(asked) {
                 Some((alarm, _)) => unhealthy(&format!("ALARM {}", alarm.name())),
                 None if self.node.raft.lead == NONE && !asked.has("serializable=true") => {
@@ -115,17 +125,31 @@ impl EtcdServer {
         Response::Health(HealthResponse { header: self.applied.header(), status, body })
     }
 
-    fn probe(&self, checks: &[&str], is_verbose: bool) -> (u32, String) {
-        let is_corrupt = super::alarm::has_alarm(self.applied.store.backend(), AlarmType::Corrupt);
-        let line = |check: &&str| match *check == CORRUPTION && is_corrupt {
-            true => format!("[-]{check} failed: alarm activated: CORRUPT\n"),
-            false => format!("[+]{check} ok\n"),
-        };
-        let lines: String = checks.iter().map(line).collect();
-        match (is_corrupt && checks.contains(&CORRUPTION), is_verbose) {
-            (true, _) => (UNAVAILABLE, lines + "\n"),
-            (false, true) => (OK, lines + "ok\n"),
-            (false, false) => (OK, "ok\n".into()),
+    fn versions_json(&self) -> String {
+        let cluster = self.applied.cluster.version();
+        let mut json = Object::default();
+        json.raw("etcdserver", &quote(self.release.version));
+        json.raw(
+            "etcdcluster",
+            &quote(&cluster.map_or("not_decided".into(), ClusterVersion::semver)),
+        );
+        if self.release.has_storage_version() {
+            let storage = cluster;
+            json.raw("storage", &quote(&storage.map_or("unknown".into(), ClusterVersion::semver)));
+        }
+        json.finish()
+    }
+
+    /// Returns why a check fails, if it does.
+    fn fault(&self, check: &str) -> Option<String> {
+        match check {
+            CORRUPTION if has_alarm(self.applied.store.backend(), AlarmType::Corrupt) => {
+                Some("alarm activated: CORRUPT".into())
+            }
+            NON_LEARNER if self.applied.cluster.is_learner(self.id) => {
+                Some("not supported for learner".into())
+            }
+            _ => None,
         }
     }
 }

@@ -152,6 +152,8 @@ pub enum Fatal {
     Backend(String),
     /// A compaction has deleted the row of a key that still exists.
     RowLost { revision: Revision, current: i64 },
+    /// A client asked 3.5 to sort by a target that doesn't exist.
+    NilPointer,
     /// A committed entry isn't a valid request.
     BadEntry { index: u64, reason: String },
     /// The disk couldn't make a write safe. Contains what failed, and why.
@@ -174,6 +176,9 @@ impl ToText for Fatal {
             }
             Fatal::RowLost { revision, .. } => {
                 format!("range failed to find revision pair {revision}").into()
+            }
+            Fatal::NilPointer => {
+                "runtime error: invalid memory address or nil pointer dereference".into()
             }
             Fatal::Disk { what, error } => format!("{what}: {error}").into(),
             Fatal::Removed => "the member has been permanently removed from the cluster".into(),

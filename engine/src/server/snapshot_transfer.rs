@@ -234,7 +234,7 @@ impl EtcdServer {
         let rename = DiskOp::Rename { from: snap::db_name(index), to: snap::DB.into() };
         cx.write(Write::Names, vec![rename]);
         let mut reasons = Sink::new(cx.out.traces.on);
-        self.applied.restore_store(backend, cx.clock, &mut reasons)?;
+        self.applied.restore_store((backend, self.release), cx.clock, &mut reasons)?;
         cx.out.traces.give(&mut reasons);
         self.database_replaced(cx);
         self.watches.restore(cx);

@@ -62,10 +62,11 @@ impl EtcdServer {
             self.raise_alarm(cx, AlarmType::NoSpace, self.id, Some(to))?;
             return Ok(false);
         }
-        validate::check(request)?;
+        validate::check(request, self.release)?;
         if request.is_checked_on_arrival() {
             self.check_permission(cx, to, request)?;
         }
+        self.check_sender(cx, to, request)?;
         Ok(true)
     }
 
@@ -145,9 +146,11 @@ impl EtcdServer {
         let stream = self.watches.open(to, watch.require_leader, self.node.raft.lead != NONE)?;
         let who = self.auth_info(cx, to);
         let users = AuthStore(self.applied.store.backend());
+        let checks_all = self.release.guards_all_requests();
         let check = &|create: &WatchCreateRequest| {
             // 3.5.16 checks only the first key of a watch without an end
-            let end = if *create.range_end == [0] { &[] } else { &*create.range_end };
+            let end =
+                if *create.range_end == [0] && !checks_all { &[] } else { &*create.range_end };
             let key = if create.key.is_empty() { &[0] } else { &*create.key };
             users.check_keys(who.as_ref().map_err(RpcError::clone)?, Access::Read, key, end)
         };
@@ -188,6 +191,12 @@ impl EtcdServer {
         if matches!(request, Request::LeaseKeepAlive(_)) && !self.is_active(cx) {
             // a leader that hasn't ticked for so long first asks a quorum whether it's still the leader
             return self.reads.queue(cx, &mut self.node, to, request);
+        }
+        if let Request::LeaseKeepAlive(renewal) = &request
+            && self.release.renews_at_once()
+            && self.applied.lessor.lookup(renewal.id).is_some()
+        {
+            return self.renew(cx, (renewal.id, to));
         }
         self.when_applied(cx, to, request)
     }

@@ -5,7 +5,7 @@ use super::messages::{PutRequest, RangeRequest};
 use super::range_stream;
 use super::rpc::{Request, logged, served};
 use super::validate_txn::check_txn;
-use crate::base::message;
+use crate::base::{Release, message};
 
 /// Checks gRPC's own limit on the message size, which comes before all of etcd's checks.
 pub fn check_message_size(request: &Request) -> Result<(), RpcError> {
@@ -16,13 +16,15 @@ pub fn check_message_size(request: &Request) -> Result<(), RpcError> {
 }
 
 /// Checks one request without looking at the store.
-pub fn check(request: &Request) -> Result<(), RpcError> {
+pub fn check(request: &Request, release: &Release) -> Result<(), RpcError> {
     match request {
-        Request::Range(range) if range.stream => check_range(range).and(range_stream::check(range)),
-        Request::Range(range) => check_range(range),
+        Request::Range(range) if range.stream => {
+            check_range(range, release).and(range_stream::check(range))
+        }
+        Request::Range(range) => check_range(range, release),
         Request::Put(put) => check_put(put),
         Request::DeleteRange(delete) if delete.key.is_empty() => Err(RpcError::EmptyKey),
-        Request::Txn(txn) => check_txn(txn),
+        Request::Txn(txn) => check_txn(txn, release),
         #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
         logged!() | served!() => Ok(()),
     }
@@ -45,14 +47,13 @@ pub const MAX_REQUEST_BYTES: u64 = 1536 * 1024;
 /// `--max-request-bytes` plus 512 KiB of overhead (`server/etcdserver/api/v3rpc/grpc.go`, `grpcOverheadBytes`).
 pub const MAX_MESSAGE_BYTES: u64 = MAX_REQUEST_BYTES + 512 * 1024;
 
-pub(super) fn check_range(range: &RangeRequest) -> Result<(), RpcError> {
+pub(super) fn check_range(range: &RangeRequest, release: &Release) -> Result<(), RpcError> {
     if range.key.is_empty() {
         return Err(RpcError::EmptyKey);
     }
-    // 3.5.16 panics on an unknown sort target. 3.6 answers with this error.
-    if !(0..=MAX_SORT_ORDER).contains(&range.sort_order)
-        || !(0..=MAX_SORT_TARGET).contains(&range.sort_target)
-    {
+    let is_known = (0..=MAX_SORT_ORDER).contains(&range.sort_order)
+        && (0..=MAX_SORT_TARGET).contains(&range.sort_target);
+    if !is_known && release.checks_sort_options() {
         return Err(RpcError::InvalidSortOption);
     }
     Ok(())
@@ -79,6 +80,10 @@ const MAX_SORT_TARGET: i32 = 4;
 mod tests {
     use super::*;
     use crate::server::txn::{RequestOp, TxnRequest};
+
+    fn check(request: &Request) -> Result<(), RpcError> {
+        super::check(request, &crate::base::V3_6_17)
+    }
 
     fn range(sort_order: i32, sort_target: i32) -> Result<(), RpcError> {
         let range =

@@ -9,18 +9,18 @@
 use super::error::RpcError;
 use super::txn::{RequestOp, TxnRequest};
 use super::validate::{check_put, check_range};
-use crate::base::Bytes;
 use crate::base::small::SmallSet;
+use crate::base::{Bytes, Release};
 
 /// Checks a transaction and all transactions nested in it.
-pub(super) fn check_txn(txn: &TxnRequest) -> Result<(), RpcError> {
-    check_ops(txn, MAX_TXN_OPS)?;
+pub(super) fn check_txn(txn: &TxnRequest, release: &Release) -> Result<(), RpcError> {
+    check_ops(txn, release, MAX_TXN_OPS)?;
     changes(&txn.success)?;
     changes(&txn.failure)?;
     Ok(())
 }
 
-fn check_ops(txn: &TxnRequest, most: usize) -> Result<(), RpcError> {
+fn check_ops(txn: &TxnRequest, release: &Release, most: usize) -> Result<(), RpcError> {
     let lengths = [txn.compare.len(), txn.success.len(), txn.failure.len()];
     let count = lengths.into_iter().max().unwrap_or(0);
     let left = most.checked_sub(count).ok_or(RpcError::TooManyOps)?;
@@ -28,11 +28,11 @@ fn check_ops(txn: &TxnRequest, most: usize) -> Result<(), RpcError> {
         return Err(RpcError::EmptyKey);
     }
     txn.success.iter().chain(&txn.failure).try_for_each(|op| match op {
-        RequestOp::Range(range) => check_range(range),
+        RequestOp::Range(range) => check_range(range, release),
         RequestOp::Put(put) => check_put(put),
         RequestOp::DeleteRange(delete) if delete.key.is_empty() => Err(RpcError::EmptyKey),
         RequestOp::DeleteRange(_) => Ok(()),
-        RequestOp::Txn(inner) => check_ops(inner, left),
+        RequestOp::Txn(inner) => check_ops(inner, release, left),
         RequestOp::Nothing => Err(RpcError::KeyNotFound),
     })
 }

@@ -10,7 +10,7 @@ use super::{Cx, MAX_MESSAGE_BYTES, ReplyTo, Response, RpcError, Timer, TimerToke
 use crate::base::small::{SmallMap, SmallSet};
 use crate::base::{Peer, RequestId, Sink, Time};
 use crate::mvcc::watchable::ALL;
-use crate::mvcc::watcher::{StreamId, WatcherResponse};
+use crate::mvcc::watcher::{StreamId, WatchError, WatcherResponse};
 use crate::mvcc::{Event, KeyRange, KeyValue, RangeOptions, Store, Watchable, Watched, Wish};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -106,21 +106,24 @@ impl Watches {
     ) {
         let Some(stream) = self.streams.get_mut(&id) else { return };
         let revision = store.revision();
+        let release = cx.release;
+        let is_negative = |create: &WatchCreateRequest| {
+            create.start_revision < 0 && release.refuses_negative_watches()
+        };
         for say in request.says {
             match say {
-                WatchSay::Create(create) if let Err(error) = (config.check)(&create) => {
-                    let cancel_reason = error.with_code();
+                WatchSay::Create(create)
+                    if !is_negative(&create)
+                        && let Err(error) = (config.check)(&create) =>
+                {
+                    stream.control.push_back(refusal(revision, error.with_code()));
                     cx.trace(|| trace::Propose::Refused { error });
-                    let refusal = WatchResponse {
-                        created: true,
-                        canceled: true,
-                        cancel_reason,
-                        ..response(revision, ALL)
-                    };
-                    stream.control.push_back(refusal);
                 }
                 WatchSay::Create(create) => {
-                    let made = self.watchable.watch(id, wish(&create), revision, config.catch_up);
+                    let made = match is_negative(&create) {
+                        true => Err(WatchError::NegativeRevision),
+                        false => self.watchable.watch(id, wish(&create), revision, config.catch_up),
+                    };
                     let (watch_id, refused) = (made.unwrap_or(ALL), made.err());
                     let start = create.start_revision;
                     cx.trace(|| trace::Watch::WatcherCreated {
@@ -132,11 +135,9 @@ impl Watches {
                     if made.is_ok() {
                         stream.remember(watch_id, &create);
                     }
-                    stream.control.push_back(WatchResponse {
-                        created: true,
-                        canceled: refused.is_some(),
-                        cancel_reason: refused.map(|why| why.text().into()).unwrap_or_default(),
-                        ..response(revision, watch_id)
+                    stream.control.push_back(match refused {
+                        Some(why) => refusal(revision, why.text().into()),
+                        None => WatchResponse { created: true, ..response(revision, watch_id) },
                     });
                     if create.progress_notify && stream.progress_timer.is_none() {
                         let timer =
@@ -152,7 +153,7 @@ impl Watches {
                         stream.control.push_back(last);
                     }
                 }
-                WatchSay::Progress => self.watchable.progress(id, ALL, revision),
+                WatchSay::Progress => self.watchable.progress(id, ALL, revision, release),
             }
         }
         self.watchable.look_at(id);
@@ -193,7 +194,7 @@ impl Watches {
     pub(super) fn sync(&mut self, cx: &mut Cx<'_>, store: &Store) {
         self.sync = None;
         let before = self.watchable.unsynced().len() as u64;
-        while self.watchable.sync(store) {}
+        while self.watchable.sync(store, cx.release) {}
         let (left, revision) = (self.watchable.unsynced().len() as u64, store.revision());
         cx.trace(|| trace::Watch::CaughtUp { watchers: before - left, left, revision });
         self.flush(cx, store);
@@ -213,7 +214,7 @@ impl Watches {
         stream.progress_timer = Some(timer);
         for (watch_id, due) in &mut stream.progress {
             if std::mem::replace(due, true) {
-                self.watchable.progress(id, *watch_id, store.revision());
+                self.watchable.progress(id, *watch_id, store.revision(), cx.release);
             }
         }
         self.flush(cx, store);
@@ -330,6 +331,11 @@ fn wish(create: &WatchCreateRequest) -> Wish {
 /// Returns an empty response for one watcher.
 fn response(revision: i64, watch_id: i64) -> WatchResponse {
     WatchResponse { header: ResponseHeader::at(revision), watch_id, ..WatchResponse::default() }
+}
+
+/// Returns the response for a watcher that isn't created.
+fn refusal(revision: i64, cancel_reason: String) -> WatchResponse {
+    WatchResponse { created: true, canceled: true, cancel_reason, ..response(revision, ALL) }
 }
 
 /// Returns the key as it was before the event, unless that revision is compacted.

@@ -94,6 +94,8 @@ impl World {
         since: Time,
     ) {
         let (now, took) = (self.now, self.now.since(since));
+        let asked = self.client(client).and_then(|state| self.machine(state.asked()?));
+        let release = asked.map_or(self.scenario.release, |machine| machine.release());
         let Some(state) = self.client_mut(client) else { return };
         let Some(outcome) = state.outcome(request).cloned() else { return };
         if state
@@ -109,7 +111,7 @@ impl World {
                     |error| pick!(error, ClientError::Rpc(error) => Err(error)),
                     |it| Some(Ok(it)),
                 );
-                session.end_with(http.print(session.call(), answer));
+                session.end_with(http.print(session.call(), release, answer));
                 self.send_next(client, command, Vec::new());
             }
             Some(Work::Etcdctl(session)) => {

@@ -6,16 +6,16 @@ use crate::{
     session::{Session, alike, unbase64},
     transcript::plain,
 };
+use engine::base::Release;
 use serde_json::{Map, Value, json};
 
 /// Runs the file on a new member.
-pub fn run(text: &str) -> Outcome {
-    let mut session = Session::begin();
+pub fn run(release: &'static Release, lines: &[Value]) -> Outcome {
+    let mut session = Session::begin(release, lines);
     let (mut equal, mut compared, mut differences) = (0, 0, Vec::new());
-    for line in text.lines() {
-        let line: Value = serde_json::from_str(line).unwrap_or_default();
+    for line in lines {
         compared += 1;
-        match step(&mut session, &line) {
+        match step(&mut session, line) {
             Ok(()) => equal += 1,
             Err(text) => differences.push(format!("  seq {}: {text}", line["seq"])),
         }

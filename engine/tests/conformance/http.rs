@@ -2,40 +2,63 @@
 
 use crate::session::{Session, alike};
 use engine::{
-    base::Time,
+    base::{MachineId, Time},
     client::curl::{self, Curl},
+    script::run_line,
+    server::{client_url, peer_url},
     sim::Action,
+    timeline::Timeline,
 };
 use serde_json::{Value, json};
 
-/// Returns false for requests to the peers' port, and for the names of all metrics. We only have those that alerts read.
-pub fn is_for_clients(line: &Value) -> bool {
-    line["port"] != "peer" && line.get("names").is_none()
+/// Checks that a new member of ours has no metric that the real one lacks.
+pub fn compare_metrics(session: &Session, names: &[Value]) -> Result<(), String> {
+    let mut timeline = Timeline::new(session.world.scenario().clone());
+    timeline.advance(Time::from_ms(4_000));
+    let printed = run_line(&mut timeline, &format!("metrics {}", MachineId(1))).to_string();
+    let is_real = |line: &&str| {
+        let name = line.split([' ', '{']).next().unwrap_or_default();
+        let name = name.trim_end_matches("_sum").trim_end_matches("_count");
+        line.starts_with('#') || names.iter().any(|real| real == name)
+    };
+    printed.lines().find(|line| !is_real(line)).map_or(Ok(()), |line| Err(format!("got {line}")))
 }
 
 pub fn compare(session: &mut Session, line: &Value) -> Result<(), String> {
     let text = |name: &str| line[name].as_str().unwrap_or_default();
-    let url = format!("http://127.0.0.1:23791{}", text("path"));
+    let address = if line["port"] == "peer" { peer_url } else { client_url };
+    let url = address(session.endpoint) + text("path");
     let body =
         line["req"]["raw"].as_str().map_or_else(|| as_python_writes(&line["req"]), str::to_string);
-    let words = ["-X", text("method"), "-d", &body, "-w", "%{http_code}", &url];
+    let words = ["-X", text("method"), "-d", &body, "-m", "15", "-w", "%{http_code}", &url];
     let Ok(Curl::Call(call)) = curl::parse(&words.map(|word| word.into()), None) else {
         return Err("curl makes no call".into());
     };
     session.clients += 1;
     let client = session.clients;
     session.act(Action::Call { client, call })?;
-    session.pass(Time::from_ms(300));
-    let printed = session.world.client(client).and_then(|client| client.printed(1));
-    let out = printed.ok_or("no answer")?.stdout();
+    let printed = (0..320).find_map(|_| {
+        session.pass(Time::from_ms(50));
+        Some(session.world.client(client)?.printed(1)?.stdout())
+    });
+    let out = printed.ok_or("no answer")?;
     let (body, status) = out.split_at(out.len().saturating_sub(3));
-    let got = serde_json::from_str(body).map_or(json!(body), |json| session.with_names(&json));
+    let got = serde_json::from_str(body)
+        .map_or(json!(sort_checks(body)), |json| session.with_names(&json));
     let is_same = line["status"].as_u64() == status.parse().ok() && alike(&line["body"], &got);
     if is_same {
         Ok(())
     } else {
         Err(format!("expected {} {}, got {status} {got}", line["status"], line["body"]))
     }
+}
+
+/// Sorts the lines of a probe as the recorder does, because etcd writes them in the order of a Go map.
+fn sort_checks(body: &str) -> String {
+    let mut lines: Vec<&str> = body.split_inclusive('\n').collect();
+    let checks = lines.iter().take_while(|line| line.starts_with('[')).count();
+    lines[..checks].sort_unstable();
+    lines.concat()
 }
 
 /// Writes JSON with the recorder's spaces, because errors name a column.

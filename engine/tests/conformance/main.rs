@@ -19,16 +19,20 @@ mod fixtures;
 mod gateway;
 mod http;
 mod interaction;
+mod members;
 mod message_json;
 mod notation;
 mod outcome;
 mod printed_like;
 mod quorum;
+mod requests;
 mod runbooks;
 mod session;
+mod streams;
 mod transcript;
 mod wal_matrix;
 
+use engine::base::{V3_5_16, V3_5_36, V3_6_17, V3_7_4};
 pub use outcome::Outcome;
 use std::{
     collections::BTreeSet,
@@ -49,8 +53,10 @@ const SUITES: &[Suite] = &[
     ("etcd-raft/confchange", confchange::run),
     ("raft-walks/confchange", confchange::run),
     ("transcripts/3.5.16", transcript),
-    ("versions/requests/3.5.16/auth_requests.jsonl", transcript),
-    ("versions/requests/3.5.16/http.jsonl", transcript),
+    ("versions/requests/3.5.16", |name, text| requests::run(&V3_5_16, name, text)),
+    ("versions/requests/3.5.36", |name, text| requests::run(&V3_5_36, name, text)),
+    ("versions/requests/3.6.17", |name, text| requests::run(&V3_6_17, name, text)),
+    ("versions/requests/3.7.4", |name, text| requests::run(&V3_7_4, name, text)),
     ("etcdctl-lines.jsonl", etcdctl_lines::run),
     ("cases", case),
     ("runbooks", runbooks::run),
@@ -62,8 +68,7 @@ const SUITES: &[Suite] = &[
 fn transcript(name: &str, text: &str) -> Outcome {
     match name {
         "etcdctl.jsonl" => etcdctl::run(text),
-        "gateway.jsonl" => gateway::run(text),
-        _ => cluster::run(text).unwrap_or_else(|| session::run(text)),
+        _ => cluster::run(text).unwrap_or_else(|| requests::run(&V3_5_16, name, text)),
     }
 }
 
@@ -139,7 +144,8 @@ fn main() -> ExitCode {
             continue;
         };
         let mut here = Count::default();
-        for path in paths {
+        let inherited = requests::release_of(folder).map(requests::inherited);
+        for path in paths.into_iter().chain(inherited.into_iter().flatten()) {
             let file = path.file_name().unwrap_or_default().to_string_lossy();
             let name = if folder.ends_with(&*file) {
                 folder.to_string()
@@ -151,10 +157,13 @@ fn main() -> ExitCode {
             }
         }
         if here.files() > 0 {
-            let Count { passed, failed, waiting, .. } = &here;
+            let Count { equal, compared, passed, failed, waiting, .. } = &here;
             let rest =
                 if *waiting > 0 { format!(" ({waiting} not compared)") } else { String::new() };
-            println!("{folder}: {passed} of {} files equal{rest}", passed + failed);
+            println!(
+                "{folder}: {passed} of {} files equal{rest}, {equal} of {compared} cases",
+                passed + failed
+            );
         }
         all.sum(here);
     }
@@ -241,7 +250,7 @@ impl Count {
         };
         match left_out {
             0 => println!("{name}: {equal} of {compared}"),
-            n => println!("{name}: {equal} of {compared} ({n} not yet)"),
+            n => println!("{name}: {equal} of {compared} ({n} left out)"),
         }
         self.equal += equal;
         self.compared += compared;

@@ -1,68 +1,109 @@
-//! Replays sessions recorded from a real etcd 3.5.16 with one member. A member of ours gets the same requests in the same order,
-//! through its network, log and disk. It must return the same answers and errors, and send the same messages on each watch stream
-//! until the stream is quiet.
-//!
-//! Only the order within a watcher is specified, so the messages of a stream are sorted by watcher, as in the recording.
+//! Replays sessions recorded from a real etcd that begins with one member. A member of ours gets the same requests in the same
+//! order, through its network, log and disk. It must return the same answers and errors, and send the same messages on each watch
+//! stream until the stream is quiet. The recorder doesn't retry as clientv3 does, so the first answer counts.
 
 use crate::{
     Outcome,
+    calls::number_after,
     election::{Candidate, waits_to_be_elected},
     http,
-    transcript::{empty_request, plain, response_json, say},
+    transcript::{error_json, response_json},
 };
 use engine::{
-    base::{MachineId, Time},
+    base::{MachineId, NodeId, Release, Time},
     client::{Call, Credentials, Format, Show, Task},
-    server::{DeleteRangeRequest, Quota, Request, Response, Token, WatchRequest},
-    sim::{Action, ClientError, ClientId, Event, PacketKind, Peer, Scenario, World},
+    script::{self, Command},
+    server::{Request, Response, Token},
+    sim::{Action, Body, ClientError, ClientId, Event, PacketKind, Peer, Scenario, World},
 };
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
+/// Reads a file with one JSON object in each line.
+pub fn lines(text: &str) -> Vec<Value> {
+    text.lines().map(|line| serde_json::from_str(line).expect("a line is JSON")).collect()
+}
+
 /// Runs one file on a new member.
-pub fn run(text: &str) -> Outcome {
-    let lines: Result<Vec<Value>, _> = text.lines().map(serde_json::from_str).collect();
-    let lines = match lines {
-        Ok(lines) => lines,
-        Err(error) => return failure(format!("  not JSON: {error}")),
-    };
-    let known = |line: &Value| match line["api"].as_str() {
-        Some(api) => {
-            let is_listed = APIS.contains(&api) || NEWER.contains(&api);
-            is_listed || api.starts_with(ELECTION) || empty_request(api).is_some()
-        }
-        None => line.get("path").is_some(),
-    };
-    if !lines.iter().all(known) {
-        return Outcome::NotYet;
-    }
-    let quota =
-        lines.iter().find_map(|line| crate::calls::number_after(line, "quota-backend-bytes "));
-    let mut session = Session::with_quota(Quota(quota.unwrap_or(0)));
+pub fn run(release: &'static Release, lines: &[Value]) -> Outcome {
+    let mut session = Session::begin(release, lines);
     let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
-    for line in &lines {
-        if NEWER.iter().any(|api| line["api"] == *api) || !http::is_for_clients(line) {
-            left_out += 1;
-            continue;
+    for line in lines {
+        let left = why_left_out(line);
+        let result = match line["names"].as_array() {
+            Some(names) => http::compare_metrics(&session, names),
+            None if left.is_some() => Ok(()),
+            None => session.step(line),
+        };
+        match (result, left) {
+            (Ok(()), Some(why)) => {
+                println!("  seq {} of the next file is left out: {why}", line["seq"]);
+                left_out += 1;
+                continue;
+            }
+            (Ok(()), None) => equal += 1,
+            (Err(text), _) => differences.push(format!("  seq {}: {text}", line["seq"])),
         }
         compared += 1;
-        match session.step(line) {
-            Ok(()) => equal += 1,
-            Err(text) => differences.push(format!("  seq {}: {text}", line["seq"])),
-        }
     }
     Outcome::Compared { equal, compared, left_out, differences }
 }
 
-/// A member of ours and its clients.
+/// Returns the reason why a step can't be equal, if there is one.
+fn why_left_out(line: &Value) -> Option<&'static str> {
+    let is_stream = line["api"] == "Watch.Watch" || line["api"] == "Lease.LeaseKeepAlive";
+    if line.get("names").is_some() {
+        Some(
+            "our metrics are a part of the real ones, because most measure Go code that a simulation doesn't run",
+        )
+    } else if line.get("metadata").is_some() && !is_stream && line.get("error").is_some() {
+        Some("our clients are etcdctl's commands, and they only send gRPC metadata with streams")
+    } else {
+        None
+    }
+}
+
+/// Returns a cluster of one member with the flags of a recording.
+fn scenario(release: &'static Release, lines: &[Value]) -> Scenario {
+    let is_old = release.version.starts_with("3.5.");
+    let mut line = format!("cluster 1 --seed=1 --version={release} --latency=100us");
+    for quota in lines.iter().filter_map(|line| number_after(line, "quota-backend-bytes ")).take(1)
+    {
+        line += &format!(" --quota-backend-bytes={quota}");
+    }
+    let flags = lines.first().and_then(|setup| setup["flags"].as_array()).into_iter().flatten();
+    let mut flags: Vec<&str> = flags.filter_map(Value::as_str).collect();
+    if lines.first().is_some_and(|line| line["suite"] == "watch_progress") {
+        flags.push("--watch-progress-notify-interval=1s");
+    }
+    for flag in flags.into_iter().filter(|flag| !(is_old && flag.starts_with("--max-learners"))) {
+        // the recordings have the names of 3.7
+        let is_known = script::parse(&format!("{line} {flag}")).is_ok();
+        line +=
+            &if is_known { format!(" {flag}") } else { format!(" --experimental{}", &flag[1..]) };
+    }
+    match script::parse(&line) {
+        Ok(Some(Command::Cluster(scenario))) => Scenario::clone(&scenario),
+        other => panic!("{line}: {other:?}"),
+    }
+}
+
+/// A cluster of ours and its clients.
 pub struct Session {
     pub world: World,
     now: Time,
+    /// The member that gets the requests.
+    pub endpoint: MachineId,
+    /// The IDs of the members, in the order in which they appeared.
+    pub ids: Vec<NodeId>,
     /// The number of clients so far. Each call and each stream has its own.
     pub clients: ClientId,
     /// The token that calls carry.
     pub token: Option<Token>,
-    streams: BTreeMap<String, ClientId>,
+    /// The open watch streams.
+    pub streams: BTreeMap<String, ClientId>,
+    /// The open keepalive streams, each with its token.
+    pub keepalives: BTreeMap<String, Option<Token>>,
     /// Clients that hold a lock or wait for it, by the lock's name and the lease.
     locks: BTreeMap<(String, i64), ClientId>,
     /// Candidates of an election whose result hasn't been read yet, by the election's name, the lease and the proposal.
@@ -70,34 +111,37 @@ pub struct Session {
     /// Observers of an election, with the number of lines that each has printed.
     pub observers: BTreeMap<String, (ClientId, usize)>,
     /// Messages on the streams that haven't been compared yet.
-    heard: BTreeMap<ClientId, Vec<Value>>,
+    pub heard: BTreeMap<ClientId, Vec<Value>>,
+    /// The client of the call that is under way.
+    caller: Option<ClientId>,
+    /// The first answer to that call, and the errors that ended streams.
+    pub replies: BTreeMap<ClientId, Result<Response, ClientError>>,
 }
 
 impl Session {
-    pub fn begin() -> Session {
-        Session::with_quota(Quota::default())
-    }
-
-    fn with_quota(quota: Quota) -> Session {
-        let mut scenario = Scenario::new(1, 1);
-        scenario.upkeep.quota = quota;
-        scenario.upkeep.progress_interval = Time::from_ms(1_000); // as the recorder had it
-        let (world, _) = World::new(&scenario, false);
-        let (streams, locks, heard) = Default::default();
-        let (candidates, observers) = Default::default();
-        let (now, clients) = (Time(0), 0);
+    /// Starts the member of a recording, and waits until it's ready.
+    pub fn begin(release: &'static Release, lines: &[Value]) -> Session {
+        let (world, _) = World::new(&scenario(release, lines), false);
+        let (streams, keepalives, locks, heard) = Default::default();
+        let (candidates, observers, replies) = Default::default();
+        let endpoint = MachineId(1);
         let mut session = Session {
+            ids: vec![world.member_at(endpoint)],
             world,
-            now,
-            clients,
+            now: Time(0),
+            endpoint,
+            clients: 0,
+            token: None,
             streams,
+            keepalives,
             locks,
             candidates,
             observers,
             heard,
-            token: None,
+            caller: None,
+            replies,
         };
-        session.pass(SETTLE);
+        session.wait_until_ready(endpoint).expect("a new member gets ready");
         session
     }
 
@@ -118,33 +162,46 @@ impl Session {
                 let seconds = line["seconds"].as_f64().unwrap_or_default();
                 self.pass(Time::from_ms((seconds * 1000.0) as u64));
             }
+            "(setup)" => {}
             "(restart)" => {
-                let member = MachineId(1);
-                self.act(Action::Crash { member })?;
-                self.act(Action::Restart { member })?;
-                self.pass(SETTLE);
+                self.close_streams();
+                self.stop(self.endpoint)?;
+                self.start(self.endpoint)?;
             }
+            "(start member)" => self.start(self.machine(&line["member"]))?,
+            "(stop member)" => self.stop(self.machine(&line["member"]))?,
+            "(switch endpoint)" => self.endpoint = self.machine(&line["to"]),
             "" => http::compare(self, line)?,
             "(loop)" => self.repeat(line)?,
             "Watch.Watch" => self.say(line)?,
-            "Lock.Lock" => self.compare_lock(line)?,
-            _ if api.starts_with(ELECTION) => self.election(&api[ELECTION.len()..], line)?,
-            "Lock.Unlock" => {
-                // the service deletes the key
-                let key = line["req"]["key"].as_str().unwrap_or_default();
-                let delete = DeleteRangeRequest { key: key.into(), ..Default::default() };
-                let answer = self.ask(Request::DeleteRange(delete))?;
-                let got = answer.map_or(0, |response| response.header().revision);
-                if line["resp"]["header"]["revision"] != got {
-                    return Err(format!("expected {}, got revision {got}", line["resp"]));
-                }
+            "Lease.LeaseKeepAlive" if line.get("stream").is_some() => self.keep_alive(line)?,
+            // a learner refuses these two services before they begin, as it refuses a list of leases
+            _ if (api.starts_with("Lock.") || api.starts_with(ELECTION))
+                && self.asks_a_learner() =>
+            {
+                self.call("Lease.LeaseLeases", &json!({ "req": {}, "error": line["error"] }))?
             }
+            "Lock.Lock" => self.compare_lock(line)?,
+            "Lock.Unlock" => self.unlock(line)?,
+            _ if api.starts_with(ELECTION) => self.election(&api[ELECTION.len()..], line)?,
             _ => self.call(api, line)?,
         }
-        if !self.streams.is_empty() {
-            self.pass(QUIET);
+        self.compare_streams(line)
+    }
+
+    fn asks_a_learner(&self) -> bool {
+        self.server(self.endpoint).is_some_and(|server| server.cluster().is_learner(server.id()))
+    }
+
+    /// Deletes a lock's key, as the service does.
+    fn unlock(&mut self, line: &Value) -> Result<(), String> {
+        let got = self.recorded_answer("KV.DeleteRange", &line["req"])?;
+        let is_same = got["header"] == line["resp"]["header"] && got["msg"] == line["error"]["msg"];
+        if is_same {
+            Ok(())
+        } else {
+            Err(format!("expected {}{}, got {got}", line["resp"], line["error"]))
         }
-        self.compare_streams(&line["watch_recv"])
     }
 
     /// Takes a lock with a lease. Two calls with the same lock and lease are one client.
@@ -161,8 +218,13 @@ impl Session {
         let task = Some(Task::Lock { name, ttl: 60, lease, command });
         let show = Show { format: Format::Json, ..Show::default() };
         let credentials = self.token.map(Credentials::Token);
-        let call =
-            Call { task, show, credentials, ..Call::new(Request::LeaseLeases(Default::default())) };
+        let call = Call {
+            task,
+            show,
+            credentials,
+            endpoints: vec![self.endpoint],
+            ..Call::new(Request::LeaseLeases(Default::default()))
+        };
         self.act(Action::Call { client, call: Box::new(call) })?;
         Ok(client)
     }
@@ -189,97 +251,90 @@ impl Session {
         if is_same { Ok(()) } else { Err(format!("expected {want}, got {got}")) }
     }
 
-    fn compare_streams(&mut self, recorded: &Value) -> Result<(), String> {
-        let mut heard = std::mem::take(&mut self.heard);
-        for (name, client) in &self.streams {
-            let mut got = heard.remove(client).unwrap_or_default();
-            got.sort_by_key(|message| message["watch_id"].as_i64().unwrap_or_default());
-            let want = recorded.get(name).map_or(json!([]), plain);
-            let got = Value::Array(got);
-            if !alike(&want, &got) {
-                return Err(format!("on stream {name} expected {want}, got {got}"));
-            }
-        }
-        Ok(())
-    }
-
-    /// Sends a request on a stream, and opens the stream first if necessary.
-    fn say(&mut self, line: &Value) -> Result<(), String> {
-        let name = line["stream"].as_str().unwrap_or_default().to_string();
-        let client = match self.streams.get(&name) {
-            Some(client) => *client,
-            None => {
-                self.clients += 1;
-                self.streams.insert(name, self.clients);
-                self.clients
-            }
-        };
-        let watch = WatchRequest { says: vec![say(&line["send"])?], require_leader: false };
-        self.submit(client, Request::Watch(watch))
-    }
-
-    /// Sends one request and returns its result.
+    /// Sends one request and returns its first answer.
     pub fn ask(&mut self, request: Request) -> Result<Result<Response, ClientError>, String> {
-        self.clients += 1;
-        let client = self.clients;
+        let client = self.new_client();
         self.submit(client, request)?;
-        for _ in 0..PATIENCE_MS {
+        self.caller = Some(client);
+        for _ in 0..=CALL_TIMEOUT.us() / 1_000 {
             self.pass(Time::from_ms(1));
-            // for a single call, the first message of a stream is the answer
-            let said = self.heard.remove(&client).and_then(|said| said.into_iter().next());
-            if let Some((_, outcome)) = self.world.client(client).and_then(|client| client.last()) {
-                return Ok(outcome.clone());
-            }
-            if said.is_some() {
-                let response = self.last_said(client).ok_or("a message that is gone")?;
-                self.act(Action::Cancel { client, command: None })?;
-                return Ok(Ok(response));
+            if let Some(answer) = self.replies.remove(&client) {
+                return Ok(answer);
             }
         }
-        Err("no answer".to_string())
+        self.caller = None;
+        self.cancel(client);
+        Ok(Err(ClientError::DeadlineExceeded))
     }
 
-    fn last_said(&self, client: ClientId) -> Option<Response> {
-        let waiting = self.world.client(client)?.requests.values().next()?;
-        waiting.stream.arrived().last().cloned()
-    }
-
-    /// Opens a watch stream and returns its messages until it's quiet.
-    pub fn watch_once(&mut self, send: &Value) -> Result<Value, String> {
+    /// Returns a new client with the current token.
+    pub fn new_client(&mut self) -> ClientId {
         self.clients += 1;
-        let client = self.clients;
-        let watch = WatchRequest { says: vec![say(send)?], require_leader: false };
-        self.submit(client, Request::Watch(watch))?;
-        self.pass(QUIET);
-        let heard = self.heard.remove(&client).unwrap_or_default();
-        self.act(Action::Cancel { client, command: None })?;
-        Ok(Value::Array(heard))
+        self.world.give_token(self.clients, self.token);
+        self.clients
     }
 
-    fn submit(&mut self, client: ClientId, request: Request) -> Result<(), String> {
-        let endpoints = vec![MachineId(1)];
-        self.world.give_token(client, self.token);
-        self.act(Action::Request { client, request, endpoints, timeout: None })
+    pub fn submit(&mut self, client: ClientId, request: Request) -> Result<(), String> {
+        let (endpoints, timeout) = (vec![self.endpoint], Some(CALL_TIMEOUT));
+        self.act(Action::Request { client, request, endpoints, timeout })
+    }
+
+    /// Ends a client's request, unless it has ended by itself.
+    pub fn cancel(&mut self, client: ClientId) {
+        if self.world.client(client).is_some_and(|state| !state.requests.is_empty()) {
+            self.act(Action::Cancel { client, command: None }).expect("a request can be canceled");
+        }
     }
 
     pub fn act(&mut self, action: Action) -> Result<(), String> {
         self.world.act(self.now, action).map(|_| ()).map_err(|error| error.to_string())
     }
 
-    /// Lets time pass and records the messages on streams.
+    /// Lets time pass and records the answers and the messages on streams.
     pub fn pass(&mut self, time: Time) {
-        self.now = self.now + time;
-        while let Some(moment) = self.world.advance(self.now) {
-            let Event::Deliver { to: Peer::Client(client), kind: PacketKind::Push, .. } =
+        let end = self.now + time;
+        while let Some(moment) = self.world.advance(end) {
+            self.now = moment.at;
+            if let Event::Deliver { to: Peer::Client(client), kind: PacketKind::Push, .. } =
                 moment.event
-            else {
-                continue;
-            };
-            let of = self.world.client(client).map(|client| client.requests.values());
-            // each client here has only one stream
-            let arrived = of.into_iter().flatten().flat_map(|r| r.stream.arrived());
-            self.heard.entry(client).or_default().extend(arrived.map(response_json));
+            {
+                let of = self.world.client(client).map(|client| client.requests.values());
+                // each client here has only one stream
+                let arrived = of.into_iter().flatten().flat_map(|r| r.stream.arrived());
+                self.heard.entry(client).or_default().extend(arrived.map(response_json));
+            }
+            while let Some((client, reply)) = self.next_reply() {
+                self.caller.take_if(|caller| *caller == client);
+                if let Err(ClientError::Rpc(error)) = &reply {
+                    let last = json!({ "stream_error": error_json(error) });
+                    self.heard.entry(client).or_default().push(last);
+                }
+                self.replies.insert(client, reply);
+                // otherwise the client would try again
+                self.cancel(client);
+            }
         }
+        self.now = end;
+    }
+
+    /// Returns an answer that is on its way to the caller, or that ends a stream. A call takes the first message of a stream.
+    fn next_reply(&self) -> Option<(ClientId, Result<Response, ClientError>)> {
+        self.world.packets().find_map(|packet| {
+            let Peer::Client(client) = packet.to else { return None };
+            let is_caller = self.caller == Some(client);
+            if self.replies.contains_key(&client)
+                || !is_caller && !self.streams.values().any(|it| *it == client)
+            {
+                None
+            } else if let Body::Reply { result, .. } = &packet.body {
+                Some((client, result.clone().map_err(ClientError::Rpc)))
+            } else if let Body::Push { response, .. } = &packet.body {
+                is_caller.then(|| (client, Ok(response.clone())))
+            } else {
+                matches!(packet.body, Body::Refused { .. })
+                    .then_some((client, Err(ClientError::ConnectionLost)))
+            }
+        })
     }
 }
 
@@ -290,10 +345,11 @@ pub fn alike(want: &Value, got: &Value) -> bool {
     }
     match (want, got) {
         (Value::String(mask), _) if mask == "*" => true,
-        (Value::String(mask), Value::String(got)) if mask.contains("(generated") => {
+        (Value::String(mask), Value::String(got))
+            if mask.contains("(generated") || mask.contains("(volatile") =>
+        {
             mask.split('(').next().is_some_and(|before| got.starts_with(before))
         }
-        (Value::String(mask), Value::String(_)) if mask == "(volatile)" => true,
         (Value::String(mask), Value::Number(_)) => mask == "(generated)" || mask == "(volatile)",
         (Value::Object(a), Value::Object(b)) => {
             a.len() == b.len() && a.iter().all(|(name, a)| b.get(name).is_some_and(|b| alike(a, b)))
@@ -331,17 +387,6 @@ pub fn unbase64(text: &str) -> Vec<u8> {
 
 const BASE64: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-fn failure(text: String) -> Outcome {
-    Outcome::Compared { equal: 0, compared: 1, left_out: 0, differences: vec![text] }
-}
-
-/// The time by which a new member leads and serves.
-const SETTLE: Time = Time::from_ms(4_000);
-/// If nothing arrived for this long, the recorder wrote down the messages so far.
-const QUIET: Time = Time::from_ms(300);
-const PATIENCE_MS: u64 = 10_000;
+/// The time after which the recorder gives up on a call.
+const CALL_TIMEOUT: Time = Time::from_ms(15_000);
 const ELECTION: &str = "Election.";
-/// What a line can do besides calling a method of `rpc.proto`.
-const APIS: &[&str] = &["Lock.Lock", "Lock.Unlock", "(wait)", "(restart)", "(loop)"];
-/// Methods that belong to upgrades, which the engine doesn't support yet.
-const NEWER: &[&str] = &["KV.RangeStream", "Maintenance.Downgrade"];

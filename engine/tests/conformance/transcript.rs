@@ -5,7 +5,10 @@
 use crate::message_json::{from_json, to_json};
 use engine::{
     base::Bytes,
-    server::{Code, Request, Response, ResponseHeader, RpcError, WatchCreateRequest, WatchSay},
+    server::{
+        Code, RangeRequest, Request, Response, ResponseHeader, RpcError, WatchCreateRequest,
+        WatchSay,
+    },
 };
 use serde_json::{Value, json};
 
@@ -18,7 +21,11 @@ pub fn request(api: &str, fields: &Value) -> Result<Request, String> {
 
 /// Returns the request of a method such as `KV.Put`, with all fields at their defaults.
 pub fn empty_request(api: &str) -> Option<Request> {
-    Request::all().into_iter().find(|request| Some(request.method().names()) == api.split_once('.'))
+    let stream = Request::Range(RangeRequest { stream: true, ..RangeRequest::default() });
+    Request::all()
+        .into_iter()
+        .chain([stream])
+        .find(|request| Some(request.method().names()) == api.split_once('.'))
 }
 
 /// Returns a response as the recorder would have written it.
@@ -103,6 +110,43 @@ pub fn plain(value: &Value) -> Value {
             .collect(),
         Value::Array(items) => items.iter().map(plain).collect(),
         other => other.clone(),
+    }
+}
+
+/// Returns an answer in a form that can be compared. Lists in the order of a Go map are sorted, and lists of keys or events are
+/// summed up from a length of `long` on, as the recorder does.
+pub fn comparable(answer: &Value, long: usize) -> Value {
+    let field = |(name, value): (&String, &Value)| {
+        let mut items: Vec<Value> = match value {
+            Value::Array(items) => items.iter().map(|item| comparable(item, long)).collect(),
+            other => return (name.clone(), comparable(other, long)),
+        };
+        let (count, first, last) = (items.len(), &value[0], &value[items.len().saturating_sub(1)]);
+        match name.as_str() {
+            "kvs" if count >= long => {
+                let summary = json!({ "count": count, "first": first["key"], "last": last["key"] });
+                return ("kvs_summary".into(), plain(&summary));
+            }
+            "events" if count >= long => {
+                let [first, last] = [first, last].map(|event| &event["kv"]["mod_revision"]);
+                let summary = json!({ "count": count, "first_mod": first, "last_mod": last });
+                return ("events_summary".into(), summary);
+            }
+            "members" => items.sort_by_key(|member| member["ID"].to_string()),
+            "keys" | "alarms" => items.sort_by_key(Value::to_string),
+            // 3.7's protobuf library varies its spaces from build to build
+            "errors" => {
+                let words = |error: &Value| json!(error.as_str().map(|it| it.replace("  ", " ")));
+                items = items.iter().map(words).collect();
+                items.sort_by_key(Value::to_string);
+            }
+            _ => {}
+        }
+        (name.clone(), Value::Array(items))
+    };
+    match plain(answer) {
+        Value::Object(fields) => fields.iter().map(field).collect(),
+        other => other,
     }
 }
 

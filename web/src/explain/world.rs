@@ -80,6 +80,7 @@ pub(super) fn machine(trace: &Machine) -> Parts {
                 | Fatal::Raft(_)
                 | Fatal::Backend(_)
                 | Fatal::RowLost { .. }
+                | Fatal::NilPointer
                 | Fatal::BadEntry { .. } => "Died",
             };
             vec![one(Operand::Reason, fatal)]

@@ -290,6 +290,6 @@ fn died(writer: &mut LogWriter<'_>, fatal: &Fatal) {
             writer.say(Level::Fatal, "mvcc/kvstore_txn.go:166", message, fields);
         }
         // this is a Go panic without a log line
-        Fatal::BadEntry { .. } => {}
+        Fatal::BadEntry { .. } | Fatal::NilPointer => {}
     }
 }

@@ -1,8 +1,9 @@
 //! Decides whether a user may send a request, after `server/auth/range_perm_cache.go` and `etcdserver/apply_auth.go` of 3.5.16.
 
 use super::{AuthInfo, AuthStore, ROOT};
+use crate::base::Release;
 use crate::lease::{LeaseId, Lessor};
-use crate::server::messages::{DeleteRangeRequest, Permission, User};
+use crate::server::messages::{DeleteRangeRequest, Permission, PutRequest, User};
 use crate::server::{Request, RequestOp, RpcError, TxnRequest};
 
 /// What a user wants to do with keys. The numbers are those of `Permission.permType`.
@@ -99,31 +100,28 @@ impl AuthStore<'_> {
         if user.has_role(ROOT) { Ok(()) } else { Err(RpcError::PermissionDenied) }
     }
 
-    /// Checks a request that reads or that goes through the log. Anyone may compact, grant leases and handle alarms.
+    /// Checks a request that reads or that goes through the log. Compactions, new leases and alarms aren't checked here.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the service says who may send the others")]
     pub(in crate::server) fn check(
         self,
         who: &AuthInfo,
         request: &Request,
-        lessor: &Lessor,
+        (lessor, release): (&Lessor, &Release),
     ) -> Result<(), RpcError> {
         let has_role = |role| self.user(&who.username).is_some_and(|user| user.has_role(role));
         match request {
             _ if !self.is_enabled() => Ok(()),
             Request::Range(get) => self.check_keys(who, Access::Read, &get.key, &get.range_end),
-            Request::Put(put) => {
-                self.check_keys(who, Access::Write, &put.key, &[])?;
-                self.check_lease(who, Access::Write, put.lease, lessor)?;
-                if put.prev_kv { self.check_keys(who, Access::Read, &put.key, &[]) } else { Ok(()) }
-            }
+            Request::Put(put) => self.check_put(who, put, lessor),
             Request::DeleteRange(delete) => self.check_delete(who, delete),
-            Request::Txn(txn) => self.check_txn(who, txn),
+            Request::Txn(txn) => self.check_txn(who, txn, (lessor, release)),
             Request::LeaseRevoke(revoke) => self.check_lease(who, Access::Write, revoke.id, lessor),
             Request::LeaseTimeToLive(asked) if asked.keys => match who.revision {
                 0 => Err(RpcError::UserEmpty),
                 _ => self.check_lease(who, Access::Read, asked.id, lessor),
             },
             Request::Authenticate(_) | Request::MemberList(_) => Ok(()),
+            Request::AuthStatus(_) if release.has_open_auth_status() => Ok(()),
             Request::AuthUserGet(get) if get.name == who.username => Ok(()),
             Request::AuthRoleGet(get) if has_role(&get.role) => Ok(()),
             _ if matches!(request.method().names().0, "Auth" | "Cluster") => self.check_admin(who),
@@ -132,7 +130,7 @@ impl AuthStore<'_> {
     }
 
     /// Checks the access to every key of a lease.
-    fn check_lease(
+    pub(super) fn check_lease(
         self,
         who: &AuthInfo,
         access: Access,
@@ -145,6 +143,12 @@ impl AuthStore<'_> {
         lease.keys.iter().try_for_each(|key| self.check_keys(who, access, key, &[]))
     }
 
+    fn check_put(self, who: &AuthInfo, put: &PutRequest, lessor: &Lessor) -> Result<(), RpcError> {
+        self.check_keys(who, Access::Write, &put.key, &[])?;
+        self.check_lease(who, Access::Write, put.lease, lessor)?;
+        if put.prev_kv { self.check_keys(who, Access::Read, &put.key, &[]) } else { Ok(()) }
+    }
+
     fn check_delete(self, who: &AuthInfo, delete: &DeleteRangeRequest) -> Result<(), RpcError> {
         let check = |access| self.check_keys(who, access, &delete.key, &delete.range_end);
         check(Access::Write)?;
@@ -152,14 +156,22 @@ impl AuthStore<'_> {
     }
 
     /// Checks the comparisons and both branches. 3.5.16 doesn't look into nested transactions, or at a put's lease and `prev_kv`.
-    fn check_txn(self, who: &AuthInfo, txn: &TxnRequest) -> Result<(), RpcError> {
+    fn check_txn(
+        self,
+        who: &AuthInfo,
+        txn: &TxnRequest,
+        (lessor, release): (&Lessor, &Release),
+    ) -> Result<(), RpcError> {
+        let checks_all = release.guards_all_requests();
         for compare in &txn.compare {
             self.check_keys(who, Access::Read, &compare.key, &compare.range_end)?;
         }
         txn.success.iter().chain(&txn.failure).try_for_each(|op| match op {
             RequestOp::Range(get) => self.check_keys(who, Access::Read, &get.key, &get.range_end),
+            RequestOp::Put(put) if checks_all => self.check_put(who, put, lessor),
             RequestOp::Put(put) => self.check_keys(who, Access::Write, &put.key, &[]),
             RequestOp::DeleteRange(delete) => self.check_delete(who, delete),
+            RequestOp::Txn(inner) if checks_all => self.check_txn(who, inner, (lessor, release)),
             RequestOp::Txn(_) | RequestOp::Nothing => Ok(()),
         })
     }

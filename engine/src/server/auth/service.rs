@@ -1,7 +1,8 @@
 //! What a member does with tokens and passwords before a request goes into the log, after `etcdserver/v3_server.go`.
 
-use super::{AuthInfo, AuthStore, ROOT, Token};
+use super::{Access, AuthInfo, AuthStore, ROOT, Token};
 use crate::base::{Rng, base64, bcrypt};
+use crate::lease::Lease;
 use crate::server::failure::Failure;
 use crate::server::timeouts::GiveUp;
 use crate::server::{
@@ -102,7 +103,38 @@ impl EtcdServer {
                 false => RpcError::Unconverted { error: Box::new(error) },
             });
         }
-        store.check(&who?, request, &self.applied.lessor)
+        store.check(&who?, request, (&self.applied.lessor, self.release))
+    }
+
+    /// Checks the requests that 3.5.16 takes from any client, as soon as they arrive.
+    pub(in crate::server) fn check_sender(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        request: &Request,
+    ) -> Result<(), RpcError> {
+        use Request::*;
+        let needs_root = matches!(request, Compact(_) | MoveLeader(_) | Downgrade(_))
+            || matches!(request, Alarm(asked) if asked.action != 0);
+        let needs_token = needs_root
+            || matches!(request, Status(_) | Alarm(_) | MemberList(_))
+            || request.method().names().0 == "Lease";
+        let is_guarded = self.release.guards_all_requests() && self.auth_store().is_enabled();
+        if !(needs_token && is_guarded && to.is_client()) {
+            return Ok(());
+        }
+        let who = self.auth_info(cx, to)?;
+        let (store, lessor) = (self.auth_store(), &self.applied.lessor);
+        if needs_root || who.username.is_empty() {
+            store.check_admin(&who)
+        } else if let LeaseKeepAlive(renewal) = request {
+            store.check_lease(&who, Access::Write, renewal.id, lessor)
+        } else if let LeaseLeases(_) = request {
+            let check = |lease: &Lease| store.check_lease(&who, Access::Read, lease.id, lessor);
+            lessor.leases().into_iter().try_for_each(check)
+        } else {
+            Ok(())
+        }
     }
 
     /// Checks a password, now that this member's users are up to date, and proposes the token.

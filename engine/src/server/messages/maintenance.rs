@@ -131,6 +131,8 @@ messages! {
         /// The path with its query, such as `/readyz?verbose`.
         1 path: String,
         2 method: String,
+        /// True if the request came to the port where the other members reach this one.
+        3 at_peer_port: bool,
     }
 
     /// The answer to an HTTP request.

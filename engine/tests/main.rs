@@ -21,6 +21,7 @@ mod digests;
 mod drills;
 mod failpoints;
 mod faults;
+mod fixes;
 mod followed;
 mod found_disks;
 mod goldens;

@@ -41,7 +41,9 @@ pub fn compare(session: &mut Session, line: &Value) -> Result<(), String> {
         session.pass(Time::from_ms(50));
         Some(session.world.client(client)?.printed(1)?.stdout())
     });
-    let out = printed.ok_or("no answer")?;
+    // the protobuf library varies this space from build to build
+    let is_plain = !line["body"].to_string().contains('\u{a0}');
+    let out = printed.ok_or("no answer")?.replace('\u{a0}', if is_plain { " " } else { "\u{a0}" });
     let (body, status) = out.split_at(out.len().saturating_sub(3));
     let got = serde_json::from_str(body)
         .map_or(json!(sort_checks(body)), |json| session.with_names(&json));

@@ -58,6 +58,10 @@ fn add_hash_revision(release: &Release, line: &mut Value) {
         && release.cluster_version > V3_5_16.cluster_version
     {
         let asked = line["req"].get("revision").filter(|revision| **revision != 0);
+        // after a compaction at revision 0, the kept hash of nothing comes back, and its revision is 0
+        if asked.is_none() && line["resp"]["hash"] == HASH_OF_NOTHING && line["resp"]["header"]["revision"] != 1 {
+            return;
+        }
         line["resp"]["hash_revision"] =
             asked.unwrap_or(&line["resp"]["header"]["revision"]).clone();
     }
@@ -76,5 +80,6 @@ fn replace_answer(line: &mut Value, answer: &Value) {
     fields.extend(parts.as_object().cloned().unwrap_or_default());
 }
 
+const HASH_OF_NOTHING: u32 = 1_084_519_789;
 /// The fields of a step that the server's answer fills.
 const PARTS: [&str; 6] = ["resp", "error", "recv", "watch_recv", "status", "body"];

@@ -140,7 +140,17 @@ impl EtcdServer {
         let config = &ServerConfig { id: node_id, cluster_id, ..config.clone() };
         let alone = config.force_new_cluster.then(|| {
             let log = (&mut wal, &mut read);
+<<<<<<< HEAD
             force_new_cluster(config, &loaded, log, ops, &mut out.traces)
+=======
+            force_new_cluster(
+                (node_id, config.release),
+                loaded.snapshot.as_ref(),
+                log,
+                ops,
+                &mut out.traces,
+            )
+>>>>>>> req
         });
         let storage = raft_storage(config, &loaded, &read)?;
         trace_unusual(config, out);
@@ -164,7 +174,7 @@ impl EtcdServer {
             server.snapshots.transfers.found(index, db);
         }
         let mut reasons = Sink::new(out.traces.on);
-        server.applied.restore_store(loaded.backend, now.1, &mut reasons)?;
+        server.applied.restore_store((loaded.backend, server.release), now.1, &mut reasons)?;
         server.commits.committed = server.applied.consistent.0;
         out.traces.give(&mut reasons);
         server.applied.recover_members(release, v2.unwrap_or_default(), &mut out.traces);

@@ -26,7 +26,11 @@ fn each_fault_is_in_the_old_release_and_not_in_the_fixed_one() {
             let printed = output(block, release);
             for (of, claim) in &items {
                 let Some(quoted) = claim.split('`').nth(1) else { continue };
-                assert_eq!(printed.contains(quoted), of == release, "{quoted} in {release}:\n{printed}");
+                assert_eq!(
+                    printed.contains(quoted),
+                    of == release,
+                    "{quoted} in {release}:\n{printed}"
+                );
             }
         }
     }

@@ -7,6 +7,7 @@ mod lessons;
 mod mutants;
 mod page;
 mod policy;
+mod releases;
 mod repack;
 mod report;
 mod setup;
@@ -35,6 +36,8 @@ usage: cargo xtask <task> [flags]
   soak    run 10 000 seeded simulations with faults and all checks: `cargo xtask soak --runs 1000 --seed 5`
   drills  cause the same faults in a real and a simulated cluster, and compare the answers. Takes minutes.
           To run only some: `cargo xtask drills disk learner`
+  releases
+          build real servers of etcd 3.5.36, 3.6.17 and 3.7.4, and start them from the engine's exports. Needs Go
   mutants plant small bugs in the engine, one at a time, and list the ones that no test finds. All of them take
           a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, or `--in-diff HEAD~1` for
           the code that has changed since a commit
@@ -66,6 +69,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "test" => test::run(flags),
         "bench" => bench::figures(&Tools::ready()?, flags),
         "drills" => drills::run_all(flags),
+        "releases" => releases::check(),
         "soak" => soak::run_many(flags),
         "mutants" => mutants::run(flags),
         "lesson" => lessons::check(flags),

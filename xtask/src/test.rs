@@ -87,8 +87,8 @@ fn beside_etcd(names: &[String]) -> Outcome<Command> {
     let ([etcd, etcdctl], [newer, newer_ctl]) = (etcd::debians()?, etcd::three_five()?);
     let mut tests = cargo_for_all("test");
     tests.args(["--test", "engine", "--", "--ignored", "--show-output"]);
-    // drills take minutes and have a task of their own
-    tests.args(["--skip", "drills::"]).args(names);
+    // these take minutes or need Go, and have tasks of their own
+    tests.args(["--skip", "drills::", "--skip", "interop::releases::"]).args(names);
     tests.env("ETCD", etcd).env("ETCDCTL", etcdctl);
     tests.env("ETCD_3_5", newer).env("ETCDCTL_3_5", newer_ctl);
     Ok(tests)

@@ -5,13 +5,8 @@
 //! same runs. If a run fails, you can open its text in the page.
 
 use super::share::{Shared, to_text};
-<<<<<<< HEAD
 use crate::base::{NodeId, Release, Rng, Time};
-use crate::check::{Checks, states::fingerprint};
-=======
-use crate::base::{NodeId, Rng, Time};
 use crate::check::{Checks, Property, Violation, states::fingerprint};
->>>>>>> req
 use crate::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError};
 use crate::sim::{
     Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario,

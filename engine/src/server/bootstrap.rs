@@ -129,7 +129,6 @@ impl EtcdServer {
         let loaded = load(config, files, ops, out)?;
         let v2 =
             loaded.snapshot.as_ref().map(|snapshot| cluster_of(release, snapshot)).transpose()?;
-        let from = v2.as_ref().map(|cluster| trace::Recovered { version: cluster.version() });
         let start = loaded.snapshot.as_ref().map(record_of).unwrap_or_default();
         let start = wal::Snapshot { conf_state: None, ..start };
         let (mut wal, mut read) =
@@ -140,30 +139,21 @@ impl EtcdServer {
         let config = &ServerConfig { id: node_id, cluster_id, ..config.clone() };
         let alone = config.force_new_cluster.then(|| {
             let log = (&mut wal, &mut read);
-<<<<<<< HEAD
             force_new_cluster(config, &loaded, log, ops, &mut out.traces)
-=======
-            force_new_cluster(
-                (node_id, config.release),
-                loaded.snapshot.as_ref(),
-                log,
-                ops,
-                &mut out.traces,
-            )
->>>>>>> req
         });
         let storage = raft_storage(config, &loaded, &read)?;
         trace_unusual(config, out);
         let last = storage.last_index();
         let node = new_node(config, storage, rng, out.traces.on)?;
         let HardState { term, commit, .. } = read.hard_state;
+        let stored = || Box::new(loaded.stored(release, v2.as_ref()));
         out.trace(|| match alone {
             Some(NewCluster { dropped, removed }) => {
-                trace::Boot::ForcedAlone { term, commit, dropped, removed, from }
+                trace::Boot::ForcedAlone { term, commit, dropped, removed, stored: stored() }
             }
             None => {
                 let learner = node.raft.tracker.config.learners.contains(config.id);
-                trace::Boot::Restarted { term, commit, last, learner, from }
+                trace::Boot::Restarted { term, commit, last, learner, stored: stored() }
             }
         });
         let mut server = EtcdServer::assemble(config, now, node, (wal, Store::new()));
@@ -178,12 +168,18 @@ impl EtcdServer {
         server.commits.committed = server.applied.consistent.0;
         out.traces.give(&mut reasons);
         server.applied.recover_members(release, v2.unwrap_or_default(), &mut out.traces);
-        server.check_cluster_version()?;
-        let (learners, max) = (server.applied.cluster.learners(), config.max_learners);
-        if release.reads_member_rows() && learners.len() as u64 > max {
-            return Err(Refusal::TooManyLearners { learners, max }.by(release));
+        let checked = server.check_cluster_version().and_then(|()| server.check_learners());
+        server.applied.trace_members(release, checked.is_ok(), &mut out.traces);
+        checked.map(|()| server)
+    }
+
+    /// Ends the process if its rows name more learners than it allows (`ValidateMaxLearnerConfig`).
+    fn check_learners(&self) -> Result<(), Fatal> {
+        let (learners, max) = (self.applied.cluster.learners(), self.applied.max_learners);
+        if self.release.reads_member_rows() && learners.len() as u64 > max {
+            return Err(Refusal::TooManyLearners { learners, max }.by(self.release));
         }
-        Ok(server)
+        Ok(())
     }
 
     /// Starts a process from these files and lets it apply its log, without writing anything or talking to anyone.

@@ -27,13 +27,8 @@ pub(super) struct NewCluster {
 /// Drops the entries that aren't known to be committed, and appends changes that leave this member as the only voter. Everything left
 /// then counts as committed. `read` is the content of the log after the snapshot, and `ops` write the changes to the disk.
 pub(super) fn force_new_cluster<T: From<Trace>>(
-<<<<<<< HEAD
     config: &ServerConfig,
     loaded: &Loaded,
-=======
-    (me, release): (NodeId, &Release),
-    snapshot: Option<&Snapshot>,
->>>>>>> req
     (wal, read): (&mut Wal, &mut ReadAll),
     ops: &mut Vec<DiskOp>,
     reasons: &mut Sink<T>,
@@ -52,11 +47,7 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
     let committed = read.entries.partition_point(|entry| entry.index <= state.commit);
     let dropped = (read.entries.len() - committed) as u64;
     read.entries.truncate(committed);
-<<<<<<< HEAD
     let known = members(config.release, snapshot, &read.entries);
-=======
-    let known = members(snapshot, &read.entries, release);
->>>>>>> req
     let change = |(index, change): (u64, ConfChange)| Entry {
         term: state.term,
         index,
@@ -71,7 +62,6 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
 }
 
 /// Returns the members after these entries. 3.5.16 misses a learner that only the snapshot knows (etcd `getIDs`).
-<<<<<<< HEAD
 fn members(release: &Release, snapshot: Option<&Snapshot>, entries: &[Entry]) -> SmallSet<NodeId> {
     let voters = snapshot.into_iter().flat_map(|snapshot| &snapshot.metadata.conf_state.voters);
     let learners = snapshot
@@ -79,14 +69,6 @@ fn members(release: &Release, snapshot: Option<&Snapshot>, entries: &[Entry]) ->
         .into_iter()
         .flat_map(|snapshot| &snapshot.metadata.conf_state.learners);
     let mut known: SmallSet<NodeId> = gather(voters.chain(learners).copied());
-=======
-fn members(snapshot: Option<&Snapshot>, entries: &[Entry], release: &Release) -> SmallSet<NodeId> {
-    let voters = snapshot.into_iter().flat_map(|snapshot| &snapshot.metadata.conf_state.voters);
-    let mut known: SmallSet<NodeId> = gather(voters.copied());
-    if let Some(snapshot) = snapshot.filter(|_| release.forces_learners_out()) {
-        snapshot.metadata.conf_state.learners.iter().for_each(|id| _ = known.insert(*id));
-    }
->>>>>>> req
     for entry in entries.iter().filter(|entry| entry.entry_type == EntryType::ConfChange) {
         // an unreadable change ends the process when it's applied
         let Ok(change) = decode::<ConfChange>(&entry.data) else { continue };

@@ -110,7 +110,8 @@ impl EtcdServer {
             (_, Some(checks)) => asked.report(&checks, &|check| self.fault(check)),
             ("/version", _) => (OK, self.versions_json()),
             ("/members", _) => {
-                let members: Vec<String> = self.applied.cluster.members().map(Member::to_json).collect();
+                let members: Vec<String> =
+                    self.applied.cluster.members().map(Member::to_json).collect();
                 (OK, format!("[{}]\n", members.join(",")))
             }
             ("/downgrade/enabled", _) => (OK, false.to_string()),

@@ -36,11 +36,16 @@ impl Applied {
             self.cluster = rows::read(self.store.backend());
             self.v2 = release.has_v2_store().then_some(v2);
         }
+    }
+
+    /// Traces the members that have just been read. `starts` is true if the process now completes its start.
+    pub fn trace_members(&self, release: &Release, starts: bool, traces: &mut Sink<Trace>) {
         if self.cluster.members().next().is_some() {
             let cluster = || Box::new(self.cluster.clone());
             traces.push(|| Row::MembersRecovered {
                 cluster: cluster(),
                 from_rows: release.reads_member_rows(),
+                starts,
             });
         }
     }

@@ -5,10 +5,10 @@
 use super::bootstrap::new_database;
 use super::input::{Fatal, Output};
 use super::snapshot_transfer::no_database;
-use super::{Refusal, ServerConfig, rows, trace, v2store};
+use super::{Cluster, Refusal, ServerConfig, rows, trace, v2store};
 use crate::backend::{Backend, schema};
 use crate::base::small::SmallMap;
-use crate::base::{Bytes, DiskOp, Index};
+use crate::base::{Bytes, DiskOp, Index, Release};
 use crate::raft::message::{Snapshot, SnapshotMetadata};
 use crate::{snap, wal};
 use std::collections::BTreeMap;
@@ -22,6 +22,19 @@ pub(super) struct Loaded {
     pub files: Vec<String>,
     /// Databases that arrived with a snapshot which was never applied.
     pub received: SmallMap<Index, Bytes>,
+}
+
+impl Loaded {
+    /// Describes these files for the trace of a start. `v2` is the snapshot's v2 store.
+    pub fn stored(&self, release: &Release, v2: Option<&Cluster>) -> trace::Stored {
+        let rows = release.reads_member_rows().then(|| rows::read(&self.backend));
+        trace::Stored {
+            snapshot: self.snapshot.as_ref().map_or(0, |snapshot| snapshot.metadata.index),
+            consistent: schema::consistent_index(&self.backend).0,
+            sizes: self.backend.sizes(),
+            has_members: rows.as_ref().or(v2).is_some_and(|it| it.members().next().is_some()),
+        }
+    }
 }
 
 /// Reads a member's snapshots and database. `ops` rename, delete or create files where necessary.

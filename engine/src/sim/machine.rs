@@ -63,6 +63,8 @@ pub struct Machine {
     pub flags: Vec<String>,
     /// The releases that have been here, each with its first moment.
     pub releases: Vec<(MomentId, &'static Release)>,
+    /// The flags that its processes have had, each list with its first moment.
+    pub past_flags: Vec<(MomentId, Vec<String>)>,
     /// The changes for the next start.
     pub replacement: Option<Replacement>,
     /// For each [`Synced`]: the random numbers for how long fsyncs take, and when the last fsync that was started ends.
@@ -136,6 +138,7 @@ impl Machine {
                 checks_v2_keys: true,
             },
             flags: super::flags::of_scenario(scenario, release),
+            past_flags: Vec::new(),
             releases: vec![(0, release)],
             replacement: None,
             fsyncs: [rng, Rng::stream(scenario.seed, "database", id.0)].map(|rng| (rng, Time(0))),

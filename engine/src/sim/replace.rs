@@ -110,6 +110,9 @@ impl World {
                 machine.releases.push((self.moment, release));
             }
         }
+        if machine.past_flags.last().map_or(&[][..], |(_, flags)| flags) != machine.flags {
+            machine.past_flags.push((self.moment, machine.flags.clone()));
+        }
         let release = machine.release();
         flags::configure(&mut machine.config, &self.scenario, &machine.flags)
             .map_err(|why| why.by(release))

@@ -32,6 +32,7 @@ mod runbooks;
 mod session;
 mod streams;
 mod transcript;
+mod upgrade;
 mod wal_matrix;
 
 use engine::base::{V3_5_16, V3_5_36, V3_6_17, V3_7_4};
@@ -66,6 +67,7 @@ const SUITES: &[Suite] = &[
     ("wal_matrix.jsonl", wal_matrix::run),
     ("fixtures", fixture),
     ("versions/upgrade/disks", disks),
+    ("versions/upgrade/logs", upgrade),
     ("versions/upgrade/orders.json", orders::run),
 ];
 
@@ -84,6 +86,12 @@ fn fixture(name: &str, text: &str) -> Outcome {
 /// Runs data directories of several releases.
 fn disks(name: &str, text: &str) -> Outcome {
     disks::run(&folder("versions/upgrade/disks"), name, text)
+}
+
+/// Runs a recorded upgrade: its logs, and the tables of the same name.
+fn upgrade(name: &str, text: &str) -> Outcome {
+    let tables = folder("versions/upgrade/logs").with_file_name("tables").join(name);
+    upgrade::run(text, &fs::read_to_string(tables).unwrap_or_default())
 }
 
 /// Runs a recorded session with the files beside it.

@@ -59,7 +59,10 @@ fn add_hash_revision(release: &Release, line: &mut Value) {
     {
         let asked = line["req"].get("revision").filter(|revision| **revision != 0);
         // after a compaction at revision 0, the kept hash of nothing comes back, and its revision is 0
-        if asked.is_none() && line["resp"]["hash"] == HASH_OF_NOTHING && line["resp"]["header"]["revision"] != 1 {
+        if asked.is_none()
+            && line["resp"]["hash"] == HASH_OF_NOTHING
+            && line["resp"]["header"]["revision"] != 1
+        {
             return;
         }
         line["resp"]["hash_revision"] =

@@ -2,7 +2,9 @@
 
 use std::{
     collections::BTreeSet,
-    env, fs,
+    env,
+    ffi::OsStr,
+    fs,
     net::TcpListener,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
@@ -62,11 +64,15 @@ impl Etcd {
 
     /// Starts the etcd that this variable names.
     fn launch(variable: &str, folder: &Path, name: &str, flags: &[&str]) -> Etcd {
+        Etcd::start_program(&env::var_os(variable).unwrap_or("etcd".into()), folder, name, flags)
+    }
+
+    /// Starts this binary on `<folder>/data`.
+    pub fn start_program(program: &OsStr, folder: &Path, name: &str, flags: &[&str]) -> Etcd {
         let (port, log) = (free_port(), folder.join("etcd.log"));
         let output = fs::File::create(&log).unwrap_or_else(|e| panic!("{}: {e}", log.display()));
         let url = format!("http://127.0.0.1:{port}");
-        let program = env::var_os(variable).unwrap_or("etcd".into());
-        let mut etcd = Command::new(&program);
+        let mut etcd = Command::new(program);
         // Settings of another etcd, or a proxy, must not come in from outside.
         etcd.env_clear().env("PATH", env::var_os("PATH").unwrap_or_default());
         // On platforms other than amd64, 3.4 starts only with this variable.
@@ -130,6 +136,11 @@ impl Etcd {
             thread::sleep(Duration::from_millis(10));
         }
         true
+    }
+
+    /// Returns the exit code if the process has ended by itself.
+    pub fn exit_code(&mut self) -> Option<i32> {
+        self.child.try_wait().ok()??.code()
     }
 
     /// Returns the ID of the process.

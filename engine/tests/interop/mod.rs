@@ -19,6 +19,7 @@ mod members;
 mod moments;
 mod older;
 mod random;
+mod releases;
 mod saved;
 mod session;
 mod shrink;

@@ -22,6 +22,8 @@ differences! {
     leads_downgrades: since V3_6_17;
     /// The log in memory is cut every 100 entries, and not only at a snapshot.
     cuts_log_often: since V3_6_17;
+    /// A member logs that an alarm is raised or disarmed.
+    logs_alarms: before V3_6_17;
     /// A process has a v2 store. Without one, it doesn't read `.snap` files, takes raft's configuration from the rows, and drops v2
     /// requests.
     has_v2_store: before V3_7_4;

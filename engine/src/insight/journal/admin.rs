@@ -47,6 +47,8 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
                 fields,
             );
         }
+        Alarm::AlarmRaised { .. } | Alarm::AlarmDisarmed { .. }
+            if !writer.release.logs_alarms() => {}
         Alarm::AlarmRaised { alarm, from } => writer.warn(
             "etcdserver/apply.go:752",
             "alarm raised",

@@ -16,7 +16,13 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
             not_enough_started(writer, action, *member, (*started, *quorum));
         }
         Unhealthy { action, member, active, .. } => unhealthy(writer, action, *member, *active),
-        AppliedConfChange { is_ignored: true, .. } => {}
+        AppliedConfChange { is_ignored: true, kind, member, promoted, .. } => {
+            ignored(writer, *kind, *member, *promoted)
+        }
+        LearnerMeasured { ready: false, member, .. } if writer.release.reads_member_rows() => {
+            let msg = "rejecting promote learner: learner is not ready";
+            writer.say(Level::Error, SERVER, msg, vec![("learner-id", id(*member))]);
+        }
         AppliedConfChange { kind, member, peer_urls, promoted, asked, .. } => {
             applied(writer, *kind, (*member, peer_urls), *promoted);
             if *asked {
@@ -131,12 +137,9 @@ fn applied(
         ),
         ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
             let added = ("added-peer-id", id(member));
-            let fields = vec![cluster, me.clone(), added, ("added-peer-peer-urls", urls.clone())];
+            let fields = vec![cluster, me, added, ("added-peer-peer-urls", urls)];
             writer.info("membership/cluster.go:421", "added member", fields);
-            if !own {
-                let fields = vec![me, ("remote-peer-id", id(member)), ("remote-peer-urls", urls)];
-                writer.info("rafthttp/transport.go:317", "added remote peer", fields);
-            }
+            writer.add_peer(member, peer_urls);
         }
         ConfChangeType::RemoveNode => {
             let removed = ("removed-remote-peer-id", id(member));
@@ -144,6 +147,7 @@ fn applied(
                 vec![cluster, me.clone(), removed.clone(), ("removed-remote-peer-urls", urls)];
             writer.info("membership/cluster.go:472", "removed member", fields);
             if !own {
+                writer.remove_peer(member);
                 let fields = vec![me, removed];
                 writer.info("rafthttp/transport.go:355", "removed remote peer", fields);
             }
@@ -159,6 +163,22 @@ fn applied(
             }
         }
     }
+}
+
+/// Logs a change that's replayed after a restart, and that the database already has.
+fn ignored(writer: &mut LogWriter<'_>, kind: ConfChangeType, member: NodeId, promoted: bool) {
+    let (msg, name) = match kind {
+        ConfChangeType::AddNode if promoted => {
+            ("ignore already promoted member in v3store", "promoted-member-id")
+        }
+        ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
+            ("ignore already added member", "added-peer-id")
+        }
+        ConfChangeType::RemoveNode => ("ignore already removed member", "removed-remote-peer-id"),
+        ConfChangeType::UpdateNode => ("ignored already updated member", "updated-remote-peer-id"),
+    };
+    let (me, cluster) = (("local-member-id", writer.me()), ("cluster-id", writer.cluster()));
+    writer.info(CLUSTER, msg, vec![cluster, me, (name, id(member))]);
 }
 
 /// Logs the line that's only written by the member whose client asked for the change.

@@ -1,14 +1,14 @@
 //! The log of each member: the lines that an operator of a real cluster would have, and nothing else.
 //!
 //! Every decision of the engine is a typed value. One file per subject matches its decisions exhaustively and returns the lines
-//! that etcd 3.5.16 writes at that place, if any, with their level, source file and fields. A line number after the file name
-//! means that the line was read off a real server. Raft's lines are the `Display` of its decisions, and all go through one
+//! that the member's release writes at that place, if any, with their level, source file and fields. A line number after the file name
+//! means that the line was read off a real 3.5.16. Raft's lines are the `Display` of its decisions, and all go through one
 //! function of the server.
 //!
 //! A [`Line`] is a value. [`form`] prints it in two forms, and [`read`] finds the newest lines of a recorded world.
 //!
-//! Left out are lines about things that don't exist here: gRPC and its listeners, flags, and most of what etcd logs
-//! about leases and about the transport's streams. Fields with sizes that only the real encoding knows are left out too.
+//! Left out are lines about things that don't exist here: gRPC's own, and most of what etcd logs about leases and about the
+//! transport's streams. Fields with sizes that only the real encoding knows are left out too.
 
 mod admin;
 pub mod form;
@@ -18,8 +18,10 @@ mod process;
 mod raft;
 pub mod read;
 mod refusal;
+mod routine;
 mod server;
 mod snapshot;
+mod start;
 mod store;
 mod version;
 
@@ -120,6 +122,8 @@ pub struct Setting {
     members: Members,
     /// The releases that were on each machine, each with its first moment.
     releases: SmallMap<MachineId, Vec<(MomentId, &'static Release)>>,
+    /// The flags that each machine's processes had, each list with its first moment.
+    flags: SmallMap<MachineId, Vec<(MomentId, Vec<String>)>>,
 }
 
 /// For each machine: its members, and the moment since which each was there.
@@ -138,6 +142,7 @@ impl Setting {
             quota: world.scenario().upkeep.quota,
             members: gather(world.machines().map(|m| (m.id, m.members().to_vec()))),
             releases: gather(world.machines().map(|m| (m.id, m.releases.clone()))),
+            flags: gather(world.machines().map(|m| (m.id, m.past_flags.clone()))),
         }
     }
 
@@ -145,6 +150,12 @@ impl Setting {
     fn release_at(&self, machine: MachineId, moment: MomentId) -> &'static Release {
         let mut releases = self.releases.get(&machine).into_iter().flatten();
         releases.rfind(|(since, _)| *since <= moment).map_or(&V3_5_16, |(_, release)| release)
+    }
+
+    /// Returns the flags of the process that was on a machine at a moment.
+    fn flags_at(&self, machine: MachineId, moment: MomentId) -> &[String] {
+        let mut lists = self.flags.get(&machine).into_iter().flatten();
+        lists.rfind(|(since, _)| *since <= moment).map_or(&[], |(_, flags)| flags)
     }
 
     /// Returns the member that was on a machine at a moment.
@@ -161,6 +172,7 @@ struct LogWriter<'a> {
     machine: MachineId,
     member: NodeId,
     release: &'static Release,
+    flags: &'a [String],
     said: Vec<LogLine>,
 }
 
@@ -210,6 +222,7 @@ pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogL
         machine,
         member,
         release: setting.release_at(machine, moment),
+        flags: setting.flags_at(machine, moment),
         said: Vec::new(),
     };
     match &trace.what {

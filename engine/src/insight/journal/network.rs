@@ -31,6 +31,9 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
             let fields = vec![("peer-id", id(*peer))];
             writer.info("rafthttp/peer_status.go:53", "peer became active", fields);
             for stream in STREAMS {
+                let fields =
+                    vec![("from", writer.me()), ("to", id(*peer)), ("stream-type", text(stream))];
+                writer.info("rafthttp/stream.go:249", "set message encoder", fields);
                 let msg = "established TCP streaming connection with remote peer";
                 let fields = vec![
                     ("stream-reader-type", text(stream)),

@@ -1,82 +1,26 @@
-//! The lines of a process that starts, publishes its name, or ends by itself.
+//! The lines of a process that publishes its name, stops, or ends by itself.
 
 use super::{Level, LogWriter, Value, id, raft, span, text};
 use crate::base::Time;
-use crate::server::trace::{Boot, Publish, Recovered, Stop};
-use crate::server::{ClusterVersion, DiskError, Fatal, ServerRequest, client_url};
+use crate::server::trace::{Publish, Stop};
+use crate::server::{DiskError, Fatal, ServerRequest, client_url};
 use crate::sim::AutoCompaction;
 use crate::sim::trace::Machine;
 use crate::snap;
 
-pub(super) fn tell_boot(writer: &mut LogWriter<'_>, trace: &Boot) {
-    let (me, cluster) = (("local-member-id", writer.me()), ("cluster-id", writer.cluster()));
-    match trace {
-        Boot::Booted { .. } | Boot::Joining => {
-            writer.info("etcdserver/raft.go:505", "starting local member", vec![me, cluster]);
-            starting(writer, None);
-        }
-        Boot::Restarted { commit, from, .. } => {
-            from_scratch(writer, *from);
-            let fields = vec![cluster, me, ("commit-index", Value::Number(*commit))];
-            writer.info("etcdserver/raft.go:540", "restarting local member", fields);
-            starting(writer, from.and_then(|from| from.version));
-        }
-        Boot::ForcedAlone { commit, dropped, removed, from, .. } => {
-            from_scratch(writer, *from);
-            if *dropped > 0 {
-                // `commit` also counts the changes that remove the other members, and they come after the entries that are left
-                let committed = commit - removed;
-                let fields = vec![
-                    ("entry-index", Value::Number(committed + 1)),
-                    ("commit-index-from-wal", Value::Number(committed)),
-                    ("number-of-discarded-entries", Value::Number(*dropped)),
-                ];
-                writer.info("etcdserver/raft.go:583", "discarding uncommitted WAL entries", fields);
-            }
-            let fields = vec![cluster, me, ("commit-index", Value::Number(*commit))];
-            writer.info("etcdserver/raft.go:613", "forcing restart member", fields);
-            starting(writer, from.and_then(|from| from.version));
-        }
-    }
-}
-
-fn from_scratch(writer: &mut LogWriter<'_>, from: Option<Recovered>) {
-    if from.is_none() {
-        let msg = "No snapshot found. Recovering WAL from scratch!";
-        writer.info("etcdserver/server.go:532", msg, Vec::new());
-    }
-}
-
-/// Logs the start of the server. The cluster version comes from the snapshot or, without a snapshot, later from the log.
-fn starting(writer: &mut LogWriter<'_>, cluster: Option<ClusterVersion>) {
-    super::admin::quota(writer);
-    let mut fields =
-        vec![("local-member-id", writer.me()), ("local-server-version", writer.server_version())];
-    let place = match cluster {
-        None => {
-            fields.push(("cluster-version", text("to_be_decided")));
-            "etcdserver/server.go:873"
-        }
-        Some(version) => {
-            let version = ("cluster-version", text(version));
-            let msg = "set cluster version from store";
-            writer.info("membership/cluster.go:287", msg, vec![version.clone()]);
-            fields.extend([("cluster-id", writer.cluster()), version]);
-            "etcdserver/server.go:864"
-        }
-    };
-    writer.info(place, "starting etcd server", fields);
-}
-
 pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
     match trace {
         Publish::ReadyToServe { .. } => {
+            // etcd logs this once it has reached two peers
+            if writer.setting.members.len() > 2 {
+                writer.routine(&["connected"], &[]);
+            }
             let mut fields = own_attributes(writer);
             fields.push(("cluster-id", writer.cluster()));
             fields.push(("publish-timeout", span(writer.setting.request_timeout)));
             let msg = "published local member to cluster through raft";
             writer.info("etcdserver/server.go:2140", msg, fields);
-            writer.info("embed/serve.go:104", "ready to serve client requests", Vec::new());
+            writer.routine(&["ready"], &[]);
         }
         Publish::OwnTimedOut { own: ServerRequest::Publish, error, .. } => {
             let mut fields = own_attributes(writer);
@@ -158,11 +102,12 @@ fn own_attributes(writer: &LogWriter<'_>) -> Vec<(&'static str, Value)> {
     let member = writer.member;
     let url = client_url(writer.machine);
     let attributes = format!("{{Name:{} ClientURLs:[{url}]}}", writer.machine);
-    vec![
-        ("local-member-id", writer.me()),
-        ("local-member-attributes", text(attributes)),
-        ("request-path", text(format_args!("/0/members/{member:x}/attributes"))),
-    ]
+    let mut fields =
+        vec![("local-member-id", writer.me()), ("local-member-attributes", text(attributes))];
+    if !writer.release.writes_v3_entries() {
+        fields.push(("request-path", text(format_args!("/0/members/{member:x}/attributes"))));
+    }
+    fields
 }
 
 const SERVER: &str = "etcdserver/server.go";
@@ -170,11 +115,14 @@ const SERVER: &str = "etcdserver/server.go";
 pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
     let me = ("local-member-id", writer.me());
     match trace {
-        Stop::Signalled => writer.info(
-            "osutil/interrupt_unix.go",
-            &trace.to_string(),
-            vec![("signal", text("terminated"))],
-        ),
+        Stop::Signalled => {
+            let signal = vec![("signal", text("terminated"))];
+            writer.info("osutil/interrupt_unix.go:64", &trace.to_string(), signal);
+            let address = client_url(writer.machine).replace("http://", "");
+            let error =
+                text(format_args!("accept tcp {address}: use of closed network connection"));
+            writer.routine(&["signal"], &[("error", error)]);
+        }
         Stop::HandOverSkipped { lead } => {
             let why = if *lead == writer.member {
                 " for single voting member cluster"
@@ -190,7 +138,11 @@ pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
         Stop::HandOverFailed { error } => {
             writer.warn(SERVER, "leadership transfer failed", vec![me, ("error", text(error))])
         }
-        Stop::Closing { .. } => {}
+        Stop::Closing { peers } => {
+            writer.routine(&["monitors"], &[]);
+            peers.iter().for_each(|peer| writer.remove_peer(*peer));
+            writer.routine(&["closed"], &[]);
+        }
     }
 }
 

@@ -14,6 +14,11 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
             writer.say(Level::Fatal, "etcdmain/config.go", &words, Vec::new())
         }
         TooManyLearners { .. } | StorageIsNewer { .. } | Incompatible { .. } | V2Keys => {
+            // a start that got as far as the members has logged these lines already
+            if !matches!(why, TooManyLearners { .. }) {
+                let disk = if matches!(why, Incompatible { .. }) { "empty" } else { "initialized" };
+                writer.routine(&["launch", disk, "open"], &[]);
+            }
             let found = matches!(why, StorageIsNewer { .. })
                 .then_some("Failed to validate schema")
                 .or(matches!(why, V2Keys).then_some("illegal v2store content"));

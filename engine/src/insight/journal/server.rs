@@ -15,7 +15,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
         Trace::Raft(trace) => raft::log(writer, trace),
         Trace::Wal(trace) => store::tell_wal(writer, trace),
         Trace::Mvcc(trace) => store::tell_mvcc(writer, trace),
-        Trace::Boot(trace) => process::tell_boot(writer, trace),
+        Trace::Boot(trace) => super::start::tell_boot(writer, trace),
         Trace::Apply(trace) => apply(writer, trace),
         Trace::Read(trace) => read(writer, trace),
         Trace::Membership(trace) => member::log(writer, trace),

@@ -1,7 +1,6 @@
 //! The lines about snapshots: those that a member takes, and those that members send each other.
 
-use super::{LogWriter, Value, id, server, text};
-use crate::client::humanize_bytes as size;
+use super::{Level, LogWriter, Value, id, server, text};
 use crate::server::trace::Snapshot;
 
 const SNAPSHOTTER: &str = "snap/snapshotter.go";
@@ -21,10 +20,15 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
         ),
         SnapshotTaken { index } => writer.info(
             "etcdserver/server.go:2493",
-            "saved snapshot",
+            if writer.release.cuts_log_often() {
+                "saved snapshot to disk"
+            } else {
+                "saved snapshot"
+            },
             vec![("snapshot-index", Value::Number(*index))],
         ),
-        RaftLogCompacted { index, .. } => writer.info(
+        RaftLogCompacted { index, .. } => writer.say(
+            if writer.release.cuts_log_often() { Level::Debug } else { Level::Info },
             "etcdserver/server.go:2523",
             "compacted Raft logs",
             vec![("compact-index", Value::Number(*index))],
@@ -43,17 +47,8 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
             let broken = ("broken-path", text(format_args!("{path}.broken")));
             writer.warn(SNAPSHOTTER, "renamed to a broken snap file", vec![at, broken]);
         }
-        SnapshotLoaded { index, sizes: (all, in_use), .. } => {
-            let fields = vec![("snapshot-index", Value::Number(*index))];
-            writer.info("etcdserver/server.go:511", "recovered v2 store from snapshot", fields);
-            let fields = vec![
-                ("backend-size-bytes", Value::Number(*all)),
-                ("backend-size", text(size(*all as i64))),
-                ("backend-size-in-use-bytes", Value::Number(*in_use)),
-                ("backend-size-in-use", text(size(*in_use as i64))),
-            ];
-            writer.info("etcdserver/server.go:524", "recovered v3 backend from snapshot", fields);
-        }
+        // the start logs it, after the lines that come first
+        SnapshotLoaded { .. } => {}
         EntrySkipped { index, term, .. } => server::applying(writer, *index, *term),
         // etcd skips it without logging anything
         SnapshotOrphan { .. } => {}
@@ -82,7 +77,13 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
                 vec![("snapshot-index", Value::Number(*index)), ("remote-peer-id", id(*to))];
             let sender = "rafthttp/snapshot_sender.go:133";
             match failed {
-                false => writer.info(sender, "sent database snapshot", fields),
+                false => {
+                    let merged = vec![("from", me), ("to", id(*to))];
+                    let msg = "sent database snapshot to writer";
+                    writer.info("etcdserver/snapshot_merge.go:66", msg, Vec::new());
+                    writer.info(sender, "sent database snapshot", fields);
+                    writer.info("etcdserver/server.go", "sent merged snapshot", merged);
+                }
                 true => writer.warn(
                     "rafthttp/snapshot_sender.go",
                     "failed to send database snapshot",
@@ -96,6 +97,7 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
         }
         SnapshotStored { from, index } => {
             let fields = received(me, *from, *index);
+            writer.info("snap/db.go:66", "saved database snapshot to disk", Vec::new());
             writer.info("rafthttp/http.go:286", "received and saved database snapshot", fields);
         }
         SnapshotApplied { index, term, .. } => {
@@ -108,6 +110,8 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
                 ("incoming-leader-snapshot-index", at),
                 ("incoming-leader-snapshot-term", Value::Number(*term)),
             ];
+            writer.info("etcdserver/server.go:1304", "applying snapshot", fields[2..].to_vec());
+            writer.routine(&["restore"], &[]);
             writer.info("etcdserver/server.go:1312", "applied snapshot", fields);
         }
         SnapshotTriggered { .. }

@@ -1,6 +1,6 @@
 //! The lines about the cluster version, the storage version, downgrades and the members' rows.
 
-use super::{LogWriter, Value, id, text};
+use super::{LogWriter, Value, id, start, text};
 use crate::server::trace::{Row, Version};
 use crate::server::version::Silent;
 use crate::server::{ClusterVersion, RpcError};
@@ -109,11 +109,9 @@ fn set(writer: &mut LogWriter<'_>, before: Option<ClusterVersion>, version: Clus
         fields.push(("cluster-version", text(version)));
         writer.info("membership/cluster.go:584", "set initial cluster version", fields);
     }
-    writer.info(
-        "api/capability.go:75",
-        "enabled capabilities for version",
-        vec![("cluster-version", text(version))],
-    );
+    if before != Some(version) {
+        start::capabilities(writer, version);
+    }
 }
 
 fn storage_updated(
@@ -154,16 +152,8 @@ fn semver(version: ClusterVersion) -> Value {
 pub(super) fn tell_row(writer: &mut LogWriter<'_>, trace: &Row) {
     let member = |member| vec![("member", text(format_args!("{{ID:{member:x}}}")))];
     match trace {
-        Row::MembersRecovered { cluster, .. } => {
-            for one in cluster.members() {
-                let fields = vec![
-                    ("cluster-id", writer.cluster()),
-                    ("local-member-id", writer.me()),
-                    ("recovered-remote-peer-id", id(one.id)),
-                    ("recovered-remote-peer-urls", Value::Texts(one.peer_urls.clone())),
-                ];
-                writer.info(CLUSTER, "recovered/added member from store", fields);
-            }
+        Row::MembersRecovered { cluster, starts, .. } => {
+            start::members_recovered(writer, cluster, *starts)
         }
         Row::RowCorrected { member: of, by_snapshot: true } => {
             writer.warn(CLUSTER, "Syncing member in v3store", member(*of))

@@ -23,7 +23,7 @@ mod watch;
 pub use alarm::Alarm;
 pub use apply::Apply;
 pub use auth::Auth;
-pub use boot::{Boot, Recovered};
+pub use boot::{Boot, Stored};
 pub use database::Database;
 pub use forward::Forward;
 pub use fsync::Fsync;

@@ -44,7 +44,7 @@ pub(super) fn row(trace: &Row) -> Parts {
     use Row::*;
     let mut rule = trace.variant();
     let compared = match trace {
-        MembersRecovered { cluster, from_rows } => {
+        MembersRecovered { cluster, from_rows, .. } => {
             rule = if *from_rows { "MembersFromRows" } else { "MembersFromSnapshot" };
             vec![several(Operand::Members, &cluster.members().map(|it| it.id).collect::<Vec<_>>())]
         }

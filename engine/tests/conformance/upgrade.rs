@@ -1,0 +1,70 @@
+//! Replays recorded starts, upgrades and downgrades. After each step, every member must have logged the same messages at the same
+//! levels, processes must have ended in the same way, and commands must have printed the same tables.
+//!
+//! A difference is only set aside for a reason from a fixed list, and the output counts each reason.
+
+mod logs;
+mod player;
+mod recording;
+mod tables;
+
+use crate::Outcome;
+use player::Player;
+use std::collections::BTreeMap;
+
+/// Plays one recording: the text of its file in `logs`, and of its file in `tables`.
+pub fn run(logs: &str, tables: &str) -> Outcome {
+    let steps = recording::read(logs, tables);
+    if steps.first().is_some_and(|step| step.restarts_first()) {
+        return Outcome::OutOfScope("begins with data directories from elsewhere: see disks");
+    }
+    let mut player = Player::new();
+    let logged: Vec<_> = steps.iter().map(|step| player.play(step)).collect();
+    let mut score = player.score;
+    logs::compare(&mut score, &steps, &logged);
+    score.outcome()
+}
+
+/// The results of one recording.
+#[derive(Default)]
+struct Score {
+    /// For each kind of case: how many are equal, and how many differ.
+    counts: BTreeMap<&'static str, (u64, u64)>,
+    /// The number of differences for each kind of case and reason.
+    aside: BTreeMap<(&'static str, &'static str), u64>,
+    differences: Vec<String>,
+}
+
+impl Score {
+    /// Counts a case. `reason` says why it may differ, if it may.
+    fn add(
+        &mut self,
+        kind: &'static str,
+        result: Result<(), String>,
+        reason: Option<&'static str>,
+    ) {
+        let (equal, different) = self.counts.entry(kind).or_default();
+        match (result, reason) {
+            (Ok(()), _) => *equal += 1,
+            (Err(_), Some(reason)) => *self.aside.entry((kind, reason)).or_default() += 1,
+            (Err(difference), None) => {
+                *different += 1;
+                self.differences.push(format!("  {difference}"));
+            }
+        }
+    }
+
+    fn outcome(self) -> Outcome {
+        for (kind, (equal, different)) in &self.counts {
+            println!("  {kind}: {equal} equal, {different} different");
+            for ((_, reason), count) in self.aside.iter().filter(|((of, _), _)| of == kind) {
+                println!("    {count:4} set aside: {reason}");
+            }
+        }
+        let equal: u64 = self.counts.values().map(|(equal, _)| equal).sum();
+        let compared = (equal + self.differences.len() as u64).max(1);
+        // one text, because a wrong step is hard to understand from its first differences alone
+        let differences = vec![self.differences.join("\n")];
+        Outcome::Compared { equal, compared, left_out: 0, differences }
+    }
+}

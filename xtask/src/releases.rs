@@ -1,0 +1,52 @@
+//! `cargo xtask releases`: builds the real servers of etcd's later releases from their Go modules, and starts them from the data
+//! directories that the engine exports. It needs Go and takes minutes, so it isn't part of `cargo xtask test`.
+
+use crate::step::{Outcome, cargo_for_all, root, run, succeeds};
+use std::{fs, path::Path, process::Command};
+
+/// The releases that the engine knows, without 3.5.16, which `cargo xtask test` starts.
+const VERSIONS: [&str; 3] = ["3.5.36", "3.6.17", "3.7.4"];
+
+const SERVER: &str = "go.etcd.io/etcd/server/v3";
+
+pub fn check() -> Outcome {
+    let folder = root().join(".tools/releases");
+    for version in VERSIONS {
+        build(version, &folder.join(version))?;
+    }
+    let mut tests = cargo_for_all("test");
+    tests.args(["--test", "engine", "--", "--ignored", "--nocapture", "interop::releases::"]);
+    run("real servers start from our exports", tests.env("ETCD_RELEASES", folder))
+}
+
+/// Builds a server into `folder`, unless it's there.
+fn build(version: &str, folder: &Path) -> Outcome {
+    let printed = Command::new(folder.join("etcd")).arg("--version").output();
+    let first_line = format!("etcd Version: {version}\n");
+    if printed.is_ok_and(|printed| printed.stdout.starts_with(first_line.as_bytes())) {
+        return Ok(());
+    }
+    if !succeeds(Command::new("go").arg("version")) {
+        return Err(format!(
+            "building etcd {version} needs Go 1.21 or later on PATH: https://go.dev/doc/install"
+        ));
+    }
+    // Go fetches the toolchain that a release asks for
+    fs::create_dir_all(folder)
+        .and_then(|()| fs::write(folder.join("go.mod"), "module build\n\ngo 1.21\n"))
+        .map_err(|e| format!("{}: {e}", folder.display()))?;
+    let module = format!("{SERVER}@v{version}");
+    run(&format!("download etcd {version}"), go(folder).args(["get", &module]))?;
+    // these servers only run for seconds, so a quick build matters more than a quick program
+    let quick = ["-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"];
+    let what = format!("build etcd {version}");
+    run(&what, go(folder).arg("build").args(quick).args(["-o", "etcd", SERVER]))
+}
+
+/// Returns Go in a folder, with a low priority where the system has `nice`.
+fn go(folder: &Path) -> Command {
+    let has_nice = succeeds(Command::new("nice").args(["go", "version"]));
+    let mut go = Command::new(if has_nice { "nice" } else { "go" });
+    go.args(has_nice.then_some("go")).current_dir(folder);
+    go
+}

@@ -23,6 +23,7 @@ mod speed;
 mod stories;
 mod terminal;
 mod tour;
+mod upgrade;
 mod views;
 mod watches;
 mod words;

@@ -60,9 +60,9 @@ const PLAIN_WORDS: &str = r#"(() => {
     return found;
 })()"#;
 
-const TABS: [&str; 14] = [
+const TABS: [&str; 15] = [
     "Raft", "Logs", "WAL", "Pages", "Storage", "Watch", "Leases", "Path", "Why", "Journal",
-    "Clients", "Metrics", "Alerts", "Users",
+    "Clients", "Metrics", "Alerts", "Users", "Versions",
 ];
 
 #[tokio::test]

@@ -44,6 +44,7 @@ mod raft_snapshots;
 mod raft_traces;
 mod ranges;
 mod reads;
+mod rehearsal;
 mod room;
 mod share;
 mod slow_disks;

@@ -13,7 +13,8 @@ use crate::{
     },
 };
 use engine::{
-    base::MachineId,
+    base::{MachineId, Release},
+    insight::rehearsal::Setup,
     script::Command,
     sim::{Action, Scenario},
 };
@@ -113,7 +114,7 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
     let all = members.len() + learners.len();
     let sizes = [1, 3, 5, 7, 9].into_iter().map(|n| Item {
         chosen: all == n,
-        hint: format!("cluster {n}"),
+        hint: format!("cluster {n} --version={}", Release::NEWEST.short_name()),
         ..item(on, page.members(n), Msg::NewCluster(n as u64))
     });
     let (sizes, mut items) = (Group::new(sizes.collect()), Vec::new());
@@ -127,7 +128,15 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
     let runs = runs.iter().map(|(id, at, actions)| {
         item(on, page.earlier_run(*actions, &date(*words, *at)), Msg::BringBack(Some(*id)))
     });
-    vec![sizes, Group::new(items), Group { title: Some(page.earlier), items: runs.collect() }]
+    let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(page.rehearse_setups);
+    let setups = setups.map(|(setup, label)| item(on, *label, Msg::Rehearse(Some(setup))));
+    let rehearse = Group { title: Some(page.rehearse), items: setups.collect() };
+    vec![
+        sizes,
+        Group::new(items),
+        rehearse,
+        Group { title: Some(page.earlier), items: runs.collect() },
+    ]
 }
 
 /// Formats day and time as usual in the page's language; `at` is in milliseconds since 1970.

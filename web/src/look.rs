@@ -36,6 +36,8 @@ pub struct Look {
     pub dialog: Option<Dialog>,
     pub notice: Option<Notice>,
     pub tour: Option<Tour>,
+    /// The visitor is rehearsing an upgrade.
+    pub rehearses: bool,
     pub lessons: Lessons,
     /// What screen readers announce, and since when. Announcements are limited, so that they don't come too fast.
     pub spoken: (f64, Option<News>),
@@ -60,6 +62,7 @@ impl Look {
             dialog: None,
             notice: None,
             tour: None,
+            rehearses: false,
             lessons: Lessons::default(),
             spoken: (f64::MIN, None),
             files: None,
@@ -82,6 +85,7 @@ impl Look {
 
     /// Opens the panes that a lesson's step needs. The visitor's own panes return at the end of the lesson.
     pub fn open_for_step(&mut self, step: &Step) {
+        self.rehearses = false;
         self.own_panes.get_or_insert_with(|| self.panes.clone());
         self.panes = Panes::default();
         if step.goal.is_some() {
@@ -105,6 +109,7 @@ impl Look {
         let is_seen = |pane| self.panes.is_seen(pane, Width::now());
         matches!(selection, Selection::Packet(_))
             || self.dialog.is_some()
+            || self.rehearses
             || self.lessons.open.is_some()
             || is_seen(Pane::Inside)
             || is_seen(Pane::Lanes)

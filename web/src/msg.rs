@@ -18,6 +18,7 @@ use crate::{
 };
 use engine::{
     base::{MachineId, Time},
+    insight::rehearsal::Setup,
     script::Command,
     sim::{ClientId, MomentId, PacketId, Peer},
 };
@@ -72,6 +73,8 @@ pub enum Msg {
     Stay,
     /// Start a new cluster with this many members.
     NewCluster(u64),
+    /// Rehearse an upgrade in a new cluster; `None` ends the rehearsal.
+    Rehearse(Option<Setup>),
 
     // Looking.
     Select(Selection),
@@ -202,7 +205,7 @@ impl Msg {
             Msg::Resize(_) | Msg::Dismiss | Msg::Fade(_) | Msg::Tell(_) => Then::Redraw,
             Msg::Share | Msg::Embed | Msg::Save | Msg::SaveLesson | Msg::Keep(_) => Then::Redraw,
             Msg::Choose { .. } | Msg::Files(_) => Then::Redraw,
-            Msg::Begin(_) | Msg::Restore(..) => Then::Keep,
+            Msg::Begin(_) | Msg::Restore(..) | Msg::Rehearse(_) => Then::Keep,
             Msg::Load(..) | Msg::BringBack(_) | Msg::Remember => Then::Wake,
         }
     }

@@ -10,6 +10,7 @@ use crate::{
         frame::{Frame, Standing},
         inspect::{Header, Options, Read},
         suggest,
+        versions::VersionsView,
     },
     terminal::{Completion, Terminals},
 };
@@ -39,10 +40,17 @@ impl Slots {
         }
     }
 
-    /// The terminals.
-    pub fn terminal(&self, lab: &Lab) -> Html {
+    /// The releases and the next step, during a rehearsal.
+    pub fn rehearsal(&self, lab: &Lab, look: &Look) -> Option<Rc<VersionsView>> {
+        let is_shown = look.rehearses && look.words.is_whole();
+        is_shown.then(|| self.read.borrow_mut().versions.view(lab.timeline()))
+    }
+
+    /// The terminals. An `advised` command replaces the usual suggestion.
+    pub fn terminal(&self, lab: &Lab, advised: Option<String>) -> Html {
+        let suggestion = advised.unwrap_or_else(|| suggest::command(&lab.scrollback.commands()));
         html! {
-            <Terminals words={lab.words} suggestion={suggest::command(&lab.scrollback.commands())} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
+            <Terminals words={lab.words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
                 pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />

@@ -8,6 +8,7 @@ use crate::{
     present::{
         frame::Frame,
         headline::{Headline, Reason},
+        versions::VersionsView,
     },
     stage::geometry::Layout,
     text::Words,
@@ -42,4 +43,6 @@ pub struct View<'a> {
     pub headline: (Headline, Option<Reason>),
     /// Nothing has been done to this cluster yet.
     pub fresh: bool,
+    /// The releases and the next step, during the rehearsal of an upgrade.
+    pub rehearsal: Option<Rc<VersionsView>>,
 }

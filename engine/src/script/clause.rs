@@ -3,8 +3,9 @@
 
 use super::goal;
 use super::quoted::quote;
+use super::scenario::{VERSIONS, release};
 use super::value::number;
-use crate::base::MachineId;
+use crate::base::{MachineId, Release};
 use crate::client::value::{Wrong, node};
 use std::fmt;
 
@@ -19,6 +20,8 @@ pub enum Clause {
     Leaders(u64),
     /// `role n1 follower`
     Role(MachineId, RoleState),
+    /// `runs n1 3.6`: the member serves clients with this release.
+    Runs(MachineId, &'static Release),
     /// `commit >= 7 on n1 n2`: compares a number of each of these members. Without `on`, the highest of all members
     /// counts.
     Figure { figure: Figure, is: Relation, value: u64, on: Vec<MachineId> },
@@ -114,8 +117,9 @@ pub(super) fn next(words: &[&str], members: Vec<String>) -> Vec<String> {
     let figures = FIGURES.map(|(name, _)| name);
     match words {
         [] => names(&[&BEGINNINGS[..], &figures].concat()),
-        ["leader" | "role"] | ["happened", _] | [.., "at"] => members,
+        ["leader" | "role" | "runs"] | ["happened", _] | [.., "at"] => members,
         ["role", _] => names(&STATES.map(|(name, _)| name)),
+        ["runs", _] => names(&VERSIONS),
         ["key", _] => names(&["=", "gone"]),
         ["version", _] => names(&["="]),
         ["key", _, "gone"] | ["key" | "version", _, "=", _] => names(&["at"]),
@@ -132,11 +136,12 @@ pub(super) fn next(words: &[&str], members: Vec<String>) -> Vec<String> {
 }
 
 /// The words that a clause can begin with, in addition to the figures.
-const BEGINNINGS: [&str; 14] = [
+const BEGINNINGS: [&str; 15] = [
     "leader",
     "no-leader",
     "leaders",
     "role",
+    "runs",
     "key",
     "version",
     "split",
@@ -169,6 +174,9 @@ impl Clause {
             ["leaders", _] => Clause::Leaders(count(1)?),
             ["role", _, state] => {
                 Clause::Role(member(1)?, named(&STATES, state).map_err(|wrong| (2, wrong))?)
+            }
+            ["runs", _, version] => {
+                Clause::Runs(member(1)?, release(version).map_err(|wrong| (2, wrong))?)
             }
             ["key", key, "gone"] => Clause::key(key, None, None),
             ["key", key, "gone", "at", _] => Clause::key(key, None, Some(member(4)?)),
@@ -242,6 +250,7 @@ impl fmt::Display for Clause {
             Clause::NoLeader => f.write_str("no-leader"),
             Clause::Leaders(count) => write!(f, "leaders {count}"),
             Clause::Role(member, state) => write!(f, "role {member} {}", name_of(&STATES, state)),
+            Clause::Runs(member, release) => write!(f, "runs {member} {}", release.short_name()),
             Clause::Figure { figure, is, value, on } => {
                 write!(f, "{} {} {value}", name_of(&FIGURES, figure), name_of(&RELATIONS, is))?;
                 if !on.is_empty() {

@@ -25,6 +25,9 @@ impl Clause {
                 servers().filter(|server| server.is_leader()).count() as u64 == *count
             }
             Clause::Role(member, state) => state_of(world, *member) == Some(*state),
+            Clause::Runs(member, release) => {
+                world.machine(*member).is_some_and(|it| it.serves() && it.release() == *release)
+            }
             Clause::Figure { figure, is, value, on } => {
                 let of =
                     |id: &MachineId| world.machine(*id)?.server.as_ref().map(|s| figure.value(s));

@@ -21,17 +21,24 @@ pub fn run(_: &str, text: &str) -> Outcome {
             continue;
         }
         seen.push(run["steps"].clone());
-        let mut timeline = founded(run["snapshot_since_the_promotions"] == true);
+        let has_snapshot = run["snapshot_since_the_promotions"] == true;
+        let mut timeline = founded(has_snapshot);
         let mut story = String::new();
         for step in run["steps"].as_array().into_iter().flatten() {
             let after = step["after"].as_str().unwrap_or_default();
             story += &format!("{after}; ");
             lines(timeline.world(), after).iter().for_each(|line| type_line(&mut timeline, line));
             compare(&mut cases, timeline.world(), step, &story);
+            if has_snapshot {
+                // the real cluster kept writing, so each step was soon behind a snapshot
+                type_line(&mut timeline, WRITES);
+            }
         }
     }
     cases.outcome()
 }
+
+const WRITES: &str = "load 30/s put --for=1s";
 
 fn type_line(timeline: &mut Timeline, line: &str) {
     let line = with_ids(timeline.world(), line);
@@ -51,7 +58,7 @@ fn founded(has_snapshot: bool) -> Timeline {
             type_line(&mut timeline, line);
         }
     }
-    type_line(&mut timeline, "load 30/s put --for=1s");
+    type_line(&mut timeline, WRITES);
     timeline
 }
 

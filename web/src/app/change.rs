@@ -4,14 +4,20 @@ use super::App;
 use crate::{
     browser, dom,
     files::{self, is_lesson},
-    lab::Lab,
+    lab::{
+        self, Lab,
+        playback::{DEFAULT_SPEED, REAL_TIME},
+    },
     lesson::{self, LessonMsg},
     look::Look,
     msg::{Dialog, Msg, Selection},
     present::notice::{Notice, Noticed, Source},
     tour,
 };
-use engine::{script::Command, sim::Scenario};
+use engine::{
+    insight::rehearsal::Setup,
+    script::{Command, with_ids},
+};
 use gloo_timers::callback::Timeout;
 
 impl App {
@@ -62,10 +68,10 @@ impl App {
             Msg::Escape => escape(lab, &mut self.look),
             Msg::Prompt => to_prompt(&mut self.look),
             Msg::NewCluster(members) => {
-                self.look.member = None;
-                let scenario = Scenario { members, seed: dom::seed(), ..Scenario::default() };
-                lab.run(Command::Cluster(scenario));
+                (self.look.member, self.look.rehearses) = (None, false);
+                lab.run(Command::Cluster(lab::newest(members, dom::seed())));
             }
+            Msg::Rehearse(setup) => rehearse(setup, lab, &mut self.look),
             Msg::Select(selection) => select(selection, lab, &mut self.look),
             Msg::Language(code) => browser::load_language(code, &self.on),
             Msg::Speak(words) => {
@@ -136,6 +142,20 @@ impl App {
             Msg::Fragment => self.load_fragment(lab),
         }
     }
+}
+
+/// Begins or ends a rehearsal. It has no packets to watch, so it runs in real time.
+fn rehearse(setup: Option<Setup>, lab: &mut Lab, look: &mut Look) {
+    look.rehearses = setup.is_some();
+    lab.set_speed(if look.rehearses { REAL_TIME } else { DEFAULT_SPEED });
+    let Some(setup) = setup else { return };
+    lesson::close(lab, look);
+    (look.tour, look.member) = (None, None);
+    for line in setup.lines() {
+        lab.run_to_end(&with_ids(lab.timeline().world(), &line));
+    }
+    look.panes.uncover();
+    lab.play();
 }
 
 /// Handles a click on the stage. A click on a member may answer the tour's question.

@@ -12,7 +12,7 @@ use crate::{
     files,
     inspect::Tab,
     js, kept,
-    lab::Lab,
+    lab::{self, Lab},
     lanes::{Lanes, LanesLook, Scene},
     lesson::{self, LessonMsg},
     look::Look,
@@ -36,7 +36,7 @@ use crate::{
 };
 use engine::{
     script::open::Opening,
-    sim::{MomentId, PacketId, Scenario},
+    sim::{MomentId, PacketId},
 };
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -88,7 +88,7 @@ impl Component for App {
 
     fn create(ctx: &Context<App>) -> App {
         let words = ctx.props().words;
-        let lab = Rc::new(RefCell::new(Lab::new(words, Scenario::default())));
+        let lab = Rc::new(RefCell::new(Lab::new(words, lab::newest(5, 1))));
         let link = ctx.link().clone();
         let on = Callback::from(move |msg| link.send_message(msg));
         js::install(&lab, &on);
@@ -194,7 +194,8 @@ impl Component for App {
     fn view(&self, _ctx: &Context<App>) -> Html {
         let lab = self.lab.borrow();
         let view = self.view_of(&lab);
-        let terminal = self.slots.terminal(&lab);
+        let terminal =
+            self.slots.terminal(&lab, view.rehearsal.as_ref().map(|it| it.advice.command()));
         let inspector = self.slots.inspector(&lab, &self.look, &self.frame);
         let LanesLook { size, table, .. } = self.look.lanes;
         let lanes = html! {
@@ -305,6 +306,7 @@ impl App {
             drops: lab.drops(),
             headline: headline(&self.frame, &lab.marks(), excused),
             fresh: !lab.has_actions(),
+            rehearsal: self.slots.rehearsal(lab, look),
         }
     }
 }

@@ -26,6 +26,7 @@ mod start;
 mod storage;
 mod tree;
 mod users;
+pub mod versions;
 mod wal;
 mod watch;
 mod why;
@@ -51,6 +52,7 @@ use crate::{
         start::StartView,
         storage::StorageView,
         users::UsersView,
+        versions::VersionsView,
         wal::WalView,
         watch::WatchView,
         why::{WhyView, around, explained},
@@ -87,6 +89,7 @@ pub enum Tab {
     Metrics,
     Alerts,
     Users,
+    Versions,
 }
 
 /// The panels in the order of their tabs, each with the terms of the glossary that it shows. Lessons use the names in [`PANELS`],
@@ -116,6 +119,7 @@ pub const TABS: [(Tab, &str); PANELS.len()] = [
     (Tab::Metrics, "hash-kv"),
     (Tab::Alerts, "alarm"),
     (Tab::Users, ""),
+    (Tab::Versions, "cluster-version"),
 ];
 
 /// The first tab of each group of panels.
@@ -144,6 +148,7 @@ pub enum Panel {
     Metrics(Rc<MetricsView>),
     Alerts(Rc<AlertsView>),
     Users(Rc<UsersView>),
+    Versions(Rc<VersionsView>),
     /// The process is down. This tab would show its memory, which is gone.
     Down,
 }
@@ -200,6 +205,7 @@ impl Panel {
             Tab::Users => server.map_or(Panel::Down, |server| {
                 seldom(|| Panel::Users(Rc::new(UsersView::new(server, options))))
             }),
+            Tab::Versions => seldom(|| Panel::Versions(read.versions.view(timeline))),
             Tab::Why => seldom(|| {
                 let member = if options.everybody { NOWHERE } else { member };
                 let mut view = WhyView::new(timeline, explained(timeline, event), member);
@@ -229,6 +235,7 @@ impl Panel {
             Panel::Metrics(view) => draw::<metrics::MetricsPanel, _>(view, props),
             Panel::Alerts(view) => draw::<alerts::AlertsPanel, _>(view, props),
             Panel::Users(view) => draw::<users::UsersPanel, _>(view, props),
+            Panel::Versions(view) => draw::<versions::VersionsPanel, _>(view, props),
             Panel::Down => html! { <p class="empty">{ words.inspect.down }</p> },
         }
     }
@@ -329,6 +336,7 @@ impl Seen<'_> {
             Tab::Metrics => metrics::answer(self),
             Tab::Alerts => alerts::answer(self),
             Tab::Users => of_memory(users::answer),
+            Tab::Versions => versions::answer(self),
         })
     }
 }

@@ -42,6 +42,7 @@ use marks::Marks;
 use playback::Playback;
 use runs::{Run, Runs};
 use start::before_first_election;
+pub use start::newest;
 use std::rc::Rc;
 use typed::{PendingCommand, Typed, UnderWay};
 

@@ -19,6 +19,8 @@ pub static SPEEDS: [Speed; 9] = [
 
 /// Twenty times slower: one way through the network takes a third of a second.
 pub const DEFAULT_SPEED: usize = 3;
+/// The index of real time in [`SPEEDS`].
+pub const REAL_TIME: usize = 5;
 
 /// Whether and how fast virtual time passes.
 #[derive(Clone, Copy, Default, PartialEq, Debug)]

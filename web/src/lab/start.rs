@@ -1,11 +1,17 @@
 //! Where a new cluster starts for the visitor.
 
 use engine::{
-    base::Time,
+    base::{Release, Time},
     insight::{Fact, leader::no_leader},
     sim::Scenario,
     timeline::Timeline,
 };
+
+/// Returns a cluster that the page starts by itself. It runs the newest release, and its command says so, because `cluster` without
+/// a version always means 3.5.16.
+pub fn newest(members: u64, seed: u64) -> Scenario {
+    Scenario { release: Release::NEWEST, ..Scenario::new(members, seed) }
+}
 
 /// Starts a cluster shortly before its first election, because not much happens before the first election timeout.
 pub(super) fn before_first_election(scenario: Scenario) -> Timeline {

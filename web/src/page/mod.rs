@@ -3,11 +3,13 @@
 mod dialogs;
 mod next;
 mod notices;
+mod rehearsal;
 mod say;
 
 use crate::{
     embed,
     header::Header,
+    inspect::versions::ladder,
     lesson,
     msg::{Msg, Pane, Selection},
     panes,
@@ -43,14 +45,14 @@ pub fn draw(
     let in_lesson = view.look.lessons.open.is_some();
     let at_goal =
         view.look.lessons.open.as_ref().is_some_and(|reading| reading.step().goal.is_some());
-    let tour = view.look.tour.as_ref();
+    let (tour, rehearsed) = (view.look.tour.as_ref(), view.rehearsal.as_deref());
     // next to the stage, the actions for a member don't cover anything
     let beside = matches!(view.selection, Selection::Member(_))
         && view.look.panes.is_seen(Pane::Inside, view.width);
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
             at_goal.then_some("at-goal"),
-            tour.map(|_| "in-tour"))}>
+            tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"))}>
             { header(view, on) }
             <div class="notices" aria-live="polite">
                 if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
@@ -61,16 +63,21 @@ pub fn draw(
             </div>
             { rules::line(view, on) }
             <main>
-                if !in_lesson || embed::is_on() { { say::say(view, on) } }
+                if let Some(versions) = rehearsed {
+                    { seldom(|| rehearsal::say(words, versions)) }
+                } else if !in_lesson || embed::is_on() {
+                    { say::say(view, on) }
+                }
                 { lesson::panel(words, &view.look.lessons, on) }
                 <div class="terminal-place" id="terminal">{ terminal }</div>
-                if !in_lesson { { next::next(view, on) } }
+                if let Some(versions) = rehearsed {
+                    { seldom(|| rehearsal::record(words, &versions.record, on)) }
+                } else if !in_lesson {
+                    { next::next(view, on) }
+                }
                 <div class="middle">
-                    <Stage {words} frame={view.frame.clone()} layout={view.layout.clone()}
-                        selection={view.selection} as_table={view.look.as_table}
-                        notes={view.fresh && tour.is_none() && !in_lesson}
-                        bare={beside} counts={tour.is_some_and(|tour| tour.asks_who_leads())}
-                        canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
+                    { stage(view, places, beside, on) }
+                    { for rehearsed.map(|versions| seldom(|| ladder(words, versions, on))) }
                 </div>
                 <div class="lanes-place" id="lanes">{ lanes }</div>
                 <aside class="inspect-place" aria-label={page.inspector}>
@@ -90,6 +97,18 @@ pub fn draw(
                 { view.look.spoken.1.as_ref().map(|news| timeline::say(words, news)) }
             </p>
         </div>
+    }
+}
+
+/// The picture of the cluster. During a rehearsal it's hidden, but stays in the page, because its size is being watched.
+fn stage(view: &View, places: &Places, bare: bool, on: &Callback<Msg>) -> Html {
+    let tour = view.look.tour.as_ref();
+    html! {
+        <Stage words={view.words} frame={view.frame.clone()} layout={view.layout.clone()}
+               selection={view.selection} as_table={view.look.as_table}
+               notes={view.fresh && tour.is_none() && view.look.lessons.open.is_none()}
+               {bare} counts={tour.is_some_and(|tour| tour.asks_who_leads())}
+               canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
     }
 }
 

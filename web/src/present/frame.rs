@@ -147,6 +147,8 @@ pub struct MemberView {
     pub paused: bool,
     /// An alarm that names this member.
     pub alarm: Option<AlarmType>,
+    /// The member's release, while not all members have the same.
+    pub release: Option<&'static str>,
     pub role: Role,
     pub term: Term,
     pub vote: Name,

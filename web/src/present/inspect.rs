@@ -56,6 +56,7 @@ pub struct Options {
 pub struct Read {
     pub wal: WalIndex,
     pub journal: JournalIndex,
+    pub versions: super::versions::VersionsCache,
     monitor: Option<Monitor>,
 }
 

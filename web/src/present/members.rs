@@ -45,6 +45,9 @@ fn member(world: &World, machine: &Machine) -> MemberView {
     let raft = &server.raft().raft;
     let timeout = u64::from(raft.randomized_election_timeout);
     let role = Role::from_raft(raft.role);
+    let mut others =
+        world.machines().filter(|other| self::standing(world, other) == Standing::Member);
+    let is_mixed = others.any(|other| other.release() != machine.release());
     MemberView {
         id,
         member,
@@ -52,6 +55,7 @@ fn member(world: &World, machine: &Machine) -> MemberView {
         learner,
         paused: machine.is_paused(),
         alarm: None,
+        release: is_mixed.then_some(machine.release().version),
         role,
         term: raft.term,
         vote: world.name(raft.vote),

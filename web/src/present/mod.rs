@@ -28,6 +28,7 @@ pub mod start;
 pub mod storage;
 pub mod suggest;
 pub mod users;
+pub mod versions;
 pub mod wal;
 pub mod wal_index;
 pub mod watch;

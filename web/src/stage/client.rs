@@ -49,7 +49,7 @@ pub fn Client(props: &ClientProps) -> Html {
     if layout.detail == Detail::Least {
         return least(props, &named(&name, &line), mood, wire);
     }
-    let lines = fold(&line, ((half_width * 2.0 - 20.0) / 6.6) as usize);
+    let lines = fold(&line, ((half_width * 2.0 - 20.0) / 7.0) as usize);
     let is_cut = lines.concat().replace(' ', "") != line.replace(' ', "");
     let named = named(&name, &line);
     // vertical positions relative to the card's middle: the name, then the lines

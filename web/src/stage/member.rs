@@ -56,7 +56,7 @@ pub fn Member(props: &MemberProps) -> Html {
                 { timer(view.timer, disc - 3.0) }
                 { body(view.learner, own) }
                 { inside(props, own) }
-                if view.role != Role::Crashed { { badge(view.term, own, *detail) } }
+                if view.role != Role::Crashed { { badge(view, own, *detail) } }
                 { for view.alarm.map(|alarm| alarm_tag(alarm, own)) }
                 { strip(view, *detail, disc + 5.0) }
                 if props.behind > 0 && *detail != Detail::Least {
@@ -198,11 +198,12 @@ fn inside(props: &MemberProps, radius: f64) -> Html {
 /// A crown, 18 wide and 11 high, around the origin.
 pub const CROWN: &str = "M-9 4.5 L-9 -4 L-4.4 -0.6 L0 -6.5 L4.4 -0.6 L9 -4 L9 4.5 Z";
 
-/// The term, on the lower right of the rim.
-fn badge(term: u64, radius: f64, detail: Detail) -> Html {
+/// The term, on the lower right of the rim. During an upgrade it's the release.
+fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {
+    let term = view.release.map_or(view.term.to_string(), String::from);
     let (at, size) = (radius * 0.71, if detail == Detail::Least { 9.0 } else { 11.0 });
     // more than two digits need more room
-    let half = size + term.to_string().len().saturating_sub(2) as f64 * 3.5;
+    let half = size + term.len().saturating_sub(2) as f64 * 3.5;
     html! {
         <g class="badge" transform={format!("translate({at:.1} {at:.1})")}>
             <rect x={(-half).to_string()} y={(-size).to_string()} width={(half * 2.0).to_string()}

@@ -9,7 +9,7 @@ pub use stop::Stop;
 
 use crate::{
     dom,
-    lab::{Lab, playback::DEFAULT_SPEED},
+    lab::{Lab, newest, playback::DEFAULT_SPEED},
     lesson,
     look::Look,
     present::frame::Role,
@@ -17,7 +17,7 @@ use crate::{
 use engine::{
     base::{MachineId, Time},
     script::Command,
-    sim::{MomentId, Scenario},
+    sim::MomentId,
 };
 
 /// The visitor's place in the tour.
@@ -92,14 +92,10 @@ pub fn change(msg: TourMsg, lab: &mut Lab, look: &mut Look) {
 fn begin(lab: &mut Lab, look: &mut Look) {
     lesson::close(lab, look);
     if lab.has_actions() || lab.frame().leader().is_some() || lab.frame().members.len() != 5 {
-        lab.run(Command::Cluster(Scenario {
-            members: 5,
-            seed: dom::seed(),
-            ..Scenario::default()
-        }));
+        lab.run(Command::Cluster(newest(5, dom::seed())));
     }
     lab.pause();
-    look.tour = Some(Tour::new(lab));
+    (look.tour, look.rehearses) = (Some(Tour::new(lab)), false);
     (look.member, look.dialog, look.as_table) = (None, None, false);
 }
 

@@ -15,7 +15,7 @@ use engine::{
     insight::path::{Followed, begun, follow},
     script::{Command, TERMINAL},
     server::{PutRequest, Request},
-    sim::{Action, MomentId, Scenario},
+    sim::{Action, MomentId},
     timeline::Timeline,
 };
 
@@ -122,7 +122,7 @@ impl Tour {
             return;
         }
         let (wanted, members) = (self.stop, 5);
-        lab.run(Command::Cluster(Scenario { members, seed: SEED, ..Scenario::default() }));
+        lab.run(Command::Cluster(crate::lab::newest(members, SEED)));
         for stop in Stop::ALL.into_iter().filter(|stop| *stop <= wanted) {
             self.enter(stop, lab);
             self.act(lab);
@@ -205,6 +205,7 @@ const SEED: u64 = 7;
 mod tests {
     use super::*;
     use crate::text::Words;
+    use engine::sim::Scenario;
 
     fn fresh(seed: u64) -> Lab {
         let mut lab = Lab::new(Words::EN, Scenario { members: 5, seed, ..Scenario::default() });

@@ -66,6 +66,8 @@ words! {
         alert_firing(finding: &str): "an alert is firing: {finding}";
         alert_pending(finding: &str): "an alert may fire soon: {finding}";
         alert_over(finding: &str): "quiet now, but earlier: {finding}";
+        one_release(release: &str): "all members run etcd {release}";
+        mixed(oldest: &str, newest: &str): "the members run releases from {oldest} to {newest}";
         auth_off: "authentication is off, so any client may do anything";
         auth_on(users: usize): {
             1 => "authentication is on, with {users} user",

@@ -24,6 +24,7 @@ words! {
             Metrics => "Metrics",
             Alerts => "Alerts",
             Users => "Users",
+            Versions => "Versions",
         };
         term: "term";
         in_term(role: &str, term: u64): "{role} · term {term}";

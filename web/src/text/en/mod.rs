@@ -29,6 +29,7 @@ mod terminal;
 mod time;
 mod tour;
 mod users;
+mod versions;
 mod wal;
 mod watch;
 mod why;
@@ -64,6 +65,7 @@ crate::groups! {
         metrics: metrics::MetricsWords,
         alerts: alerts::AlertsWords,
         users: users::UsersWords,
+        versions: versions::VersionsWords,
         safety: safety::SafetyWords,
         path: path::PathWords,
         ask: ask::AskWords,

@@ -18,6 +18,8 @@ words! {
         skip: "Skip to the terminal";
         members(n: usize): { 1 => "{n} member", _ => "{n} members" };
         cluster: "Cluster";
+        rehearse: "Rehearse an upgrade";
+        rehearse_setups: ["A plain cluster", "A cluster from kubeadm"];
         add_member: "Add a member";
         add_learner: "Add a learner";
         start_member(member: MachineId): "Start {member}";

@@ -56,6 +56,9 @@ fn start(files: &Files, ops: &mut Vec<DiskOp>) -> Result<(u64, i64), String> {
     let own = Member::initial(MachineId(1));
     let config = ServerConfig {
         force_new_cluster: false,
+        max_learners: 1,
+        enable_v2: false,
+        checks_v2_keys: true,
         release: &V3_5_16,
         id: own.id,
         machine: MachineId(1),

@@ -29,8 +29,6 @@ differences! {
     respects_watch_start: since V3_5_36;
     /// After a restart, the index has a tombstone even if the key's other rows are compacted (3.5.18, etcd-io/etcd 19249).
     restores_tombstones: since V3_5_36;
-    /// `--force-new-cluster` also removes the learners that only the snapshot knows (3.5.25, etcd-io/etcd 20896).
-    forces_learners_out: since V3_5_36;
     /// `/readyz` fails on a learner (3.5.19).
     has_learner_check: since V3_5_36;
     /// The leader renews a lease that it knows without waiting for committed entries (`FastLeaseKeepAlive`).

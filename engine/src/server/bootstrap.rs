@@ -169,7 +169,8 @@ impl EtcdServer {
         out.traces.give(&mut reasons);
         server.applied.recover_members(release, v2.unwrap_or_default(), &mut out.traces);
         let checked = server.check_cluster_version().and_then(|()| server.check_learners());
-        server.applied.trace_members(release, checked.is_ok(), &mut out.traces);
+        let then = if checked.is_ok() { trace::Then::Starts } else { trace::Then::Ends };
+        server.applied.trace_members(release, then, &mut out.traces);
         checked.map(|()| server)
     }
 

@@ -114,7 +114,7 @@ impl EtcdServer {
         if more || is_closing {
             self.drain_raft_traces(&mut cx);
         } else {
-            self.drive(&mut cx)?;
+            self.drive(&mut cx).inspect_err(|_| self.drain_raft_traces(&mut cx))?;
             self.watch_batch(&mut cx);
             self.continue_stop(&mut cx)?;
         }

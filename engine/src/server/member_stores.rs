@@ -13,7 +13,7 @@
 
 use super::applied::Applied;
 use super::refusal::Refusal;
-use super::trace::Row;
+use super::trace::{Row, Then};
 use super::{Cluster, Cx, Fatal, Member, MemberAttributes, MemberChange, RpcError, Trace, rows};
 use crate::base::{NodeId, Release, Sink};
 use crate::raft::ConfState;
@@ -38,14 +38,14 @@ impl Applied {
         }
     }
 
-    /// Traces the members that have just been read. `starts` is true if the process now completes its start.
-    pub fn trace_members(&self, release: &Release, starts: bool, traces: &mut Sink<Trace>) {
+    /// Traces the members that have just been read.
+    pub fn trace_members(&self, release: &Release, then: Then, traces: &mut Sink<Trace>) {
         if self.cluster.members().next().is_some() {
             let cluster = || Box::new(self.cluster.clone());
             traces.push(|| Row::MembersRecovered {
                 cluster: cluster(),
                 from_rows: release.reads_member_rows(),
-                starts,
+                then,
             });
         }
     }

@@ -244,7 +244,7 @@ impl EtcdServer {
             cluster_of(self.release, snapshot)?,
             &mut cx.out.traces,
         );
-        self.applied.trace_members(self.release, false, &mut cx.out.traces);
+        self.applied.trace_members(self.release, trace::Then::Reconnects, &mut cx.out.traces);
         if self.release.rewrites_member_rows() && !self.release.reads_member_rows() {
             self.applied.remove_zombies(cx, "during snapshot restore");
             self.applied.correct_learner_rows(&self.applied.cluster.clone(), &mut cx.out.traces);

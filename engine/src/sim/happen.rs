@@ -313,9 +313,7 @@ impl World {
     }
 
     pub(super) fn collect(&mut self, member: MachineId) {
-        for trace in self.out.traces.list.drain(..) {
-            self.traces.push(|| Trace { member, what: What::Server(trace) });
-        }
+        self.collect_traces(member);
         let mut effects = std::mem::take(&mut self.out.effects);
         for effect in effects.drain(..) {
             match effect {
@@ -378,8 +376,16 @@ impl World {
         self.out.effects = effects;
     }
 
+    fn collect_traces(&mut self, member: MachineId) {
+        for trace in self.out.traces.list.drain(..) {
+            self.traces.push(|| Trace { member, what: What::Server(trace) });
+        }
+    }
+
     /// Ends a process that had a fatal error.
     pub(super) fn die(&mut self, member: MachineId, fatal: Fatal) {
+        // a start that fails has decisions too, which would otherwise count as the next member's
+        self.collect_traces(member);
         self.machine_mut(member).died = Some(fatal.to_string());
         self.tell_of(member, trace::Machine::Died(fatal));
         self.end_process(member, None);

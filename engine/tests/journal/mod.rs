@@ -114,6 +114,9 @@ fn every_line_has_the_level_the_text_and_the_fields_of_a_real_one() {
     for error in ["unexpected EOF", "i/o timeout"] {
         assert!(why.iter().any(|line| line.contains(error)), "{error} is missing in {why:#?}");
     }
+    // `conformance/upgrade` compares the lines of the table with other recordings
+    let table = include_str!("../../src/insight/journal/routine.txt");
+    others.retain(|msg| !table.lines().any(|row| row.split('|').nth(1) == Some(msg)));
     // lines without an example in the recording
     let known = [
         "data-dir used by this member must be removed",
@@ -125,6 +128,23 @@ fn every_line_has_the_level_the_text_and_the_fields_of_a_real_one() {
         "skip compaction since there is an inflight snapshot",
     ];
     assert_eq!(others.iter().map(String::as_str).collect::<Vec<_>>(), known);
+}
+
+#[test]
+fn a_start_that_fails_is_in_the_log_of_its_own_member() {
+    let timeline = play(&[
+        "cluster 3 --version=3.6",
+        "run 6s",
+        "member add n4 --learner --peer-urls=http://127.0.0.1:23804",
+        "run 1s",
+        "restart n1 --max-learners=0",
+        "run 3s",
+    ]);
+    let lines = all(&timeline);
+    let members = |msg: &str| -> Vec<u64> {
+        lines.iter().filter(|line| line.said.msg == msg).map(|line| line.member.0).collect()
+    };
+    assert_eq!([members("restarting local member"), members("bootstrap failed")], [[1], [1]]);
 }
 
 #[test]

@@ -143,13 +143,10 @@ fn applied(
         }
         ConfChangeType::RemoveNode => {
             let removed = ("removed-remote-peer-id", id(member));
-            let fields =
-                vec![cluster, me.clone(), removed.clone(), ("removed-remote-peer-urls", urls)];
+            let fields = vec![cluster, me, removed, ("removed-remote-peer-urls", urls)];
             writer.info("membership/cluster.go:472", "removed member", fields);
             if !own {
                 writer.remove_peer(member);
-                let fields = vec![me, removed];
-                writer.info("rafthttp/transport.go:355", "removed remote peer", fields);
             }
         }
         ConfChangeType::UpdateNode => {

@@ -140,7 +140,7 @@ pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
         }
         Stop::Closing { peers } => {
             writer.routine(&["monitors"], &[]);
-            peers.iter().for_each(|peer| writer.remove_peer(*peer));
+            peers.iter().for_each(|peer| writer.stop_peer(*peer));
             writer.routine(&["closed"], &[]);
         }
     }

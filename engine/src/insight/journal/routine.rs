@@ -41,8 +41,14 @@ impl LogWriter<'_> {
     }
 
     /// Logs the end of the transport to a peer.
+    pub(super) fn stop_peer(&mut self, peer: NodeId) {
+        self.routine(&["stop peer"], &[("remote-peer-id", id(peer))]);
+    }
+
+    /// Logs that the transport drops a peer for good.
     pub(super) fn remove_peer(&mut self, peer: NodeId) {
-        self.routine(&["remove peer"], &[("remote-peer-id", id(peer))]);
+        self.stop_peer(peer);
+        self.routine(&["forget peer"], &[("removed-remote-peer-id", id(peer))]);
     }
 
     /// Returns a field that's the same in every line of this process.

@@ -78,11 +78,9 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
             let sender = "rafthttp/snapshot_sender.go:133";
             match failed {
                 false => {
-                    let merged = vec![("from", me), ("to", id(*to))];
                     let msg = "sent database snapshot to writer";
                     writer.info("etcdserver/snapshot_merge.go:66", msg, Vec::new());
                     writer.info(sender, "sent database snapshot", fields);
-                    writer.info("etcdserver/server.go", "sent merged snapshot", merged);
                 }
                 true => writer.warn(
                     "rafthttp/snapshot_sender.go",

@@ -5,7 +5,7 @@
 
 use super::{LogWriter, Value, admin, id, text};
 use crate::client::humanize_bytes;
-use crate::server::trace::{Boot, Stored};
+use crate::server::trace::{Boot, Stored, Then};
 use crate::server::{Cluster, ClusterVersion};
 
 const CLUSTER: &str = "membership/cluster.go:278";
@@ -72,8 +72,8 @@ fn resume(
     }
 }
 
-/// Logs the members that a process has read, and the rest of its start if one follows.
-pub(super) fn members_recovered(writer: &mut LogWriter<'_>, cluster: &Cluster, starts: bool) {
+/// Logs the members that a process has read, and what follows.
+pub(super) fn members_recovered(writer: &mut LogWriter<'_>, cluster: &Cluster, then: Then) {
     if let Some(target) = cluster.downgrade() {
         let target = ("target-cluster-version", text(target.semver()));
         let fields = vec![target, ("current-server-version", writer.server_version())];
@@ -93,9 +93,19 @@ pub(super) fn members_recovered(writer: &mut LogWriter<'_>, cluster: &Cluster, s
         let fields = vec![("cluster-version", text(version))];
         writer.info("membership/cluster.go:287", "set cluster version from store", fields);
     }
-    if starts {
-        writer.routine(&["raft"], &[]);
-        start_server(writer, cluster, cluster.members().count() == 1);
+    match then {
+        Then::Starts => {
+            writer.routine(&["raft"], &[]);
+            start_server(writer, cluster, cluster.members().count() == 1);
+        }
+        Then::Reconnects => {
+            let me = writer.member;
+            for peer in cluster.members().filter(|member| member.id != me) {
+                writer.remove_peer(peer.id);
+                writer.add_peer(peer.id, &peer.peer_urls);
+            }
+        }
+        Then::Ends => {}
     }
 }
 

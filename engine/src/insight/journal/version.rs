@@ -152,8 +152,8 @@ fn semver(version: ClusterVersion) -> Value {
 pub(super) fn tell_row(writer: &mut LogWriter<'_>, trace: &Row) {
     let member = |member| vec![("member", text(format_args!("{{ID:{member:x}}}")))];
     match trace {
-        Row::MembersRecovered { cluster, starts, .. } => {
-            start::members_recovered(writer, cluster, *starts)
+        Row::MembersRecovered { cluster, then, .. } => {
+            start::members_recovered(writer, cluster, *then)
         }
         Row::RowCorrected { member: of, by_snapshot: true } => {
             writer.warn(CLUSTER, "Syncing member in v3store", member(*of))

@@ -32,7 +32,7 @@ pub use membership::{MemberRequest, Membership};
 pub use propose::{Propose, TimeoutReason};
 pub use publish::Publish;
 pub use read::Read;
-pub use row::Row;
+pub use row::{Row, Then};
 pub use snapshot::Snapshot;
 pub use stop::Stop;
 pub use switch::Switch;

@@ -3,13 +3,23 @@
 use crate::base::{NodeId, decisions};
 use crate::server::Cluster;
 
+/// What a process does after it has read the members.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Then {
+    /// It completes its start.
+    Starts,
+    /// Its release refuses what it has read.
+    Ends,
+    /// The members came with the leader's snapshot, so it connects to them again.
+    Reconnects,
+}
+
 decisions! {
     /// A decision about the members' rows.
     #[derive(Clone, PartialEq, Debug)]
     pub enum Row {
-        /// The process has read the members, from their rows or from the snapshot's v2 store. `starts` is false if it refuses
-        /// them, or if the snapshot came from the leader.
-        MembersRecovered { cluster: Box<Cluster>, from_rows: bool, starts: bool } =
+        /// The process has read the members, from their rows or from the snapshot's v2 store.
+        MembersRecovered { cluster: Box<Cluster>, from_rows: bool, then: Then } =
             format!("recovered {} member(s) from {}", cluster.members().count(), if *from_rows { "the database" } else { "the snapshot" }),
         /// A learner is a voter now, but this release doesn't rewrite its row.
         RowKept { member: NodeId } = format!("the row of {member:x} still says learner"),

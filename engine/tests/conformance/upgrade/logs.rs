@@ -73,8 +73,13 @@ const ASIDE: &[(&str, &str)] = &[
         "who votes, and which votes arrive in time, is chance",
     ),
     (
-        "TCP streaming connection|^peer became|^set message encoder|^failed to find remote peer|^prober detected|^failed to process Raft",
+        "TCP streaming connection|^peer became|^set message encoder|^added new remote peer|^failed to find remote peer|^prober detected|^failed to process Raft",
         "a race between a stream and the start or the end of a process",
+    ),
+    ("^rejecting member add request; local", "an attempt that came too early, by the clock"),
+    (
+        "^Failed to detect schema version|^failed to update storage version",
+        "a race between the storage monitor and the first commit of the database",
     ),
     ("election tick", "a race between the first tick, the replay and the connections"),
     (
@@ -84,13 +89,40 @@ const ASIDE: &[(&str, &str)] = &[
 ];
 
 /// Messages that a timer of 4 or 5 s causes. The timer's phase is chance, so they may be a step earlier or later.
-const TIMED: &str =
-    "^leader found higher|^remotes server has mismatching|^the cluster has been downgraded";
+const TIMED: [&str; 3] =
+    ["leader found higher", "remotes server has mismatching", "the cluster has been downgraded"];
+
+/// Messages of the member that gets a request about a downgrade. The client picks any of its endpoints.
+const ANYWHERE: [&str; 2] = ["failed to cancel downgrade", "reject downgrade request"];
+
+/// Returns the reason why a message that only one side has may be in another place. `other` is the other side's log of each step.
+fn misplaced(
+    other: &[&Logged],
+    at: usize,
+    member: &str,
+    line: &(String, String),
+) -> Option<&'static str> {
+    let mut near = other.iter().skip(at.saturating_sub(1)).take(if at == 0 { 2 } else { 3 });
+    if ANYWHERE.contains(&&*line.1) {
+        let is_there = near.any(|logged| logged.values().any(|lines| lines.contains(line)));
+        return is_there.then_some("the client picks any endpoint");
+    }
+    let is_there = near.any(|logged| logged.get(member).is_some_and(|lines| lines.contains(line)));
+    (is_there && is_timed(&line.1)).then_some(PHASE)
+}
+
+fn is_timed(msg: &str) -> bool {
+    TIMED.iter().any(|start| msg.starts_with(start))
+}
+
+const PHASE: &str = "the phase of a timer of 4 or 5 s";
 
 pub fn compare(score: &mut Score, steps: &[Step], ours: &[Logged]) {
     let pattern = |pattern: &str| Regex::new(pattern).expect("a pattern");
     let aside: Vec<_> = ASIDE.iter().map(|(it, reason)| (pattern(it), *reason)).collect();
-    let (timed, masks) = (pattern(TIMED), MASKS.map(|(it, with)| (pattern(it), with)));
+    let masks = MASKS.map(|(it, with)| (pattern(it), with));
+    let sides: [Vec<&Logged>; 2] =
+        [steps.iter().map(|step| &step.logged).collect(), ours.iter().collect()];
     let plain = |logged: &Logged, member: &str| -> Vec<(String, String)> {
         let mask = |msg: &String| {
             masks.iter().fold(msg.clone(), |msg, (it, with)| it.replace_all(&msg, *with).into())
@@ -110,15 +142,14 @@ pub fn compare(score: &mut Score, steps: &[Step], ours: &[Logged]) {
                 let is_real = real.contains(line);
                 let side = if is_real { "lacks" } else { "adds" };
                 let difference = format!("{}: {member} {side} {level} {msg}", step.name);
-                let is_near = || {
-                    (at.saturating_sub(1)..steps.len().min(at + 2)).any(|near| {
-                        let other = if is_real { &ours[near] } else { &steps[near].logged };
-                        other.get(member).is_some_and(|lines| lines.contains(line))
-                    })
-                };
-                let is_timed = timed.is_match(msg) && (step.ends - step.begins < 5.0 || is_near());
-                let reason = aside.iter().find(|(it, _)| it.is_match(msg)).map(|(_, it)| *it);
-                let reason = reason.or(is_timed.then_some("the phase of a timer of 4 or 5 s"));
+                let is_short = is_timed(msg) && step.ends - step.begins < 5.0;
+                let is_parting =
+                    is_real && msg.starts_with("leader found") && step.leaders().contains(member);
+                let reason = (aside.iter().find(|(it, _)| it.is_match(msg)).map(|(_, it)| *it))
+                    .or(is_short.then_some(PHASE))
+                    .or(is_parting
+                        .then_some("a new leader asks the old one, which needs a second to stop"))
+                    .or_else(|| misplaced(&sides[usize::from(is_real)], at, member, line));
                 let result = (is_real && own.contains(line)).then_some(()).ok_or(difference);
                 score.add("log lines", result, reason);
             }

@@ -9,7 +9,7 @@ use engine::{
     base::{MachineId, Release, Time},
     insight::journal::{self, Level, Setting},
     script::run_line,
-    server::{Fatal, Quota},
+    server::{Fatal, Quota, peer_url},
     sim::{Machine, Scenario, What, World, trace},
     timeline::Timeline,
 };
@@ -25,6 +25,8 @@ pub struct Player {
     unread: usize,
     /// The moments in which a member led that didn't lead in the recording.
     wrong_leaders: Vec<(MachineId, Range<usize>)>,
+    /// The moments in which we moved the leadership to the recorded leader.
+    steering: Vec<Range<usize>>,
     /// The recorded leader, and those that follow in this step.
     leader: Option<MachineId>,
     leaders: VecDeque<MachineId>,
@@ -45,6 +47,7 @@ impl Player {
             clocks: (0.0, Time(0)),
             unread: 0,
             wrong_leaders: Vec::new(),
+            steering: Vec::new(),
             leader: None,
             leaders: VecDeque::new(),
             commands: VecDeque::new(),
@@ -86,7 +89,9 @@ impl Player {
     fn found_cluster(&mut self, step: &Step) {
         let Some(first) = step.starts().next() else { return };
         let together = step.events.iter().take_while(|it| it["event"] == "start").count();
-        let mut scenario = Scenario::new(together as u64, 1);
+        // no recording writes enough to fill a segment of the real size
+        let mut scenario =
+            Scenario { segment_bytes: 2_000_000, ..Scenario::new(together as u64, 1) };
         scenario.release = Release::named(text(first, "version")).expect("a release");
         for flag in step.flags(first) {
             match flag.strip_prefix("quota-backend-bytes=") {
@@ -97,6 +102,7 @@ impl Player {
         self.timeline = Timeline::new(scenario);
         (self.clocks, self.unread, self.leader) = ((step.begins, Time(0)), 0, None);
         self.wrong_leaders.clear();
+        self.steering.clear();
     }
 
     fn follow(&mut self, step: &Step, event: &Value) {
@@ -127,7 +133,7 @@ impl Player {
             "load" => self.line("put load 1"),
             "written" => {
                 let rate = event["writes"].as_u64().unwrap_or_default() / 4;
-                self.line(&format!("load {rate}/s put --for=4s --clients=8"));
+                self.line(&format!("load {rate}/s put --for=4s --clients=8 --size=8"));
             }
             "start" | "result" | "versions" | "packed" | "db" => {}
             // any other event is the recorder's note about a command
@@ -143,7 +149,15 @@ impl Player {
             return;
         }
         let before = machine.map(|machine| machine.flags.clone());
-        if before.is_none() {
+        // some recordings don't have the commands that built their cluster, but the log shows them
+        let is_untold = before.is_none() && step.commands.is_empty();
+        let is_learner = step.has_line(name, "promote member");
+        if is_untold {
+            let url = peer_url(machine_id(name));
+            self.insist(&format!(
+                "member add {name} --learner={is_learner} --peer-urls={url} --endpoints=n1"
+            ));
+        } else if before.is_none() {
             self.type_changes(step);
         }
         let mut line = format!("restart {name} --version={}", text(event, "version"));
@@ -155,6 +169,21 @@ impl Player {
             line += &format!(" --without={}", gone.join(","));
         }
         self.line(&line);
+        if is_untold && is_learner {
+            self.wait_until(name, Machine::serves);
+            let id = self.timeline.world().id_at(machine_id(name));
+            self.insist(&format!("member promote {id:x} --endpoints=n1"));
+        }
+    }
+
+    /// Repeats a line until the cluster is healthy enough for it.
+    fn insist(&mut self, line: &str) {
+        let is_done = (0..10).any(|_| {
+            let is_done = run_line(&mut self.timeline, line).ok;
+            self.line("run 600ms");
+            is_done
+        });
+        assert!(is_done, "{line}");
     }
 
     /// Makes the recorded leader lead. If another member has led since the moment `since`, that's noted.
@@ -170,7 +199,12 @@ impl Player {
             if ours == Some(leader) || !is_enough {
                 return;
             }
-            self.line(&format!("run 60ms; campaign {leader}; run 100ms"));
+            let (from, id) = (self.timeline.moments().len(), self.timeline.world().id_at(leader));
+            self.line(&match ours {
+                Some(ours) => format!("run 60ms; move-leader {id:x} --endpoints={ours}; run 60ms"),
+                None => format!("run 60ms; campaign {leader}; run 100ms"),
+            });
+            self.steering.push(from..self.timeline.moments().len());
             self.wrong_leaders
                 .extend(ours.map(|ours| (ours, since..self.timeline.moments().len())));
         }
@@ -189,17 +223,21 @@ impl Player {
 
     /// Types the next commands as long as they change something and needn't wait for anything.
     fn type_changes(&mut self, step: &Step) {
-        let mut is_enabled = false;
+        let mut enabled_by = None;
         while let Some(next) = self.commands.front().cloned() {
-            let (line, is_done) = (text(&next, "command"), next["rc"] == 0);
+            let (line, is_done) = (text(&next, "command"), next["rc"] != 1);
             let promoted = line.split_once("member promote ").filter(|_| is_done);
             let promoted = promoted.and_then(|(_, rest)| rest.split(' ').next()).map(machine_id);
             let waits = promoted.is_some_and(|id| self.timeline.world().machine(id).is_none())
-                || is_enabled && !text(&next, "stderr").contains("in progress");
+                || enabled_by.as_ref().is_some_and(|first| {
+                    *first != next["command"] || !text(&next, "stderr").contains("in progress")
+                });
             if waits || tables::only_looks(line) {
                 return;
             }
-            is_enabled |= is_done && line.contains("downgrade enable");
+            if is_done && line.contains("downgrade enable") {
+                enabled_by = Some(next["command"].clone());
+            }
             self.commands.pop_front();
             self.type_command(step, &next);
         }
@@ -212,7 +250,7 @@ impl Player {
         let reason = tables::reason(command).or((waits_for_health && is_retried)
             .then_some("an attempt that came too early, by the clock"));
         let mut result = Err(String::new());
-        for _ in 0..if waits_for_health && command["rc"] == 0 { 10 } else { 1 } {
+        for _ in 0..if waits_for_health && command["rc"] != 1 { 10 } else { 1 } {
             // a command that may differ has no effect here if it does
             let before = reason.is_some().then(|| self.timeline.clone());
             result = tables::compare(&mut self.timeline, &mut self.names, command);
@@ -220,7 +258,7 @@ impl Player {
             if let Some(before) = before {
                 self.timeline = before;
             }
-            if !difference.contains("exit 1") || command["rc"] != 0 {
+            if !difference.contains("ours exit 1") || command["rc"] == 1 {
                 break;
             }
             self.line("run 1s");
@@ -281,9 +319,12 @@ impl Player {
                         .wrong_leaders
                         .iter()
                         .any(|(id, when)| *id == line.member && when.contains(&at));
+                let is_steered = (msg.starts_with("leadership transfer")
+                    || msg.contains("cannot campaign"))
+                    && self.steering.iter().any(|when| when.contains(&at));
                 // a refused flag is printed before there is a logger, and the recorder keeps such text apart
                 let is_logged = line.said.caller != "etcdmain/config.go" || level != Level::Fatal;
-                if level >= Level::Info && is_logged && !led_by_chance {
+                if level >= Level::Info && is_logged && !led_by_chance && !is_steered {
                     let lines = logged.entry(line.member.to_string()).or_default();
                     lines.push((level.to_string(), msg));
                 }

@@ -110,10 +110,13 @@ impl EtcdServer {
             (_, Some(checks)) => asked.report(&checks, &|check| self.fault(check)),
             ("/version", _) => (OK, self.versions_json()),
             ("/members", _) => {
-                let members: Vec<String> = self.applied.cluster.members().map(Member::to_json).collect();
+                let members: Vec<String> =
+                    self.applied.cluster.members().map(Member::to_json).collect();
                 (OK, format!("[{}]\n", members.join(",")))
             }
-            ("/downgrade/enabled", _) => (OK, false.to_string()),
+            ("/downgrade/enabled", _) => {
+                (OK, self.applied.cluster.downgrade().is_some().to_string())
+            }
             _ => match self.failing_alarm(asked) {
                 Some((alarm, _)) => unhealthy(&format!("ALARM {}", alarm.name())),
                 None if self.node.raft.lead == NONE && !asked.has("serializable=true") => {
@@ -133,9 +136,8 @@ impl EtcdServer {
             "etcdcluster",
             &quote(&cluster.map_or("not_decided".into(), ClusterVersion::semver)),
         );
-        if self.release.has_storage_version() {
-            let storage = cluster;
-            json.raw("storage", &quote(&storage.map_or("unknown".into(), ClusterVersion::semver)));
+        if let Some(storage) = self.storage_version() {
+            json.raw("storage", &quote(&storage.semver()));
         }
         json.finish()
     }

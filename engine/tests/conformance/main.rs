@@ -22,6 +22,7 @@ mod interaction;
 mod members;
 mod message_json;
 mod notation;
+mod orders;
 mod outcome;
 mod printed_like;
 mod quorum;
@@ -63,6 +64,7 @@ const SUITES: &[Suite] = &[
     ("wal_matrix.jsonl", wal_matrix::run),
     ("fixtures", fixture),
     ("versions/upgrade/disks", disks),
+    ("versions/upgrade/orders.json", orders::run),
 ];
 
 fn transcript(name: &str, text: &str) -> Outcome {

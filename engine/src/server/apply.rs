@@ -254,9 +254,7 @@ pub(super) fn range(
     let options = RangeOptions { limit, revision: request.revision, count: request.count_only };
     let keys = KeyRange::new(&request.key, &request.range_end);
     let mut found = txn.range(keys, options, trace)?;
-    if filtered {
-        found.kvs.retain(|kv| passes(request, kv));
-    }
+    found.kvs.retain(|kv| !filtered || passes(request, kv));
     sort_kvs(request, &mut found.kvs)?;
     let more = request.limit > 0 && found.kvs.len() as u64 > request.limit as u64;
     if more {
@@ -281,10 +279,10 @@ fn passes(request: &RangeRequest, kv: &KeyValue) -> bool {
 
 fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) -> Result<(), Fatal> {
     // only 3.5 lets an unknown order or target get here
-    if !(SORT_NONE..=SORT_DESCEND).contains(&request.sort_order) {
-        return Ok(());
-    } else if !(SORT_KEY..=SORT_VALUE).contains(&request.sort_target) {
-        return Err(Fatal::NilPointer);
+    match (request.sort_order, request.sort_target) {
+        (SORT_NONE..=SORT_DESCEND, SORT_KEY..=SORT_VALUE) => {}
+        (SORT_NONE..=SORT_DESCEND, _) => return Err(Fatal::NilPointer),
+        _ => return Ok(()),
     }
     let descend = request.sort_order == SORT_DESCEND;
     let less = |a: &KeyValue, b: &KeyValue| {

@@ -164,7 +164,7 @@ impl EtcdServer {
             server.snapshots.transfers.found(index, db);
         }
         let mut reasons = Sink::new(out.traces.on);
-        server.applied.restore_store((loaded.backend, server.release), now.1, &mut reasons)?;
+        server.applied.restore_store((loaded.backend, release), now.1, &mut reasons)?;
         server.commits.committed = server.applied.consistent.0;
         out.traces.give(&mut reasons);
         server.applied.recover_members(release, v2.unwrap_or_default(), &mut out.traces);

@@ -264,7 +264,9 @@ pub(super) fn update(
     MemberUpdateRequest { id, peer_urls }: MemberUpdateRequest,
 ) -> Result<ConfChange, RpcError> {
     // etcd keeps the addresses as they were sent, and crashes if it can't parse them. This server refuses them.
-    addresses(&peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
+    if !peer_urls.is_empty() {
+        addresses(&peer_urls).map_err(|_| RpcError::MemberBadUrls)?;
+    }
     let is_learner = release.update_keeps_learner() && cluster.is_learner(id);
     let member = Member { id, peer_urls, is_learner, ..Member::default() };
     Ok(member.conf_change(ConfChangeType::UpdateNode))

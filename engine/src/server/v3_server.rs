@@ -348,10 +348,11 @@ impl EtcdServer {
         let raft = &self.node.raft;
         let (size, in_use) = self.applied.store.backend().sizes();
         let no_leader = (raft.lead == NONE).then(|| RpcError::NoLeader.to_string());
-        let errors = no_leader
-            .into_iter()
-            .chain(self.alarms().iter().map(|alarm| message::text(alarm)))
-            .collect();
+        let text = |alarm: &AlarmMember| match message::text(alarm) {
+            text if self.release.trims_alarms() => text.trim_end().into(),
+            text => text,
+        };
+        let errors = no_leader.into_iter().chain(self.alarms().iter().map(text)).collect();
         let is_new = self.release.has_storage_version();
         Response::Status(StatusResponse {
             header: self.applied.header(),

@@ -29,6 +29,8 @@ differences! {
     respects_watch_start: since V3_5_36;
     /// After a restart, the index has a tombstone even if the key's other rows are compacted (3.5.18, etcd-io/etcd 19249).
     restores_tombstones: since V3_5_36;
+    /// `Status` writes an alarm without a space at its end, because the protobuf library is another one.
+    trims_alarms: since V3_7_4;
     /// `/readyz` fails on a learner (3.5.19).
     has_learner_check: since V3_5_36;
     /// The leader renews a lease that it knows without waiting for committed entries (`FastLeaseKeepAlive`).

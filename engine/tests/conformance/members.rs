@@ -5,7 +5,7 @@
 use crate::session::Session;
 use engine::{
     base::{MachineId, NodeId, Time},
-    server::{EtcdServer, MoveLeaderRequest, Request},
+    server::EtcdServer,
     sim::Action,
 };
 use serde_json::{Value, json};
@@ -45,23 +45,16 @@ impl Session {
         Err(format!("{member} isn't ready after a minute"))
     }
 
-    /// Ends a process as `SIGTERM` does: a leader hands over first, and the database is written.
+    /// Asks a process to stop, unless it has died, and waits until it's gone.
     pub fn stop(&mut self, member: MachineId) -> Result<(), String> {
-        let voters = self.server(member).filter(|server| server.is_leader()).map(|server| {
-            let others =
-                server.cluster().members().filter(|it| !it.is_learner && it.id != server.id());
-            others.map(|it| it.id).find(|id| self.world.server_of(*id).is_some())
-        });
-        if let Some(target_id) = voters.flatten() {
-            let asked = std::mem::replace(&mut self.endpoint, member);
-            self.ask(Request::MoveLeader(MoveLeaderRequest { target_id }))?.ok();
-            self.endpoint = asked;
+        if self.server(member).is_some() {
+            self.act(Action::Shutdown { member })?;
         }
-        self.pass(Time::from_ms(200));
-        match self.server(member) {
-            Some(_) => self.act(Action::Crash { member }),
-            None => Ok(()),
-        }
+        let is_gone = |_| {
+            self.pass(Time::from_ms(20));
+            self.server(member).is_none()
+        };
+        (0..1_000).any(is_gone).then_some(()).ok_or(format!("{member} doesn't stop"))
     }
 
     /// Returns a recorded request about members with our IDs and ports.

@@ -88,6 +88,7 @@ fn range(rng: &mut Rng, revision: i64) -> RangeRequest {
         max_mod_revision: bound(rng, revision),
         min_create_revision: bound(rng, revision),
         max_create_revision: bound(rng, revision),
+        stream: false,
     }
 }
 

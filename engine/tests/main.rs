@@ -19,6 +19,7 @@ mod data_dir;
 mod data_dir_answers;
 mod digests;
 mod drills;
+mod etcdctl_releases;
 mod failpoints;
 mod faults;
 mod fixes;

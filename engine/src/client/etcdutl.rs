@@ -12,12 +12,13 @@ use super::print_cluster::{in_format, size, some_fields};
 use super::printed::{Printed, Stream};
 use super::tool_log::ToolLog;
 use super::value::{client_timeout, go_duration};
-use crate::backend::{Backend, Bucket, split_sum};
+use crate::backend::{Backend, split_sum};
 use crate::base::json::quote;
 use crate::base::quote::{go, lossy};
 use crate::base::release::ClusterVersion;
-use crate::base::{Bytes, Release, Time, V3_5_16};
+use crate::base::{Bytes, Release, Time};
 use crate::mvcc::Store;
+use crate::server::rows;
 use crate::snap;
 
 /// A command of etcdutl that opens a database.
@@ -89,7 +90,7 @@ fn target(words: &Words) -> Result<ClusterVersion, ArgError> {
         part.parse().map_err(|_| bad(format!("failed to parse target version: {why}")))
     };
     let target = ClusterVersion { major: number(major)?, minor: number(minor)? };
-    if target < V3_5_16.cluster_version {
+    if target < ClusterVersion::V3_5 {
         return Err(bad(format!("target version \"{target}\" not supported. Minimal \"3.5\"")));
     }
     Ok(target)
@@ -202,10 +203,7 @@ fn migrate(
     force: bool,
     log: &mut ToolLog,
 ) -> Result<(), String> {
-    let oldest = V3_5_16.cluster_version;
-    let mut current = stored_version(backend)
-        .and_then(|text| ClusterVersion::from_semver(&text))
-        .unwrap_or(oldest);
+    let mut current = rows::storage_version(backend);
     let named = format!("\"storage-version\": \"{target}\"");
     let newest = log.release.cluster_version;
     if current == target {
@@ -229,7 +227,7 @@ fn migrate(
             "normal migrate failed, trying with force",
             &format!("\"error\": {}", quote(&error)),
         );
-        match target > oldest {
+        match target > ClusterVersion::V3_5 {
             true => log.line_at(
                 "warn",
                 (MIGRATE, FORCED.map(|line| line + 3)),
@@ -247,19 +245,10 @@ fn migrate(
         let fields = format!("\"new-storage-version\": \"{}\"", current.semver());
         log.line(("schema/migration.go", [65; 4]), "updated storage version", &fields);
     }
-    match target > oldest {
-        true => backend.put(Bucket::Meta, STORAGE_VERSION.into(), target.semver().as_str().into()),
-        false => backend.delete(Bucket::Meta, STORAGE_VERSION.as_bytes()),
-    }
+    rows::save_storage_version(backend, target);
     Ok(())
 }
 
-/// Returns the storage version that a database names. One of 3.5 names none.
-pub(super) fn stored_version(backend: &Backend) -> Option<String> {
-    backend.get(Bucket::Meta, STORAGE_VERSION.as_bytes()).map(|version| lossy(version))
-}
-
-const STORAGE_VERSION: &str = "storageVersion";
 const BACKEND: &str = "backend/backend.go";
 const MIGRATE: &str = "etcdutl/migrate_command.go";
 const UP_TO_DATE: [u16; 4] = [0, 0, 139, 138];

@@ -14,7 +14,9 @@ use crate::backend::{Backend, Bucket, SnapshotStatus, snapshot_status};
 use crate::base::Release;
 use crate::base::json::{Object, quote};
 use crate::base::quote::lossy;
+use crate::base::release::ClusterVersion;
 use crate::mvcc::{KeyValue, Revision};
+use crate::server::rows;
 use std::collections::BTreeSet;
 
 /// What a command does with a file on the client's machine.
@@ -77,7 +79,9 @@ fn status_text(show: Show, status: &SnapshotStatus, file: &[u8]) -> Result<Strin
     if show.release.has_etcdutl_of_3_6() {
         let backend = Backend::decode(file).unwrap_or_default();
         total_key = count_keys(&backend);
-        version = Some(super::etcdutl::stored_version(&backend).unwrap_or_default());
+        // a database of 3.5 names no version
+        let named = Some(rows::storage_version(&backend)).filter(|it| *it > ClusterVersion::V3_5);
+        version = Some(named.map(ClusterVersion::semver).unwrap_or_default());
     }
     let cells =
         [format!("{hash:x}"), revision.to_string(), total_key.to_string(), size(total_size as i64)];

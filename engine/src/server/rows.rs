@@ -74,7 +74,7 @@ pub fn storage_version(backend: &Backend) -> ClusterVersion {
 }
 
 /// Converts the database to another format. The row with the version is the only difference between the formats.
-pub(super) fn save_storage_version(backend: &mut Backend, version: ClusterVersion) {
+pub fn save_storage_version(backend: &mut Backend, version: ClusterVersion) {
     match version > ClusterVersion::V3_5 {
         true => put(backend, Bucket::Meta, STORAGE_VERSION, &version.semver()),
         false => backend.delete(Bucket::Meta, STORAGE_VERSION.as_bytes()),

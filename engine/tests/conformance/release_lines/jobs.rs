@@ -133,6 +133,10 @@ impl Host<'_> {
     fn start(&mut self, job: &mut Job, line: &str, captured: Captured) -> State {
         let now = self.timeline.now();
         let started = match script::parse_in(self.timeline.world(), line) {
+            // `timeout` counts from the start of its command
+            Ok(Some(Command::Run(time))) if job.running.is_some() => {
+                return State::Sleeps((now + time).since(SETTLED));
+            }
             Ok(Some(Command::Run(time))) => return State::Sleeps(now + time),
             Ok(Some(Command::Act(Action::Cancel { .. }))) => {
                 self.stop(job);

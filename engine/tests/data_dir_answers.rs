@@ -33,7 +33,7 @@ fn has(text: &str, parts: &[&str]) {
 fn the_verdict_and_the_advice_come_first() {
     let text = report::print(&reports("put a 1")[0]);
     let start =
-        "etcd starts from these files\n\nThese files need no repair.\nThe leader didn't change";
+        "etcd starts from these files\n\nThese files need no repair.\netcd 3.6.17 would start";
     assert!(text.starts_with(start), "{text}");
     has(&text, &["Authentication is off.", "No alarm is raised.", "No member is a learner."]);
 }

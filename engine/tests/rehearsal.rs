@@ -1,10 +1,11 @@
 //! The rehearsal of an upgrade: its advice leads to the newest release, and its record notices each mistake.
 
 use engine::base::{MachineId, Release};
+use engine::data_dir::{Comparison, Report};
 use engine::insight::rehearsal::{Advice, Record, Setup};
 use engine::insight::upgrade::Upgrade;
 use engine::script::{run_line, with_ids};
-use engine::sim::Scenario;
+use engine::sim::{Machine, Scenario};
 use engine::timeline::Timeline;
 
 fn type_line(timeline: &mut Timeline, line: &str) {
@@ -88,4 +89,24 @@ fn a_refused_member_is_sent_back_and_the_rehearsal_still_ends() {
     assert_eq!(advice(&timeline).command(), "restart n2 --version=3.5.16");
     follow(&mut timeline);
     assert!(Record::new(&timeline).went_back);
+}
+
+/// Returns what the report on all members' files says about an upgrade.
+fn plan(setup: Setup, lines: &str) -> String {
+    let timeline = begin(setup, lines);
+    let report = |it: &Machine| (it.id.to_string(), Report::read(&it.data_dir()));
+    let reports: Vec<_> = timeline.world().machines().map(report).collect();
+    let named: Vec<_> = reports.iter().map(|(name, report)| (name.as_str(), report)).collect();
+    Comparison::new(&named).and_then(|it| it.upgrade).expect("a plan").to_string()
+}
+
+#[test]
+fn the_files_tell_in_which_order_to_upgrade() {
+    let roll =
+        |order: [&str; 3]| order.map(|it| format!("restart {it} --version=3.5; run 1s")).join("; ");
+    assert!(plan(Setup::Kubeadm, "").ends_with("both times: n1, n2, n3."));
+    assert!(plan(Setup::Kubeadm, &roll(["n1", "n2", "n3"])).ends_with("3.6.17 in any order."));
+    assert!(plan(Setup::Kubeadm, &roll(["n2", "n3", "n1"])).contains("this order: n2, n1, n3."));
+    let probed = plan(Setup::Plain, "restart n1 --enable-v2; run 1s; curl n1/health; run 1s");
+    assert!(probed.starts_with("Don't upgrade") && probed.contains("etcd 2"), "{probed}");
 }

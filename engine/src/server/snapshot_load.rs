@@ -35,7 +35,9 @@ pub(super) fn load(
     let half = |path: &&String| path.starts_with(TEMPORARY[0]) || path.starts_with(TEMPORARY[1]);
     ops.extend(files.keys().filter(half).map(|path| DiskOp::Remove { path: path.clone() }));
     let known = wal::discover(files).map_err(|error| Fatal::Wal(error.to_string()))?;
-    let (release, recorded) = (config.release, known.last().filter(|it| it.index > 0).cloned());
+    // 3.7 takes the last record. Here a member's own snapshot may be recorded after a later one from the leader, so it's the highest.
+    let recorded = known.iter().filter(|it| it.index > 0).max_by_key(|it| it.index).cloned();
+    let release = config.release;
     let known: Vec<_> = known.iter().map(|snapshot| (snapshot.term, snapshot.index)).collect();
     let newest = match release.has_v2_store() {
         true => snap::load_newest_available(files, &known, ops),

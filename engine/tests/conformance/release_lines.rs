@@ -128,6 +128,9 @@ fn first_leader(rows: &[Row]) -> &str {
         .unwrap_or("n1")
 }
 
+/// The recorder's members are on one machine and don't sync their disks.
+const FAST: &str = "--latency=1ms..1ms --client-latency=1ms..1ms --fsync=1ms..1ms";
+
 struct Typist {
     timeline: Timeline,
     masks: Masks,
@@ -141,8 +144,9 @@ impl Typist {
         let [client, server] = &row.releases;
         let mut timeline = Timeline::new(Scenario::default());
         let found = (1..100).any(|seed| {
-            let line =
-                format!("cluster 3 --version={server} --seed={seed} {flags}; run until leader");
+            let line = format!(
+                "cluster 3 --version={server} --seed={seed} {FAST} {flags}; run until leader"
+            );
             let output = run_line(&mut timeline, &line);
             assert!(output.ok, "{output}");
             output.text.ends_with(&format!("{leader} leads in term 2"))
@@ -182,7 +186,7 @@ impl Typist {
         if let Some(kept) = kept {
             self.timeline = kept;
         }
-        run_line(&mut self.timeline, "run 30ms");
+        run_line(&mut self.timeline, "run 15ms");
         self.masks.learn_members(self.timeline.world());
         self.masks.learn_leases(&line, &ours.stdout);
         let mut difference = String::new();

@@ -17,7 +17,7 @@ use shell::{Shells, wanted};
 /// The recorder stops a line after this time.
 const LIMIT: Time = Time::from_ms(12_000);
 /// How often the jobs are looked at.
-const STEP: Time = Time::from_ms(10);
+const STEP: Time = Time::from_ms(3);
 /// A command that `timeout` has started and that is still running after this time will run until it's stopped.
 const SETTLED: Time = Time::from_ms(200);
 

@@ -68,7 +68,7 @@ fn the_journal_of_all_members_tells_of_a_slow_disk_in_order() {
     assert!(!html.contains("elected leader"), "that is no warning");
     let entries = entries(&html);
     in_order(&html, &[LATE, "apply request took too long", "request stats"]);
-    assert_eq!(entries.len(), 7);
+    assert_eq!(entries.len(), 13, "two warnings at each start, and seven about the disk");
     let stops = entries.iter().filter(|entry| entry.contains("tabindex=\"0\"")).count();
     assert_eq!(stops, 1, "the tab key passes by the other lines: {entries:#?}");
 }

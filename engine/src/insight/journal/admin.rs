@@ -47,18 +47,12 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
                 fields,
             );
         }
-        Alarm::AlarmRaised { .. } | Alarm::AlarmDisarmed { .. }
-            if !writer.release.logs_alarms() => {}
-        Alarm::AlarmRaised { alarm, from } => writer.warn(
-            "etcdserver/apply.go:752",
-            "alarm raised",
-            vec![("alarm", text(alarm.name())), ("from", id(from))],
-        ),
-        Alarm::AlarmDisarmed { alarm, from } => writer.warn(
-            "etcdserver/apply.go:775",
-            "alarm disarmed",
-            vec![("alarm", text(alarm.name())), ("from", id(from))],
-        ),
+        Alarm::AlarmRaised { alarm, from } => {
+            switched(writer, ("etcdserver/apply.go:752", "alarm raised"), alarm.name(), from)
+        }
+        Alarm::AlarmDisarmed { alarm, from } => {
+            switched(writer, ("etcdserver/apply.go:775", "alarm disarmed"), alarm.name(), from)
+        }
         Alarm::HealthFails { alarm, from } => {
             let alarm = message::text(&AlarmMember { member_id: from, alarm: alarm as i32 });
             writer.warn(
@@ -104,6 +98,18 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
             }
         }
         Alarm::QuotaRefuses { .. } | Alarm::HashesAsked { check: HashCheck::Periodic, .. } => {}
+    }
+}
+
+/// Logs that an alarm is raised or disarmed, if this release does.
+fn switched(
+    writer: &mut LogWriter<'_>,
+    (caller, msg): (&'static str, &str),
+    alarm: &str,
+    from: u64,
+) {
+    if writer.release.logs_alarms() {
+        writer.warn(caller, msg, vec![("alarm", text(alarm)), ("from", id(from))]);
     }
 }
 

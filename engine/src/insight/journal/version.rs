@@ -13,19 +13,7 @@ pub(super) fn tell_version(writer: &mut LogWriter<'_>, trace: &Version) {
     match trace {
         Version::Decided { current, decided, unknown } => {
             unknown.iter().for_each(|silent| version_unknown(writer, silent));
-            let Some(decided) = decided else { return };
-            let api = if writer.release.writes_v3_entries() { "v3" } else { "v2" };
-            match current {
-                None => {
-                    let msg = &format!("setting up initial cluster version using {api} API");
-                    writer.info("etcdserver/server.go:2651", msg, vec![fields(decided)]);
-                }
-                Some(current) => {
-                    let msg = &format!("updating cluster version using {api} API");
-                    let fields = vec![("from", text(current)), ("to", text(decided))];
-                    writer.info("etcdserver/server.go:2656", msg, fields);
-                }
-            }
+            decided.iter().for_each(|decided| proposing(writer, *current, *decided));
         }
         Version::Set { before, version, .. } => set(writer, *before, *version),
         Version::Updated { version } => {
@@ -83,6 +71,21 @@ pub(super) fn tell_version(writer: &mut LogWriter<'_>, trace: &Version) {
                 "the cluster has been downgraded",
                 vec![("cluster-version", semver(*target))],
             );
+        }
+    }
+}
+
+fn proposing(writer: &mut LogWriter<'_>, current: Option<ClusterVersion>, decided: ClusterVersion) {
+    let api = if writer.release.writes_v3_entries() { "v3" } else { "v2" };
+    match current {
+        None => {
+            let msg = &format!("setting up initial cluster version using {api} API");
+            writer.info("etcdserver/server.go:2651", msg, vec![("cluster-version", text(decided))]);
+        }
+        Some(current) => {
+            let msg = &format!("updating cluster version using {api} API");
+            let fields = vec![("from", text(current)), ("to", text(decided))];
+            writer.info("etcdserver/server.go:2656", msg, fields);
         }
     }
 }

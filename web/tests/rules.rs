@@ -24,8 +24,8 @@ fn quoted_in(folder: &Path, names: &mut BTreeSet<String>) {
 
 /// Decisions that are always filed under a rule with another name.
 const FILED_ELSEWHERE: &str = "\
-    AppliedConfChange AppliedConfChangeV2 FastForwarded KeyPut LeaderChanged LeaderMoved LearnerMeasured OwnProposed \
-    OwnTimedOut OwnWaits ReadIndexKnown ReadModeSwitched ReadServed Refused RequestEnded RestoreStarted Restored \
+    AppliedConfChange AppliedConfChangeV2 FastForwarded KeyPut LeaderChanged LeaderMoved LearnerMeasured MembersRecovered \
+    ReadIndexKnown ReadModeSwitched ReadServed Refused RequestEnded RestoreStarted Restored \
     RuleSwitched Saved SnapshotHandled SnapshotNotNeeded SnapshotReported SnapshotSendEnded StableIsSnapshot StableMismatch \
     StableMissing TimeoutNowSent TimeoutNowSentAtOnce TxnDecided WatcherCreated";
 

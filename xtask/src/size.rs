@@ -13,13 +13,14 @@ use std::{fs, io::Write, path::Path};
 /// tour, the legend and the paths of all requests 13 KB; lessons and the language of their clauses 23 KB, without their texts;
 /// support for a second language 15 KB, without its texts; search, small clusters within a text, short links, QR codes, frames
 /// and saved pictures 47 KB together. Users, the quota, alarms, the gateway, alerts, and the readers of
-/// real logs and directories took 115 KB. The shell for runbooks is a module of its own, loaded on demand.
+/// real logs and directories took 115 KB; three more releases with their etcdctl and log lines, and the rehearsal of an upgrade,
+/// 65 KB. The shell for runbooks is a module of its own, loaded on demand.
 ///
 /// Some changes made the page smaller. Removing the names of functions, `opt-level = "s"` for the engine, and the browser's own
 /// gzip saved 260 KB. Loading the panels' words with the first panel saved 25 KB, and sorted lists in place of maps with few
 /// entries (`engine::base::small`) 73 KB. Repacking the program (`repack.rs`), the browser's own sine and power, and shared
 /// callbacks saved 44 KB together.
-const BUDGET: usize = 1_150_000;
+const BUDGET: usize = 1_200_000;
 
 /// One file of the page.
 struct Asset {

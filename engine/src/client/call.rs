@@ -306,31 +306,6 @@ fn asked(
             let warns = kv::unconfirmed_range(words).into_iter().collect();
             Call { warns, ..Call::new(Request::DeleteRange(kv::del(words)?)) }
         }
-        "member add" => {
-            let (add, name) = member::add(words)?;
-            Call { name, ..Call::new(Request::MemberAdd(add)) }
-        }
-        "member list" => {
-            // etcdctl's error has the value of `get`'s flag
-            let linearizable = !kv::is_serializable(words, Some("l"))?;
-            Call::new(Request::MemberList(MemberListRequest { linearizable }))
-        }
-        "downgrade validate" => Call::new(Request::Downgrade(member::downgrade(words, 0)?)),
-        "downgrade enable" => Call::new(Request::Downgrade(member::downgrade(words, 1)?)),
-        "downgrade cancel" => {
-            Call::new(Request::Downgrade(DowngradeRequest { action: 2, version: String::new() }))
-        }
-        "member promote" => {
-            Call::new(Request::MemberPromote(MemberPromoteRequest { id: member::id(words)? }))
-        }
-        "member update" => Call::new(Request::MemberUpdate(member::update(words)?)),
-        "member remove" => {
-            Call::new(Request::MemberRemove(MemberRemoveRequest { id: member::id(words)? }))
-        }
-        "move-leader" => {
-            let target_id = member::target(words)?;
-            Call::new(Request::MoveLeader(MoveLeaderRequest { target_id }))
-        }
         "endpoint health" => {
             let how = SendTo::Each { cluster: false };
             Call { how, ..Call::new(Request::Range(kv::one(HEALTH))) }
@@ -348,8 +323,40 @@ fn asked(
         "etcdutl hashkv" | "etcdutl defrag" | "etcdutl migrate" => {
             of_file(FileTask::Database(Box::new(etcdutl::parse(release, command, words)?)))
         }
-        _ => Call::new(plain(command, words, input)?),
+        _ => about_cluster(command, words, input)?,
     })
+}
+
+/// Builds the call of a command about members or versions, or else of a plain one.
+fn about_cluster(command: &str, words: &Words, input: Option<&[u8]>) -> Result<Call, ArgError> {
+    Ok(Call::new(match command {
+        "member add" => {
+            let (add, name) = member::add(words)?;
+            return Ok(Call { name, ..Call::new(Request::MemberAdd(add)) });
+        }
+        "member list" => {
+            // etcdctl's error has the value of `get`'s flag
+            let linearizable = !kv::is_serializable(words, Some("l"))?;
+            Request::MemberList(MemberListRequest { linearizable })
+        }
+        "member promote" => Request::MemberPromote(MemberPromoteRequest { id: member::id(words)? }),
+        "member update" => Request::MemberUpdate(member::update(words)?),
+        "member remove" => Request::MemberRemove(MemberRemoveRequest { id: member::id(words)? }),
+        "move-leader" => {
+            Request::MoveLeader(MoveLeaderRequest { target_id: member::target(words)? })
+        }
+        "downgrade validate" => {
+            Request::Downgrade(member::downgrade(words, DowngradeRequest::VALIDATE)?)
+        }
+        "downgrade enable" => {
+            Request::Downgrade(member::downgrade(words, DowngradeRequest::ENABLE)?)
+        }
+        "downgrade cancel" => Request::Downgrade(DowngradeRequest {
+            action: DowngradeRequest::CANCEL,
+            version: String::new(),
+        }),
+        _ => plain(command, words, input)?,
+    }))
 }
 
 /// Builds the request of a command whose arguments are texts: the first fields of the request.

@@ -5,8 +5,7 @@
 
 use super::{Database, Files, Report};
 use crate::base::{NodeId, Release, Text, V3_5_16, V3_5_36};
-use crate::server::{ClusterVersion, Fatal, Refusal};
-use crate::sim::try_files;
+use crate::server::{ClusterVersion, Fatal, Refusal, try_files};
 
 /// The result of a trial start with the next minor version.
 #[derive(Clone, PartialEq, Eq, Debug)]

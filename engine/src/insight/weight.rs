@@ -30,7 +30,12 @@ fn weight(what: &What) -> u8 {
                 | Row::MembersRecovered { .. },
             ) => 3,
             server::Trace::Membership(_)
-            | server::Trace::Row(_)
+            | server::Trace::Row(
+                Row::RowKept { .. }
+                | Row::RowRewritten { .. }
+                | Row::RowCorrected { .. }
+                | Row::ZombieRemoved { .. },
+            )
             | server::Trace::Stop(_)
             | server::Trace::Snapshot(_) => 6,
             server::Trace::Apply(_) | server::Trace::Leader(_) | server::Trace::Lease(_) => 5,

@@ -31,7 +31,8 @@ fn mistake(line: &str) -> (String, String) {
 #[test]
 fn every_example_in_help_is_a_command_that_prints_as_it_is_written() {
     for entry in help::entries() {
-        let command = ok(entry.example);
+        let command =
+            super::parse::parse_for_any(entry.example).expect(entry.example).expect(entry.example);
         assert_eq!(command.to_string(), entry.example);
         assert!(help::details(entry).contains(entry.example));
     }

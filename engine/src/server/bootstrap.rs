@@ -8,7 +8,7 @@ use super::force_new_cluster::{NewCluster, force_new_cluster};
 use super::snapshot::{Snapshots, put_file_of, record_of};
 use super::snapshot_load::{Loaded, load};
 use super::upkeep::{Compactor, Upkeep};
-use super::{EtcdServer, Fatal, Input, Member, Output, ReadMode, Refusal, Rules, rows, trace};
+use super::{EtcdServer, Fatal, Member, Output, ReadMode, Refusal, Rules, rows, trace};
 use crate::backend::Backend;
 use crate::base::{Bytes, DiskOp, MachineId, NONE, NodeId, Release, Rng, Sink, Time};
 use crate::lease::LessorConfig;
@@ -181,21 +181,6 @@ impl EtcdServer {
             return Err(Refusal::TooManyLearners { learners, max }.by(self.release));
         }
         Ok(())
-    }
-
-    /// Starts a process from these files and lets it apply its log, without writing anything or talking to anyone.
-    ///
-    /// # Errors
-    /// The reason why that process would end.
-    pub fn try_start(
-        config: &ServerConfig,
-        files: &BTreeMap<String, Vec<u8>>,
-    ) -> Result<EtcdServer, Fatal> {
-        let (now, out) = (Time(0), &mut Output::default());
-        let rng = Rng::stream(0, "raft", 0);
-        let mut server = EtcdServer::restart(config, (now, now), rng, files, &mut Vec::new(), out)?;
-        server.handle(now, now, Input::GoOn, out)?;
-        Ok(server)
     }
 
     fn assemble(

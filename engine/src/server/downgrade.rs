@@ -8,7 +8,7 @@ use super::{
     ClusterChange, ClusterVersion, Cx, DowngradeInfo, DowngradeRequest, DowngradeResponse,
     EtcdServer, Fatal,
 };
-use super::{ReplyTo, Response, RpcError, ServerRequest, Timer, rows, trace};
+use super::{ReplyTo, Request, Response, RpcError, ServerRequest, Timer, rows, trace};
 use crate::base::{Index, Time};
 
 impl DowngradeRequest {
@@ -39,6 +39,17 @@ impl EtcdServer {
         self.release
             .leads_downgrades()
             .then_some(DowngradeInfo { enabled: target.is_some(), target_version })
+    }
+
+    /// Checks the form of a request, and begins the linearizable read that comes before it.
+    pub(super) fn begin_downgrade(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        request: DowngradeRequest,
+    ) -> Result<(), Failure> {
+        request.target()?;
+        Ok(self.reads.queue(cx, &mut self.node, to, Request::Downgrade(request))?)
     }
 
     /// Handles a request, after a linearizable read has brought this member up to date.

@@ -81,6 +81,7 @@ impl EtcdServer {
         request: Request,
     ) -> Result<(), Fatal> {
         let Request::Health(asked) = &request else { return Ok(()) };
+        self.probe_v2(cx, asked)?;
         let is_health = asked.route() == "/health" && !asked.at_peer_port;
         if let Some((alarm, from)) = self.failing_alarm(asked).filter(|_| is_health) {
             cx.trace(|| trace::Alarm::HealthFails { alarm, from });

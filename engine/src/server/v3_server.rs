@@ -107,10 +107,7 @@ impl EtcdServer {
             Request::LeaseLeases(_) => cx.reply(to, Ok(lease::list(&self.applied))),
             Request::Watch(watch) => self.watch(cx, to, watch)?,
             Request::Authenticate(_) => self.reads.queue(cx, &mut self.node, to, request)?,
-            Request::Health(ref probe) => {
-                self.probe_v2(cx, probe)?;
-                self.check_health(cx, to, request)?
-            }
+            Request::Health(_) => self.check_health(cx, to, request)?,
             // clients never send this
             Request::LeaseCheckpoint(_) => return Err(RpcError::NotCapable.into()),
             #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
@@ -137,10 +134,7 @@ impl EtcdServer {
             Request::Status(_) => cx.reply(to, Ok(self.status())),
             Request::HashKV(asked) => cx.reply(to, Ok(self.hash_kv(asked.revision)?)),
             Request::Hash(_) => cx.reply(to, Ok(self.hash())),
-            Request::Downgrade(ref asked) => {
-                asked.target()?;
-                self.reads.queue(cx, &mut self.node, to, request)?
-            }
+            Request::Downgrade(asked) => self.begin_downgrade(cx, to, asked)?,
             Request::Defragment(_) => self.defragment(cx, to),
             Request::Snapshot(_) => self.save_database(cx, to),
         }

@@ -64,7 +64,7 @@ pub use nemesis::Nemesis;
 pub use network::Network;
 pub use packet::{Body, Packet};
 pub use queue::{Due, Queue};
-pub use replace::{Replacement, try_files};
+pub use replace::Replacement;
 pub use scenario::{Scenario, Timings};
 pub use storage::DiskFile;
 pub use stream::Stream;

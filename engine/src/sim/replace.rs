@@ -8,7 +8,6 @@ use super::trace;
 use super::world::World;
 use crate::base::{DiskOp, MachineId, Release, Time};
 use crate::server::{EtcdServer, Fatal, Input, ServerConfig};
-use std::collections::BTreeMap;
 
 /// Changes to the way a machine starts etcd.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
@@ -117,18 +116,6 @@ impl World {
         flags::configure(&mut machine.config, &self.scenario, &machine.flags)
             .map_err(|why| why.by(release))
     }
-}
-
-/// Starts a release from a member's files with etcd's default flags, without changing them.
-///
-/// # Errors
-/// The reason why the process would end.
-pub fn try_files(
-    release: &'static Release,
-    files: &BTreeMap<String, Vec<u8>>,
-) -> Result<EtcdServer, Fatal> {
-    let machine = Machine::new(MachineId(1), &super::Scenario::new(1, 1), release, false);
-    EtcdServer::try_start(&machine.config, files)
 }
 
 /// The time between the end of one process and the start of the next.

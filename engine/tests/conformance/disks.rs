@@ -8,8 +8,8 @@ use crate::{
 use engine::{
     base::{Release, Time},
     data_dir::{Files, Report, Start},
-    server::{EtcdServer, Fatal},
-    sim::{FoundDisk, Scenario, try_files},
+    server::{EtcdServer, Fatal, try_files},
+    sim::{FoundDisk, Scenario},
     timeline::Timeline,
 };
 use serde_json::{Value, json};

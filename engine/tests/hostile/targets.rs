@@ -70,7 +70,7 @@ pub fn scenario(_: &Whole, bytes: &[u8]) -> Result<(), String> {
     let (mut world, _) = World::new(&Scenario::new(3, 1), false);
     let mut first = Ok(());
     for line in script::commands(&text) {
-        let command = match line.and_then(script::parse) {
+        let command = match line.and_then(script::parse::parse_for_any) {
             Ok(command) => command,
             Err(mistake) => {
                 assert!(mistake.line.get(mistake.span.clone()).is_some(), "{mistake:?}");

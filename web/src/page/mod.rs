@@ -71,7 +71,7 @@ pub fn draw(
                 { lesson::panel(words, &view.look.lessons, on) }
                 <div class="terminal-place" id="terminal">{ terminal }</div>
                 if let Some(versions) = rehearsed {
-                    { seldom(|| rehearsal::record(words, &versions.record, on)) }
+                    { seldom(|| rehearsal::record(words, versions, on)) }
                 } else if !in_lesson {
                     { next::next(view, on) }
                 }

@@ -7,10 +7,7 @@ use crate::{
     text::Words,
     ui::{icon, send},
 };
-use engine::{
-    base::Release,
-    insight::rehearsal::{Advice, Record},
-};
+use engine::{base::Release, insight::rehearsal::Advice};
 use yew::prelude::*;
 
 /// The headline.
@@ -60,9 +57,12 @@ fn sentences(words: Words, view: &VersionsView) -> (String, String) {
     }
 }
 
-/// How the visitor has done, and the way out.
-pub(super) fn record(words: Words, record: &Record, on: &Callback<Msg>) -> Html {
-    let text = &words.versions;
+/// How the visitor has done, and the way out. Mistakes show at once, and the whole report at the end.
+pub(super) fn record(words: Words, view: &VersionsView, on: &Callback<Msg>) -> Html {
+    let (text, record, is_done) = (&words.versions, &view.record, view.advice == Advice::Done);
+    let may_go_back =
+        view.upgrade.members.iter().any(|it| view.floor.is_some_and(|floor| floor < it.release))
+            && !view.upgrade.is_downgrade;
     let mistakes = [
         u32::from(!record.had_backup),
         record.unchecked,
@@ -71,20 +71,20 @@ pub(super) fn record(words: Words, record: &Record, on: &Callback<Msg>) -> Html 
         record.refused,
         record.elections,
     ];
-    let lines = text.record.iter().zip(mistakes).map(|((good, bad), count)| match count {
-        0 => html! { <li>{ icon::tick() }{ *good }</li> },
+    let lines = text.record.iter().zip(mistakes).filter(|_| record.replaced > 0);
+    let lines = lines.map(|((good, bad), count)| match count {
+        0 => html! { if is_done { <li>{ icon::tick() }{ *good }</li> } },
         _ => html! { <li class="bad">{ icon::warning() }{ *bad }</li> },
     });
     html! {
         <div class="next">
             <div class="record">
-                if record.replaced > 0 {
-                    <h2>{ text.so_far }</h2>
-                    <ul>
-                        { for lines }
-                        if record.went_back { <li>{ icon::tick() }{ text.went_back }</li> } else { <li class="open">{ text.try_back }</li> }
-                    </ul>
-                }
+                if is_done { <h2>{ text.report }</h2> }
+                <ul>
+                    { for lines }
+                    if record.went_back && is_done { <li>{ icon::tick() }{ text.went_back }</li> }
+                    if !record.went_back && may_go_back { <li class="open">{ text.try_back }</li> }
+                </ul>
             </div>
             <p><button class="quiet" onclick={send(on, Msg::Rehearse(None))}>{ icon::cross() }{ text.end }</button></p>
         </div>

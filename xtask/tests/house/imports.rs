@@ -4,7 +4,7 @@
 //! lesson → script → insight → timeline → check → sim → { client, server } → { lease, mvcc, snap, wal, raft }
 //!                                                lease, mvcc → backend → bolt → base
 //!                                                wal, snap → raft::{message, codec} → base
-//!                                    data_dir → lease, mvcc, backend, bolt, wal, snap; raft's and the server's entries
+//!                                    data_dir → lease, mvcc, backend, bolt, wal, snap; raft's and the server's entries; a trial start
 //! ```
 
 use crate::source::{Facts, Source, attributes, is_test, sources};
@@ -39,8 +39,11 @@ const IMPORTS: &[(&str, &[&str])] = &[
             "server::EntryData",
             "server::Request",
             "server::RequestOp",
-            "server::V2Put",
-            "server::V2Request",
+            "server::ClusterChange",
+            "server::ClusterRequest",
+            "server::Fatal",
+            "server::Refusal",
+            "server::try_files",
             "server::v2_store_with_version",
         ],
     ),

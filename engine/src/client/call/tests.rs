@@ -1,10 +1,15 @@
 //! Tests how command lines are parsed, and the error for flags that only a newer etcdctl has.
 
 use super::{Call, Task, spec};
+use crate::base::Release;
 use crate::client::Takes;
 
 fn parse(line: &str) -> Result<Call, super::ArgError> {
-    Call::parse(&line.split(' ').map(Vec::from).collect::<Vec<_>>())
+    Call::parse(&words(line))
+}
+
+fn words(line: &str) -> Vec<Vec<u8>> {
+    line.split(' ').map(Vec::from).collect()
 }
 
 /// `request c2 get …` keeps only the request, so its line in a link is made from that.
@@ -14,9 +19,10 @@ fn no_flag_gets_lost_in_the_line_of_a_request() {
         for flag in spec(command).expect("etcdctl has it").flags {
             let value = if let Takes::OneOf(words) = flag.takes { words[1] } else { "1" };
             let arguments = if flag.name == "ignore-value" { "a" } else { arguments };
-            let call = parse(&format!("{command} {arguments} --{}={value}", flag.name));
+            let newest = |words: &[Vec<u8>]| Call::parse_for(Release::NEWEST, words, None);
+            let call = newest(&words(&format!("{command} {arguments} --{}={value}", flag.name)));
             let request = call.expect(flag.name).request;
-            let again = Call::parse(&Call::new(request.clone()).words()).expect(flag.name);
+            let again = newest(&Call::new(request.clone()).words()).expect(flag.name);
             assert_eq!(again.request, request);
         }
     }

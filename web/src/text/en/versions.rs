@@ -46,7 +46,7 @@ words! {
         wait_more: "It serves clients once it has caught up and published its name.";
         done(release: &str): "All members run {release}.";
         done_more: "The upgrade is complete. To rehearse the way back, run downgrade enable 3.6.";
-        so_far: "How you’re doing";
+        report: "How you did";
         record: [
             ("You saved a snapshot first.", "You began without a snapshot."),
             ("You checked the health before each step.", "You replaced a member without a health check."),

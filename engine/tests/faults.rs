@@ -24,3 +24,16 @@ fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
     assert!(totals.alarms > 0 && totals.denials > 0, "quotas and users must come into play");
     assert!(totals.upgrades > 0, "releases must be mixed");
 }
+
+#[test]
+fn runs_that_once_failed_pass() {
+    let seeds = [
+        (813, "a machine that missed an upgrade joins again"),
+        (2335, "a leader that's stopping waits for a slow disk"),
+        (2635, "3.6 takes a snapshot while it replays its log"),
+        (6701, "a client retries just after its deadline"),
+    ];
+    for (seed, story) in seeds {
+        Run::new(seed).go().unwrap_or_else(|why| panic!("{story}: {why}"));
+    }
+}

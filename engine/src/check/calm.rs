@@ -21,7 +21,7 @@
 //! two election timeouts too few members have answered its heartbeats and appends to form a quorum with it. Once per election
 //! timeout, CheckQuorum looks at which members were heard since the last look, so two timeouts always contain a whole one between
 //! two looks. They're counted on raft's clock, which stands still while the leader saves to its disk. The leader isn't judged
-//! while its clock is wrong or while it hands over (which delays the next look). After a change of its configuration the count
+//! while its clock is wrong or while it hands over (which delays the next look) or stops. After a change of its configuration the count
 //! starts again, because new members count as heard.
 
 use super::group::{Group, is_quorum, names};
@@ -335,7 +335,7 @@ impl Lead {
         let (id, at) = (server.id(), self.clock(moment.at));
         let raft = &server.raft().raft;
         let voters = &raft.tracker.config.voters;
-        let hands_over = raft.lead_transferee != NONE;
+        let hands_over = raft.lead_transferee != NONE || server.is_stopping();
         let beat = world.scenario().timings.heartbeat;
         let gap = moment.at.since(std::mem::replace(&mut self.looked, moment.at));
         let was_stopped = !machine.keeps_time() || gap > beat + beat + beat;

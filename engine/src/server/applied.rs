@@ -159,11 +159,17 @@ impl Applied {
         schema::set_conf_state(backend, conf);
     }
 
-    /// Returns the members in the format of etcd 2's store.
+    /// Returns the members in the format of etcd 2's store. While 3.6 replays its log, its rows are ahead of the applied entry.
     pub fn v2_store(&self) -> Bytes {
-        let removed: Vec<NodeId> = self.cluster.removed().collect();
-        let version = self.cluster.version();
-        Bytes::from(&*v2store::save(self.cluster.members(), &removed, version, self.index))
+        let replayed = self.v2.as_ref().filter(|_| self.index < self.consistent.0);
+        let cluster = replayed.unwrap_or(&self.cluster);
+        let removed: Vec<NodeId> = cluster.removed().collect();
+        Bytes::from(&*v2store::save(
+            cluster.members(),
+            &removed,
+            self.cluster.version(),
+            self.index,
+        ))
     }
 }
 

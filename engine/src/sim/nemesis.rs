@@ -91,7 +91,7 @@ impl Nemesis {
             }
             let unknown = machine.has_to_join() && world.known_at(member).is_none();
             if is_replaced || !unknown && !gone(machine.member()) {
-                actions.push(Action::Restart { member });
+                actions.push(Nemesis::start_again(world, machine));
             }
         }
         actions.extend(world.awaited().map(|(member, _)| Action::Start { member }));

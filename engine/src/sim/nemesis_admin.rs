@@ -8,7 +8,8 @@ use super::nemesis::Nemesis;
 use super::nemesis_store::call;
 use super::world::World;
 use super::{Machine, Replacement, flags};
-use crate::server::Quota;
+use crate::base::Release;
+use crate::server::{Cluster, Quota};
 
 impl Nemesis {
     /// Returns the commands that create the users, in order. `ann` may read and write the keys from `a` to `c`.
@@ -50,14 +51,23 @@ impl Nemesis {
         let release = oldest.next().filter(|_| self.rng.chance(250) && is_level)?;
         let old: Vec<&Machine> = machines().filter(|machine| machine.release() == oldest).collect();
         let machine = self.pick(&old);
-        let (flags, without) =
-            (flags::of_scenario(world.scenario(), release), machine.flags.clone());
-        let without = without.iter().map(|flag| flags::split(flag).0.into()).collect();
-        let how = Replacement { release: Some(release), flags, without };
+        let how = replacement(world, machine, release);
         world
             .try_replacement(machine, &how)
             .is_ok()
             .then_some(Action::Replace { member: machine.id, how })
+    }
+
+    /// Starts a machine's process again. If the cluster was upgraded without the machine, it gets the cluster's release first.
+    pub(super) fn start_again(world: &World, machine: &Machine) -> Action {
+        let version = world.cluster().and_then(Cluster::version);
+        let newer = version.filter(|version| *version > machine.release().cluster_version);
+        match newer.and_then(|version| Release::named(&version.to_string())) {
+            Some(release) => {
+                Action::Replace { member: machine.id, how: replacement(world, machine, release) }
+            }
+            None => Action::Restart { member: machine.id },
+        }
     }
 
     /// Returns one action of the operator, or of a user.
@@ -82,6 +92,16 @@ impl Nemesis {
             _ => format!("--user=ann:a watch {key}"),
         };
         call(OPERATOR, &line)
+    }
+}
+
+/// Returns the change to another release, with the scenario's flags as that release spells them.
+fn replacement(world: &World, machine: &Machine, release: &'static Release) -> Replacement {
+    let without = machine.flags.iter().map(|flag| flags::split(flag).0.into()).collect();
+    Replacement {
+        release: Some(release),
+        flags: flags::of_scenario(world.scenario(), release),
+        without,
     }
 }
 

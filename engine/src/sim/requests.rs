@@ -61,7 +61,8 @@ impl World {
         let (deadline, timeout) = if request.is_stream() || deadline >= FOREVER {
             (FOREVER, (Time(0), 0))
         } else {
-            let end = deadline + late(&self.scenario, client, id);
+            // a retry can begin between the deadline and the moment at which the client notices it
+            let end = (deadline + late(&self.scenario, client, id)).max(self.now);
             let due = Due::Timeout { client, request: id };
             (deadline, self.queue.push(end, self.moment, due))
         };

@@ -26,11 +26,18 @@ pub struct Rules {
     pub commit_current_term_only: bool,
     /// A leader confirms with a quorum that it's still the leader before it answers a read (thesis 6.4).
     pub read_index_quorum: bool,
+    /// An answer to a heartbeat only confirms reads that arrived before the heartbeat was sent. etcd 3.5.16 breaks this rule.
+    pub unique_read_numbers: bool,
 }
 
 impl Default for Rules {
     fn default() -> Rules {
-        Rules { vote_lease: true, commit_current_term_only: true, read_index_quorum: true }
+        Rules {
+            vote_lease: true,
+            commit_current_term_only: true,
+            read_index_quorum: true,
+            unique_read_numbers: true,
+        }
     }
 }
 

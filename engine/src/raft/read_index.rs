@@ -7,6 +7,10 @@
 //! otherwise its commit index may be behind what an earlier leader has acknowledged. Second, the quorum must
 //! answer *after* the read arrived; otherwise a newer leader may already have committed more. Reads are
 //! numbered in the order of their arrival, so one round of heartbeats can confirm many reads.
+//!
+//! etcd 3.5.16 puts the requester's ID into the heartbeat instead of a number, and a requester repeats its
+//! ID if the answer is late. An old answer to a heartbeat then confirms the repeated request, and with it all
+//! reads that are waiting in front of it. Here, that's an old number which counts as the newer one.
 
 use super::{
     config::ReadOnlyOption,
@@ -35,6 +39,8 @@ pub struct ReadOnly {
     pub confirmed: u64,
     /// The highest read number that each member has acknowledged.
     pub acks: Vec<(NodeId, u64)>,
+    /// Without `unique_read_numbers`: the latest confirmed reads, each with its number and its requester's ID.
+    answered: VecDeque<(u64, Bytes)>,
 }
 
 impl ReadOnly {
@@ -43,6 +49,24 @@ impl ReadOnly {
             Some((_, acked)) => *acked = number.max(*acked),
             None => self.acks.push((from, number)),
         }
+    }
+
+    /// Returns the number of a waiting read that repeats the confirmed read with this number.
+    fn repetition_of(&self, number: u64) -> Option<u64> {
+        let (_, id) = self.answered.iter().find(|(answered, _)| *answered == number)?;
+        let is_it = |(request, _): &(Message, Index)| {
+            request.entries.first().is_some_and(|entry| entry.data == *id)
+        };
+        Some(self.confirmed + 1 + self.unconfirmed.iter().position(is_it)? as u64)
+    }
+
+    /// Remembers the read that has just been confirmed.
+    fn remember(&mut self, request: &Message) {
+        if self.answered.len() == ANSWERED_KEPT {
+            self.answered.pop_front();
+        }
+        self.answered
+            .extend(request.entries.first().map(|entry| (self.confirmed, entry.data.clone())));
     }
 
     fn acked(&self, id: NodeId) -> Option<u64> {
@@ -114,6 +138,7 @@ impl Raft {
         if self.config.read_only_option != ReadOnlyOption::Safe {
             return;
         }
+        let number = self.read_only.repetition_of(number).unwrap_or(number);
         self.read_only.acknowledge(message.from, number);
         let voters = &self.tracker.config.voters;
         if self.tracer.on && number > self.read_only.confirmed {
@@ -127,6 +152,9 @@ impl Raft {
         {
             self.read_only.confirmed += 1;
             let number = self.read_only.confirmed;
+            if !self.config.rules.unique_read_numbers {
+                self.read_only.remember(&request);
+            }
             if self.tracer.on {
                 let acks = self.read_only.acked_by(number);
                 self.tracer.push(|| trace::Read::ReadConfirmed {
@@ -165,3 +193,6 @@ impl Raft {
         self.send(Message { msg_type, to, index, entries: request.entries, ..Message::default() });
     }
 }
+
+/// A requester asks again after half a second. On a busy leader, its first request may be forgotten by then.
+const ANSWERED_KEPT: usize = 16;

@@ -308,7 +308,7 @@ fn new_node(
         check_quorum: config.rules.check_quorum,
         pre_vote: config.rules.pre_vote,
         read_only_option: config.reads.option(config.rules.check_quorum),
-        rules: config.rules.of_raft(),
+        rules: config.rules.of_raft(config.release),
         ..raft::Config::default()
     };
     RawNode::traced(config, storage, rng, tracing).map_err(|error| Fatal::Raft(error.to_string()))

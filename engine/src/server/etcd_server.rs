@@ -276,7 +276,7 @@ impl EtcdServer {
         let config = &mut self.node.raft.config;
         config.pre_vote = self.rules.pre_vote;
         config.check_quorum = self.rules.check_quorum;
-        config.rules = self.rules.of_raft();
+        config.rules = self.rules.of_raft(self.release);
         config.read_only_option = self.read_mode.option(self.rules.check_quorum);
     }
 

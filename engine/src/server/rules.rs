@@ -3,6 +3,7 @@
 //! Etcd has a flag only for the first rule, and the others are always on. Some rules are enforced by raft (`raft::Config`), one
 //! by the order of two steps in `raft_loop`, others by the lessor, the watch service or a client (`client::program`).
 
+use crate::base::Release;
 use crate::raft;
 
 /// One safety rule.
@@ -126,11 +127,12 @@ impl Rules {
     }
 
     /// Returns those of raft's rules that have no flag in etcd.
-    pub fn of_raft(&self) -> raft::Rules {
+    pub fn of_raft(&self, release: &Release) -> raft::Rules {
         raft::Rules {
             vote_lease: self.vote_lease,
             commit_current_term_only: self.commit_current_term,
             read_index_quorum: self.read_index,
+            unique_read_numbers: release.renumbers_read_index(),
         }
     }
 }

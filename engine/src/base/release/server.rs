@@ -27,4 +27,10 @@ differences! {
     /// A process has a v2 store. Without one, it doesn't read `.snap` files, takes raft's configuration from the rows, and drops v2
     /// requests.
     has_v2_store: before V3_7_4;
+    /// Raft counts a candidate's own vote before it's on the disk. The engine always waits for the disk, so only the log shows this.
+    counts_own_vote_at_once: before V3_6_17;
+    /// A member that repeats its question for the read index uses a new ID each time (3.5.28, etcd-io/etcd 20418).
+    renumbers_read_index: since V3_5_36;
+    /// A `CORRUPT` alarm names the member whose hash differs, if the leader can tell.
+    names_corrupt_members: since V3_6_17;
 }

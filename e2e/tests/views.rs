@@ -6,9 +6,9 @@ use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const TABS: [&str; 14] = [
+const TABS: [&str; 15] = [
     "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
-    "clients", "metrics", "alerts", "users",
+    "clients", "metrics", "alerts", "users", "versions",
 ];
 
 async fn click(browser: &Browser, selector: &str) -> Answer {

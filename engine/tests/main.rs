@@ -15,6 +15,7 @@ mod started;
 
 mod alerts;
 mod claims;
+mod corruption;
 mod data_dir;
 mod data_dir_answers;
 mod digests;

@@ -4,14 +4,14 @@
 //! answer differently from then on, and only these checks notice.
 //!
 //! Simplified: the peers are asked at once, not in turn. During the initial check, raft is already running, and only clients wait.
-//! The periodic check compares hashes, but doesn't look for a follower that is ahead of its leader.
+//! The periodic check makes no linearizable read. Instead, it only compares revisions with followers of the leader's own term.
 
 use super::{
     AlarmType, Cx, Effect, EtcdServer, Fatal, HashKVRequest, Request, Response, RpcError, Timer,
     TimerToken, Upkeep, trace,
 };
 use crate::backend::Bucket;
-use crate::base::{NONE, NodeId, Time};
+use crate::base::{NONE, NodeId, Release, Time};
 use crate::mvcc::KeyHash;
 
 /// One of the checks.
@@ -44,9 +44,33 @@ struct Round {
     ours: KeyHash,
     waiting: Vec<NodeId>,
     peers: u64,
-    matched: u64,
-    differs: bool,
+    matched: Vec<NodeId>,
+    /// The peers whose keys differ, each with its hash.
+    differing: Vec<(NodeId, u32)>,
     deadline: TimerToken,
+}
+
+impl Round {
+    /// Returns the members that an alarm names after a difference. [`NONE`] means that the leader can't tell.
+    fn suspects(&self, leader: NodeId, release: &Release) -> Vec<NodeId> {
+        if !release.names_corrupt_members() {
+            return vec![NONE];
+        }
+        if self.check == HashCheck::Periodic {
+            return self.differing.iter().take(1).map(|(peer, _)| *peer).collect();
+        }
+        let same = self.matched.iter().chain([&leader]).map(|id| (*id, self.ours.hash));
+        let all: Vec<_> = same.chain(self.differing.iter().copied()).collect();
+        let has_quorum = |hash: &u32| {
+            all.iter().filter(|(_, it)| it == hash).count() as u64 * 2 > self.peers + 1
+        };
+        match all.iter().map(|(_, hash)| *hash).find(has_quorum) {
+            Some(right) => {
+                all.iter().filter(|(_, hash)| *hash != right).map(|(id, _)| *id).collect()
+            }
+            None => vec![NONE],
+        }
+    }
 }
 
 impl CorruptionChecker {
@@ -97,6 +121,9 @@ impl EtcdServer {
                 .filter(|hash| hash.revision > self.corruption.checked_revision),
         };
         let Some(ours) = ours else {
+            if check == HashCheck::Compaction && self.is_leader() {
+                cx.trace(|| trace::Alarm::HashesMatch { check, matched: [].into(), asked: 0 });
+            }
             self.corruption.check_later(cx, check);
             return Ok(());
         };
@@ -124,8 +151,8 @@ impl EtcdServer {
             ours,
             waiting,
             peers,
-            matched: 0,
-            differs: false,
+            matched: Vec::new(),
+            differing: Vec::new(),
             deadline,
         });
         self.end_hash_checks(cx, None)
@@ -138,27 +165,45 @@ impl EtcdServer {
         (peer, request_id): (NodeId, u64),
         result: &Result<Response, RpcError>,
     ) -> Result<(), Fatal> {
+        let own = self.applied.header();
+        let is_current =
+            self.is_leader() && self.applied.index == self.node.raft.raft_log.committed;
+        let term = self.term();
         let is_it =
             |round: &&mut Round| round.request_id == request_id && round.waiting.contains(&peer);
         let Some(round) = self.corruption.rounds.iter_mut().find(is_it) else { return Ok(()) };
         round.waiting.retain(|id| *id != peer);
         let Round { check, ours, .. } = *round;
-        if let Ok(Response::HashKV(theirs)) = result
-            && theirs.compact_revision == ours.compact_revision
-        {
-            if theirs.hash == ours.hash {
-                round.matched += 1;
-            } else {
-                round.differs = true;
-                cx.trace(|| trace::Alarm::HashesDiffer { check, peer, ours, theirs: theirs.hash });
-            }
+        let Ok(Response::HashKV(theirs)) = result else { return self.end_hash_checks(cx, None) };
+        let is_comparable = theirs.compact_revision == ours.compact_revision;
+        let is_ahead = theirs.header.revision > own.revision && theirs.header.raft_term == term;
+        if check == HashCheck::Periodic && is_current && is_ahead {
+            round.differing.push((peer, theirs.hash));
+            cx.trace(|| trace::Alarm::FollowerAhead {
+                peer,
+                ours: own.revision,
+                theirs: theirs.header.revision,
+            });
+        } else if is_comparable && theirs.hash == ours.hash {
+            round.matched.push(peer);
+        } else if is_comparable {
+            round.differing.push((peer, theirs.hash));
+            cx.trace(|| trace::Alarm::HashesDiffer { check, peer, ours, theirs: theirs.hash });
         }
         self.end_hash_checks(cx, None)
     }
 
     /// Stops waiting for a peer whose process is down.
     pub(super) fn hash_unreachable(&mut self, cx: &mut Cx<'_>, peer: NodeId) -> Result<(), Fatal> {
-        self.corruption.rounds.iter_mut().for_each(|round| round.waiting.retain(|id| *id != peer));
+        for round in self.corruption.rounds.iter_mut().filter(|round| round.waiting.contains(&peer))
+        {
+            round.waiting.retain(|id| *id != peer);
+            cx.trace(|| trace::Alarm::HashMissing {
+                check: round.check,
+                peer,
+                revision: round.ours.revision,
+            });
+        }
         self.end_hash_checks(cx, None)
     }
 
@@ -171,13 +216,24 @@ impl EtcdServer {
         let is_over =
             |round: &mut Round| round.waiting.is_empty() || Some(round.check) == timed_out;
         for round in self.corruption.rounds.extract_if(.., is_over).collect::<Vec<_>>() {
-            let Round { check, matched: peers, .. } = round;
+            let (check, differs) = (round.check, !round.differing.is_empty());
             cx.stop_timer(Some(round.deadline));
             self.corruption.check_later(cx, check);
-            if !round.differs {
-                cx.trace(|| trace::Alarm::HashesMatch { check, peers });
+            for peer in round.waiting.iter().copied() {
+                cx.trace(|| trace::Alarm::HashMissing {
+                    check,
+                    peer,
+                    revision: round.ours.revision,
+                });
             }
-            match (check, round.differs) {
+            if !differs {
+                cx.trace(|| trace::Alarm::HashesMatch {
+                    check,
+                    matched: round.matched.clone().into(),
+                    asked: round.peers,
+                });
+            }
+            match (check, differs) {
                 (HashCheck::Initial, true) => {
                     return Err(Fatal::Start(format!(
                         "{:x} found data inconsistency with peers",
@@ -185,11 +241,12 @@ impl EtcdServer {
                     )));
                 }
                 (HashCheck::Initial, false) => self.publish(cx)?,
-                // the leader can't know which member is wrong, so the alarm names none
                 (HashCheck::Periodic | HashCheck::Compaction, true) => {
-                    self.raise_alarm(cx, AlarmType::Corrupt, NONE, None)?
+                    for suspect in round.suspects(self.id, self.release) {
+                        self.raise_alarm(cx, AlarmType::Corrupt, suspect, None)?;
+                    }
                 }
-                (HashCheck::Compaction, false) if peers == round.peers => {
+                (HashCheck::Compaction, false) if round.matched.len() as u64 == round.peers => {
                     self.corruption.checked_revision = round.ours.revision
                 }
                 (HashCheck::Periodic | HashCheck::Compaction, false) => {}

@@ -87,6 +87,14 @@ impl EtcdServer {
             cx.trace(|| trace::Alarm::HealthFails { alarm, from });
         }
         let response = self.health(asked);
+        if let Response::Health(HealthResponse { status: UNAVAILABLE, body, .. }) = &response
+            && !is_health
+        {
+            cx.trace(|| trace::Alarm::ProbeFails {
+                path: asked.route().into(),
+                reason: body.trim_end().into(),
+            });
+        }
         let reads = is_health && !asked.has("serializable=true")
             || asked.checks(self.release).is_some_and(|all| all.contains(&LINEARIZABLE));
         if reads && matches!(&response, Response::Health(answer) if answer.status == OK) {

@@ -279,11 +279,18 @@ pub(super) fn promote(
     cluster: &Cluster,
     node: &RawNode,
     member: NodeId,
+    is_forwarded: bool,
 ) -> Result<ConfChange, RpcError> {
     let matched = node.raft.tracker.get(member).ok_or(RpcError::MemberNotFound)?.matched;
     let leader = node.raft.tracker.get(cx.id).map_or(0, |own| own.matched);
     let ready = u128::from(matched) * 10 >= u128::from(leader) * READY_TENTHS;
-    cx.trace(|| trace::Membership::LearnerMeasured { member, matched, leader, ready });
+    cx.trace(|| trace::Membership::LearnerMeasured {
+        member,
+        matched,
+        leader,
+        ready,
+        is_forwarded,
+    });
     if !ready {
         return Err(RpcError::LearnerNotReady);
     }

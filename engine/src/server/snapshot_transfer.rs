@@ -74,6 +74,17 @@ impl Transfers {
         !self.incoming.is_empty()
     }
 
+    /// Forgets the snapshots that arrived at least `delay` ago.
+    pub(super) fn release(&mut self, cx: &mut Cx<'_>, delay: Time) {
+        self.sent.retain(|to, sent| {
+            let is_over = sent.arrived.is_some_and(|at| cx.now.since(at) >= delay);
+            if is_over {
+                cx.trace(|| trace::Snapshot::SnapshotReleased { to: *to });
+            }
+            !is_over
+        });
+    }
+
     /// Forgets the databases of received snapshots before `index`, and returns their paths.
     pub(super) fn forget_received(&mut self, index: Index) -> Vec<String> {
         let newer = self.received.split_off(&index);
@@ -154,9 +165,7 @@ impl EtcdServer {
     /// snapshots that arrived.
     pub(super) fn tick_snapshots(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         let transfers = &mut self.snapshots.transfers;
-        transfers.sent.retain(|_, sent| {
-            sent.arrived.is_none_or(|at| cx.now.since(at) < RELEASE_DELAY_AFTER_SNAPSHOT)
-        });
+        transfers.release(cx, RELEASE_DELAY_AFTER_SNAPSHOT);
         let silent = |(to, sent): (&NodeId, &Sent)| {
             let timeout = SNAPSHOT_TIMEOUT + snapshot_time(sent.bytes);
             let late = sent.arrived.is_none() && cx.now.since(sent.since) >= timeout;

@@ -76,6 +76,7 @@ impl EtcdServer {
 
     fn close(&mut self, cx: &mut Cx<'_>) {
         self.stopping = Some(Stopping::Closing);
+        self.snapshots.transfers.release(cx, Time(0));
         let peers =
             self.applied.cluster.members().map(|member| member.id).filter(|id| *id != self.id);
         cx.trace(|| trace::Stop::Closing { peers: peers.collect() });

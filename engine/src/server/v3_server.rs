@@ -278,7 +278,13 @@ impl EtcdServer {
     ) -> Result<(), Failure> {
         match (self.is_leader(), to.caller) {
             (true, _) => {
-                let change = membership::promote(cx, &self.applied.cluster, &self.node, id)?;
+                let change = membership::promote(
+                    cx,
+                    &self.applied.cluster,
+                    &self.node,
+                    id,
+                    !to.is_client(),
+                )?;
                 self.configure(cx, to, change)?;
             }
             (false, Peer::Member(_)) => return Err(RpcError::NotLeader.into()),

@@ -1,11 +1,11 @@
-//! The lines about the quota, alarms, hash checks, users, and requests that fail or take long.
+//! The lines about the quota, alarms, users, and requests that fail or take long.
 
-use super::{Level, LogWriter, Value, id, span, text};
+use super::{Level, LogWriter, Value, hashes, id, span, text};
 use crate::base::{Time, message};
 use crate::client::humanize_bytes;
 use crate::server::database::WARNING_APPLY_DURATION;
 use crate::server::trace::{Alarm, Auth};
-use crate::server::{AlarmMember, HashCheck, Method, Quota, Request, RpcError};
+use crate::server::{AlarmMember, Method, Quota, Request, RpcError};
 
 fn quota_fields(bytes: u64) -> Vec<(&'static str, Value)> {
     vec![
@@ -36,7 +36,6 @@ pub(super) fn quota(writer: &mut LogWriter<'_>) {
 }
 
 pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
-    let me = || vec![("local-member-id", writer.me())];
     match *trace {
         Alarm::QuotaExceeded { .. } => {
             let mut fields = quota_fields(writer.setting.quota.0.max(0) as u64);
@@ -61,43 +60,26 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
                 vec![("alarm", text(alarm))],
             );
         }
-        Alarm::HashesAsked { check: HashCheck::Initial, .. } => {
-            writer.info(CORRUPT, "starting initial corruption check", me())
+        Alarm::ProbeFails { ref path, ref reason } => {
+            let fields = vec![
+                ("path", text(path)),
+                ("reason", text(reason)),
+                ("status-code", Value::Number(503)),
+            ];
+            writer.say(Level::Error, "etcdhttp/health.go", "Health check error", fields);
         }
-        Alarm::HashesAsked { check: HashCheck::Compaction, .. } => {
-            writer.info(CORRUPT, "starting compact hash check", me())
-        }
+        Alarm::HashesAsked { check, .. } => hashes::asked(writer, check),
         Alarm::HashesDiffer { check, peer, ours, theirs } => {
-            let of_leader = ["leader-hash", "follower-hash", "follower-peer-id"];
-            let (level, msg, names) = match check {
-                HashCheck::Initial => (
-                    Level::Warn,
-                    "found different hash values from remote peer",
-                    ["local-member-hash", "remote-peer-hash", "remote-peer-id"],
-                ),
-                HashCheck::Periodic => {
-                    (Level::Warn, "same compact revision then hashes must match", of_leader)
-                }
-                HashCheck::Compaction => (Level::Error, "failed compaction hash check", of_leader),
-            };
-            let values = [Value::Number(ours.hash.into()), Value::Number(theirs.into()), id(peer)];
-            writer.say(level, CORRUPT, msg, names.into_iter().zip(values).collect());
+            hashes::differ(writer, check, peer, (ours.hash, theirs))
         }
-        Alarm::HashesMatch { check, peers } => {
-            let count = vec![("number-of-peers-checked", Value::Number(peers))];
-            match check {
-                HashCheck::Initial => {
-                    writer.info(CORRUPT, "initial corruption checking passed; no corruption", me())
-                }
-                HashCheck::Periodic => {
-                    writer.info(CORRUPT, "finished peer corruption check", count)
-                }
-                HashCheck::Compaction => {
-                    writer.info(CORRUPT, "finished compaction hash check", Vec::new())
-                }
-            }
+        Alarm::FollowerAhead { peer, ours, theirs } => hashes::ahead(writer, peer, (ours, theirs)),
+        Alarm::HashMissing { check, peer, revision } => {
+            hashes::missing(writer, check, peer, revision)
         }
-        Alarm::QuotaRefuses { .. } | Alarm::HashesAsked { check: HashCheck::Periodic, .. } => {}
+        Alarm::HashesMatch { check, ref matched, asked } => {
+            hashes::matched(writer, check, matched, asked)
+        }
+        Alarm::QuotaRefuses { .. } => {}
     }
 }
 
@@ -186,5 +168,3 @@ pub(super) fn handled(writer: &mut LogWriter<'_>, method: Method, took: Time) {
         );
     }
 }
-
-const CORRUPT: &str = "etcdserver/corrupt.go";

@@ -16,12 +16,11 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
             not_enough_started(writer, action, *member, (*started, *quorum));
         }
         Unhealthy { action, member, active, .. } => unhealthy(writer, action, *member, *active),
-        AppliedConfChange { is_ignored: true, kind, member, promoted, .. } => {
-            ignored(writer, *kind, *member, *promoted)
+        AppliedConfChange { is_ignored: true, kind, member, peer_urls, promoted, .. } => {
+            ignored(writer, *kind, (*member, peer_urls), *promoted)
         }
-        LearnerMeasured { ready: false, member, .. } if writer.release.reads_member_rows() => {
-            let msg = "rejecting promote learner: learner is not ready";
-            writer.say(Level::Error, SERVER, msg, vec![("learner-id", id(*member))]);
+        LearnerMeasured { ready: false, member, is_forwarded, .. } => {
+            not_ready(writer, *member, *is_forwarded)
         }
         AppliedConfChange { kind, member, peer_urls, promoted, asked, .. } => {
             applied(writer, *kind, (*member, peer_urls), *promoted);
@@ -47,6 +46,18 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
         | ConfChangeV2Rejected { .. }
         | RemovedSelf { .. }
         | ToldRemoved { .. } => {}
+    }
+}
+
+/// Logs a promotion that comes too early.
+fn not_ready(writer: &mut LogWriter<'_>, member: NodeId, is_forwarded: bool) {
+    if writer.release.reads_member_rows() {
+        let msg = "rejecting promote learner: learner is not ready";
+        writer.say(Level::Error, SERVER, msg, vec![("learner-id", id(member))]);
+    }
+    if is_forwarded {
+        let fields = vec![("member-id", id(member)), ("error", text(RpcError::LearnerNotReady))];
+        writer.warn("etcdhttp/peer.go", "failed to promote a member", fields);
     }
 }
 
@@ -163,7 +174,12 @@ fn applied(
 }
 
 /// Logs a change that's replayed after a restart, and that the database already has.
-fn ignored(writer: &mut LogWriter<'_>, kind: ConfChangeType, member: NodeId, promoted: bool) {
+fn ignored(
+    writer: &mut LogWriter<'_>,
+    kind: ConfChangeType,
+    (member, peer_urls): (NodeId, &[String]),
+    promoted: bool,
+) {
     let (msg, name) = match kind {
         ConfChangeType::AddNode if promoted => {
             ("ignore already promoted member in v3store", "promoted-member-id")
@@ -172,10 +188,20 @@ fn ignored(writer: &mut LogWriter<'_>, kind: ConfChangeType, member: NodeId, pro
             ("ignore already added member", "added-peer-id")
         }
         ConfChangeType::RemoveNode => ("ignore already removed member", "removed-remote-peer-id"),
+        // a later entry has removed the member, so it has no addresses any more
+        ConfChangeType::UpdateNode if peer_urls.is_empty() => {
+            ("Skipped updating non-existent member in v2store", "updated-remote-peer-id")
+        }
         ConfChangeType::UpdateNode => ("ignored already updated member", "updated-remote-peer-id"),
     };
     let (me, cluster) = (("local-member-id", writer.me()), ("cluster-id", writer.cluster()));
-    writer.info(CLUSTER, msg, vec![cluster, me, (name, id(member))]);
+    writer.info(CLUSTER, msg, vec![cluster, me.clone(), (name, id(member))]);
+    if kind == ConfChangeType::RemoveNode && member != writer.member {
+        writer.remove_peer(member);
+    }
+    if kind == ConfChangeType::UpdateNode && member != writer.member {
+        writer.info("rafthttp/transport.go", "updated remote peer", vec![me, (name, id(member))]);
+    }
 }
 
 /// Logs the line that's only written by the member whose client asked for the change.

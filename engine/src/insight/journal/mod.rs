@@ -12,6 +12,7 @@
 
 mod admin;
 pub mod form;
+mod hashes;
 mod member;
 mod network;
 mod process;

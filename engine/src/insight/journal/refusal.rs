@@ -28,6 +28,9 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
             {
                 writer.say(Level::Error, "etcdserver/bootstrap.go", msg, error());
             }
+            for msg in ["closing etcd server", "closed etcd server"] {
+                writer.info("embed/etcd.go", msg, vec![("name", text(writer.machine))]);
+            }
             writer.say(Level::Fatal, "etcdmain/etcd.go", "discovery failed", error());
         }
         ClusterIsNewer { cluster: version } | NotTheTarget { target: version } => {

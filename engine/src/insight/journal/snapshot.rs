@@ -54,6 +54,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
         SnapshotOrphan { .. } => {}
         SnapshotSending { .. }
         | SnapshotSendEnded { .. }
+        | SnapshotReleased { .. }
         | SnapshotReceiving { .. }
         | SnapshotStored { .. }
         | SnapshotApplied { .. } => transfer(writer, trace),
@@ -88,6 +89,13 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
                     fields,
                 ),
             }
+        }
+        SnapshotReleased { to } => {
+            writer.info(
+                "etcdserver/server.go",
+                "sent merged snapshot",
+                vec![("from", me), ("to", id(*to))],
+            );
         }
         SnapshotReceiving { from, index, .. } => {
             let fields = received(me, *from, *index);

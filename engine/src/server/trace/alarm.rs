@@ -19,13 +19,22 @@ decisions! {
         AlarmDisarmed { alarm: AlarmType, from: NodeId } = format!("alarm disarmed: {} from {from:x}", alarm.name()),
         /// `/health` says no because of an alarm.
         HealthFails { alarm: AlarmType, from: NodeId } = "serving /health false due to an alarm",
+        /// `/readyz` or `/livez` says no.
+        ProbeFails { path: Box<str>, reason: Box<str> } = format!("Health check error at {path}"),
         /// A member asks the others for the hash of their keys.
         HashesAsked { check: HashCheck, revision: i64 } =
             text!("asks the other members for their hash at revision {}", revision),
         /// A peer has other keys than this member.
         HashesDiffer { check: HashCheck, peer: NodeId, ours: KeyHash, theirs: u32 } =
             text!("member {} has hash {} at revision {}, and this member has {}", format!("{peer:x}"), theirs, ours.revision, ours.hash),
-        /// All peers that could be compared have the same keys.
-        HashesMatch { check: HashCheck, peers: u64 } = text!("the hashes match; members compared: {}", peers),
+        /// A follower has a revision that its leader doesn't have, although the leader has applied every committed entry.
+        FollowerAhead { peer: NodeId, ours: i64, theirs: i64 } =
+            text!("member {} is at revision {}, but its leader is only at {}", format!("{peer:x}"), theirs, ours),
+        /// A peer doesn't answer the question for its hash.
+        HashMissing { check: HashCheck, peer: NodeId, revision: i64 } =
+            text!("member {} doesn't answer with its hash", format!("{peer:x}")),
+        /// All peers that could be compared have the same keys. `asked` is 0 if there was no new compaction to ask about.
+        HashesMatch { check: HashCheck, matched: Box<[NodeId]>, asked: u64 } =
+            text!("the hashes match; members compared: {}", matched.len()),
     }
 }

@@ -35,7 +35,7 @@ decisions! {
             format!("rejecting the change of member {member:x}; local member has not been connected to all peers, reconfigure \
                 breaks active quorum: {active} of {needed}"),
         /// How much of the leader's log a learner has before its promotion. Nine tenths are enough.
-        LearnerMeasured { member: NodeId, matched: Index, leader: Index, ready: bool } =
+        LearnerMeasured { member: NodeId, matched: Index, leader: Index, ready: bool, is_forwarded: bool } =
             format!("learner {member:x} has {matched} of the leader's {leader} entries: {}",
                 if *ready { "ready" } else { "not ready" }),
         /// A committed membership change was applied. `asked` is true if a client of this member is waiting for it.

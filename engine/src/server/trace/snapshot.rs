@@ -24,6 +24,8 @@ decisions! {
         /// The transport reported the result of sending a snapshot.
         SnapshotSendEnded { to: NodeId, index: Index, failed: bool } =
             format!("{} database snapshot {index} to {to:x}", if *failed { "failed to send" } else { "sent" }),
+        /// The receiver of a snapshot has had time to catch up, or this process is stopping.
+        SnapshotReleased { to: NodeId } = format!("sent merged snapshot to {to:x}"),
         /// A leader's snapshot has arrived and is being written to the disk.
         SnapshotReceiving { from: NodeId, index: Index, bytes: u64 } =
             format!("receiving database snapshot {index} from {from:x} ({bytes} bytes)"),

@@ -2,7 +2,7 @@
 
 use super::{
     Score,
-    recording::{Logged, Step},
+    recording::{Logged, Step, text},
 };
 use regex::Regex;
 use std::collections::BTreeSet;
@@ -117,9 +117,69 @@ fn is_timed(msg: &str) -> bool {
 
 const PHASE: &str = "the phase of a timer of 4 or 5 s";
 
+fn pattern(pattern: &str) -> Regex {
+    Regex::new(pattern).expect("a pattern")
+}
+
+fn is_parting(step: &Step, member: &String, msg: &str) -> Option<&'static str> {
+    let is_it = msg.starts_with("leader found") && step.leaders().contains(member);
+    is_it.then_some("a new leader asks the old one, which needs a second to stop")
+}
+
+/// The reasons why a message may be on one side only.
+struct Reasons {
+    always: Vec<(Regex, &'static str)>,
+    hash_check: Regex,
+    quota: Regex,
+    after_txn: Regex,
+}
+
+impl Reasons {
+    fn new() -> Reasons {
+        Reasons {
+            always: ASIDE.iter().map(|(it, reason)| (pattern(it), *reason)).collect(),
+            hash_check: pattern(
+                "hash kv|hash KV|hash check|peer corruption check|peer's hash|checked hash",
+            ),
+            quota: pattern("exceeded backend quota|^failed to apply request"),
+            after_txn: pattern("^alarm raised|^revision from follower"),
+        }
+    }
+
+    /// Returns the reason for a message in the last of these steps. `real` has the member's recorded lines of that step.
+    fn of(&self, steps: &[Step], real: &[(String, String)], msg: &str) -> Option<&'static str> {
+        let step = steps.last()?;
+        let (seconds, has_stops) =
+            (step.ends - step.begins, step.events.iter().any(|it| it["event"] == "stop"));
+        let falls_and_rises =
+            real.iter().filter(|(_, it)| it.starts_with("cluster version differs")).count() > 1;
+        let has_txn = step.commands.iter().any(|it| text(it, "command").ends_with(" txn"));
+        let sometimes = [
+            (is_timed(msg) && seconds < 5.0, PHASE),
+            (
+                (has_stops || seconds < 2.5) && self.hash_check.is_match(msg),
+                "whether a periodic check of hashes falls into a short step, or between two stops",
+            ),
+            (
+                falls_and_rises && msg.contains("storage version"),
+                "a race between the storage monitor and the replay of an old cluster version",
+            ),
+            (
+                has_txn && self.after_txn.is_match(msg),
+                "it follows from a transaction whose standard input isn't recorded",
+            ),
+            (
+                self.quota.is_match(msg) && steps.iter().any(Step::shows_full_database),
+                "which members reach the quota depends on unrecorded writes",
+            ),
+        ];
+        let always = self.always.iter().map(|(it, reason)| (it.is_match(msg), *reason));
+        always.chain(sometimes).find(|(applies, _)| *applies).map(|(_, reason)| reason)
+    }
+}
+
 pub fn compare(score: &mut Score, steps: &[Step], ours: &[Logged]) {
-    let pattern = |pattern: &str| Regex::new(pattern).expect("a pattern");
-    let aside: Vec<_> = ASIDE.iter().map(|(it, reason)| (pattern(it), *reason)).collect();
+    let reasons = Reasons::new();
     let masks = MASKS.map(|(it, with)| (pattern(it), with));
     let sides: [Vec<&Logged>; 2] =
         [steps.iter().map(|step| &step.logged).collect(), ours.iter().collect()];
@@ -142,13 +202,8 @@ pub fn compare(score: &mut Score, steps: &[Step], ours: &[Logged]) {
                 let is_real = real.contains(line);
                 let side = if is_real { "lacks" } else { "adds" };
                 let difference = format!("{}: {member} {side} {level} {msg}", step.name);
-                let is_short = is_timed(msg) && step.ends - step.begins < 5.0;
-                let is_parting =
-                    is_real && msg.starts_with("leader found") && step.leaders().contains(member);
-                let reason = (aside.iter().find(|(it, _)| it.is_match(msg)).map(|(_, it)| *it))
-                    .or(is_short.then_some(PHASE))
-                    .or(is_parting
-                        .then_some("a new leader asks the old one, which needs a second to stop"))
+                let reason = (reasons.of(&steps[..=at], &real, msg))
+                    .or_else(|| is_parting(step, member, msg).filter(|_| is_real))
                     .or_else(|| misplaced(&sides[usize::from(is_real)], at, member, line));
                 let result = (is_real && own.contains(line)).then_some(()).ok_or(difference);
                 score.add("log lines", result, reason);

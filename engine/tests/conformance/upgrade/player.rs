@@ -91,7 +91,7 @@ impl Player {
         let together = step.events.iter().take_while(|it| it["event"] == "start").count();
         // no recording writes enough to fill a segment of the real size
         let mut scenario =
-            Scenario { segment_bytes: 2_000_000, ..Scenario::new(together as u64, 1) };
+            Scenario { segment_bytes: 4_000_000, ..Scenario::new(together as u64, 1) };
         scenario.release = Release::named(text(first, "version")).expect("a release");
         for flag in step.flags(first) {
             match flag.strip_prefix("quota-backend-bytes=") {
@@ -135,6 +135,7 @@ impl Player {
                 let rate = event["writes"].as_u64().unwrap_or_default() / 4;
                 self.line(&format!("load {rate}/s put --for=4s --clients=8 --size=8"));
             }
+            "learner" => self.learner_probed(),
             "start" | "result" | "versions" | "packed" | "db" => {}
             // any other event is the recorder's note about a command
             _ => self.type_changes(step),
@@ -174,6 +175,13 @@ impl Player {
             let id = self.timeline.world().id_at(machine_id(name));
             self.insist(&format!("member promote {id:x} --endpoints=n1"));
         }
+    }
+
+    /// Asks the newest member whether it's ready.
+    fn learner_probed(&mut self) {
+        let name = MachineId(self.timeline.world().members()).to_string();
+        self.wait_until(&name, Machine::serves);
+        self.line(&format!("curl {name}/readyz"));
     }
 
     /// Repeats a line until the cluster is healthy enough for it.
@@ -216,8 +224,15 @@ impl Player {
         let shows_alarm = step.commands.first().is_some_and(|it| {
             text(it, "command").ends_with("alarm list") && text(it, "stdout").contains("NOSPACE")
         });
-        if shows_alarm && quota.0 > 0 {
-            self.line(&format!("load 100/s put --for=500ms --size={}", quota.0 / 20));
+        let listed = step.commands.first().map_or("", |it| text(it, "stdout"));
+        let member = listed.strip_prefix("memberID:").and_then(|rest| rest.split(' ').next());
+        if let Some(member) = member.filter(|_| shows_alarm && quota.0 > 0) {
+            let value = "x".repeat(quota.0 as usize / 20);
+            let mut put = |key| {
+                run_line(&mut self.timeline, &format!("put big/{key} {value} --endpoints={member}"))
+                    .ok
+            };
+            assert!(!(0..40).all(&mut put), "the quota holds 20 such values");
         }
     }
 
@@ -251,8 +266,9 @@ impl Player {
             .then_some("an attempt that came too early, by the clock"));
         let mut result = Err(String::new());
         for _ in 0..if waits_for_health && command["rc"] != 1 { 10 } else { 1 } {
-            // a command that may differ has no effect here if it does
-            let before = reason.is_some().then(|| self.timeline.clone());
+            // a command that may differ has no effect here if it does, but an alarm ends whichever member it names
+            let before =
+                (reason.is_some() && !line.ends_with("disarm")).then(|| self.timeline.clone());
             result = tables::compare(&mut self.timeline, &mut self.names, command);
             let Err(difference) = &result else { break };
             if let Some(before) = before {

@@ -67,6 +67,11 @@ fn is_name(word: &str) -> bool {
 }
 
 impl Step {
+    /// Returns true if a command has listed the alarm for a full database.
+    pub fn shows_full_database(&self) -> bool {
+        self.commands.iter().any(|it| text(it, "stdout").contains("NOSPACE"))
+    }
+
     pub fn has_line(&self, member: &str, part: &str) -> bool {
         self.logged.get(member).into_iter().flatten().any(|(_, msg)| msg.contains(part))
     }

@@ -30,11 +30,15 @@ impl Names {
         }
     }
 
-    /// Returns a recorded command with our addresses and IDs.
-    fn typed(&self, line: &str) -> String {
+    /// Returns a recorded command with our addresses and IDs. A name stands for its newest ID, unless etcd didn't find the member.
+    fn typed(&self, line: &str, is_gone: bool) -> String {
+        let mut ids: Vec<_> = self.0.iter().collect();
+        if !is_gone {
+            ids.reverse();
+        }
         let line =
             addresses().fold(line.to_string(), |line, (theirs, ours)| line.replace(&theirs, &ours));
-        self.0.iter().rev().fold(line, |line, (id, name)| {
+        ids.into_iter().fold(line, |line, (id, name)| {
             ["promote", "remove", "update"].iter().fold(line, |line, verb| {
                 line.replace(&format!("member {verb} {name}"), &format!("member {verb} {id:x}"))
             })
@@ -75,6 +79,10 @@ pub fn reason(command: &Value) -> Option<&'static str> {
             "it reads what the unrecorded transaction wrote",
             line.contains("--consistency=s") || line.contains("hashkv"),
         ),
+        (
+            "it shows the alarm that the unrecorded transaction caused",
+            text(command, "stdout").contains("CORRUPT"),
+        ),
         ("a watch keeps running here: see versions/lines", line.contains(" watch ")),
         ("it reads a folder on the recorder's machine", line.contains("--data-dir")),
         ("which members reach the quota depends on unrecorded writes", shows_alarm),
@@ -107,7 +115,10 @@ fn compare_line(
     command: &Value,
 ) -> Result<(), String> {
     names.learn(timeline.world());
-    let output = run_line(timeline, &names.typed(line));
+    let output = run_line(
+        timeline,
+        &names.typed(line, text(command, "stderr").contains("member not found")),
+    );
     names.learn(timeline.world());
     let (stdout, stderr) = match &output.printed {
         Some(printed) => (printed.stdout(), printed.stderr()),
@@ -140,6 +151,8 @@ fn is_hidden(name: &str) -> bool {
 fn plain(output: &str) -> Vec<String> {
     static TIME: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"took = \S+").expect("a pattern"));
     let (mut lines, mut header) = (Vec::new(), Vec::new());
+    // we print a panic without Go's stack trace
+    let output = output.split("\n[signal SIG").next().unwrap_or_default();
     for line in output.lines().filter(|line| !line.starts_with("{\"level\":")) {
         lines.push(if let Ok(mut value) = serde_json::from_str::<Value>(line) {
             hide(&mut value);

@@ -24,7 +24,10 @@ pub(super) fn alarm(trace: &Alarm) -> Parts {
             who(Operand::Member, *peer),
             one(Operand::Revision, ours.revision),
         ],
-        HashesMatch { peers, .. } => vec![one(Operand::Members, peers)],
+        HashesMatch { matched, .. } => vec![one(Operand::Members, matched.len())],
+        FollowerAhead { ours, .. } => vec![one(Operand::Revision, ours)],
+        HashMissing { revision, .. } => vec![one(Operand::Revision, revision)],
+        ProbeFails { .. } => Vec::new(),
     };
     by_rule(trace.variant(), compared)
 }

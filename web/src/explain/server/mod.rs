@@ -94,7 +94,7 @@ fn membership(trace: &Membership) -> Parts {
             two(Operand::MembersConnected, active, "<", needed, Operand::Needed),
             who(Operand::Member, *member),
         ],
-        LearnerMeasured { member, matched, leader, ready } => {
+        LearnerMeasured { member, matched, leader, ready, .. } => {
             rule = if *ready { "LearnerReady" } else { "LearnerNotReady" };
             vec![
                 two(
@@ -235,6 +235,7 @@ fn snapshot(trace: &Snapshot) -> Parts {
             one(Operand::SnapshotIndex, index),
             one(Operand::Bytes, bytes),
         ],
+        SnapshotReleased { .. } => Vec::new(),
         SnapshotSendEnded { to, index, failed } => {
             rule = if *failed { "SendFailed" } else { "Arrived" };
             vec![who(Operand::Member, *to), one(Operand::SnapshotIndex, index)]

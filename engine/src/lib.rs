@@ -71,6 +71,7 @@ pub mod bolt;
 pub mod check;
 pub mod client;
 pub mod data_dir;
+pub mod history;
 pub mod incident;
 pub mod insight;
 pub mod lease;

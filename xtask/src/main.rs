@@ -4,6 +4,7 @@ mod bench;
 mod drills;
 mod etcd;
 mod lessons;
+mod linearize;
 mod mutants;
 mod page;
 mod policy;
@@ -33,7 +34,10 @@ usage: cargo xtask <task> [flags]
   dist    build the release page in dist/, and the single file dist/etcdscope.html
   test    run all tests: native, against a real etcd, in WebAssembly, and the whole page in a real browser.
           To run only some: `cargo xtask test page tour`. The parts are native, etcd, wasm and page
-  soak    run 10 000 seeded simulations with faults and all checks: `cargo xtask soak --runs 1000 --seed 5`
+  soak    run 10 000 seeded simulations with faults and all checks: `cargo xtask soak --runs 1000 --seed 5`.
+          To find the smallest run that a safety rule prevents: `cargo xtask soak --rule pre-vote=off`
+  linearize
+          judge whether a history of clients' operations is linearizable: `cargo xtask linearize history.jsonl`
   drills  cause the same faults in a real and a simulated cluster, and compare the answers. Takes minutes.
           To run only some: `cargo xtask drills disk learner`
   releases
@@ -71,6 +75,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "drills" => drills::run_all(flags),
         "releases" => releases::check(),
         "soak" => soak::run_many(flags),
+        "linearize" => linearize::judge(flags),
         "mutants" => mutants::run(flags),
         "lesson" => lessons::check(flags),
         "size" => size::check(),

@@ -17,6 +17,7 @@ mod etcdctl;
 mod etcdctl_lines;
 mod fixtures;
 mod gateway;
+mod histories;
 mod http;
 mod interaction;
 mod members;
@@ -69,6 +70,7 @@ const SUITES: &[Suite] = &[
     ("versions/upgrade/disks", disks),
     ("versions/upgrade/logs", upgrade),
     ("versions/upgrade/orders.json", orders::run),
+    ("histories", history),
 ];
 
 fn transcript(name: &str, text: &str) -> Outcome {
@@ -92,6 +94,15 @@ fn disks(name: &str, text: &str) -> Outcome {
 fn upgrade(name: &str, text: &str) -> Outcome {
     let tables = folder("versions/upgrade/logs").with_file_name("tables").join(name);
     upgrade::run(text, &fs::read_to_string(tables).unwrap_or_default())
+}
+
+/// Judges a history. The verdicts are in a file beside it.
+fn history(name: &str, text: &str) -> Outcome {
+    histories::run(
+        name,
+        text,
+        &fs::read_to_string(folder("histories").join("linearizable.json")).unwrap_or_default(),
+    )
 }
 
 /// Runs a recorded session with the files beside it.

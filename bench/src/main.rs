@@ -23,6 +23,7 @@ const FIGURES: &[Figure] = &[
     Figure { name: "store", on: On::Native, measure: f::store::measure },
     #[cfg(not(target_arch = "wasm32"))]
     Figure { name: "disk", on: On::Native, measure: f::disk::measure },
+    Figure { name: "odds", on: On::Both, measure: f::odds::measure },
     Figure { name: "lesson", on: On::Both, measure: f::lesson::measure },
     Figure { name: "idle_speed", on: On::BothAimNative, measure: f::idle::measure },
     #[cfg(not(target_arch = "wasm32"))]

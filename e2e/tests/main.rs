@@ -26,4 +26,5 @@ mod tour;
 mod upgrade;
 mod views;
 mod watches;
+mod what_if;
 mod words;

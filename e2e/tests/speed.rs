@@ -32,6 +32,29 @@ async fn figures_of_the_page() -> Answer {
     crowded(&browser).await
 }
 
+/// Measures 500 seeds of five members and ten seconds, with the start of the workers, and the frames meanwhile.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_the_odds() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    lead(&browser, &site, 5, 7).await?;
+    run(&browser, "put color red; crash leader").await?;
+    let watch = "document.querySelector('.prompt input').addEventListener('keydown', () => window.began = performance.now()); \
+        new MutationObserver(() => { if (document.querySelector('.first-line')?.textContent.includes('end that way')) \
+        window.took ??= performance.now() - window.began }).observe(document.body, { subtree: true, childList: true, characterData: true })";
+    browser.eval(watch).await?;
+    e2e::story::type_line(&browser, "odds 500 --for=10s leader n1").await?;
+    browser.until("window.took > 0").await?;
+    println!(
+        "odds_500_page: {:.0} ms",
+        browser.eval("window.took").await?.as_f64().unwrap_or_default()
+    );
+    e2e::story::type_line(&browser, "odds 10000 --for=60s leader n1").await?;
+    browser.eval("window.lab.play()").await?;
+    println!("odds_frames: {:.1} /s", browser.frames_a_second(SETTLED).await?);
+    Ok(())
+}
+
 /// Measures long sessions. Ten times as many commands should take ten times as long.
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]

@@ -6,9 +6,9 @@ use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const TABS: [&str; 15] = [
+const TABS: [&str; 17] = [
     "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
-    "clients", "metrics", "alerts", "users", "versions",
+    "clients", "metrics", "alerts", "users", "versions", "odds", "history",
 ];
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
@@ -168,26 +168,6 @@ async fn members_are_reached_and_chosen_by_the_keyboard() -> Answer {
     browser.until("!!document.querySelector('.actions')").await?;
     browser.press("Escape").await?;
     browser.until("!document.querySelector('.actions')").await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn acting_in_the_past_asks_before_it_drops_what_came_later() -> Answer {
-    let (_site, browser) = led(3, 37).await?;
-    run(&browser, "run 500ms").await?;
-    let head = moment(&browser).await?;
-    browser.eval(&format!("window.lab.seek({})", head - 20)).await?;
-    click(&browser, &member(1)).await?;
-    click(&browser, ".actions button[title='crash n1']").await?;
-    browser.until("!!document.querySelector('[role=alertdialog]')").await?;
-    assert!(text(&browser, "[role=alertdialog]").await?.contains("20"));
-    assert_eq!(browser.eval("window.lab.state().head").await?, head, "nothing is dropped yet");
-    browser.shots("past").await?;
-    click(&browser, "#act-in-past").await?;
-    browser.until(&format!("window.lab.state().head < {head}")).await?;
-    let alive = browser.eval("window.lab.state().members.find(m => m.id === 1).alive").await?;
-    assert_eq!(alive, false);
-    Ok(())
 }
 
 #[tokio::test]

@@ -60,9 +60,9 @@ const PLAIN_WORDS: &str = r#"(() => {
     return found;
 })()"#;
 
-const TABS: [&str; 15] = [
+const TABS: [&str; 17] = [
     "Raft", "Logs", "WAL", "Pages", "Storage", "Watch", "Leases", "Path", "Why", "Journal",
-    "Clients", "Metrics", "Alerts", "Users", "Versions",
+    "Clients", "Metrics", "Alerts", "Users", "Versions", "Odds", "History",
 ];
 
 #[tokio::test]
@@ -85,11 +85,21 @@ async fn every_word_of_the_page_is_declared() -> Answer {
         }
         plain.everywhere(state).await?;
     }
-    // in the past, with the question whether to change history there
+    // in the past, where an action begins a branch
     browser.eval("window.lab.seek(40)").await?;
     plain.press(".prompt .run").await?;
-    browser.until("!!document.querySelector('.past-bar')").await?;
+    browser.until("!!document.querySelector('.branches')").await?;
     plain.look("acting in the past").await?;
+    for line in [
+        "run 3s; compare 1",
+        "decided 10 leader",
+        "odds 10 --for=1s until leader",
+        "soak --rule check-quorum=off --runs=10",
+    ] {
+        browser.eval(&format!("window.lab.run({})", Value::from(line))).await?;
+        plain.press(".prompt").await?;
+        plain.look(line).await?;
+    }
     browser.eval("location.hash = '#s=ab%3D'").await?;
     browser.until("!!document.querySelector('.notice')").await?;
     plain.look("a link that cannot be opened").await?;

@@ -7,6 +7,8 @@
 )]
 
 use engine::script::soak::{Run, Totals};
+use engine::script::study::hunt;
+use engine::{base::base64, server::Rule};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
 use std::sync::Mutex;
@@ -24,13 +26,18 @@ struct Soak {
 }
 
 fn main() -> ExitCode {
-    let (runs, first, wipes) = match arguments() {
+    let (runs, first, wipes, off) = match arguments() {
         Ok(arguments) => arguments,
         Err(mistake) => {
-            eprintln!("{mistake}\nusage: cargo xtask soak [--runs N] [--seed FIRST] [--wipes]");
+            eprintln!(
+                "{mistake}\nusage: cargo xtask soak [--runs N] [--seed FIRST] [--wipes | --rule NAME=off]"
+            );
             return ExitCode::FAILURE;
         }
     };
+    if let Some(rule) = off {
+        return smallest(rule, first..first + runs);
+    }
     let start = Instant::now();
     let soak = Soak {
         next: AtomicU64::new(first),
@@ -85,9 +92,45 @@ impl Soak {
     }
 }
 
-/// How many runs, the first seed, and whether disks are lost.
-fn arguments() -> Result<(u64, u64, bool), String> {
-    let (mut runs, mut first, mut wipes) = (10_000, 0, false);
+/// Shrinks the first failures with a rule off, and prints the smallest as a link. It fails if the rule doesn't seem to matter.
+fn smallest(rule: Rule, seeds: std::ops::Range<u64>) -> ExitCode {
+    let shrunk = seeds.filter_map(|seed| Some((seed, hunt(seed, Some(rule))?))).take(20).map(
+        |(seed, failure)| {
+            let (before, failure) = (failure.size(), failure.shrink());
+            let [before, after] = [before, failure.size()].map(|(members, actions, time)| {
+                format!("{members} members, {actions} actions, {time}")
+            });
+            println!(
+                "seed {seed}: {}: from {before} to {after}",
+                failure.violation.property.name()
+            );
+            failure
+        },
+    );
+    let mut all: Vec<_> = shrunk.collect();
+    all.sort_by_key(|failure| failure.acts.len());
+    let Some(smallest) = all.iter().min_by_key(|failure| failure.size()) else {
+        println!("no run broke a promise");
+        return ExitCode::FAILURE;
+    };
+    let (median, most) = (all[all.len() / 2].acts.len(), all[all.len() - 1].acts.len());
+    println!(
+        "{} failures; actions: median {median}, at most {most}\n\n{}\n{}",
+        all.len(),
+        smallest.violation,
+        smallest.text()
+    );
+    println!(
+        "http://127.0.0.1:8080/#{}{}",
+        engine::script::open::LINK_KEY,
+        base64::URL.encode(smallest.text().as_bytes())
+    );
+    ExitCode::SUCCESS
+}
+
+/// How many runs, the first seed, whether disks are lost, and the rule that's off.
+fn arguments() -> Result<(u64, u64, bool, Option<Rule>), String> {
+    let (mut runs, mut first, mut wipes, mut off) = (10_000, 0, false, None);
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         if word == "--wipes" {
@@ -98,6 +141,13 @@ fn arguments() -> Result<(u64, u64, bool), String> {
             Some((name, value)) => (name.to_string(), Some(value.to_string())),
             None => (word, words.next()),
         };
+        if name == "--rule" {
+            let rule = Rule::named(value.unwrap_or_default().trim_end_matches("=off"));
+            off = Some(rule.ok_or_else(|| {
+                format!("--rule needs one of {}", Rule::ALL.map(Rule::name).join(", "))
+            })?);
+            continue;
+        }
         let number = value.and_then(|value| value.parse().ok());
         match (name.as_str(), number) {
             ("--runs", Some(n)) => runs = n,
@@ -106,7 +156,7 @@ fn arguments() -> Result<(u64, u64, bool), String> {
             _ => return Err(format!("there's no flag {name}")),
         }
     }
-    Ok((runs, first, wipes))
+    Ok((runs, first, wipes, off))
 }
 
 const PROGRESS: Duration = Duration::from_secs(15);

@@ -62,3 +62,4 @@ pub mod timeline;
 mod tour;
 pub mod ui;
 pub mod view;
+pub mod workers;

@@ -15,6 +15,7 @@ use crate::{
     stage::geometry::Room,
     text::Words,
     tour::TourMsg,
+    workers::WorkerMsg,
 };
 use engine::{
     base::{MachineId, Time},
@@ -67,10 +68,13 @@ pub enum Msg {
     /// Open another terminal next to the others.
     OpenTerminal,
     CloseTerminal(TerminalId),
-    /// The visitor agreed to act in the past, which drops everything later.
-    ActInPast,
-    /// The visitor decided not to act in the past.
-    Stay,
+    /// Open a run of the study as a branch: the moment at which it begins, and its seed.
+    OpenRun(MomentId, u64),
+    /// Show the study's run next to one that ends the other way.
+    ShowJump,
+    /// Give up the study.
+    CancelStudy,
+    Worker(WorkerMsg),
     /// Start a new cluster with this many members.
     NewCluster(u64),
     /// Rehearse an upgrade in a new cluster; `None` ends the rehearsal.
@@ -191,13 +195,12 @@ impl Msg {
             }
             Msg::ToAnswer(_) | Msg::StepOf(_) | Msg::Explain(_) => Then::Wake,
             Msg::Seek(_) | Msg::SeekTime(_) | Msg::Speed(_) | Msg::PauseWhen(_) => Then::Wake,
-            Msg::Run(_) | Msg::Cancel(_) | Msg::Type(..) | Msg::ActInPast | Msg::NewCluster(_) => {
-                Then::Keep
-            }
+            Msg::Run(_) | Msg::Cancel(_) | Msg::Type(..) | Msg::NewCluster(_) => Then::Keep,
             Msg::CloseTerminal(_) | Msg::Tour(_) | Msg::Lesson(_) => Then::Keep,
             Msg::Refresh | Msg::Fragment => Then::Keep,
-            Msg::Clear(_) | Msg::OpenTerminal | Msg::Stay | Msg::Escape => Then::Wake,
-            Msg::Prompt => Then::Redraw,
+            Msg::Clear(_) | Msg::OpenTerminal | Msg::Escape => Then::Wake,
+            Msg::OpenRun(..) | Msg::ShowJump => Then::Keep,
+            Msg::Prompt | Msg::CancelStudy | Msg::Worker(_) => Then::Redraw,
             Msg::Select(_) | Msg::Inspect(_) | Msg::InspectAt(_) | Msg::Pane(_) => Then::Redraw,
             Msg::Follow(_) => Then::Redraw,
             Msg::AsTable | Msg::Lanes(_) | Msg::Theme(_) | Msg::Dialog(_) => Then::Redraw,

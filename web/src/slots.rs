@@ -15,7 +15,10 @@ use crate::{
     terminal::{Completion, Terminals},
 };
 use engine::script::complete;
-use std::{cell::RefCell, rc::Rc};
+use std::{
+    cell::{Cell, RefCell, RefMut},
+    rc::Rc,
+};
 use yew::prelude::*;
 
 /// What the terminals and the inspector need again and again. The callbacks are created only once, because new ones would cause a
@@ -27,6 +30,8 @@ pub struct Slots {
     on: Callback<Msg>,
     /// The data that was read for the inspector's last panel.
     read: RefCell<Read>,
+    /// The lab's `record_id` when that was read.
+    record_id: Cell<u32>,
 }
 
 impl Slots {
@@ -37,13 +42,22 @@ impl Slots {
             go: on.reform(Msg::InspectAt),
             on: on.clone(),
             read: RefCell::default(),
+            record_id: Cell::default(),
         }
+    }
+
+    /// Returns what was read from the lab's recording.
+    fn read(&self, lab: &Lab) -> RefMut<'_, Read> {
+        if self.record_id.replace(lab.record_id) != lab.record_id {
+            self.read.take();
+        }
+        self.read.borrow_mut()
     }
 
     /// The releases and the next step, during a rehearsal.
     pub fn rehearsal(&self, lab: &Lab, look: &Look) -> Option<Rc<VersionsView>> {
         let is_shown = look.rehearses && look.words.is_whole();
-        is_shown.then(|| self.read.borrow_mut().versions.view(lab.timeline()))
+        is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
     }
 
     /// The terminals. An `advised` command replaces the usual suggestion.
@@ -70,13 +84,22 @@ impl Slots {
             role: view.role,
             term: view.term,
         });
-        let (timeline, marks) = (lab.timeline(), lab.marks());
+        let (timeline, marks, study) = (lab.timeline(), lab.marks(), lab.session.study.as_ref());
         let seen = member.filter(|_| look.panes.is_seen(Pane::Inside, Width::now()));
-        let alerts = seen.map(|_| self.read.borrow_mut().monitor(timeline).alerts(timeline.now()));
+        let alerts = seen.map(|_| self.read(lab).monitor(timeline).alerts(timeline.now()));
         let alerts = alerts.as_deref().unwrap_or_default();
         let seen = seen.and_then(|member| {
             let machine = timeline.world().machine(member.id)?;
-            Some(Seen { words: lab.words, timeline, frame, marks: &marks, alerts, member, machine })
+            Some(Seen {
+                words: lab.words,
+                timeline,
+                frame,
+                marks: &marks,
+                alerts,
+                member,
+                machine,
+                study,
+            })
         });
         let answers = TABS.iter().map(|(tab, _)| seen.as_ref()?.answer(*tab));
         let answers: Vec<Option<Answer>> = answers.collect();
@@ -85,8 +108,8 @@ impl Slots {
             About::Member | About::Cluster | About::Command => None,
         });
         let panel = seen.and_then(|seen| {
-            let read = &mut *self.read.borrow_mut();
-            Panel::new(timeline, seen.member.id, look.tab, &look.options, event, read)
+            let read = &mut *self.read(lab);
+            Panel::new(timeline, seen.member.id, look.tab, &look.options, (event, study), read)
         });
         html! {
             <Inspector words={lab.words} {header} tab={look.tab} {panel}

@@ -6,6 +6,7 @@ use crate::{
     msg::Selection,
     panes::Width,
     present::{
+        branches::{BranchesView, TwinView},
         frame::Frame,
         headline::{Headline, Reason},
         versions::VersionsView,
@@ -37,8 +38,12 @@ pub struct View<'a> {
     pub runs: Vec<(u32, f64, usize)>,
     /// No more moments can be recorded.
     pub full: bool,
-    /// The command that waits for confirmation in the past, and how many moments it would drop.
-    pub drops: Option<(String, u32)>,
+    /// The branches, once there are two runs.
+    pub branches: Option<BranchesView>,
+    /// The run beside yours.
+    pub twin: Option<(Rc<TwinView>, Rc<Layout>)>,
+    /// The clause of each breakpoint.
+    pub breakpoints: Vec<String>,
     /// The sentence above the cluster, and where its reason can be found.
     pub headline: (Headline, Option<Reason>),
     /// Nothing has been done to this cluster yet.

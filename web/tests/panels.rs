@@ -364,6 +364,7 @@ fn why() -> WhyView {
         decisions: vec![Decision {
             member: MachineId(4),
             rule: Rule::Of("VoteRejected"),
+            again: engine::script::Clause::NoLeader,
             compared: vec![
                 Compared {
                     name: Operand::LastTermHere,

@@ -35,8 +35,14 @@ fn slow_disk() -> Timeline {
 
 fn show(timeline: &Timeline, journal: JournalOptions, name: &str) -> String {
     let options = Options { journal, ..Options::default() };
-    let panel =
-        Panel::new(timeline, MachineId(1), Tab::Journal, &options, None, &mut Read::default());
+    let panel = Panel::new(
+        timeline,
+        MachineId(1),
+        Tab::Journal,
+        &options,
+        (None, None),
+        &mut Read::default(),
+    );
     let html = inspector(header(MachineId(1)), Tab::Journal, panel.expect("n1 is there"), options);
     preview(name, &html);
     html
@@ -115,7 +121,7 @@ fn older_lines_are_one_step_away() {
     let mut view = |to| {
         let journal = JournalOptions { to, ..debug.clone() };
         let options = Options { journal, ..options.clone() };
-        match Panel::new(&timeline, MachineId(1), Tab::Journal, &options, None, &mut read) {
+        match Panel::new(&timeline, MachineId(1), Tab::Journal, &options, (None, None), &mut read) {
             Some(Panel::Journal(view)) => view,
             other => panic!("{other:?}"),
         }
@@ -132,8 +138,14 @@ fn why_shows_the_servers_lines_with_their_level_and_quotes_what_was_refused() {
     let mut timeline = slow_disk();
     let shown = |timeline: &Timeline| {
         let options = Options::default();
-        let panel =
-            Panel::new(timeline, MachineId(1), Tab::Why, &options, None, &mut Read::default());
+        let panel = Panel::new(
+            timeline,
+            MachineId(1),
+            Tab::Why,
+            &options,
+            (None, None),
+            &mut Read::default(),
+        );
         inspector(header(MachineId(1)), Tab::Why, panel.expect("n1 is there"), options)
     };
     let of = |timeline: &mut Timeline, name: &str| {

@@ -37,8 +37,9 @@ fn led() -> (Timeline, MachineId) {
 
 fn show(timeline: &Timeline, tab: Tab, name: &str) -> String {
     let options = Options::default();
-    let panel = Panel::new(timeline, MachineId(1), tab, &options, None, &mut Read::default())
-        .expect("n1 is there");
+    let panel =
+        Panel::new(timeline, MachineId(1), tab, &options, (None, None), &mut Read::default())
+            .expect("n1 is there");
     let html = inspector(header(MachineId(1)), tab, panel, options);
     preview(name, &html);
     html

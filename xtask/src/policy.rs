@@ -14,11 +14,12 @@ pub fn served() -> String {
 }
 
 /// Returns the policy of the single file, which allows these scripts and this style, and nothing from elsewhere.
+/// Its workers start from a blob, because there's no second file.
 pub fn single(scripts: &[&str], style: &str) -> String {
     let hashes: Vec<String> = scripts.iter().map(|s| hash(s)).collect();
     format!(
         "default-src 'none'; script-src {} 'wasm-unsafe-eval'; style-src {}; \
-         style-src-attr 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'",
+         style-src-attr 'unsafe-inline'; img-src data:; worker-src blob:; base-uri 'none'; form-action 'none'",
         hashes.join(" "),
         hash(style),
     )

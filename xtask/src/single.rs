@@ -46,7 +46,7 @@ fn fold(html: &str, glue: &str, style: &str, program: &str, texts: &str) -> Outc
     let (head, rest) = page.split_once("</head>").ok_or("index.html has no </head>")?;
     let (body, end) = rest.rsplit_once("</body>").ok_or("index.html has no </body>")?;
     let page = format!(
-        "{head}<style>{style}</style>\n</head>{body}<script>{glue}</script>\n\
+        "{head}<style>{style}</style>\n</head>{body}<script id=\"glue\">{glue}</script>\n\
          <script id=\"wasm\" type=\"text/plain\">{program}</script>\n{texts}\
          <script>{BOOT}</script>\n</body>{end}"
     );

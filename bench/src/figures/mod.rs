@@ -5,6 +5,7 @@ pub mod cost_per_entry;
 pub mod disk;
 pub mod idle;
 pub mod lesson;
+pub mod odds;
 pub mod puts;
 pub mod raft_entries;
 #[cfg(not(target_arch = "wasm32"))]

@@ -38,6 +38,13 @@ impl Rng {
         low + self.below(high - low + 1)
     }
 
+    /// Returns a uniform number in `least..=high`. It's the one that `between(low, high)` would return, if that's large enough.
+    pub fn at_least(&mut self, least: u64, (low, high): (u64, u64)) -> u64 {
+        Some(self.between(low, high))
+            .filter(|first| *first >= least)
+            .unwrap_or_else(|| self.between(least, high))
+    }
+
     /// Brings items into a random order (Fisher and Yates).
     pub fn shuffle<T>(&mut self, items: &mut [T]) {
         for last in (1..items.len()).rev() {

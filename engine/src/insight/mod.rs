@@ -23,6 +23,7 @@ pub mod answer;
 pub mod between;
 pub mod causes;
 mod chain_walk;
+pub mod difference;
 pub mod dropped;
 pub mod entry;
 mod entry_walk;

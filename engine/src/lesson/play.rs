@@ -2,7 +2,7 @@
 
 use super::{Demo, Lesson, Piece, Predict, Step};
 use crate::base::Text;
-use crate::script::{self, Clause, Command, help};
+use crate::script::{self, Clause, Command, WhatIf, help};
 use crate::sim::MomentId;
 use crate::timeline::Timeline;
 
@@ -42,7 +42,13 @@ pub fn run(timeline: &mut Timeline, line: &str) {
 /// Runs a line like `run`, and returns an error of the lab itself, such as `crash n7` in a cluster of three.
 fn tried(timeline: &mut Timeline, line: &str) -> Option<Text> {
     let Ok(Some(command)) = script::parse_in(timeline.world(), line) else { return None };
-    if timeline.is_full() {
+    // these change nothing, and they take far more work than a lesson has room for
+    if timeline.is_full()
+        || matches!(
+            command,
+            Command::WhatIf(WhatIf::Study(_) | WhatIf::Compare(_) | WhatIf::History(_))
+        )
+    {
         return None;
     }
     if let Command::Cluster(scenario) = command {

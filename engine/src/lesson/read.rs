@@ -56,9 +56,9 @@ pub const STEPS_MAX: usize = 200;
 /// The most answers of a question, and the most marks of a goal.
 pub const ITEMS_MAX: usize = 12;
 /// The panels that a step can show.
-pub const PANELS: [&str; 15] = [
+pub const PANELS: [&str; 17] = [
     "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
-    "clients", "metrics", "alerts", "users", "versions",
+    "clients", "metrics", "alerts", "users", "versions", "odds", "history",
 ];
 
 /// What is wrong with the text of a lesson.

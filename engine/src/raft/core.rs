@@ -187,6 +187,17 @@ impl Raft {
         self.randomized_election_timeout = base + self.rng.below(u64::from(base)) as u32;
     }
 
+    /// Takes random numbers from `rng` from now on. The election timeout is drawn again, from the ticks that haven't passed yet.
+    pub fn reseed(&mut self, rng: Rng) {
+        self.rng = rng;
+        let base = self.config.election_tick;
+        let (least, most) = (base.max(self.election_elapsed + 1), 2 * base - 1);
+        if least <= most {
+            self.randomized_election_timeout =
+                self.rng.at_least(least.into(), (base.into(), most.into())) as u32;
+        }
+    }
+
     /// Returns the state that the member may lose in a crash.
     pub fn soft_state(&self) -> SoftState {
         SoftState { lead: self.lead, role: self.role }

@@ -41,6 +41,10 @@ pub enum Clause {
     Logged(String),
     /// `happened conflict-found n1`: this decision was made since the step began.
     Happened { name: String, member: Option<MachineId> },
+    /// `changed color`: a member has written or deleted this key since the step began.
+    Changed(String),
+    /// `answered`: no client is waiting for an answer. Streams don't count.
+    Answered,
 }
 
 /// The role that a member believes it has, if it's running.
@@ -136,7 +140,7 @@ pub(super) fn next(words: &[&str], members: Vec<String>) -> Vec<String> {
 }
 
 /// The words that a clause can begin with, in addition to the figures.
-const BEGINNINGS: [&str; 15] = [
+const BEGINNINGS: [&str; 17] = [
     "leader",
     "no-leader",
     "leaders",
@@ -152,6 +156,8 @@ const BEGINNINGS: [&str; 15] = [
     "says",
     "logged",
     "happened",
+    "changed",
+    "answered",
 ];
 
 impl Clause {
@@ -187,6 +193,8 @@ impl Clause {
                 version: count(3)? as i64,
                 at: if at.is_empty() { None } else { Some(member(5)?) },
             },
+            ["changed", key] => Clause::Changed(key.to_string()),
+            ["answered"] => Clause::Answered,
             ["split"] => Clause::Split(true),
             ["whole"] => Clause::Split(false),
             ["answer", "ok"] => Clause::Answer(true),
@@ -273,6 +281,8 @@ impl fmt::Display for Clause {
             Clause::Split(cut) => f.write_str(if *cut { "split" } else { "whole" }),
             Clause::Answer(ok) => write!(f, "answer {}", if *ok { "ok" } else { "failed" }),
             Clause::Broken(broken) => f.write_str(if *broken { "broken" } else { "kept" }),
+            Clause::Changed(key) => write!(f, "changed {}", quoted(key)),
+            Clause::Answered => f.write_str("answered"),
             Clause::Says(text) => write!(f, "says {}", words(text)),
             Clause::Logged(text) => write!(f, "logged {}", words(text)),
             Clause::Happened { name, member: None } => write!(f, "happened {name}"),

@@ -3,19 +3,40 @@
 use super::clause::{Clause, Figure, Relation, RoleState};
 use super::command::TERMINAL;
 use super::goal::{self, leader};
-use crate::base::{MachineId, Sink};
-use crate::insight::journal::Setting;
+use crate::base::{MachineId, NOWHERE, Sink, decisions::kebab};
 use crate::insight::journal::read::{Filter, newest};
+use crate::insight::journal::{Setting, lines};
+use crate::mvcc::Trace::{KeyPut, Tombstoned};
 use crate::mvcc::{KeyRange, KeyValue, RangeOptions};
 use crate::raft::Role;
-use crate::server::EtcdServer;
-use crate::sim::{MomentId, World};
+use crate::server::{self, EtcdServer};
+use crate::sim::{Moment, MomentId, Trace, What, World};
 use crate::timeline::Timeline;
 
 impl Clause {
     /// Returns true if the clause holds at the playhead. Only events from moment `since` on count.
     pub fn holds(&self, timeline: &Timeline, since: MomentId) -> bool {
-        let world = timeline.world();
+        let (world, cursor) = (timeline.world(), timeline.cursor());
+        if let Clause::Broken(broken) = self {
+            return timeline.violations().iter().any(|violation| violation.moment <= cursor)
+                == *broken;
+        }
+        if let Clause::Logged(text) = self {
+            let wanted = Filter { text: text.clone(), ..Filter::default() };
+            let reach = cursor.saturating_sub(since) as usize + 1;
+            return !newest(timeline.moments(), cursor, &Setting::new(world), &wanted, (1, reach))
+                .lines
+                .is_empty();
+        }
+        match self.is_event() {
+            true => (since..=cursor)
+                .any(|id| self.happens_in(world, id, &timeline.moments()[id as usize])),
+            false => self.holds_in(world),
+        }
+    }
+
+    /// Returns true if the clause is about a state, and the world is in that state.
+    pub(super) fn holds_in(&self, world: &World) -> bool {
         let servers = || world.machines().filter_map(|machine| machine.server.as_ref());
         match self {
             Clause::Leader(None) => leader(world).is_some(),
@@ -53,30 +74,53 @@ impl Clause {
                 let last = world.client(TERMINAL).and_then(|client| client.last());
                 last.is_some_and(|(_, outcome)| outcome.is_ok() == *ok)
             }
-            Clause::Broken(broken) => {
-                let seen = timeline.violations().iter().any(|v| v.moment <= timeline.cursor());
-                seen == *broken
+            Clause::Answered => {
+                world.clients().flat_map(|it| it.requests.values()).all(|it| it.request.is_stream())
             }
             Clause::Says(text) => {
                 let last = world.client(TERMINAL).and_then(|client| client.last());
                 last.and_then(|(_, outcome)| outcome.as_ref().err())
                     .is_some_and(|error| error.to_string().contains(text))
             }
-            Clause::Logged(text) => {
-                let lines = Filter { text: text.clone(), ..Filter::default() };
-                let reach = timeline.cursor().saturating_sub(since) as usize + 1;
-                let (setting, one) = (Setting::new(world), (1, reach));
-                let found = newest(timeline.moments(), timeline.cursor(), &setting, &lines, one);
-                !found.lines.is_empty()
-            }
-            Clause::Happened { name, member } => {
-                let goal = goal::decision(name, *member);
-                let end = timeline.cursor() as usize + 1;
-                let news = timeline.moments().get(since as usize..end).unwrap_or_default();
-                news.iter().any(|moment| goal.found_in(moment).is_some())
-            }
+            Clause::Broken(_)
+            | Clause::Logged(_)
+            | Clause::Happened { .. }
+            | Clause::Changed(_) => false,
         }
     }
+
+    /// Returns true if the clause is about an event, and not about a state.
+    pub fn is_event(&self) -> bool {
+        matches!(self, Clause::Logged(_) | Clause::Happened { .. } | Clause::Changed(_))
+    }
+
+    /// Returns true if the clause's event is in this moment.
+    pub(super) fn happens_in(&self, world: &World, id: MomentId, moment: &Moment) -> bool {
+        if let Clause::Logged(text) = self {
+            let wanted = Filter { text: text.clone(), ..Filter::default() };
+            return !moment.traces.is_empty()
+                && lines(&Setting::new(world), id, moment).iter().any(|line| wanted.takes(line));
+        }
+        if let Clause::Happened { name, member } = self {
+            return goal::decision(name, *member).found_in(moment).is_some();
+        }
+        matches!(self, Clause::Changed(key) if moment.traces.iter().any(|trace| changed_key(trace) == Some(key.as_bytes())))
+    }
+
+    /// Returns the clause for a decision like this one: the same kind by the same member, or a change of the same key.
+    pub fn like(trace: &Trace) -> Clause {
+        match changed_key(trace).and_then(|key| str::from_utf8(key).ok()) {
+            Some(key) => Clause::Changed(key.into()),
+            None => Clause::Happened {
+                name: kebab(trace.what.variant()).collect(),
+                member: Some(trace.member).filter(|it| *it != NOWHERE),
+            },
+        }
+    }
+}
+
+fn changed_key(trace: &Trace) -> Option<&[u8]> {
+    pick!(&trace.what, What::Server(server::Trace::Mvcc(KeyPut { key, .. } | Tombstoned { key, .. })) => &key[..])
 }
 
 /// Returns a member's role; `None` if there is no such machine.

@@ -3,6 +3,7 @@
 use super::clause::Clause;
 use super::logs::Logs;
 use super::member_action::{MemberAction, Who};
+use super::what_if::WhatIf;
 use crate::base::{Index, MachineId, Time};
 use crate::client::Call;
 use crate::server::{MemberAddRequest, Request, peer_url};
@@ -59,6 +60,8 @@ pub enum Command {
     Path(Which),
     /// `jobs`: the commands that are still running, with their output.
     Jobs(Option<ClientId>),
+    /// `branches`, `compare 2`, `odds leader n1` and the other questions about what could have happened.
+    WhatIf(WhatIf),
     /// `help`, `help put`
     Help(Option<String>),
     /// `etcdctl help`, `put -h`, `member`: etcdctl's usage of the command that these words name.
@@ -218,6 +221,7 @@ impl Command {
             | Command::Why(_)
             | Command::Path(_)
             | Command::Jobs(_)
+            | Command::WhatIf(_)
             | Command::Help(_)
             | Command::Usage(_)
             | Command::About(_) => Vec::new(),

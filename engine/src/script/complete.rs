@@ -113,6 +113,7 @@ fn flags(release: &Release, verb: &str, before: &[String]) -> Vec<Flag> {
         "register" => super::work::REGISTER.to_vec(),
         "wipe" => super::member_action::WIPE.to_vec(),
         "restart" => super::restart::flags(),
+        "odds" | "decided" | "soak" | "compare" => super::what_if::flags(verb).to_vec(),
         "run" if before.get(1).is_some_and(|word| word == "until") => RUN.to_vec(),
         _ => call::flags(release, command(release, before)),
     }
@@ -194,7 +195,10 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
             names.members().into_iter().chain(who).chain(clients).collect()
         }
         "why" => why(before, names),
-        "expect" => clause(1),
+        "expect" | "breakpoint" => clause(1),
+        "odds" | "decided" => {
+            clause(before.iter().position(|word| Clause::begins(word)).unwrap_or(place))
+        }
         "path" if place == 1 => clients.chain(["events".into(), "lease".into()]).collect(),
         "load" if place == 2 => LoadKind::NAMED.map(|(name, _)| name.to_string()).to_vec(),
         "run" if place == 1 => vec!["until".into()],

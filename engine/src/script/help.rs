@@ -24,17 +24,18 @@ pub enum Group {
     Faults,
     Network,
     Time,
+    WhatIf,
     Look,
 }
 
 impl Group {
     /// All groups, in the order in which help lists them.
-    pub const ALL: [Group; 5] =
-        [Group::Etcdctl, Group::Faults, Group::Network, Group::Time, Group::Look];
+    pub const ALL: [Group; 6] =
+        [Group::Etcdctl, Group::Faults, Group::Network, Group::Time, Group::WhatIf, Group::Look];
 
     /// Returns the group's title.
     pub fn title(self) -> Text {
-        texts!["etcdctl", "Cluster and faults", "Network", "Time", "Look"]
+        texts!["etcdctl", "Cluster and faults", "Network", "Time", "What if", "Look"]
             .swap_remove(self as usize)
     }
 }

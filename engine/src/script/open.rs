@@ -10,6 +10,9 @@ use crate::base::{Text, Time, ToText};
 use crate::sim::{ActionError, MomentId};
 use crate::timeline::{Act, Timeline};
 
+/// In the fragment of a link, this comes before a share text in base64.
+pub const LINK_KEY: &str = "s=";
+
 /// Writes a timeline as a share text. `None` if the timeline began with a user's own files, because these are never
 /// shared.
 pub fn write(timeline: &Timeline) -> Option<String> {
@@ -107,8 +110,7 @@ impl Opening {
     fn act(&mut self, Act { moment, at, action }: Act) -> Result<(), ShareError> {
         let is_the_same = moment == self.timeline.head() + 1 && self.timeline.now() <= at;
         self.drift.is_elsewhere |= !is_the_same;
-        self.timeline.advance(at);
-        match self.timeline.act(action.clone()) {
+        match self.timeline.act_at(at, action.clone()) {
             Ok(acted) => self.same = (moment, acted.moment),
             Err(error @ ActionError::RecordIsFull { .. }) => {
                 return Err(self.misfit(error.to_text()));

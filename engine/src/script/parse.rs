@@ -11,6 +11,7 @@ use super::scenario;
 use super::token::{Token, pieces};
 use super::value::{self, bounded, client, number};
 use super::verbs::{self, Argument};
+use super::what_if;
 use crate::base::quote::lossy;
 use crate::base::{Release, Text, Time, V3_5_16};
 use crate::client::commands::{ETCDCTL, is_command};
@@ -148,6 +149,9 @@ impl Args<'_> {
             "request" => return self.request(),
             "wipe" => return self.wipe(),
             "restart" | "start" if self.has_flag() => return self.restart_with_flags(),
+            name if what_if::NAMES.contains(&name) => {
+                return self.what_if(name).map(Command::WhatIf);
+            }
             "cancel" => self.cancel()?,
             "jobs" => self.jobs()?,
             "metrics" => self.metrics()?,

@@ -83,6 +83,7 @@ impl fmt::Display for Command {
             Command::Path(Which::Events) => f.write_str("path events"),
             Command::Path(Which::Lease) => f.write_str("path lease"),
             Command::Jobs(of) => write!(f, "jobs{}", super::jobs::shown_client(*of)),
+            Command::WhatIf(asked) => asked.fmt(f),
             Command::Help(None) => f.write_str("help"),
             Command::Help(Some(name)) => write!(f, "help {name}"),
             Command::Usage(words) => {

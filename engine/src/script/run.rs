@@ -11,7 +11,10 @@ use super::clause::Clause;
 use super::command::{Command, Goal};
 use super::member_action::{self, MemberAction};
 pub use super::output::Output;
-use super::{dump, goal, help_output, jobs, logs, metrics, parse, path, state_output, why};
+use super::{
+    Breakpoints, Session, dump, goal, help_output, jobs, logs, metrics, parse, path, state_output,
+    why,
+};
 use crate::base::{MachineId, NOWHERE, Text, Time, ToText};
 use crate::client::{Printed, Stream};
 use crate::sim::{Action, ClientId, Moment, RequestId, Trace, What, trace};
@@ -69,12 +72,17 @@ fn run_one(timeline: &mut Timeline, line: &str) -> Output {
 
 /// Runs a command until it ends. The output also has the promises that were broken meanwhile.
 pub fn run(timeline: &mut Timeline, command: &Command) -> Output {
+    run_in(&mut Session::default(), timeline, command)
+}
+
+/// Like [`run`], with what earlier commands have set up.
+pub fn run_in(session: &mut Session, timeline: &mut Timeline, command: &Command) -> Output {
     let is_new = matches!(command, Command::Cluster(_));
     let watch = if is_new { PromiseWatch::default() } else { timeline.watch() };
     // a load has a duration of its own
     let most = if matches!(command, Command::Load { .. }) { FOREVER } else { ANSWER_MAX };
     let until = timeline.now() + most;
-    let output = match start(timeline, command) {
+    let output = match start_in(session, timeline, command) {
         Started::Done(output) => output,
         Started::Waiting(waiting) if waiting.keeps_running => stand(timeline, &waiting),
         Started::Waiting(waiting) => loop {
@@ -118,6 +126,11 @@ fn stand(timeline: &mut Timeline, waiting: &Waiting) -> Output {
 
 /// Runs a command, but doesn't wait for the answer to a request.
 pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
+    start_in(&mut Session::default(), timeline, command)
+}
+
+/// Like [`start`], with what earlier commands have set up.
+pub fn start_in(session: &mut Session, timeline: &mut Timeline, command: &Command) -> Started {
     let release = timeline.world().etcdctl_release();
     Started::Done(match command {
         Command::Call { client, call } => {
@@ -145,14 +158,15 @@ pub fn start(timeline: &mut Timeline, command: &Command) -> Started {
         }
         Command::Run(span) => {
             let until = timeline.now() + *span;
-            watched(timeline, |timeline, watch| pass(timeline, watch, until))
+            watched(session, timeline, |timeline, watch| pass(timeline, watch, until))
         }
         Command::RunUntil { goal, limit } => {
-            watched(timeline, |timeline, watch| run_until(timeline, watch, goal, *limit))
+            watched(session, timeline, |timeline, watch| run_until(timeline, watch, goal, *limit))
         }
-        Command::PauseWhen(clause) => Output::ok(stops(clause.as_ref())),
+        Command::PauseWhen(clause) => session.set_pause(clause.as_ref()),
+        Command::WhatIf(asked) => session.answer(timeline, asked).unwrap_or_else(Output::failed),
         Command::Step(moments) => {
-            watched(timeline, |timeline, watch| step(timeline, watch, *moments))
+            watched(session, timeline, |timeline, watch| step(timeline, watch, *moments))
         }
         Command::SeekMoment(id) if *id > timeline.head() => {
             let head = timeline.head();
@@ -258,23 +272,46 @@ fn shown(printed: &Printed, ignored: &[&str]) -> Output {
     Output::from_printed(printed)
 }
 
-/// Runs a command that lets time pass. When a promise is broken for the first time, the command stops, and the output
-/// is the broken promise instead of the new position.
-fn watched(
-    timeline: &mut Timeline,
-    go: impl FnOnce(&mut Timeline, &PromiseWatch) -> Output,
-) -> Output {
-    let watch = timeline.watch();
-    let output = go(timeline, &watch);
-    match timeline.is_newly_broken_since(&watch) {
-        true => Output::ok("").with(timeline.broken_since(&watch)),
-        false => output,
+/// What ends a command that lets time pass: a promise that's broken for the first time, or a breakpoint.
+struct Stops<'a> {
+    promises: PromiseWatch,
+    breakpoints: &'a mut Breakpoints,
+    hit: Option<Clause>,
+}
+
+impl Stops<'_> {
+    fn is_due(&mut self, timeline: &Timeline) -> bool {
+        self.hit = self.breakpoints.hit(timeline);
+        self.hit.is_some() || timeline.is_newly_broken_since(&self.promises)
     }
 }
 
-fn pass(timeline: &mut Timeline, watch: &PromiseWatch, until: Time) -> Output {
+/// Runs a command that lets time pass. If it stops early, the output is the reason instead of the new position.
+fn watched(
+    session: &mut Session,
+    timeline: &mut Timeline,
+    go: impl FnOnce(&mut Timeline, &mut Stops) -> Output,
+) -> Output {
+    // what's true at the start doesn't stop time
+    session.breakpoints.hit(timeline);
+    let mut stops =
+        Stops { promises: timeline.watch(), breakpoints: &mut session.breakpoints, hit: None };
+    let output = go(timeline, &mut stops);
+    if timeline.is_newly_broken_since(&stops.promises) {
+        return Output::ok("").with(timeline.broken_since(&stops.promises));
+    }
+    session.has_stopped = stops.hit.is_some();
+    stops.hit.map_or(output, |clause| Output::ok(stopped(timeline, &clause)))
+}
+
+/// Says that time has stopped at a breakpoint.
+pub fn stopped(timeline: &Timeline, clause: &Clause) -> Text {
+    text!("{}: stopped at the breakpoint {}", timeline.now(), clause)
+}
+
+fn pass(timeline: &mut Timeline, watch: &mut Stops, until: Time) -> Output {
     while timeline.step_until(until).is_some() {
-        if timeline.is_newly_broken_since(watch) {
+        if watch.is_due(timeline) {
             return Output::ok("");
         }
     }
@@ -285,20 +322,20 @@ fn pass(timeline: &mut Timeline, watch: &PromiseWatch, until: Time) -> Output {
     Output::ok("")
 }
 
-fn step(timeline: &mut Timeline, watch: &PromiseWatch, moments: u32) -> Output {
+fn step(timeline: &mut Timeline, watch: &mut Stops, moments: u32) -> Output {
     for _ in 0..moments {
         if let Some(full) = timeline.full() {
             return Output::failed(full);
         }
         timeline.step();
-        if timeline.is_newly_broken_since(watch) {
+        if watch.is_due(timeline) {
             break;
         }
     }
     Output::ok(place(timeline))
 }
 
-fn run_until(timeline: &mut Timeline, watch: &PromiseWatch, goal: &Goal, limit: Time) -> Output {
+fn run_until(timeline: &mut Timeline, watch: &mut Stops, goal: &Goal, limit: Time) -> Output {
     let until = timeline.now() + limit;
     let commit = goal::highest_commit(timeline.world());
     loop {
@@ -318,7 +355,7 @@ fn run_until(timeline: &mut Timeline, watch: &PromiseWatch, goal: &Goal, limit: 
         if let Some(trace) = goal.found_in(moment) {
             return Output::ok(text!("{}: {}", moment.at, by_member(trace)));
         }
-        if timeline.is_newly_broken_since(watch) {
+        if watch.is_due(timeline) {
             return Output::ok("");
         }
     }
@@ -343,13 +380,6 @@ fn reached(timeline: &Timeline, goal: &Goal) -> Text {
         (Goal::Idle, _) => text!("{}: idle", now),
         _ => format!("{now}: {goal}").into(),
     }
-}
-
-/// Says when time will stop while you're watching it pass.
-fn stops(clause: Option<&Clause>) -> Text {
-    clause.map_or(text!("time doesn't stop by itself"), |clause| {
-        text!("time stops as soon as this is true: {}", clause)
-    })
 }
 
 fn place(timeline: &Timeline) -> Text {

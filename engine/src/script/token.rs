@@ -225,7 +225,9 @@ impl Reader<'_> {
         let behind_dash = self.line[..self.at].ends_with('-');
         let next = before.get(1).map(|token| token.bytes.as_slice()).unwrap_or_default();
         let verb = match (verb, next) {
-            (b"run", b"until") | (b"pause", b"when") => b"expect",
+            (b"run", b"until")
+            | (b"pause", b"when")
+            | (b"odds" | b"decided" | b"breakpoint", _) => b"expect",
             _ => verb,
         };
         match (verb, sign) {

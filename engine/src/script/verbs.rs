@@ -91,6 +91,7 @@ const CLIENT: Argument<ClientId> = Argument {
 const TIME: Argument<Time> =
     Argument { name: "TIME", read: bounded, write: |time| time.to_string(), offer: nothing };
 const PACKET: Argument<u64> = Argument { name: "PACKET", ..OFFSET };
+const SEED: Argument<u64> = Argument { name: "SEED", ..OFFSET };
 const SECTORS: Argument<u64> = Argument { name: "SECTORS", ..OFFSET };
 const OFFSET: Argument<u64> =
     Argument { name: "OFFSET", read: number, write: |number| number.to_string(), offer: nothing };
@@ -194,7 +195,7 @@ verbs! {
     Faults "etcdctl-version" => Etcdctl { release: ETCDCTL };
         "3.5.16|3.5|3.6|3.7|auto";
         "choose the release of etcdctl and etcdutl; with auto it's the newest one in the cluster";
-        "etcdctl-version 3.6";
+        "etcdctl-version 3.6.17";
     Faults "crash";
         "MEMBER | leader | all";
         "kill a process, as kill -9 does; everything that was synced stays on its disk. Also: kill, stop";
@@ -375,6 +376,43 @@ verbs! {
         "MOMENT or TIME";
         "jump to a moment, forward or back";
         "seek 1200ms";
+    Time "breakpoint";
+        "[CLAUSE | off [NUMBER]]";
+        "stop time whenever this becomes true: any clause of expect, such as changed KEY, logged TEXT or happened DECISION; \
+         without arguments: list the breakpoints";
+        "breakpoint changed color";
+    WhatIf "branches";
+        "";
+        "list the branches; when you act in the past, the old future stays as a branch";
+        "branches";
+    WhatIf "branch";
+        "NUMBER";
+        "switch to a branch";
+        "branch 1";
+    WhatIf "compare";
+        "BRANCH | --FLAG=VALUE… | off";
+        "run another branch next to this one, or the same actions with other flags of cluster, and find the first difference";
+        "compare --pre-vote=false";
+    WhatIf "odds";
+        "[SEEDS] [--for=TIME] [--do=COMMAND] [until] CLAUSE";
+        "continue from here with many seeds, and count the runs that end that way; with until: how long it takes";
+        "odds 20 --for=3000ms leader n1";
+    WhatIf "decided";
+        "[SEEDS] [--from=MOMENT] [--for=TIME] CLAUSE";
+        "find the moment at which an outcome was decided, from its odds at earlier moments";
+        "decided 10 leader n1";
+    WhatIf "reseed" => Reseed { seed: SEED };
+        "SEED";
+        "let chance decide again from here on: timers, latencies and lost packets";
+        "reseed 7";
+    WhatIf "soak";
+        "[--rule RULE=off] [--runs=N]";
+        "search random runs for a broken promise, and shrink one to the fewest members, actions and milliseconds";
+        "soak --rule check-quorum=off --runs=20";
+    WhatIf "history";
+        "[KEY]";
+        "check whether the clients' operations are linearizable; with a key: show their order, or the part that has none";
+        "history";
     Look "status";
         "";
         "show each member's role, term, indexes and revision";

@@ -48,7 +48,10 @@ impl Args<'_> {
         };
         // `applied n1` is a decision, but `applied > 7` is a clause
         let is_decision = || words.words.len() == 2 && super::goal::known(&lossy(name)).is_ok();
-        if words.words.len() > 1 && Clause::begins(&lossy(name)) && !is_decision() {
+        if (words.words.len() > 1 || name == b"answered")
+            && Clause::begins(&lossy(name))
+            && !is_decision()
+        {
             let said: Vec<String> = words.words.iter().map(|(_, word)| lossy(word)).collect();
             let said: Vec<&str> = said.iter().map(String::as_str).collect();
             let wrong = |(at, wrong): (usize, Wrong)| {

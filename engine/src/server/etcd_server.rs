@@ -81,6 +81,11 @@ pub struct EtcdServer {
 }
 
 impl EtcdServer {
+    /// Takes random numbers from `rng` from now on.
+    pub fn reseed(&mut self, rng: crate::base::Rng) {
+        self.node.raft.reseed(rng);
+    }
+
     /// Starts the process. It first publishes its name and addresses to the cluster (etcd `Start`).
     ///
     /// # Errors

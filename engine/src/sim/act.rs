@@ -65,6 +65,7 @@ impl World {
             Action::Cancel { client, command } => self.cancel(client, command),
             Action::Type { client, command, line } => self.type_line(client, command, &line),
             Action::Etcdctl { release } => self.etcdctl = release,
+            Action::Reseed { seed } => self.reseed(seed),
             Action::Crash { member } => self.end_process(member, None),
             Action::Tear { member, sectors } => {
                 let seed = self.scenario.seed;

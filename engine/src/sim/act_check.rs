@@ -34,7 +34,7 @@ impl World {
             Action::Request { request, endpoints, timeout, .. } => {
                 self.check_request(request, endpoints, *timeout)
             }
-            Action::Etcdctl { .. } => Ok(()),
+            Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
             Action::Load { load, .. } => check_load(load),
             Action::Type { client, command, .. } => {
                 let keeps_running = self.client(*client).is_some_and(|c| c.is_running(*command));

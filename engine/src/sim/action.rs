@@ -117,6 +117,8 @@ pub enum Action {
     Rule { rule: Rule, on: bool },
     /// Changes how every member serves linearizable reads.
     Reads { mode: ReadMode },
+    /// Everything that chance hasn't decided yet is drawn from another seed.
+    Reseed { seed: u64 },
 }
 
 /// Patterns for all actions on one subject, so that a `match` about another subject doesn't have to list them.
@@ -248,6 +250,7 @@ impl Action {
             | Action::Campaign { .. }
             | Action::ProposeConfChange { .. }
             | Action::Reads { .. }
+            | Action::Reseed { .. }
             | Action::Wipe { .. }
             | Action::Start { .. }
             | actions!(requests) => Meaning::Other,
@@ -300,6 +303,7 @@ impl Action {
             | Action::ZoneLatency { .. }
             | Action::Rule { .. }
             | Action::Reads { .. }
+            | Action::Reseed { .. }
             | Action::Etcdctl { .. }
             | actions!(packets) => Reach::All,
         }
@@ -358,6 +362,7 @@ impl Action {
             | Action::DiskFull { full: false, .. }
             | Action::Flip { .. }
             | Action::Corrupt { .. }
+            | Action::Reseed { .. }
             | actions!(requests)
             | actions!(raft)
             | actions!(packets) => false,

@@ -6,7 +6,7 @@
 
 use super::action::{Action, actions};
 use super::certificate::Certificate;
-use super::ids::{ClientId, Peer};
+use super::ids::{ClientId, PacketId, Peer};
 use super::packet::Packet;
 use super::scenario::Scenario;
 use crate::base::small::{SmallMap, SmallSet};
@@ -17,6 +17,7 @@ use crate::server::snapshot_time;
 #[derive(Clone, PartialEq, Hash, Debug)]
 pub struct Network {
     seed: u64,
+    is_reseeded: bool,
     /// The latency between members, one way: shortest and longest.
     pub latency: (Time, Time),
     /// The latency between a client and a member, one way.
@@ -60,6 +61,7 @@ impl Network {
     pub fn new(scenario: &Scenario) -> Network {
         Network {
             seed: scenario.seed,
+            is_reseeded: false,
             latency: scenario.timings.latency,
             client_latency: scenario.timings.client_latency,
             loss_per_mille: 0,
@@ -80,15 +82,14 @@ impl Network {
 
     /// Returns when a packet that's sent now arrives. A reordered packet neither waits for those before it nor delays those after
     /// it.
-    pub fn due(&mut self, from: Peer, to: Peer, now: Time) -> Time {
-        let (min, max) = match between_members(from, to) {
-            true => self.latency_of(from, to),
-            false => self.client_latency,
-        };
+    pub fn due(&mut self, from: Peer, to: Peer, now: Time, packet: PacketId) -> Time {
+        let (min, max) = self.usual_latency(from, to);
         let own_way = self.chance(from, to, self.reorder_per_mille);
         let slower = self.slower(from) + self.slower(to);
+        let mut own = self.is_reseeded.then(|| self.luck_of(packet));
         let link = self.link(from, to);
-        let due = now + slower + Time(link.rng.between(min.us(), max.us()));
+        let due =
+            now + slower + Time(own.as_mut().unwrap_or(&mut link.rng).between(min.us(), max.us()));
         if own_way {
             return due;
         }
@@ -111,6 +112,31 @@ impl Network {
     /// Returns the shortest and the longest time that a packet takes from one member to another.
     pub fn latency_between(&self, from: MachineId, to: MachineId) -> (Time, Time) {
         self.latency_of(Peer::Member(from), Peer::Member(to))
+    }
+
+    /// Returns the shortest and the longest time that a packet takes, unless a client is slowed down.
+    pub(super) fn usual_latency(&self, from: Peer, to: Peer) -> (Time, Time) {
+        if between_members(from, to) { self.latency_of(from, to) } else { self.client_latency }
+    }
+
+    /// Takes all random numbers from another seed.
+    pub(super) fn reseed(&mut self, seed: u64) {
+        (self.seed, self.is_reseeded) = (seed, true);
+        for (ends, link) in &mut self.links {
+            link.rng = Rng::stream(seed, "link", *ends);
+        }
+    }
+
+    /// Returns the random numbers for a packet's latency after a `reseed`. They don't depend on the moment of that action, so the odds
+    /// at two moments differ only by what happened in between, and hardly by chance.
+    pub(super) fn luck_of(&self, packet: PacketId) -> Rng {
+        Rng::stream(self.seed, "latency", packet)
+    }
+
+    /// Notes that a packet arrives at another time, so that later packets don't overtake it.
+    pub(super) fn moved(&mut self, (from, to): (Peer, Peer), was: Time, is: Time) {
+        let link = self.link(from, to);
+        link.last_due = if link.last_due == was { is } else { link.last_due.max(is) };
     }
 
     fn latency_of(&self, from: Peer, to: Peer) -> (Time, Time) {
@@ -267,7 +293,8 @@ impl Network {
             | actions!(raft)
             | actions!(packets)
             | actions!(disks)
-            | Action::ClockRate { .. } => {}
+            | Action::ClockRate { .. }
+            | Action::Reseed { .. } => {}
         }
         self.reject_certificates(machines);
         self.take_unheld()
@@ -386,11 +413,11 @@ mod tests {
     fn a_link_keeps_its_order_and_loses_nothing_unless_told() {
         let mut network = Network::new(&Scenario::new(3, 1));
         let ends = (Peer::Member(MachineId(1)), Peer::Member(MachineId(2)));
-        let dues: Vec<Time> = (0..50).map(|at| network.due(ends.0, ends.1, Time(at))).collect();
+        let dues: Vec<Time> = (0..50).map(|at| network.due(ends.0, ends.1, Time(at), at)).collect();
         assert!(dues.is_sorted());
         assert!(!network.loses(ends.0, ends.1) && !network.duplicates(ends.0, ends.1));
         network.reorder_per_mille = 1000;
-        let dues: Vec<Time> = (0..50).map(|at| network.due(ends.0, ends.1, Time(at))).collect();
+        let dues: Vec<Time> = (0..50).map(|at| network.due(ends.0, ends.1, Time(at), at)).collect();
         assert!(!dues.is_sorted());
     }
 

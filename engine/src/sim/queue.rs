@@ -25,6 +25,8 @@ pub enum Due {
         incarnation: u32,
         file: Synced,
         token: DiskToken,
+        /// When it was called.
+        since: Time,
         /// What the fsync makes durable, or why nothing was written.
         written: Result<Box<[SyncPoint]>, DiskError>,
     },
@@ -123,6 +125,17 @@ impl Queue {
             self.due.insert(moved, due);
         }
         moved
+    }
+
+    /// Moves each event to the time that `to` returns. It sees the events in their order, each with its time.
+    pub fn move_events(&mut self, mut to: impl FnMut(Time, &Due) -> Time) {
+        for ((at, number), (cause, mut due)) in std::mem::take(&mut self.due) {
+            let at = to(at, &due);
+            if let Due::Packet(packet) = &mut due {
+                packet.due = at;
+            }
+            self.due.insert((at, number), (cause, due));
+        }
     }
 
     /// How many events are due.

@@ -114,7 +114,7 @@ impl World {
             Err(_) => self.now,
         };
         let incarnation = machine.incarnation;
-        let due = Due::Fsync { member, incarnation, file, token, written };
+        let due = Due::Fsync { member, incarnation, file, token, since: self.now, written };
         self.queue.push(at, self.moment, due);
     }
 

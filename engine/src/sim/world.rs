@@ -123,7 +123,7 @@ impl World {
             Due::Tick { member, incarnation } => self.tick(member, incarnation),
             Due::Packet(packet) => self.arrive(*packet),
             Due::Boot { member, incarnation } => self.boot_replacement(member, incarnation),
-            Due::Fsync { member, incarnation, file, token, written } => {
+            Due::Fsync { member, incarnation, file, token, written, .. } => {
                 let written = written.as_deref().map_err(|error| *error);
                 self.fsync_returns((member, incarnation), file, token, written)
             }
@@ -170,7 +170,7 @@ impl World {
     }
 
     fn send_one(&mut self, from: Peer, to: Peer, body: Body) {
-        let due = self.network.due(from, to, self.now);
+        let due = self.network.due(from, to, self.now, self.next_packet);
         self.put_on_way(from, to, due, body);
     }
 

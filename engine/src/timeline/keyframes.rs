@@ -30,9 +30,16 @@ impl<S: Clone> Keyframes<S> {
         (*at, state)
     }
 
-    /// Discards the states after a moment.
-    pub fn drop_after(&mut self, id: MomentId) {
-        self.frames.retain(|(at, _)| *at <= id);
+    /// Removes and returns the states after a moment.
+    pub fn split_off(&mut self, id: MomentId) -> Keyframes<S> {
+        Keyframes {
+            frames: self.frames.split_off(self.frames.partition_point(|(at, _)| *at <= id)),
+        }
+    }
+
+    /// Adds states that come after all of these.
+    pub fn append(&mut self, later: Keyframes<S>) {
+        self.frames.extend(later.frames);
     }
 }
 

@@ -2,12 +2,14 @@
 //!
 //! A world is deterministic, so its past doesn't have to be stored: the scenario and the actions reproduce it. To go to a moment,
 //! the timeline takes the last whole world that was kept before it (a *keyframe*) and replays from there. An action in the past
-//! is a fork: everything later is dropped, and the world continues from there.
+//! begins a [`Branch`]: everything later is set aside, and the world continues from there.
 //!
 //! The observers of [`crate::check`] watch every moment, also while it's replayed, so a fork continues with what they had seen.
 
+mod branches;
 mod keyframes;
 pub mod meter;
+mod operations;
 mod revisions;
 
 use crate::base::{Index, Time};
@@ -15,9 +17,13 @@ use crate::check::{Checks, Violation};
 use crate::sim::{
     Action, ActionError, ClientId, FoundDisk, Moment, MomentId, Outcome, RequestId, Scenario, World,
 };
+use branches::Branches;
+pub use branches::{Branch, last_shared};
 use keyframes::Keyframes;
 use meter::Meter;
 pub use meter::Sample;
+pub use operations::moment_of;
+use operations::{Ended, OpenRequests};
 use revisions::Revisions;
 
 /// The most moments that are recorded. They take some hundred megabytes, and last for hours of a quiet cluster.
@@ -53,6 +59,7 @@ struct WorldState {
     checks: Checks,
     meter: Meter,
     revisions: Revisions,
+    open: OpenRequests,
     /// The last moment that was carried out.
     cursor: MomentId,
 }
@@ -71,7 +78,10 @@ pub struct Timeline {
     keyframes: Keyframes<WorldState>,
     samples: Vec<Sample>,
     violations: Vec<Violation>,
-    /// How many broken promises were ever found, including those that a fork dropped.
+    /// The operations of the clients.
+    ended: Vec<Ended>,
+    branches: Branches,
+    /// How many broken promises were ever found, on any branch.
     found: u64,
     /// How many of them were the first of their kind.
     first: u64,
@@ -99,7 +109,14 @@ impl Timeline {
         let samples = vec![meter.sample(&world, 0, start.at)];
         let mut revisions = Revisions::default();
         revisions.observe(&start);
-        let state = WorldState { world, checks, meter, revisions, cursor: 0 };
+        let state = WorldState {
+            world,
+            checks,
+            meter,
+            revisions,
+            open: OpenRequests::default(),
+            cursor: 0,
+        };
         let keyframes = Keyframes::new(state.clone());
         let moments = vec![start];
         let mut timeline = Timeline {
@@ -114,6 +131,8 @@ impl Timeline {
             found: 0,
             first: 0,
             violations: Vec::new(),
+            ended: Vec::new(),
+            branches: Branches::default(),
             room: MOMENTS_MAX,
         };
         timeline.note(found);
@@ -206,20 +225,41 @@ impl Timeline {
         }
     }
 
-    /// Applies an outsider's action at the playhead. In the past, everything later is dropped.
+    /// Applies an outsider's action at the playhead. In the past, that begins a branch.
     ///
     /// # Errors
-    /// [`ActionError`] if the action makes no sense, or if there's no room for another moment. Then nothing is dropped, and
-    /// nothing has changed.
+    /// [`ActionError`] if the action makes no sense, or if there's no room for another moment. Then nothing has changed.
     pub fn act(&mut self, action: Action) -> Result<Acted, ActionError> {
+        self.carry_out(action, self.in_the_past())
+    }
+
+    /// Applies an action at a time, before the events that are due at that very time. None may be due earlier.
+    ///
+    /// # Errors
+    /// As for [`Timeline::act`].
+    pub fn act_at(&mut self, at: Time, action: Action) -> Result<Acted, ActionError> {
+        self.now = self.now.max(at);
+        self.act(action)
+    }
+
+    /// Lets time pass until an action of another run, and repeats it if it makes sense here.
+    pub fn redo(&mut self, act: &Act) {
+        self.advance(act.at);
+        let _ = self.act(act.action.clone());
+    }
+
+    fn carry_out(&mut self, action: Action, forks: bool) -> Result<Acted, ActionError> {
         if let Some(full) = self.full() {
             return Err(full);
         }
         let id = self.state.cursor + 1;
         let moment = self.state.world.act(self.now, action.clone())?;
         let request = moment.event.request().map(|(_, request)| request);
-        self.drop_later();
-        self.acts.push(Act { moment: id, at: self.now, action });
+        let act = Act { moment: id, at: self.now, action };
+        if forks {
+            self.fork(&act);
+        }
+        self.acts.push(act);
         self.record(id, moment);
         Ok(Acted { moment: id, request })
     }
@@ -239,6 +279,7 @@ impl Timeline {
         if self.samples.last().is_none_or(|last| moment.at >= last.at + meter::EVERY) {
             self.samples.push(self.state.meter.sample(&self.state.world, id, moment.at));
         }
+        self.ended.extend(self.state.open.observe(&self.state.world, id, &moment));
         self.moments.push(moment);
         self.state.cursor = id;
         self.keyframes.offer(id, self.state.world.queue().len(), &self.state);
@@ -252,19 +293,8 @@ impl Timeline {
         self.state.checks.observe(&self.state.world, id, &moment);
         self.state.meter.observe(&moment);
         self.state.revisions.observe(&moment);
+        self.state.open.observe(&self.state.world, id, &moment);
         self.state.cursor = id;
-    }
-
-    fn drop_later(&mut self) {
-        let cursor = self.state.cursor;
-        if cursor == self.head() {
-            return;
-        }
-        self.moments.truncate(cursor as usize + 1);
-        self.acts.retain(|act| act.moment <= cursor);
-        self.violations.retain(|violation| violation.moment <= cursor);
-        self.samples.retain(|sample| sample.moment <= cursor);
-        self.keyframes.drop_after(cursor);
     }
 
     /// Goes to a moment, forwards or backwards, but not beyond the last one.
@@ -288,9 +318,11 @@ impl Timeline {
         self.now = at.clamp(self.now, end.max(self.now));
     }
 
-    /// Discards everything that was recorded after the playhead. Without actions, the same moments will happen again.
+    /// Discards what was recorded after the playhead, unless there's an action in it. The same moments will happen again.
     pub fn forget_later(&mut self) {
-        self.drop_later();
+        if self.acts.last().is_none_or(|act| act.moment <= self.cursor()) {
+            self.cut_record();
+        }
     }
 
     /// The scenario that the world started from.
@@ -353,6 +385,11 @@ impl Timeline {
     /// The playhead.
     pub fn now(&self) -> Time {
         self.now
+    }
+
+    /// The time up to which the run is recorded.
+    pub fn end(&self) -> Time {
+        self.moments[self.head() as usize].at.max(self.now)
     }
 
     /// The actions of outsiders.

@@ -66,7 +66,7 @@ pub fn own_signs(first: &str, second: &str) -> &'static str {
         ("partition" | "latency", _) => "|",
         ("cut", flag) if flag.starts_with('-') => "",
         ("cut" | "mend" | "hold" | "release" | "expect", _) => "<>",
-        ("run", "until") | ("pause", "when") => "<>",
+        ("run", "until") | ("pause", "when") | ("odds" | "decided" | "breakpoint", _) => "<>",
         _ => "",
     }
 }

@@ -34,7 +34,7 @@ impl App {
 
     fn handle(&mut self, msg: Msg, lab: &mut Lab) {
         match msg {
-            Msg::Wake | Msg::Refresh | Msg::Remember => {}
+            Msg::Wake | Msg::Refresh | Msg::Remember | Msg::Worker(_) => {}
             Msg::Toggle if lab.playback.playing => lab.pause(),
             Msg::Toggle | Msg::Play => lab.play(),
             Msg::ToAnswer(block) => lab.run_to_answer(block),
@@ -52,19 +52,15 @@ impl App {
             Msg::SeekTime(at) => lab.seek_time(at),
             Msg::Speed(speed) => lab.set_speed(speed),
             Msg::PauseWhen(when) => lab.playback.pause_when = when,
-            Msg::Run(command) => {
-                lab.run(command);
-                if lab.drops().is_some() {
-                    self.look.dialog = None; // the dialog would cover the question
-                }
-            }
+            Msg::Run(command) => lab.run(command),
             Msg::Type(terminal, line) => lab.type_line(terminal, &line),
             Msg::Clear(terminal) => lab.scrollback.clear(terminal),
             Msg::OpenTerminal => lab.open_terminal(),
             Msg::CloseTerminal(terminal) => lab.close_terminal(terminal),
             Msg::Cancel(block) => lab.cancel(block),
-            Msg::ActInPast => lab.act_in_past(),
-            Msg::Stay => lab.stay(),
+            Msg::OpenRun(moment, seed) => lab.open_run(moment, seed),
+            Msg::ShowJump => lab.show_jump(),
+            Msg::CancelStudy => lab.cancel_study(),
             Msg::Escape => escape(lab, &mut self.look),
             Msg::Prompt => to_prompt(&mut self.look),
             Msg::NewCluster(members) => {
@@ -166,7 +162,7 @@ fn select(selection: Selection, lab: &mut Lab, look: &mut Look) {
         }
         look.show_member(id);
     }
-    lab.select(selection);
+    lab.selection = selection;
 }
 
 /// Moves the focus to the prompt: at once, or as soon as nothing covers it.
@@ -185,6 +181,6 @@ fn escape(lab: &mut Lab, look: &mut Look) {
     if lab.selection == Selection::Nothing {
         look.panes.uncover();
     } else {
-        lab.select(Selection::Nothing);
+        lab.selection = Selection::Nothing;
     }
 }

@@ -20,6 +20,7 @@ use crate::{
     page::{self, Places},
     panes::Width,
     present::{
+        branches::{BranchesView, TwinView},
         frame::Frame,
         headline::headline,
         notice::{Notice, Source},
@@ -33,6 +34,7 @@ use crate::{
     text::Words,
     tour,
     view::View,
+    workers::Workers,
 };
 use engine::{
     script::open::Opening,
@@ -66,6 +68,11 @@ pub struct App {
     places: Places,
     slots: Slots,
     packets: Packets,
+    /// The run beside yours, and its packets.
+    twin: Option<Rc<TwinView>>,
+    twin_layout: Rc<Layout>,
+    twin_packets: Packets,
+    workers: Workers,
     on: Callback<Msg>,
     timer: Option<Timeout>,
     /// The run will be saved soon.
@@ -104,6 +111,10 @@ impl Component for App {
             places: Places::default(),
             slots,
             packets: Packets::default(),
+            twin: None,
+            twin_layout: Rc::default(),
+            twin_packets: Packets::default(),
+            workers: Workers::default(),
             timer: None,
             fading: None,
             saving: None,
@@ -138,7 +149,10 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<App>, msg: Msg) -> bool {
-        let then = msg.then();
+        if let Msg::Worker(msg) = msg {
+            return self.workers.handle(msg, &mut self.lab.borrow_mut(), &self.on);
+        }
+        let (then, studies) = (msg.then(), self.lab.borrow().studies);
         if msg != Msg::Wake {
             self.lab.borrow_mut().catch_up(dom::clock_ms());
         }
@@ -147,6 +161,10 @@ impl Component for App {
         if self.look.lessons.open.is_some() && self.look.lessons.at() != step {
             self.opening = None; // otherwise the opened run would replace the lesson's cluster
         }
+        if self.lab.borrow().studies != studies {
+            self.look.inspect(Tab::Odds);
+        }
+        self.workers.feed(&mut self.lab.borrow_mut(), &self.on);
         let exported = self.lab.borrow_mut().exported.take();
         if std::mem::take(&mut self.lab.borrow_mut().runs.is_new) {
             self.lab.borrow().runs.list().take(1).for_each(|run| _ = kept::keep(run, false));
@@ -163,8 +181,8 @@ impl Component for App {
         }
         self.fade();
         // load the words once each time that something opens; visitors who are offline see a notice and can try again
-        let needs =
-            !self.look.words.is_whole() && self.look.shows_panels(self.lab.borrow().selection);
+        let needs = !self.look.words.is_whole()
+            && (self.twin.is_some() || self.look.shows_panels(self.lab.borrow().selection));
         if needs && !std::mem::replace(&mut self.asks_for_words, needs) {
             browser::load_all_words(&self.on);
         }
@@ -189,6 +207,12 @@ impl Component for App {
         self.packets.follow(&self.followed(&lab));
         let selected = if let Selection::Packet(id) = lab.selection { Some(id) } else { None };
         self.packets.select(selected);
+        match self.twin.as_ref().zip(self.places.twin_layer.cast::<web_sys::Element>()) {
+            Some((twin, layer)) => {
+                self.twin_packets.show(&layer, &twin.frame, &self.twin_layout, clock)
+            }
+            None => self.twin_packets = Packets::default(),
+        }
     }
 
     fn view(&self, _ctx: &Context<App>) -> Html {
@@ -255,6 +279,7 @@ impl App {
         if is_there && !self.layout.is_for(room, &seats, clients) {
             self.layout = Rc::new(Layout::new(room, &seats, clients));
         }
+        self.redraw_twin();
         self.scene = self.look.lanes.scene(&self.lab.borrow(), &self.look.options);
         let place = LessonPlace {
             lesson: self.look.lessons.at(),
@@ -268,6 +293,21 @@ impl App {
         if place != self.told {
             embed::tell(&place);
             self.told = place;
+        }
+    }
+
+    /// The second stage has the same room as the first, so the members sit in the same places.
+    fn redraw_twin(&mut self) {
+        let mut lab = self.lab.borrow_mut();
+        lab.follow_with_twin();
+        self.twin =
+            lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
+        let room = self.look.room;
+        if let Some(twin) = self.twin.as_ref().filter(|_| room.width > 0 && room.height > 0) {
+            let (seats, clients) = (twin.frame.seats(), twin.frame.clients.len());
+            if !self.twin_layout.is_for(room, &seats, clients) {
+                self.twin_layout = Rc::new(Layout::new(room, &seats, clients));
+            }
         }
     }
 
@@ -303,7 +343,9 @@ impl App {
             offered: lab.runs.offered,
             runs: lab.runs.list().map(|run| (run.id, run.at, run.actions)).collect(),
             full: timeline.is_full(),
-            drops: lab.drops(),
+            branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
+            twin: self.twin.clone().map(|twin| (twin, self.twin_layout.clone())),
+            breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
             headline: headline(&self.frame, &lab.marks(), excused),
             fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(lab, look),

@@ -1,8 +1,11 @@
-//! The program that the page runs.
+//! The program that the page runs. Its workers run it too.
 
 use web::{app::App, dom, language, panic};
 
 fn main() {
+    if web_sys::window().is_none() {
+        return web::workers::serve();
+    }
     panic::install();
     wasm_bindgen_futures::spawn_local(async {
         let words = language::first().await;

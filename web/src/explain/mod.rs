@@ -17,6 +17,7 @@ pub mod world;
 use compare::Compared;
 use engine::base::MachineId;
 use engine::insight::journal::{self, LogLine, Setting};
+use engine::script::Clause;
 use engine::sim::{MomentId, Trace, What};
 use rule::{Cite, Parts, Rule};
 
@@ -30,13 +31,15 @@ pub struct Decision {
     /// The lines that etcd writes to the member's log.
     pub log: Vec<LogLine>,
     pub cites: &'static [Cite],
+    /// The breakpoint that stops at the next decision like this one.
+    pub again: Clause,
 }
 
 /// Explains a decision: its rule, values and sources.
 pub fn explain(setting: &Setting, moment: MomentId, trace: &Trace) -> Decision {
     let (rule, compared, cites) = parts(&trace.what);
     let log = journal::log_lines(setting, moment, trace);
-    Decision { member: trace.member, rule, compared, log, cites }
+    Decision { member: trace.member, rule, compared, log, cites, again: Clause::like(trace) }
 }
 
 /// Returns only the rule behind a decision.

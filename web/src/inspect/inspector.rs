@@ -16,7 +16,10 @@ use crate::{
         tabs::{Tabs, tab_id},
     },
 };
-use engine::base::{Index, MachineId};
+use engine::{
+    base::{Index, MachineId},
+    script::{Clause, Command, WhatIf},
+};
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 
@@ -174,6 +177,19 @@ pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> H
 pub(super) fn command_button(line: &str, on: &Callback<Msg>) -> Html {
     let onclick = send(on, Msg::Type(FIRST, line.to_string()));
     html! { <button {onclick}><code translate="no">{ line.to_string() }</code></button> }
+}
+
+/// A button that sets a breakpoint. Without a clause, it's disabled.
+pub(super) fn breakpoint_button(
+    label: &'static str,
+    clause: Option<Clause>,
+    on: &Callback<Msg>,
+) -> Html {
+    let command = clause.map(|clause| Command::WhatIf(WhatIf::Breakpoint(Some(clause))));
+    html! {
+        <button class="quiet stop-at" disabled={command.is_none()} title={command.as_ref().map(ToString::to_string)} data-verbatim="title"
+            onclick={command.map(|command| send(on, Msg::Run(command)))}>{ label }</button>
+    }
 }
 
 /// Buttons that move a window. A button without a target is disabled.

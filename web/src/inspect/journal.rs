@@ -1,7 +1,7 @@
 //! The Journal panel: what a member would have logged, filtered by level and text. Each line is a button that goes to its moment.
 //! The lines found can be copied and saved.
 
-use super::PanelProps;
+use super::{PanelProps, breakpoint_button};
 use crate::{
     msg::{Keep, Msg},
     present::{
@@ -14,6 +14,7 @@ use crate::{
     },
 };
 use engine::insight::journal::{Level, form::Form};
+use engine::script::Clause;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -108,6 +109,16 @@ fn tools(props: &PanelProps<JournalView>) -> Html {
     let everybody = JournalOptions { everybody: !chosen.everybody, to: None, ..chosen.clone() };
     let other = if chosen.form == Form::Json { Form::Console } else { Form::Json };
     let form = JournalOptions { form: other, ..chosen.clone() };
+    // the text that you're searching for, or else the line at the playhead
+    let here = view
+        .lines
+        .iter()
+        .rfind(|line| line.is_now && line.level >= Level::Info)
+        .map(|line| &line.message);
+    let logged = Some(&chosen.text)
+        .filter(|text| !text.trim().is_empty())
+        .or(here)
+        .map(|text| Clause::Logged(text.clone()));
     let keep = |keep: Keep| send(on, Msg::Keep(keep));
     html! {
         <div class="journal-tools" role="group" aria-label={text.filters}>
@@ -121,6 +132,7 @@ fn tools(props: &PanelProps<JournalView>) -> Html {
                 onclick={keep(Keep::Copy(view.member))}>{ text.copy }</button>
             <button class="quiet" id="journal-save" title={text.save_title}
                 onclick={keep(Keep::Save(view.member))}>{ text.save }</button>
+            { breakpoint_button(words.what_if.stop_at_line, logged, on) }
         </div>
     }
 }

@@ -7,9 +7,11 @@ mod alerts;
 mod ask;
 mod clients;
 mod content;
+mod curve;
 mod entries;
 mod group;
 mod hex;
+mod history;
 mod inspector;
 pub(crate) mod journal;
 pub mod lattice;
@@ -17,6 +19,7 @@ mod leases;
 mod matrix;
 mod metrics;
 mod metrics_chart;
+mod odds;
 mod pages;
 mod path;
 mod path_map;
@@ -32,7 +35,7 @@ mod watch;
 mod why;
 
 pub use inspector::{Inspector, InspectorProps, tab_about};
-use inspector::{command_button, form, heading, log_window, window};
+use inspector::{breakpoint_button, command_button, form, heading, log_window, window};
 
 use crate::{
     msg::Msg,
@@ -40,11 +43,13 @@ use crate::{
         alerts::AlertsView,
         clients::ClientsView,
         frame::{Frame, MemberView},
+        history::HistoryView,
         inspect::{Options, Read},
         journal::JournalView,
         leases::LeasesView,
         matrix::MatrixView,
         metrics::MetricsView,
+        odds::OddsView,
         pages::PagesView,
         path::PathView,
         raft::RaftView,
@@ -64,6 +69,7 @@ use engine::{
     base::{MachineId, NOWHERE},
     insight::monitor::Alert,
     lesson::read::PANELS,
+    script::study::Study,
     server::EtcdServer,
     sim::{Machine, MomentId},
     timeline::Timeline,
@@ -90,6 +96,8 @@ pub enum Tab {
     Alerts,
     Users,
     Versions,
+    Odds,
+    History,
 }
 
 /// The panels in the order of their tabs, each with the terms of the glossary that it shows. Lessons use the names in [`PANELS`],
@@ -120,10 +128,13 @@ pub const TABS: [(Tab, &str); PANELS.len()] = [
     (Tab::Alerts, "alarm"),
     (Tab::Users, ""),
     (Tab::Versions, "cluster-version"),
+    (Tab::Odds, ""),
+    (Tab::History, ""),
 ];
 
 /// The first tab of each group of panels.
-const GROUPS: [Tab; 6] = [Tab::Raft, Tab::Wal, Tab::Storage, Tab::Path, Tab::Clients, Tab::Alerts];
+const GROUPS: [Tab; 7] =
+    [Tab::Raft, Tab::Wal, Tab::Storage, Tab::Path, Tab::Clients, Tab::Alerts, Tab::Odds];
 
 /// Returns the panel with this name in lessons.
 pub fn tab_named(name: &str) -> Tab {
@@ -149,6 +160,8 @@ pub enum Panel {
     Alerts(Rc<AlertsView>),
     Users(Rc<UsersView>),
     Versions(Rc<VersionsView>),
+    Odds(Rc<OddsView>),
+    History(Rc<HistoryView>),
     /// The process is down. This tab would show its memory, which is gone.
     Down,
 }
@@ -161,7 +174,7 @@ impl Panel {
         member: MachineId,
         tab: Tab,
         options: &Options,
-        event: Option<MomentId>,
+        (event, study): (Option<MomentId>, Option<&Study>),
         read: &mut Read,
     ) -> Option<Panel> {
         let world = timeline.world();
@@ -206,6 +219,10 @@ impl Panel {
                 seldom(|| Panel::Users(Rc::new(UsersView::new(server, options))))
             }),
             Tab::Versions => seldom(|| Panel::Versions(read.versions.view(timeline))),
+            Tab::Odds => seldom(|| Panel::Odds(Rc::new(OddsView::new(timeline, study)))),
+            Tab::History => {
+                seldom(|| Panel::History(read.history.view(timeline, &options.history_key)))
+            }
             Tab::Why => seldom(|| {
                 let member = if options.everybody { NOWHERE } else { member };
                 let mut view = WhyView::new(timeline, explained(timeline, event), member);
@@ -236,6 +253,8 @@ impl Panel {
             Panel::Alerts(view) => draw::<alerts::AlertsPanel, _>(view, props),
             Panel::Users(view) => draw::<users::UsersPanel, _>(view, props),
             Panel::Versions(view) => draw::<versions::VersionsPanel, _>(view, props),
+            Panel::Odds(view) => draw::<odds::OddsPanel, _>(view, props),
+            Panel::History(view) => draw::<history::HistoryPanel, _>(view, props),
             Panel::Down => html! { <p class="empty">{ words.inspect.down }</p> },
         }
     }
@@ -309,6 +328,7 @@ pub struct Seen<'a> {
     pub alerts: &'a [Alert],
     pub member: &'a MemberView,
     pub machine: &'a Machine,
+    pub study: Option<&'a Study>,
 }
 
 impl Seen<'_> {
@@ -337,6 +357,8 @@ impl Seen<'_> {
             Tab::Alerts => alerts::answer(self),
             Tab::Users => of_memory(users::answer),
             Tab::Versions => versions::answer(self),
+            Tab::Odds => odds::answer(self),
+            Tab::History => history::answer(self),
         })
     }
 }
@@ -365,6 +387,7 @@ mod tests {
             alerts,
             member,
             machine,
+            study: None,
         };
         seen.answer(tab).expect("the panel has an answer")
     }

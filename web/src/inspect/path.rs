@@ -80,7 +80,7 @@ pub(super) fn PathPanel(props: &PanelProps<PathView>) -> Html {
             { path.waits.as_ref().map(|answer| super::ask::answer(words, answer)) }
             if let (Some(at), Some(decision)) = (now, why) {
                 <h3>{ words.path.why(at + 1) }</h3>
-                { why::card(words, names, decision) }
+                { why::card(words, names, decision, Html::default()) }
             }
         </>
     }

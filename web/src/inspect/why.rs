@@ -1,7 +1,7 @@
 //! The Why panel: what happened, by which rule, with which values and through which causes. It also shows what the cluster is
 //! still waiting for.
 
-use super::{About, Answer, PanelProps, Seen, content};
+use super::{About, Answer, PanelProps, Seen, breakpoint_button, content};
 use crate::{
     explain::{
         self, Decision,
@@ -49,6 +49,8 @@ pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
         )
     );
     let ask = || super::ask::panel(props);
+    let stop_at =
+        |it: &Decision| breakpoint_button(words.what_if.stop_again, Some(it.again.clone()), on);
     html! {
         <>
             if is_urgent { { ask() } }
@@ -63,7 +65,7 @@ pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
             if view.decisions.is_empty() {
                 <p class="remark">{ text.no_decision }</p>
             }
-            { for view.decisions.iter().map(|decision| card(words, &view.names, decision)) }
+            { for view.decisions.iter().map(|decision| card(words, &view.names, decision, stop_at(decision))) }
             if !is_urgent { { ask() } }
         </>
     }
@@ -93,7 +95,7 @@ fn steps(words: Words, view: &WhyView, props: &PanelProps<WhyView>) -> Html {
 }
 
 /// One decision: its rule, the values, etcd's own log line, and the places in the source that it comes from.
-pub(super) fn card(words: Words, names: &Names, decision: &Decision) -> Html {
+pub(super) fn card(words: Words, names: &Names, decision: &Decision, below: Html) -> Html {
     let text = words.rule(decision.rule);
     html! {
         <article class="decision">
@@ -113,6 +115,7 @@ pub(super) fn card(words: Words, names: &Names, decision: &Decision) -> Html {
                     }) }
                 </ul>
             }
+            { below }
         </article>
     }
 }

@@ -62,6 +62,8 @@ impl Lab {
     }
 
     pub fn play(&mut self) {
+        // what's true at the start doesn't stop time
+        self.session.breakpoints.hit(&self.timeline);
         self.playback.playing = true;
         self.playback.paused_by = None;
         self.playback.jump();
@@ -151,11 +153,9 @@ impl Lab {
     /// happen again.
     pub fn stop_at(&mut self, moment: MomentId) {
         self.seek(moment);
-        if self.timeline.acts().last().is_none_or(|act| act.moment <= moment) {
-            self.timeline.forget_later();
-            self.watch = self.timeline.watch();
-            self.passed(moment);
-        }
+        self.timeline.forget_later();
+        self.watch = self.timeline.watch();
+        self.passed(moment);
     }
 
     /// Moves the playhead to a time and pauses.
@@ -176,7 +176,7 @@ impl Lab {
             self.watch = self.timeline.watch();
             return true;
         }
-        if self.begins_to_hold() {
+        if self.hits_breakpoint() {
             return true;
         }
         let when = self.playback.pause_when;
@@ -187,17 +187,18 @@ impl Lab {
         pause
     }
 
-    /// Returns true if the condition of `pause when` holds now and didn't before. The terminal reports it.
-    fn begins_to_hold(&mut self) -> bool {
-        let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
-        let Some((clause, held)) = &mut self.stop_when else { return false };
-        let before = std::mem::replace(held, clause.holds(timeline, cursor));
-        let begins = *held && !before;
-        if begins {
-            let text = format!("{}: {clause}", timeline.now());
-            self.scrollback.push(LineKind::Output, text, Some(cursor));
-        }
-        begins
+    /// Returns true if time has to stop for a breakpoint or for `pause when`. The terminal reports it.
+    pub(super) fn hits_breakpoint(&mut self) -> bool {
+        let (session, timeline) = (&mut self.session, &self.timeline);
+        let hit =
+            session.breakpoints.hit(timeline).map(|clause| script::run::stopped(timeline, &clause));
+        let paused = session
+            .pause_when
+            .hit(timeline)
+            .map(|clause| format!("{}: {clause}", timeline.now()).into());
+        hit.or(paused)
+            .map(|text| self.scrollback.push(LineKind::Output, text, Some(timeline.cursor())))
+            .is_some()
     }
 
     /// Returns true if the event that the visitor chose to pause at happens at this very moment.

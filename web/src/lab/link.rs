@@ -91,7 +91,7 @@ fn unpack(packed: &[u8], most: usize) -> Option<String> {
     String::from_utf8(text).ok()
 }
 
-const PLAIN: &str = "s=";
+const PLAIN: &str = open::LINK_KEY;
 const PACKED: &str = "z=";
 /// The longest text that becomes a link. Browsers accept addresses of about two megabytes.
 const LINK_MAX: usize = 1 << 20;

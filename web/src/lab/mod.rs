@@ -14,6 +14,7 @@ pub mod runs;
 pub mod shell;
 mod start;
 mod typed;
+mod what_if;
 
 use self::shell::Shells;
 use crate::{
@@ -32,7 +33,7 @@ use engine::{
     base::{MachineId, Time},
     insight::{path::begun_at, spans::Spans},
     script::{
-        self, Clause, Command, hint,
+        self, Command, Session, WhatIf, hint,
         run::{Output, Started, Waiting},
     },
     sim::{MomentId, Scenario},
@@ -61,14 +62,17 @@ pub struct Lab {
     marks: Marks,
     spans: Spans,
     waiting: Vec<UnderWay>,
-    /// An action in the past that waits for the visitor's confirmation.
-    asked: Option<PendingCommand>,
+    /// Breakpoints, the run beside this one, and the last study.
+    pub session: Session,
+    /// How many studies have begun, and the block in which the last one's answer appears.
+    pub studies: u32,
+    study_block: Option<Block>,
+    /// It changes whenever the recording is replaced by another cluster's or another branch's.
+    pub record_id: u32,
     /// For `export n1`: the member whose disk is saved as a file, and whether the file is for an older server.
     pub exported: Option<(MachineId, bool)>,
     /// The earlier runs that can be restored.
     pub runs: Runs,
-    /// The condition of `pause when`, and whether it held at the last check.
-    stop_when: Option<(Clause, bool)>,
     /// The cluster belongs to a lesson; the visitor didn't start it.
     lent: bool,
     /// A lesson is open next to the cluster.
@@ -109,14 +113,17 @@ impl Lab {
             marks,
             spans,
             waiting: Vec::new(),
-            asked: None,
+            session: Session::default(),
+            studies: 0,
+            study_block: None,
+            record_id: 0,
             exported: None,
             runs: Runs::default(),
             lent: false,
             in_lesson: false,
             excused: 0,
             parked: None,
-            stop_when: None,
+
             shells: Shells::default(),
         }
     }
@@ -166,7 +173,9 @@ impl Lab {
         self.runs.put_away(run, before.acts().len());
         self.scrollback.let_go();
         self.playback.speed = old.playback.speed;
-        (self.playback.pause_when, self.stop_when) = (old.playback.pause_when, old.stop_when);
+        self.playback.pause_when = old.playback.pause_when;
+        (self.session, self.studies, self.record_id) =
+            (old.session.for_new_cluster(), old.studies, old.record_id + 1);
         (self.in_lesson, self.parked) = (old.in_lesson, old.parked);
         self.lent = old.in_lesson; // a cluster that is started during a lesson is part of it
         before
@@ -237,10 +246,10 @@ impl Lab {
 
     // ---- actions ----
 
-    /// Runs a command that was clicked. In the past, it asks for confirmation first.
+    /// Runs a command that was clicked.
     pub fn run(&mut self, command: Command) {
         let line = command.to_string();
-        self.run_or_ask(PendingCommand { command, line, typed: false, then: Typed::default() });
+        self.carry_out(PendingCommand { command, line, typed: false, then: Typed::default() });
     }
 
     /// Runs what was typed: one command, or several, one after the other.
@@ -260,47 +269,8 @@ impl Lab {
         self.run_typed(commands);
     }
 
-    /// Runs a command, or asks first if it would change the past. Returns the commands that may start now.
-    fn run_or_ask(&mut self, asked: PendingCommand) -> Option<Typed> {
-        if asked.command.is_action() && self.timeline.in_the_past() {
-            self.pause();
-            self.asked = Some(asked);
-            return None;
-        }
-        self.carry_out(asked)
-    }
-
-    /// The visitor agreed to act in the past, which drops everything later.
-    pub fn act_in_past(&mut self) {
-        self.keep_future();
-        if let Some(asked) = self.asked.take()
-            && let Some(then) = self.carry_out(asked)
-        {
-            self.run_typed(then);
-        }
-    }
-
-    /// Selects something on the stage, or nothing.
-    pub fn select(&mut self, selection: Selection) {
-        self.selection = selection;
-        if selection == Selection::Nothing {
-            self.stay();
-        }
-    }
-
-    /// The visitor decided not to act in the past.
-    pub fn stay(&mut self) {
-        self.asked = None;
-    }
-
-    /// Returns the command that waits for confirmation, and how many moments it would drop.
-    pub fn drops(&self) -> Option<(String, u32)> {
-        let dropped = self.timeline.head() - self.timeline.cursor();
-        self.asked.as_ref().map(|asked| (asked.line.clone(), dropped))
-    }
-
     /// Runs the commands of a text one after the other and lets virtual time pass until their answers are there. This is for
-    /// scripts, so everything after the playhead is dropped without asking.
+    /// scripts.
     pub fn run_to_end(&mut self, text: &str) -> Output {
         let outputs = self.split(FIRST, text).lines.into_iter().map(|line| match line {
             Ok(line) if self.needs_shell(FIRST, &line) => self.run_shell_to_end(line),
@@ -333,7 +303,10 @@ impl Lab {
                 Output { ok: true, ..Output::default() }
             }
             Some(command) => memory::refuse(&command, self.timeline.world()).unwrap_or_else(|| {
-                self.watched(block, &command, |timeline| script::run::run(timeline, &command))
+                self.session.has_workers = false;
+                self.watched(block, &command, |session, timeline| {
+                    script::run::run_in(session, timeline, &command)
+                })
             }),
             None => Output { ok: true, ..Output::default() },
         }
@@ -360,7 +333,11 @@ impl Lab {
             self.deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
-        match self.watched(block, &command, |timeline| script::run::start(timeline, &command)) {
+        // a shell needs the answer of a study at once, for its next command
+        self.session.has_workers = then.job.is_none();
+        match self.watched(block, &command, |session, timeline| {
+            script::run::start_in(session, timeline, &command)
+        }) {
             Started::Done(output) => {
                 self.deliver(&output, block, then.job.as_mut());
                 if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
@@ -382,19 +359,29 @@ impl Lab {
         &mut self,
         block: Block,
         command: &Command,
-        go: impl FnOnce(&mut Timeline) -> T,
+        go: impl FnOnce(&mut Session, &mut Timeline) -> T,
     ) -> T {
-        let before = self.timeline.cursor();
+        let (before, branch) = (self.timeline.cursor(), self.timeline.branch());
         if command.is_action() {
             // a visitor who continues after a lesson makes its cluster their own
             self.lent &= self.in_lesson;
-            if self.timeline.in_the_past() {
-                self.scrollback.drop_after(before);
-            }
-            self.marks.drop_from(before + 1);
-            self.spans.drop_from(before + 1);
+            self.keep_future();
         }
-        let result = go(&mut self.timeline);
+        if let Command::WhatIf(WhatIf::Branch(_)) = command {
+            return self.on_other_branch(go);
+        }
+        let result = go(&mut self.session, &mut self.timeline);
+        if self.timeline.branch() != branch {
+            self.forked(block, before, branch);
+        }
+        if let Command::WhatIf(WhatIf::Study(_)) = command {
+            self.begin_study(block);
+        }
+        if std::mem::take(&mut self.session.has_stopped)
+            || command.is_action() && self.hits_breakpoint()
+        {
+            self.pause();
+        }
         let action = before + 1;
         if self.timeline.acts().binary_search_by_key(&action, |act| act.moment).is_ok() {
             self.scrollback.date(block, action, begun_at(&self.timeline, action).is_some());
@@ -402,9 +389,7 @@ impl Lab {
         if let Command::Export { member, older } = command {
             self.exported = Some((*member, *older));
         }
-        if let Command::PauseWhen(clause) = command {
-            self.stop_when = clause.clone().map(|clause| (clause, false));
-        }
+
         self.watch = self.timeline.watch();
         if matches!(command, Command::SeekMoment(_) | Command::SeekTime(_) | Command::Step(_)) {
             self.pause();
@@ -432,8 +417,7 @@ impl Lab {
 
     /// The time up to which the run is recorded.
     pub fn end(&self) -> Time {
-        let last = self.timeline.moments().last();
-        last.map_or(Time(0), |moment| moment.at).max(self.timeline.now())
+        self.timeline.end()
     }
 
     pub fn marks(&self) -> Rc<Vec<crate::timeline::Mark>> {

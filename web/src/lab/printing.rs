@@ -15,7 +15,7 @@ use engine::{
         run::{Output, Waiting},
     },
     server::{RangeRequest, Request, Response},
-    sim::Action,
+    sim::{Action, MomentId},
 };
 
 impl Lab {
@@ -51,8 +51,13 @@ impl Lab {
     /// Lists the actions of an opened run in the terminal, so that they can be recalled there.
     pub fn recall(&mut self) {
         self.scrollback.clear(FIRST);
+        self.list_actions(0, LINES_MAX);
+    }
+
+    /// Lists the actions after a moment, but only the last ones if there are more than `most`.
+    pub(super) fn list_actions(&mut self, after: MomentId, most: usize) {
         let acts = self.timeline.acts();
-        for act in &acts[acts.len().saturating_sub(LINES_MAX)..] {
+        for act in acts[acts.len().saturating_sub(most)..].iter().filter(|act| act.moment > after) {
             let kind = LineKind::Command { mistake: None };
             let block = self.scrollback.push(kind, print::action(&act.action), Some(act.moment));
             self.scrollback.date(block, act.moment, begun_at(&self.timeline, act.moment).is_some());

@@ -91,7 +91,7 @@ impl Lab {
         Some(self.runs.numbered(Run::Text(text.into()), actions))
     }
 
-    /// Keeps a copy of the run before an action in the past drops its later actions.
+    /// Keeps a copy of the run before an action in the past sets its later actions aside. Branches only last as long as the visit.
     pub(super) fn keep_future(&mut self) {
         let acts = self.timeline.acts();
         let is_dropped = acts.last().is_some_and(|act| act.moment > self.timeline.cursor());
@@ -100,7 +100,9 @@ impl Lab {
                 Ok(text) => Run::Text(text.into()),
                 Err(_) => Run::Here(Rc::new(self.timeline.clone())),
             };
+            let offered = self.runs.offered;
             self.runs.put_away(Some(run), self.timeline.acts().len());
+            self.runs.offered = offered;
         }
     }
 
@@ -173,7 +175,6 @@ mod tests {
         let before = actions(&lab).len();
         lab.seek(1);
         lab.type_line(FIRST, "crash n3");
-        lab.act_in_past();
         assert_eq!((actions(&lab).len(), lab.timeline().acts().len()), (before + 1, 1));
         for _ in 0..2 * RUNS_MAX {
             let _ = lab.run_to_end("run 1s; crash n1");

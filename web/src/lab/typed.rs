@@ -82,7 +82,7 @@ impl Lab {
         waits
     }
 
-    /// Runs typed commands until one has to wait for its answer or needs the visitor's confirmation.
+    /// Runs typed commands until one has to wait for its answer.
     pub(super) fn run_typed(&mut self, mut commands: Typed) {
         let terminal = commands.terminal;
         while let Some(line) = self.next_line(&mut commands) {
@@ -96,7 +96,7 @@ impl Lab {
             match parsed {
                 Ok((line, Some(command))) => {
                     let then = commands.take();
-                    match self.run_or_ask(PendingCommand { command, line, typed: true, then }) {
+                    match self.carry_out(PendingCommand { command, line, typed: true, then }) {
                         Some(then) => commands = then,
                         None => return,
                     }

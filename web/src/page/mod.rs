@@ -5,6 +5,7 @@ mod next;
 mod notices;
 mod rehearsal;
 mod say;
+mod twin;
 
 use crate::{
     embed,
@@ -31,6 +32,7 @@ use yew::prelude::*;
 pub struct Places {
     pub canvas: NodeRef,
     pub layer: NodeRef,
+    pub twin_layer: NodeRef,
 }
 
 /// Draws the page around the terminal, the inspector and the lanes.
@@ -52,7 +54,7 @@ pub fn draw(
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
             at_goal.then_some("at-goal"),
-            tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"))}>
+            tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), view.twin.as_ref().map(|_| "comparing"))}>
             { header(view, on) }
             <div class="notices" aria-live="polite">
                 if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
@@ -77,7 +79,9 @@ pub fn draw(
                 }
                 <div class="middle">
                     { stage(view, places, beside, on) }
-                    { for rehearsed.map(|versions| seldom(|| ladder(words, versions, on))) }
+                    // `for` would change the number of children, and Yew would rebuild the stage whose size is watched
+                    if let Some(twin) = &view.twin { { seldom(|| twin::beside(words, twin, &places.twin_layer, on)) } }
+                    if let Some(versions) = rehearsed { { seldom(|| ladder(words, versions, on)) } }
                 </div>
                 <div class="lanes-place" id="lanes">{ lanes }</div>
                 <aside class="inspect-place" aria-label={page.inspector}>
@@ -85,12 +89,10 @@ pub fn draw(
                     { inspector }
                 </aside>
             </main>
-            <div class="over"><div>
-                if let Some(drops) = &view.drops { { seldom(|| notices::past(view, drops, on)) } }
-            </div></div>
+            <div>{ for view.branches.as_ref().map(|branches| seldom(|| timeline::tree(words, branches, on))) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
                 now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
-                width={view.width} way_out={embed::way_out()} {on} />
+                width={view.width} breakpoints={view.breakpoints.clone()} way_out={embed::way_out()} {on} />
             if view.look.dialog.is_some() { { seldom(|| dialogs::dialog(view, on)) } }
             <p class="unseen" role="status" aria-live="polite"
                 translate={view.look.spoken.1.as_ref().and_then(News::translate)}>
@@ -106,7 +108,7 @@ fn stage(view: &View, places: &Places, bare: bool, on: &Callback<Msg>) -> Html {
     html! {
         <Stage words={view.words} frame={view.frame.clone()} layout={view.layout.clone()}
                selection={view.selection} as_table={view.look.as_table}
-               notes={view.fresh && tour.is_none() && view.look.lessons.open.is_none()}
+               notes={view.fresh && view.twin.is_none() && tour.is_none() && view.look.lessons.open.is_none()}
                {bare} counts={tour.is_some_and(|tour| tour.asks_who_leads())}
                canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
     }

@@ -1,4 +1,4 @@
-//! Notices about links, files and copies, and the question before an action in the past.
+//! Notices about links, files and copies.
 
 use crate::{
     msg::Msg,
@@ -109,21 +109,4 @@ fn drifted(words: Words, name: &str, drift: &Drift) -> String {
         said.push(page.left_out(&skipped.join("; ")));
     }
     said.join(" ")
-}
-
-/// Asks for confirmation before an action in the past.
-pub(super) fn past(view: &View, (line, drops): &(String, u32), on: &Callback<Msg>) -> Html {
-    let page = &view.words.page;
-    html! {
-        <ui::ask::Ask class="past-bar" title={page.past_title} stay={page.past_stay}
-            on_stay={on.reform(|()| Msg::Stay)}>
-            <p>
-                <b>{ page.past_title }</b>{ " " }{ page.past_drops(*drops) }{ " " }
-                <code translate="no">{ line.clone() }</code>
-            </p>
-            <button class="primary" id="act-in-past" onclick={on.reform(|_| Msg::ActInPast)}>
-                { page.past_act }
-            </button>
-        </ui::ask::Ask>
-    }
 }

@@ -5,7 +5,7 @@ use super::{
     wal_index::WalIndex,
 };
 use engine::{
-    base::{MachineId, NodeId},
+    base::{Bytes, MachineId, NodeId},
     insight::{Question, monitor::Monitor},
     timeline::Timeline,
 };
@@ -47,6 +47,10 @@ pub struct Options {
     pub ask: Option<Question>,
     /// How much time the metrics show.
     pub stretch: Stretch,
+    /// The clause that's typed into the Odds panel.
+    pub outcome: String,
+    /// The key whose history is shown.
+    pub history_key: Option<Bytes>,
     /// Show tables instead of pictures.
     pub tables: bool,
 }
@@ -57,6 +61,7 @@ pub struct Read {
     pub wal: WalIndex,
     pub journal: JournalIndex,
     pub versions: super::versions::VersionsCache,
+    pub history: super::history::HistoryCache,
     monitor: Option<Monitor>,
 }
 

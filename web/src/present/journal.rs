@@ -57,6 +57,7 @@ pub struct JournalLine {
     pub member: MachineId,
     pub level: Level,
     pub text: String,
+    pub message: String,
     /// The line was written at the playhead's moment.
     pub is_now: bool,
 }
@@ -80,6 +81,7 @@ impl JournalView {
             level: line.said.level,
             text: line.text(options.form),
             is_now: line.moment == now,
+            message: line.said.msg,
         });
         JournalView {
             member,

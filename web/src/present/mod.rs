@@ -2,12 +2,14 @@
 //! to click here.
 
 pub mod alerts;
+pub mod branches;
 pub mod clients;
 pub mod cluster;
 pub mod entry;
 pub mod frame;
 pub mod group;
 pub mod headline;
+pub mod history;
 pub mod inspect;
 pub mod journal;
 pub mod journal_index;
@@ -19,6 +21,7 @@ pub mod message;
 pub mod metrics;
 pub mod news;
 pub mod notice;
+pub mod odds;
 pub mod pages;
 pub mod path;
 pub mod path_map;

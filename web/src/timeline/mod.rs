@@ -1,8 +1,10 @@
 //! The bar at the bottom: play and pause, the time slider, the speed, and the switches of the three panes.
 
 mod scrubber;
+mod tree;
 
 pub use scrubber::Mark;
+pub use tree::{name, tree};
 
 use crate::{
     lab::playback::{Playback, SPEEDS},
@@ -16,7 +18,11 @@ use crate::{
         send,
     },
 };
-use engine::{base::Time, sim::MomentId};
+use engine::{
+    base::Time,
+    script::{Command, WhatIf},
+    sim::MomentId,
+};
 use scrubber::Scrubber;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -31,6 +37,8 @@ pub struct TransportProps {
     pub marks: Rc<Vec<Mark>>,
     pub panes: Panes,
     pub width: Width,
+    /// The clause of each breakpoint.
+    pub breakpoints: Vec<String>,
     /// In a frame of another page: the link that opens this page in its own window.
     pub way_out: Option<String>,
     pub on: Callback<Msg>,
@@ -125,9 +133,16 @@ fn speeds(props: &TransportProps) -> Html {
         let label = time.pause_whens(when).to_string();
         item(label, when == props.playback.pause_when, Msg::PauseWhen(when))
     });
+    let breakpoints = props.breakpoints.iter().enumerate().map(|(at, clause)| {
+        let off = Msg::Run(Command::WhatIf(WhatIf::BreakpointOff(Some(at))));
+        Item { hint: clause.clone(), ..item(time.breakpoint(at + 1), true, off) }
+    });
     let groups = vec![
         Group { title: Some(time.speed), items: speeds.collect() },
-        Group { title: Some(time.pause_when), items: whens.into() },
+        Group {
+            title: Some(time.pause_when),
+            items: whens.into_iter().chain(breakpoints).collect(),
+        },
     ];
     html! {
         <div class="speeds">

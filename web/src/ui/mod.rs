@@ -1,6 +1,5 @@
 //! Building blocks that know nothing about etcd.
 
-pub mod ask;
 pub mod by_hand;
 pub mod dialog;
 mod event;

@@ -7,7 +7,7 @@ words! {
     /// The answer of each panel, in one line.
     pub struct AnswersWords {
         /// The headings above the panels, which say what they're about.
-        groups: ["Consensus", "Disk", "Store", "Events", "Load", "Admin"];
+        groups: ["Consensus", "Disk", "Store", "Events", "Load", "Admin", "What if"];
         /// Next to the name of the selected member.
         others: "Other members";
 

@@ -25,6 +25,8 @@ words! {
             Alerts => "Alerts",
             Users => "Users",
             Versions => "Versions",
+            Odds => "Odds",
+            History => "History",
         };
         term: "term";
         in_term(role: &str, term: u64): "{role} · term {term}";

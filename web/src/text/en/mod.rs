@@ -32,6 +32,7 @@ mod users;
 mod versions;
 mod wal;
 mod watch;
+mod what_if;
 mod why;
 
 crate::groups! {
@@ -66,6 +67,7 @@ crate::groups! {
         alerts: alerts::AlertsWords,
         users: users::UsersWords,
         versions: versions::VersionsWords,
+        what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,
         path: path::PathWords,
         ask: ask::AskWords,

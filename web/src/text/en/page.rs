@@ -141,13 +141,6 @@ words! {
         pane(Pane): { Terminal => "Terminal", Lanes => "Lanes", Inside => "Inside" };
         pane_list: "Panes";
         inspector: "Inside a member";
-        past_title: "You’re in the past.";
-        past_drops(n: u32): {
-            1 => "This command drops the {n} moment that came later:",
-            _ => "This command drops the {n} moments that came later:",
-        };
-        past_act: "Drop them and run it";
-        past_stay: "Stay";
         /// `error` is a sentence from the engine, or one of those below.
         load_failed(name: &str, error: &str):
             "{name} couldn’t be opened: {error} Your cluster hasn’t changed.";

@@ -24,6 +24,10 @@ words! {
             Crashed => "a member crashes",
             Dropped => "entries are dropped",
         };
+        breakpoint(number: usize): "breakpoint {number}";
+        branches: "Branches";
+        first_run: "the first run";
+        compare: "compare";
         /// When etcdscope is embedded in another page.
         way_out: "Open in etcdscope";
         scrubber: "Moment";

@@ -1,0 +1,214 @@
+//! Branches, comparisons, odds, smallest failures, histories and breakpoints.
+
+use e2e::{
+    Browser,
+    browser::Answer,
+    lab::{READY, led, run},
+    story::{click, type_line},
+};
+use serde_json::json;
+use std::time::Duration;
+
+/// Waits until an element has this text. Studies take a while on a busy machine.
+async fn says(browser: &Browser, selector: &str, text: &str) -> Answer {
+    let found = format!(
+        "!!document.querySelector({})?.textContent.includes({})",
+        json!(selector),
+        json!(text)
+    );
+    browser.until_within(&found, Duration::from_secs(120)).await
+}
+
+async fn press(browser: &Browser, selector: &str) -> Answer {
+    browser.until(&format!("!!document.querySelector({})", json!(selector))).await?;
+    browser.eval(&format!("document.querySelector({}).click()", json!(selector))).await.map(drop)
+}
+
+const ANSWER: &str = ".first-line";
+const WRITE: &str = "request c2 put color red";
+
+/// Plays a story, asks when its outcome was decided, and returns the curve.
+async fn curve(browser: &Browser, flags: &str, story: &str, outcome: &str) -> Answer<Vec<u64>> {
+    run(browser, &format!("cluster {flags} --seed=7 --client-latency=10ms..10ms; run until leader; run 1s; {story}")).await?;
+    type_line(browser, &format!("decided {outcome}")).await?;
+    says(browser, ANSWER, "the odds jump from").await?;
+    let path = browser.eval("document.querySelector('.curve path').getAttribute('d')").await?;
+    let heights = path
+        .as_str()
+        .unwrap_or_default()
+        .split(' ')
+        .skip(1)
+        .filter_map(|step| step.split('h').next()?.parse::<u64>().ok());
+    Ok(heights.map(|y| 100 - y).collect())
+}
+
+fn assert_one_jump(curve: &[u64], end: u64) {
+    let jumps = curve.windows(2).filter(|pair| pair[0].abs_diff(pair[1]) > 10).count();
+    assert!(jumps == 1 && curve.last() == Some(&end), "{curve:?}");
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_write_is_safe_once_a_follower_has_it_and_the_jump_shows_a_run_that_loses_it() -> Answer {
+    let (site, browser) = led(3, 7).await?;
+    let story = format!("{WRITE} --endpoints=n1; run 27ms; isolate n1; run 4s; heal; run 2s");
+    assert_one_jump(&curve(&browser, "3", &story, "key color = red").await?, 100);
+    says(&browser, ".study b", "n2: ").await?;
+    browser.assert_no_barriers("the odds").await?;
+    browser.shots("odds").await?;
+    press(&browser, ".curve .jump").await?;
+    says(&browser, ".difference", "only happens in your run").await?;
+    says(&browser, ".difference", "n2: ").await?;
+    assert_eq!(browser.eval("document.querySelectorAll('.twin .member').length").await?, 3);
+    let fits = "[...document.querySelectorAll('.canvas')].every(it => Math.abs(it.clientWidth - it.firstChild.clientWidth) < 3)";
+    browser.until(fits).await?;
+    browser.assert_no_barriers("two runs").await?;
+    browser.shots("two-runs").await?;
+    run(&browser, "branch 2; expect key color gone; branch 1; expect key color = red").await?;
+    browser.assert_only_asks(&site.url).await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn four_more_stories_turn_where_they_must() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    let red = "key color = red";
+    for (flags, story, outcome, end, turn) in [
+        (
+            "3",
+            format!("{WRITE} --endpoints=n1; run 25ms; isolate n1; run 4s; heal; run 2s"),
+            red,
+            0,
+            "isolate n1",
+        ),
+        ("3", "crash n1; run 4s".into(), "leader n3", 100, "n2: "),
+        ("1", format!("{WRITE}; run 18ms; crash n1; restart n1; run 3s"), red, 100, "n1: "),
+        (
+            "3",
+            format!("loss 50%; {WRITE} --endpoints=n2; run 70ms; heal; run 2s"),
+            red,
+            100,
+            "n1: ",
+        ),
+    ] {
+        assert_one_jump(&curve(&browser, flags, &story, outcome).await?, end);
+        says(&browser, ".study", turn).await?;
+    }
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn acting_in_the_past_keeps_the_future_and_a_click_brings_it_back() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put a 1; run 1s").await?;
+    let digest = browser.eval("window.lab.digest()").await?;
+    run(&browser, "seek 1700ms").await?;
+    type_line(&browser, "crash n2").await?;
+    says(&browser, ".branch[aria-current]", "2 crash n2").await?;
+    run(&browser, "run 1s").await?;
+    press(&browser, ".branches .compare").await?;
+    says(&browser, ".difference", "only happens in your run").await?;
+    press(&browser, ".branch").await?;
+    says(&browser, ".side.second", "2 crash n2").await?;
+    assert_eq!(browser.eval("window.lab.digest()").await?, digest);
+    click(&browser, "End the comparison").await?;
+    browser.until("!document.querySelector('.twin')").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_study_can_be_cancelled_and_a_bar_opens_one_of_its_runs() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    type_line(&browser, "odds 10000 --for=1h leader").await?;
+    says(&browser, ANSWER, "Trying other seeds").await?;
+    click(&browser, "Cancel").await?;
+    type_line(&browser, "odds 40 --do=\"crash leader\" until leader").await?;
+    says(&browser, ANSWER, "Half of the runs take at most 1.").await?;
+    says(&browser, "#terminal", "median").await?;
+    browser.assert_no_barriers("a histogram").await?;
+    browser.shots("histogram").await?;
+    press(&browser, ".bars button").await?;
+    says(&browser, ".branch[aria-current]", "2 reseed").await?;
+    run(&browser, "expect role n4 down; expect leader; expect term > 2").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_single_file_has_workers_and_a_page_without_them_gets_the_same_answer() -> Answer {
+    let browser = Browser::start().await?;
+    let file = format!("file://{}/../dist/etcdscope.html", env!("CARGO_MANIFEST_DIR"));
+    let counted = "window.answers = 0; window.Worker = class extends Worker { \
+        constructor(url) { super(url); this.addEventListener('message', (event) => window.answers += !!event.data) } }; 0";
+    let mut results = Vec::new();
+    for (workers, answers) in
+        [(counted, 3), ("window.answers = 0; window.Worker = undefined; 0", 0)]
+    {
+        browser.open("about:blank").await?;
+        browser.open(&file).await?;
+        browser.until(READY).await?;
+        browser.eval(&format!("window.lab.pause(); {workers}")).await?;
+        run(&browser, "cluster 3 --seed=7; run until leader; crash n1").await?;
+        type_line(&browser, "odds 30 --for=5s leader n2").await?;
+        says(&browser, ANSWER, "of the runs end that way").await?;
+        assert_eq!(browser.eval("window.answers").await?, answers);
+        results.push(browser.eval("document.querySelector('.bars').textContent").await?);
+    }
+    assert_eq!(results[0], results[1]);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    type_line(&browser, "soak --rule read-index=off").await?;
+    says(&browser, ANSWER, "of 400 random runs broke a rule").await?;
+    press(&browser, "a.smallest").await?;
+    browser.until("window.lab.state().violations[0]?.property === 'linearizable reads'").await?;
+    run(
+        &browser,
+        "cluster 3 --seed=7; run until leader; put a 1; run 1s; isolate n3; put a 2 --endpoints=n1",
+    )
+    .await?;
+    run(&browser, "get a --endpoints=n3 --consistency=s").await?;
+    press(&browser, "#inspect-tab-16").await?;
+    says(&browser, ".verdict", "Not linearizable").await?;
+    browser.assert_no_barriers("a history").await?;
+    run(&browser, "cluster 3; run until leader; load 20/s mix --keys=1 --clients=3 --for=1s")
+        .await?;
+    says(&browser, ".verdict b", "Linearizable").await?;
+    assert_eq!(browser.eval("document.querySelectorAll('.history .instant').length").await?, 20);
+    browser.shots("history").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn why_and_the_journal_set_breakpoints_that_stop_the_clock() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    press(&browser, "#switch-inside[aria-pressed=false]").await?;
+    run(&browser, "crash n1; run until became-leader").await?;
+    press(&browser, "#inspect-tab-8").await?;
+    press(&browser, ".stop-at[title^='breakpoint happened became-leader']").await?;
+    press(&browser, "#inspect-tab-9").await?;
+    browser
+        .driver
+        .find(thirtyfour::By::Id("journal-text"))
+        .await?
+        .send_keys("became pre-candidate")
+        .await?;
+    press(&browser, ".stop-at[title='breakpoint logged became pre-candidate']").await?;
+    run(&browser, "seek 2500ms").await?;
+    for stop in ["logged became pre-candidate", "happened became-leader"] {
+        browser.eval("window.lab.play()").await?;
+        says(&browser, "#terminal", &format!("stopped at the breakpoint {stop}")).await?;
+        browser.until("!window.lab.state().playing").await?;
+        run(&browser, "breakpoint off").await?;
+        run(&browser, "breakpoint happened became-leader").await?;
+    }
+    browser.assert_quiet().await
+}

@@ -1,0 +1,201 @@
+//! Short random runs that look for a broken promise.
+//!
+//! Each run only uses a few kinds of moves (swarm testing, Groce and others, 2012). A run that does everything at once rarely repeats one
+//! fault often enough to get deep. The moves know nothing about the rule that's off.
+
+use super::replay::Replay;
+use super::{Failure, actions_of};
+use crate::base::order::gather;
+use crate::base::{MachineId, Release, Rng, Time};
+use crate::script::{Clause, parse};
+use crate::server::{EtcdServer, Rule};
+use crate::sim::Scenario;
+use crate::timeline::Act;
+
+/// Plays the run with this seed, in the newest release. Returns it if it breaks a promise.
+pub fn hunt(seed: u64, off: Option<Rule>) -> Option<Failure> {
+    let mut rng = Rng::stream(seed, "hunt", 0);
+    let mut scenario = Scenario {
+        release: Release::NEWEST,
+        ..Scenario::new(if rng.chance(800) { 3 } else { 5 }, seed)
+    };
+    off.into_iter().for_each(|rule| scenario.rules.set(rule, false));
+    if rng.chance(500) {
+        // entries travel one by one
+        (scenario.max_size_per_msg, scenario.max_inflight_msgs) = (1, 1);
+    }
+    let mut moves = MOVES;
+    rng.shuffle(&mut moves);
+    let moves = &moves[..rng.between(1, 4) as usize];
+    let replay = Replay::new(&scenario, Clause::Broken(true), 0);
+    let mut hunt = Hunt { replay, rng, now: Time(0), acts: Vec::new() };
+    hunt.wait_for_leader();
+    for _ in 0..STEPS {
+        if hunt.acts.len() < ACTIONS && !hunt.replay.holds() {
+            moves[hunt.rng.below(moves.len() as u64) as usize](&mut hunt);
+        }
+    }
+    hunt.pass(3_000);
+    Some(Failure { violation: hunt.replay.violation?, scenario, acts: hunt.acts })
+}
+
+/// A run makes at most this many moves, and no more once it has this many actions. The moves follow the leader, so a longer
+/// run depends on its exact timing, and hardly shrinks.
+const STEPS: usize = 16;
+const ACTIONS: usize = 14;
+
+const MOVES: [fn(&mut Hunt); 10] = [
+    Hunt::write_and_read,
+    Hunt::split,
+    Hunt::ambush,
+    Hunt::cut,
+    Hunt::crash,
+    Hunt::slow_clock,
+    Hunt::slow_disk,
+    Hunt::register,
+    Hunt::watch,
+    Hunt::work,
+];
+
+struct Hunt {
+    replay: Replay,
+    rng: Rng,
+    now: Time,
+    acts: Vec<Act>,
+}
+
+impl Hunt {
+    fn write_and_read(&mut self) {
+        let (value, writer) = (self.acts.len(), self.target());
+        // a member that still believes it leads is the most likely one to be wrong
+        let world = &self.replay.world;
+        let deposed = world.machines().find(|it| {
+            it.server.as_ref().is_some_and(EtcdServer::is_leader) && world.leader() != Some(it.id)
+        });
+        let reader = deposed.map(|machine| machine.id).unwrap_or_else(|| self.member());
+        self.run(&format!("put a {value} --endpoints={writer}"));
+        self.pass(150);
+        self.run(&format!("c2: get a --endpoints={reader}"));
+        self.pause();
+    }
+
+    fn split(&mut self) {
+        let member = self.target();
+        let line = if self.rng.chance(700) { self.set_apart(member) } else { "heal".into() };
+        self.run(&line);
+        self.pause();
+    }
+
+    /// Cuts off the next leader before it gets far.
+    fn ambush(&mut self) {
+        let ms = self.rng.below(4) * self.rng.below(50);
+        self.pass(ms);
+        if let Some(leader) = self.replay.world.leader() {
+            self.run(&self.set_apart(leader));
+        }
+        self.wait_for_leader();
+    }
+
+    fn cut(&mut self) {
+        let (from, to) = (self.target(), self.member());
+        self.run(&format!("cut {from} -> {to}"));
+        self.pause();
+    }
+
+    fn crash(&mut self) {
+        let down =
+            self.replay.world.machines().find(|machine| !machine.is_up()).map(|machine| machine.id);
+        let line = down.map_or_else(
+            || format!("crash {}", self.target()),
+            |member| format!("restart {member}"),
+        );
+        self.run(&line);
+        self.pause();
+    }
+
+    /// Lets the leader's clock run slow, so that it notices late when it's alone.
+    fn slow_clock(&mut self) {
+        let (member, percent) = (self.target(), 25 << self.rng.below(3));
+        self.run(&format!("clock {member} {percent}%"));
+    }
+
+    fn slow_disk(&mut self) {
+        let (member, ms) = (self.member(), 10 << self.rng.below(6));
+        self.run(&format!("fsync {member} {ms}ms"));
+    }
+
+    fn register(&mut self) {
+        self.run(&format!("c3: register web host{} --ttl=3", self.acts.len()));
+        self.pause();
+    }
+
+    fn watch(&mut self) {
+        let member = self.member();
+        self.run(&format!("put a {}", self.acts.len()));
+        self.pause();
+        self.run(&format!("c4: watch a --rev=2 --endpoints={member}"));
+    }
+
+    /// Starts, pauses or resumes one of two clients that work under a lock.
+    fn work(&mut self) {
+        let id = 5 + self.rng.below(2);
+        self.run(&match self.replay.world.client(id) {
+            None => format!("c{id}: work job --ttl=2 --takes=1s"),
+            Some(client) if client.is_paused() => format!("resume c{id}"),
+            Some(_) => format!("pause c{id}"),
+        });
+        self.pause();
+    }
+
+    fn set_apart(&self, member: MachineId) -> String {
+        let others: Vec<String> = gather(
+            self.replay.world.machine_ids().filter(|id| *id != member).map(|id| id.to_string()),
+        );
+        format!("partition {member} | {}", others.join(" "))
+    }
+
+    fn member(&mut self) -> MachineId {
+        MachineId(1 + self.rng.below(self.replay.world.members()))
+    }
+
+    /// Picks any member, but the leader more often.
+    fn target(&mut self) -> MachineId {
+        self.replay.world.leader().filter(|_| self.rng.chance(400)).unwrap_or_else(|| self.member())
+    }
+
+    fn run(&mut self, line: &str) {
+        let command = parse(line).ok().flatten().filter(|_| !self.replay.holds());
+        for action in
+            command.and_then(|it| actions_of(&self.replay.world, &it).ok()).unwrap_or_default()
+        {
+            self.acts.extend(self.replay.act(self.now, &action));
+        }
+    }
+
+    /// Waits for a moment, for a round trip, or for an election.
+    fn pause(&mut self) {
+        let most = [20, 200, 3_000, 3_000][self.rng.below(4) as usize];
+        let ms = self.rng.below(most);
+        self.pass(ms);
+    }
+
+    fn pass(&mut self, ms: u64) {
+        self.now = self.now + Time::from_ms(ms);
+        self.replay.advance(self.now, &Replay::holds);
+    }
+
+    /// Waits until a member leads a later term than the leader now does.
+    fn wait_for_leader(&mut self) {
+        let term = |replay: &Replay| {
+            Some(replay.world.machine(replay.world.leader()?)?.server.as_ref()?.term())
+        };
+        let (before, until) = (term(&self.replay), self.now + Time::from_ms(5_000));
+        let is_late = self.replay.advance(until, &|replay| replay.holds() || term(replay) > before);
+        self.now = if is_late {
+            until
+        } else {
+            Time::from_ms(self.replay.world.now().max(self.now).us().div_ceil(1000))
+        };
+        self.pass(0);
+    }
+}

@@ -1,0 +1,76 @@
+//! The History panel: each operation as a bar from its request to its answer, with a dot where it takes effect.
+
+use super::{Answer, PanelProps, Seen, command_button};
+use crate::{
+    msg::Msg,
+    present::{
+        history::{HistoryView, Row},
+        inspect::Options,
+    },
+    text::Words,
+    ui::send,
+};
+use engine::history::brief;
+use yew::prelude::*;
+
+pub(super) fn answer(seen: &Seen) -> Answer {
+    Answer::calm(seen.words.what_if.operations(seen.timeline.operation_counts().0))
+}
+
+#[component]
+pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
+    let PanelProps { words, view, on, .. } = props;
+    let text = &words.what_if;
+    let Some(key) = &view.key else {
+        return html! {
+            <div class="empty">{ text.no_operations }<p class="commands">{ command_button("load 20/s mix --keys=1 --clients=3 --for=1s", on) }</p></div>
+        };
+    };
+    let (verdict, remark) = match view.is_linearizable {
+        Some(true) => (text.linearizable, text.in_order),
+        Some(false) => (text.not_linearizable, text.no_order),
+        None => (text.too_many, ""),
+    };
+    let is_wrong = view.is_linearizable == Some(false);
+    html! {
+        <>
+            <p class="verdict">{ keys(props, &brief(key)) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b></p>
+            if view.hidden > 0 { <p class="remark">{ text.earlier(view.hidden) }</p> }
+            <ol class={classes!("history", is_wrong.then_some("wrong"))}>{ for view.rows.iter().map(|it| row(*words, it, on)) }</ol>
+            <p class="remark">{ remark }</p>
+            <p class="remark">{ text.left_out }</p>
+        </>
+    }
+}
+
+fn keys(props: &PanelProps<HistoryView>, shown: &str) -> Html {
+    let (before, go, view) = (props.options.clone(), props.go.clone(), props.view.clone());
+    let onchange = Callback::from(move |event: Event| {
+        let at = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
+        go.emit(Options { history_key: view.keys.get(at as usize).cloned(), ..before.clone() });
+    });
+    let names = props.view.keys.iter().map(|key| brief(key));
+    html! {
+        <select aria-label={props.words.what_if.key} {onchange}>
+            { for names.map(|name| html! { <option translate="no" selected={name == shown}>{ &name }</option> }) }
+        </select>
+    }
+}
+
+fn row(words: Words, row: &Row, on: &Callback<Msg>) -> Html {
+    let style = format!(
+        "left: {:.1}%; right: {:.1}%",
+        100.0 * row.begin,
+        100.0 * (1.0 - row.end.unwrap_or(1.0))
+    );
+    html! {
+        <li><button class="quiet" onclick={send(on, Msg::Follow(row.moment))}>
+            <code translate="no">{ format!("c{} {}", row.client, words.engine(&row.kind)) }</code>
+            <span class="track">
+                <i class={classes!("span", row.end.is_none().then_some("open"))} {style}></i>
+                if let Some(at) = row.instant { <i class="instant" style={format!("left: {:.1}%", 100.0 * at)}></i> }
+                if row.end.is_none() { <span class="unseen">{ words.what_if.unanswered }</span> }
+            </span>
+        </button></li>
+    }
+}

@@ -1,6 +1,6 @@
 //! Prints a command's usage, and the mistakes that cobra finds. Up to 3.6, etcdctl has a format of its own
 //! (`pkg/cobrautl/help.go`): a column is as wide as its longest cell, rounded up to a tab stop. etcdctl 3.7 and etcdutl use
-//! cobra's, which is in [`super::cobra`].
+//! cobra's, which is in `cobra.rs`.
 
 use super::changes::{self, reworded};
 use super::cobra;

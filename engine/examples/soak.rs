@@ -7,7 +7,7 @@
 )]
 
 use engine::script::soak::{Run, Totals};
-use engine::script::study::hunt;
+use engine::script::study::Plan;
 use engine::{base::base64, server::Rule};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
@@ -94,20 +94,16 @@ impl Soak {
 
 /// Shrinks the first failures with a rule off, and prints the smallest as a link. It fails if the rule doesn't seem to matter.
 fn smallest(rule: Rule, seeds: std::ops::Range<u64>) -> ExitCode {
-    let shrunk = seeds.filter_map(|seed| Some((seed, hunt(seed, Some(rule))?))).take(20).map(
-        |(seed, failure)| {
-            let (before, failure) = (failure.size(), failure.shrink());
-            let [before, after] = [before, failure.size()].map(|(members, actions, time)| {
-                format!("{members} members, {actions} actions, {time}")
-            });
-            println!(
-                "seed {seed}: {}: from {before} to {after}",
-                failure.violation.property.name()
-            );
-            failure
-        },
-    );
-    let mut all: Vec<_> = shrunk.collect();
+    let shrunk = seeds.filter_map(|seed| {
+        let plan = Plan::new(seed, Some(rule));
+        let (first, failure) = (plan.play()?, plan.shrink()?);
+        let [before, after] = [first.size(), failure.size()].map(|(members, actions, time)| {
+            format!("{members} members, {actions} actions, {time}")
+        });
+        println!("seed {seed}: {}: from {before} to {after}", failure.violation.property.name());
+        Some(failure)
+    });
+    let mut all: Vec<_> = shrunk.take(20).collect();
     all.sort_by_key(|failure| failure.acts.len());
     let Some(smallest) = all.iter().min_by_key(|failure| failure.size()) else {
         println!("no run broke a promise");

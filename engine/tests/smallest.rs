@@ -1,16 +1,17 @@
 //! Each safety rule is there for a reason, and a short run shows it.
 
 use engine::{
-    script::{open, study::hunt},
+    script::{open, study::Plan},
     server::Rule,
 };
 
 fn first_20_failures_shrink(rules: &[Rule]) {
     for rule in rules {
-        let failures = (0..5_000).filter_map(|seed| hunt(seed, Some(*rule))).take(20);
+        let plans = (0..5_000).map(|seed| Plan::new(seed, Some(*rule)));
+        let failures = plans.filter_map(|plan| Some((plan.play()?, plan.shrink()?))).take(20);
         let mut actions = Vec::new();
-        for failure in failures {
-            let (property, small) = (failure.violation.property, failure.shrink());
+        for (first, small) in failures {
+            let property = first.violation.property;
             let opened = open::read(&small.text()).expect("the link opens");
             assert_eq!(
                 opened.violations().first().map(|it| (it.property, it.moment)),
@@ -41,7 +42,9 @@ fn failures_without_any_other_rule_shrink_to_few_actions() {
 #[test]
 fn with_all_rules_on_these_runs_break_no_promise() {
     assert_eq!(
-        (0..500).find_map(|seed| hunt(seed, None)).map(|it| it.violation.to_string() + &it.text()),
+        (0..500)
+            .find_map(|seed| Plan::new(seed, None).play())
+            .map(|it| it.violation.to_string() + &it.text()),
         None
     );
 }

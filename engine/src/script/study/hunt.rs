@@ -1,4 +1,4 @@
-//! Short random runs that look for a broken promise.
+//! Random runs that look for a broken promise.
 //!
 //! Each run only uses a few kinds of moves (swarm testing, Groce and others, 2012). A run that does everything at once rarely repeats one
 //! fault often enough to get deep. The moves know nothing about the rule that's off.
@@ -12,39 +12,97 @@ use crate::server::{EtcdServer, Rule};
 use crate::sim::Scenario;
 use crate::timeline::Act;
 
-/// Plays the run with this seed, in the newest release. Returns it if it breaks a promise.
-pub fn hunt(seed: u64, off: Option<Rule>) -> Option<Failure> {
-    let mut rng = Rng::stream(seed, "hunt", 0);
-    let mut scenario = Scenario {
-        release: Release::NEWEST,
-        ..Scenario::new(if rng.chance(800) { 3 } else { 5 }, seed)
-    };
-    off.into_iter().for_each(|rule| scenario.rules.set(rule, false));
-    if rng.chance(500) {
-        // entries travel one by one
-        (scenario.max_size_per_msg, scenario.max_inflight_msgs) = (1, 1);
-    }
-    let mut moves = MOVES;
-    rng.shuffle(&mut moves);
-    let moves = &moves[..rng.between(1, 4) as usize];
-    let replay = Replay::new(&scenario, Clause::Broken(true), 0);
-    let mut hunt = Hunt { replay, rng, now: Time(0), acts: Vec::new() };
-    hunt.wait_for_leader();
-    for _ in 0..STEPS {
-        if hunt.acts.len() < ACTIONS && !hunt.replay.holds() {
-            moves[hunt.rng.below(moves.len() as u64) as usize](&mut hunt);
-        }
-    }
-    hunt.pass(3_000);
-    Some(Failure { violation: hunt.replay.violation?, scenario, acts: hunt.acts })
+/// A cluster and the moves to make in it. A move looks at the cluster to choose its actions, and has its own seed.
+#[derive(Clone)]
+pub struct Plan {
+    scenario: Scenario,
+    moves: Vec<(Move, u64)>,
 }
 
-/// A run makes at most this many moves, and no more once it has this many actions. The moves follow the leader, so a longer
-/// run depends on its exact timing, and hardly shrinks.
-const STEPS: usize = 16;
-const ACTIONS: usize = 14;
+type Move = fn(&mut Hunt);
 
-const MOVES: [fn(&mut Hunt); 10] = [
+impl Plan {
+    /// Draws the plan with this seed, for the newest release.
+    pub fn new(seed: u64, off: Option<Rule>) -> Plan {
+        let mut rng = Rng::stream(seed, "hunt", 0);
+        let mut scenario = Scenario {
+            release: Release::NEWEST,
+            ..Scenario::new(if rng.chance(800) { 3 } else { 5 }, seed)
+        };
+        off.into_iter().for_each(|rule| scenario.rules.set(rule, false));
+        if rng.chance(500) {
+            // entries travel one by one
+            (scenario.max_size_per_msg, scenario.max_inflight_msgs) = (1, 1);
+        }
+        let mut kinds = MOVES;
+        rng.shuffle(&mut kinds);
+        let count = rng.between(1, 4);
+        let moves =
+            gather((0..STEPS).map(|_| (kinds[rng.below(count) as usize], rng.below(1 << 32))));
+        Plan { scenario, moves }
+    }
+
+    /// Returns the run if it breaks a promise.
+    pub fn play(&self) -> Option<Failure> {
+        self.play_and_count().map(|(failure, _)| failure)
+    }
+
+    /// Also returns how many moves were made before the promise broke.
+    fn play_and_count(&self) -> Option<(Failure, usize)> {
+        let replay = Replay::new(&self.scenario, Clause::Broken(true), 0);
+        let rng = Rng::stream(0, "move", 0);
+        let (mut hunt, mut made) = (Hunt { replay, rng, now: Time(0), acts: Vec::new() }, 0);
+        hunt.wait_for_leader();
+        while let Some((make, seed)) = self.moves.get(made).filter(|_| !hunt.replay.holds()) {
+            hunt.rng = Rng::stream(*seed, "move", 0);
+            make(&mut hunt);
+            made += 1;
+        }
+        hunt.pass(3_000);
+        let (scenario, violation) = (self.scenario.clone(), hunt.replay.violation?);
+        Some((Failure { scenario, acts: hunt.acts, violation }, made))
+    }
+
+    /// Returns the smallest run that breaks the same promise, if the plan breaks one.
+    ///
+    /// Moves are dropped before actions are. An action names a member and a time, so it loses its effect when an earlier election
+    /// ends differently. A move follows the new leader.
+    pub fn shrink(mut self) -> Option<Failure> {
+        let (mut failure, made) = self.play_and_count()?;
+        self.moves.truncate(made);
+        while let Some(shorter) = self.shorter(&failure) {
+            (self, failure) = shorter;
+        }
+        Some(failure.shrink())
+    }
+
+    /// Finds a plan with fewer moves that fails in the same way. Elections are a matter of luck, so other seeds get a chance too.
+    fn shorter(&self, failure: &Failure) -> Option<(Plan, Failure)> {
+        let count = self.moves.len();
+        // the more moves are left, the more there is to gain
+        for luck in 0..2 * count as u64 {
+            for chunk in (0..=count.max(1).ilog2()).rev().map(|power| 1 << power) {
+                for first in (0..count).step_by(chunk) {
+                    let mut plan = self.clone();
+                    plan.scenario.seed += luck;
+                    plan.moves.drain(first..count.min(first + chunk));
+                    if let Some((other, made)) = plan.play_and_count()
+                        && other.violation.property == failure.violation.property
+                    {
+                        plan.moves.truncate(made);
+                        return Some((plan, other));
+                    }
+                }
+            }
+        }
+        None
+    }
+}
+
+/// The moves of a plan. One move takes up to two actions.
+const STEPS: usize = 32;
+
+const MOVES: [Move; 10] = [
     Hunt::write_and_read,
     Hunt::split,
     Hunt::ambush,

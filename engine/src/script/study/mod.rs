@@ -21,7 +21,7 @@ use crate::base::{Text, Time, ToText};
 use crate::server::Rule;
 use crate::sim::{Action, MomentId, World};
 use crate::timeline::{Act, Timeline};
-pub use hunt::hunt;
+pub use hunt::Plan;
 pub use report::{Bar, Jump, TurningPoint};
 pub use shrink::Failure;
 use std::ops::Range;

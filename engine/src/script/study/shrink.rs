@@ -46,7 +46,7 @@ impl Failure {
     }
 
     /// Returns the smallest run that can be reached from this one.
-    pub fn shrink(mut self) -> Failure {
+    pub(super) fn shrink(mut self) -> Failure {
         loop {
             let before = self.size();
             self.drop_actions();

@@ -1,7 +1,7 @@
 //! Answers the batches of a study. A request is a line of numbers, the question, and the share text of your run.
 
 use super::replay::Replay;
-use super::{Question, hunt, later};
+use super::{Plan, Question, later};
 use crate::base::Time;
 use crate::script::share::{Shared, from_text};
 use crate::script::{Clause, Command, WhatIf, parse::parse_for_any};
@@ -34,10 +34,10 @@ impl Worker {
         };
         let (clause, is_until) = match question {
             Question::Soak { rule, .. } if shrinks == 1 => {
-                return Some(hunt(first, rule)?.shrink().text());
+                return Some(Plan::new(first, rule).shrink()?.text());
             }
             Question::Soak { rule, .. } => {
-                return words(&|seed| Some(hunt(seed, rule)?.violation.at));
+                return words(&|seed| Some(Plan::new(seed, rule).play()?.violation.at));
             }
             Question::Odds { clause, is_until, .. } => (clause, is_until),
             Question::Decided { clause, .. } => (clause, false),

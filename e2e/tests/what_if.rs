@@ -166,7 +166,7 @@ async fn the_single_file_has_workers_and_a_page_without_them_gets_the_same_answe
 async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     type_line(&browser, "soak --rule read-index=off").await?;
-    says(&browser, ANSWER, "of 400 random runs broke a rule").await?;
+    says(&browser, ANSWER, "of 200 random runs broke a rule").await?;
     press(&browser, "a.smallest").await?;
     browser.until("window.lab.state().violations[0]?.property === 'linearizable reads'").await?;
     run(

@@ -185,7 +185,7 @@ fn action(line: &str) -> Result<Box<Command>, Wrong> {
 const SEEDS: u64 = 200;
 const SEEDS_PER_MOMENT: u64 = 100;
 const SEEDS_MAX: u64 = 10_000;
-const RUNS: u64 = 400;
+const RUNS: u64 = 200;
 const SPAN: Time = Time::from_ms(10_000);
 
 impl fmt::Display for WhatIf {

@@ -81,10 +81,9 @@ impl Reader {
             before.into_iter().for_each(|unanswered| self.end(unanswered, true));
             return Ok(());
         }
-        let called = self
-            .open
-            .remove(&client)
-            .ok_or_else(|| text!("process {} has invoked nothing", client))?;
+        let called = self.open.remove(&client).ok_or_else(|| {
+            text!("process {} has no open operation; put its invoke line before this one", client)
+        })?;
         match event {
             "ok" if called.kind.written().is_none() => {
                 self.end(Operation { kind: read()?.kind, end: Some(number), ..called }, true)

@@ -40,7 +40,7 @@ pub(super) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
         return Output::ok(said + "\n" + table(timeline, &shown));
     }
     Output::ok(match count {
-        0 => text!("there are no operations yet; put and get are some"),
+        0 => text!("there are no operations yet; run put or get first"),
         _ => text!("linearizable; operations: {}, keys: {}", count, keys.len()),
     })
 }

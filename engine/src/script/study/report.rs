@@ -140,11 +140,7 @@ impl Study {
 
     fn curve(&self, first: &Point, timeline: &Timeline) -> Text {
         let Some(Jump { before, after }) = self.jump() else {
-            return text!(
-                "the odds are {}% all the way from moment {} on, so chance had no say",
-                first.percent(),
-                first.moment
-            );
+            return text!("the odds stay at {}% from moment {} on", first.percent(), first.moment);
         };
         let decision = self.turning_point(timeline).map(|it| match it {
             TurningPoint::Action(line) => text!("that's your command {}", line),

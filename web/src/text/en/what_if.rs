@@ -12,7 +12,7 @@ words! {
         median(time: Span): "half of the runs take at most {time}";
         never: "it didn’t happen in any run";
         decided(at: Span, before: u64, after: u64): "at {at}, the odds jump from {before}% to {after}%";
-        certain(percent: u64): "chance had no say: the odds are {percent}% all the way";
+        certain(percent: u64): "the odds stay at {percent}% the whole time";
         failures(failed: usize, runs: u64): "{failed} of {runs} random runs broke a rule";
         outcome: "Outcome, as you’d write it after “expect”";
         ask_decided: "When was it decided?";
@@ -25,7 +25,7 @@ words! {
         between(from: &str, to: &str): "{from} to {to}";
         not_in_time: "not in time";
         bars_open: "Each bar counts runs with other timers and latencies. Click it to open one of them as a branch.";
-        smallest(members: u64, actions: usize, time: Span): "The smallest one takes {time}. Members: {members}. Actions: {actions}.";
+        smallest(members: u64, actions: usize, time: Span): "The smallest one takes {time} in a cluster of {members}. Actions needed: {actions}.";
         open_smallest: "Open it, or copy this link";
         curve: "The odds from each moment on";
         columns: ["moment", "time", "odds"];

@@ -64,4 +64,6 @@ const FLAGS: &[&str] = &[
     "--disable-sync",
     "--disable-dev-shm-usage",
     "--hide-scrollbars",
+    // Chromium ignores changes of the address after 200 in ten seconds, and a fast machine visits the lessons' steps faster than that
+    "--disable-ipc-flooding-protection",
 ];

@@ -302,6 +302,27 @@ async fn a_link_to_what_is_not_there_leads_near_it() -> Answer {
     browser.assert_quiet().await
 }
 
+/// Browsers limit how often a page may change its address. Our Chromium has that limit switched off, so this test counts.
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_address_is_written_once_per_step_and_not_while_time_runs() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.open(&format!("{}#lesson=07-taken-back.1", site.url)).await?;
+    browser.until("!!document.querySelector('.lesson')").await?;
+    browser.until(READY).await?;
+    let count = "{ window.writes = 0; navigation.addEventListener('navigate', () => writes++) }";
+    browser.eval(count).await?;
+    for step in [2, 3] {
+        browser.eval(&format!("document.querySelector('.dot:nth-child({step})').click()")).await?;
+        browser.until(&format!("location.hash.includes('07-taken-back.{step}')")).await?;
+    }
+    let moment = browser.eval("window.lab.state().moment").await?;
+    browser.eval("window.lab.play()").await?;
+    browser.until(&format!("window.lab.state().moment > {moment} + 10")).await?;
+    assert_eq!(browser.eval("writes").await?, 2);
+    browser.assert_quiet().await
+}
+
 /// A shared link opens the cluster as it was, with the lesson at the same step.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]

@@ -34,7 +34,7 @@ fn a_member_from_elsewhere_goes_on_alone_with_its_keys() {
     let keys = run_line(&mut old, "get \"\" --prefix -w fields").text;
     for member in 1..=3 {
         let found = FoundDisk { files: &files(&old, member), alone: true };
-        let mut timeline = Timeline::from_disk(Scenario::new(1, 5), &found);
+        let mut timeline = Timeline::from_disks(Scenario::new(1, 5), &[found]);
         let led = run_line(&mut timeline, "run until leader; run 3s");
         assert!(led.ok, "{led}");
         // the answering member and the term are different
@@ -69,7 +69,7 @@ fn a_log_of_several_segments_is_whole() {
         let files = files(&old, 1);
         assert!(files.keys().filter(|path| path.ends_with(".wal")).count() >= 3);
         let found = FoundDisk { files: &files, alone: false };
-        let mut timeline = Timeline::from_disk(Scenario::new(1, 5), &found);
+        let mut timeline = Timeline::from_disks(Scenario::new(1, 5), &[found]);
         let output = run_line(&mut timeline, "run until leader; put a 1; run 1s; get a");
         assert!(output.ok, "{output}");
         assert_eq!(timeline.violations(), [], "{value}");
@@ -81,7 +81,7 @@ fn files_from_which_etcd_does_not_start_say_why() {
     let mut files = files(&before(), 1);
     files.retain(|path, _| !path.ends_with("/db"));
     let found = FoundDisk { files: &files, alone: true };
-    let timeline = Timeline::from_disk(Scenario::new(1, 5), &found);
+    let timeline = Timeline::from_disks(Scenario::new(1, 5), &[found]);
     let machine = timeline.world().machines().next().expect("there is one");
     assert!(!machine.is_up());
     let why = machine.died.as_deref().unwrap_or_default();
@@ -99,7 +99,7 @@ fn a_log_that_nobody_can_have_written_ends_the_process_and_not_the_page() {
         ops.iter().for_each(|op| disk.apply(op));
         for alone in [true, false] {
             let found = FoundDisk { files: &disk.read_all("member/"), alone };
-            let timeline = Timeline::from_disk(Scenario::new(1, 5), &found);
+            let timeline = Timeline::from_disks(Scenario::new(1, 5), &[found]);
             let machine = timeline.world().machines().next().expect("there is one");
             assert!(machine.died.as_ref().is_some_and(|died| died.contains(why)), "{machine:?}");
         }

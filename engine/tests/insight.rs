@@ -40,7 +40,7 @@ fn run(timeline: &mut Timeline, lines: &str) {
     }
 }
 
-fn first(timeline: &Timeline, is_it: fn(&Question) -> bool) -> Answer {
+fn first(timeline: &Timeline, is_it: impl Fn(&Question) -> bool) -> Answer {
     let all = questions(timeline.world());
     let question = all.iter().find(|question| is_it(question)).expect("it can be asked");
     answer(timeline.world(), question)
@@ -87,9 +87,10 @@ fn of_three_members_one_alone_elects_nobody() {
 }
 
 #[test]
-fn a_leader_that_is_cut_off_is_none() {
+fn a_leader_that_is_cut_off_is_asked_about_by_name() {
     let (timeline, leader) = led("isolate LEADER");
-    let answer = first(&timeline, |asked| *asked == Question::Leader);
+    assert!(!questions(timeline.world()).contains(&Question::Leader));
+    let answer = first(&timeline, |asked| *asked == Question::Quorum { leader });
     let lonely =
         |fact: &Fact| matches!(fact, Fact::Lonely { leader: of, .. } if of.machine == Some(leader));
     assert!(lonely(&answer.facts[0]), "{answer:?}");

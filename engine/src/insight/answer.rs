@@ -24,6 +24,8 @@ use crate::{
 pub enum Question {
     /// Why is there no leader?
     Leader,
+    /// Why can't this leader commit anything? It reaches no quorum, and no other member leads.
+    Quorum { leader: MachineId },
     /// Why does this member ask for votes although there is a leader?
     Follows { member: MachineId },
     /// Why is this entry of this leader not committed?
@@ -76,7 +78,11 @@ pub fn questions(world: &World) -> Vec<Question> {
         let alone = world.machines().filter(asks).map(|machine| machine.id);
         all.extend(alone.map(|member| Question::Follows { member }));
     } else {
-        all.push(Question::Leader);
+        let terms = world.machines().filter_map(|machine| {
+            let server = machine.server.as_ref().filter(|server| server.is_leader())?;
+            Some((server.raft().raft.term, machine.id))
+        });
+        all.push(terms.max().map_or(Question::Leader, |(_, leader)| Question::Quorum { leader }));
     }
     for machine in world.machines() {
         let leads = machine.server.as_ref().filter(|server| server.is_leader());
@@ -94,7 +100,7 @@ pub fn questions(world: &World) -> Vec<Question> {
 /// Answers a question from everything that an observer sees.
 pub fn answer(world: &World, question: &Question) -> Answer {
     match question {
-        Question::Leader => leader::no_leader(world),
+        Question::Leader | Question::Quorum { .. } => leader::no_leader(world),
         Question::Follows { member } => {
             pick!(standing(world, *member), Standing::Waits { answer, .. } => answer)
                 .unwrap_or_default()

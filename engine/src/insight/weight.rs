@@ -26,6 +26,7 @@ fn weight(what: &What) -> u8 {
             server::Trace::Propose(Propose::Handled { .. }) => 0,
             server::Trace::Row(
                 Row::ZombiesChecked { .. }
+                | Row::AttributesSkipped { .. }
                 | Row::RowUnchecked { .. }
                 | Row::MembersRecovered { .. },
             ) => 3,

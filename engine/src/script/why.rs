@@ -185,6 +185,7 @@ fn block(head: Text, lines: Vec<Text>) -> Text {
 pub fn question(asked: &Question) -> Text {
     match asked {
         Question::Leader => text!("Why is there no leader?"),
+        Question::Quorum { leader } => text!("Why can't {}, the leader, commit anything?", leader),
         Question::Follows { member } => text!("Why doesn't {} follow a leader?", member),
         Question::Entry { leader, index } => {
             text!("Why is entry {} of {} not committed?", index, leader)

@@ -149,6 +149,9 @@ impl Applied {
     /// Records the name and the client addresses that a member has published (`UpdateAttributes`).
     pub fn set_attributes(&mut self, cx: &mut Cx<'_>, attributes: MemberAttributes, is_new: bool) {
         let MemberAttributes { member, name, client_urls } = attributes;
+        if self.cluster.member(member).is_none() && self.cluster.is_removed(member) {
+            return cx.trace(|| Row::AttributesSkipped { member });
+        }
         self.cluster.set_attributes(member, name, client_urls);
         if is_new && cx.release.rewrites_member_rows() {
             self.rewrite_row(cx, member);

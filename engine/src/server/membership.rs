@@ -176,11 +176,17 @@ impl Membership {
         let what = what.map_err(|reason| Fatal::BadEntry { index, reason })?;
         let (member, kind) = (change.node_id, change.change_type);
         let is_new = index > applied.consistent.0;
+        let remove_zombies = |cx: &mut Cx<'_>, applied: &mut Applied| {
+            if is_new {
+                applied.remove_zombies(cx, "if needed after confState changed");
+            }
+        };
         if let Err(refusal) = applied.validate(cx, &what, is_new) {
             let error = refusal.clone();
             cx.trace(|| trace::Membership::ConfChangeInvalid { index, member, error });
             change.node_id = NONE;
             node.apply_conf_change(&change.as_v2())?;
+            remove_zombies(cx, applied);
             return Ok(Err(refusal));
         }
         // 3.7 has begun with the configuration in its database, which already has this change
@@ -204,9 +210,7 @@ impl Membership {
                 is_ignored,
             }
         });
-        if is_new {
-            applied.remove_zombies(cx, "if needed after confState changed");
-        }
+        remove_zombies(cx, applied);
         self.notice_own_removal(cx, &applied.cluster, index);
         Ok(Ok(changed(&applied.cluster, what)))
     }

@@ -48,7 +48,7 @@ impl EtcdServer {
         if leader_changed {
             self.leader_changed(cx)?;
         }
-        self.apply_committed(cx, &ready.committed_entries)?;
+        let applied = self.apply_committed(cx, &ready.committed_entries);
 
         if ready.soft_state.is_some() {
             self.contention.reset();
@@ -65,6 +65,8 @@ impl EtcdServer {
             self.contention.observe_heartbeats(cx, &messages);
             send(cx, std::mem::take(&mut messages));
         }
+        // etcd applies in another goroutine, so the followers learn of the commit even if the entry makes their leader panic
+        applied?;
 
         let mut ops = Vec::new();
         if let Some(snapshot) = &ready.snapshot {

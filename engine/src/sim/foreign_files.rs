@@ -29,15 +29,20 @@ pub struct FoundDisk<'a> {
 }
 
 impl World {
-    /// Creates a world whose first machine has these files on its disk. If etcd can't start from them, neither can the process
-    /// here, and its machine says why.
-    pub fn from_disk(scenario: &Scenario, found: &FoundDisk<'_>, tracing: bool) -> (World, Moment) {
+    /// Creates a world whose first machines have these files on their disks. If etcd can't start from them, neither can the
+    /// process here, and its machine says why.
+    pub fn from_disks(
+        scenario: &Scenario,
+        found: &[FoundDisk<'_>],
+        tracing: bool,
+    ) -> (World, Moment) {
         let mut world = World::before(scenario, tracing);
-        let machine = &mut world.machines[0];
-        found.files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
-        machine.config.force_new_cluster = found.alone;
+        for (machine, found) in world.machines.iter_mut().zip(found) {
+            found.files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
+            machine.config.force_new_cluster = found.alone;
+        }
         let (mut world, start) = world.begin();
-        world.machine_mut(MachineId(1)).config.force_new_cluster = false;
+        world.machines.iter_mut().for_each(|machine| machine.config.force_new_cluster = false);
         (world, start)
     }
 

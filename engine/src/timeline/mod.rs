@@ -96,9 +96,9 @@ impl Timeline {
         Timeline::recorded(scenario, begun)
     }
 
-    /// Boots a member from a visitor's own files and records from there. Share texts don't contain the files.
-    pub fn from_disk(scenario: Scenario, found: &FoundDisk<'_>) -> Timeline {
-        let begun = World::from_disk(&scenario, found, true);
+    /// Boots members from a visitor's own files and records from there. Share texts don't contain the files.
+    pub fn from_disks(scenario: Scenario, found: &[FoundDisk<'_>]) -> Timeline {
+        let begun = World::from_disks(&scenario, found, true);
         Timeline { has_files: true, ..Timeline::recorded(scenario, begun) }
     }
 

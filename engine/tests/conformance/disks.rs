@@ -97,7 +97,7 @@ fn listed(server: &EtcdServer, ids: &Value) -> Value {
 /// Returns the revision that a member serves when it continues alone.
 fn revision_alone(release: &'static Release, files: &Files) -> Option<i64> {
     let scenario = Scenario { release, ..Scenario::new(1, 1) };
-    let mut timeline = Timeline::from_disk(scenario, &FoundDisk { files, alone: true });
+    let mut timeline = Timeline::from_disks(scenario, &[FoundDisk { files, alone: true }]);
     timeline.advance(Time::from_ms(10_000));
     let machine = timeline.world().machines().find(|machine| machine.serves())?;
     machine.server.as_ref().map(|server| server.store().revision())

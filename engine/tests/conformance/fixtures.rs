@@ -121,7 +121,7 @@ fn data_directory(cases: &mut Cases, member: &str, all: &Files, want: &Value, af
 /// Starts a member from these files in a new world. It must have the same content as the real etcd after its restart.
 fn keeps_running(cases: &mut Cases, member: &str, files: &Files, after: &Value) {
     let found = FoundDisk { files, alone: true };
-    let mut timeline = Timeline::from_disk(Scenario::new(1, 1), &found);
+    let mut timeline = Timeline::from_disks(Scenario::new(1, 1), &[found]);
     timeline.advance(Time::from_ms(10_000));
     let machine = timeline.world().machines().next().expect("there is one");
     let Some(server) = &machine.server else {

@@ -3,6 +3,7 @@
 //!
 //! A difference is only set aside for a reason from a fixed list, and the output counts each reason.
 
+mod earlier;
 mod logs;
 mod player;
 mod recording;
@@ -15,9 +16,6 @@ use std::collections::BTreeMap;
 /// Plays one recording: the text of its file in `logs`, and of its file in `tables`.
 pub fn run(logs: &str, tables: &str) -> Outcome {
     let steps = recording::read(logs, tables);
-    if steps.first().is_some_and(|step| step.restarts_first()) {
-        return Outcome::OutOfScope("begins with data directories from elsewhere: see disks");
-    }
     let mut player = Player::new();
     let logged: Vec<_> = steps.iter().map(|step| player.play(step)).collect();
     let mut score = player.score;

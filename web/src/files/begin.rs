@@ -55,7 +55,7 @@ impl DataDir {
         };
         let alone = restored.is_none() && known != 1;
         let scenario = Scenario { release: self.report.release, ..Scenario::new(1, 1) };
-        Timeline::from_disk(scenario, &FoundDisk { files, alone })
+        Timeline::from_disks(scenario, &[FoundDisk { files, alone }])
     }
 }
 

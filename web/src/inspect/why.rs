@@ -43,6 +43,7 @@ pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
         view.questions.first(),
         Some(
             Question::Leader
+                | Question::Quorum { .. }
                 | Question::Follows { .. }
                 | Question::Entry { .. }
                 | Question::Read { .. }

@@ -169,6 +169,11 @@ pub(super) fn tell_row(writer: &mut LogWriter<'_>, trace: &Row) {
             "Detected member only in v3store but missing in v2store",
             member(*of),
         ),
+        Row::AttributesSkipped { member: of } => writer.warn(
+            CLUSTER,
+            "skipped attributes update of removed member",
+            vec![("local-member-id", writer.me()), ("updated-peer-id", id(*of))],
+        ),
         Row::ZombiesChecked { .. } => writer.info(CLUSTER, &trace.to_string(), Vec::new()),
         Row::ZombieRemoved { member: of } => {
             writer.warn(CLUSTER, "Removing zombie member from v3store", member(*of))

@@ -29,6 +29,8 @@ decisions! {
         RowCorrected { member: NodeId, by_snapshot: bool } = format!("the row of {member:x} is corrected: it's a voter"),
         /// A row can't be checked, because no snapshot knows its member.
         RowUnchecked { member: NodeId } = format!("member {member:x} is only in v3store but missing in v2store"),
+        /// An entry has the name and the addresses of a member that's been removed since.
+        AttributesSkipped { member: NodeId } = format!("skipped attributes update of removed member {member:x}"),
         /// The process has looked for rows without a member.
         ZombiesChecked { after: &'static str } = format!("checking and cleaning up zombie members {after}"),
         /// The row of a member that's long gone has been deleted.

@@ -147,7 +147,7 @@ impl<'a> Player<'a> {
         let report = engine::data_dir::Report::read(files);
         let members = report.database.and_then(Result::ok).map_or(0, |of| of.members.len());
         let found = FoundDisk { files, alone: members != 1 };
-        self.timeline = Timeline::from_disk(Scenario::new(1, 1), &found);
+        self.timeline = Timeline::from_disks(Scenario::new(1, 1), &[found]);
         self.ids = Ids::default();
         self.page("run until leader ;; run 6s")
     }

@@ -71,7 +71,7 @@ pub fn run(base: &Path, text: &str) -> Outcome {
 
 fn started(files: &Files, time: &str) -> Timeline {
     let found = FoundDisk { files, alone: false };
-    let mut timeline = Timeline::from_disk(Scenario::new(1, 1), &found);
+    let mut timeline = Timeline::from_disks(Scenario::new(1, 1), &[found]);
     run_line(&mut timeline, &format!("run {time}"));
     timeline
 }

@@ -1,7 +1,7 @@
 //! Does what the recorder did, at the same times. Who wins an election is chance, so the recorded leader is made to win here too.
 
 use super::{
-    Score,
+    Score, earlier,
     recording::{Logged, Step, text},
     tables::{self, Names},
 };
@@ -10,7 +10,7 @@ use engine::{
     insight::journal::{self, Level, Setting},
     script::run_line,
     server::{Fatal, Quota, peer_url},
-    sim::{Machine, Scenario, What, World, trace},
+    sim::{FoundDisk, Machine, Scenario, What, World, trace},
     timeline::Timeline,
 };
 use serde_json::Value;
@@ -35,7 +35,7 @@ pub struct Player {
     pub score: Score,
 }
 
-fn machine_id(name: &str) -> MachineId {
+pub fn machine_id(name: &str) -> MachineId {
     MachineId(name[1..].parse().expect("a member's number"))
 }
 
@@ -59,9 +59,8 @@ impl Player {
     pub fn play(&mut self, step: &Step) -> Logged {
         self.leaders = step.leaders().iter().map(|name| machine_id(name)).collect();
         self.commands = step.commands.iter().cloned().collect();
-        let is_over = self.unread == 0 || !self.timeline.world().machines().any(Machine::is_up);
-        let is_new = is_over && step.starts().next().is_some() && !step.restarts_first();
-        if is_new {
+        let is_over = !self.timeline.world().machines().any(Machine::is_up);
+        if self.unread == 0 || (is_over && !step.restarts_first()) {
             self.found_cluster(step);
         }
         self.wait_for(step.begins);
@@ -99,7 +98,13 @@ impl Player {
                 None => scenario.flags.push(flag),
             }
         }
-        self.timeline = Timeline::new(scenario);
+        let directories = if step.restarts_first() { earlier::directories(step) } else { vec![] };
+        let found: Vec<_> =
+            directories.iter().map(|files| FoundDisk { files, alone: false }).collect();
+        self.timeline = match found.is_empty() {
+            true => Timeline::new(scenario),
+            false => Timeline::from_disks(scenario, &found),
+        };
         (self.clocks, self.unread, self.leader) = ((step.begins, Time(0)), 0, None);
         self.wrong_leaders.clear();
         self.steering.clear();

@@ -15,6 +15,8 @@ pub struct Step {
     /// What the recorder did and saw.
     pub events: Vec<Value>,
     pub logged: Logged,
+    /// The same lines with all their fields.
+    pub rows: Vec<Value>,
     /// The arguments of each member's process, if one has started.
     pub args: BTreeMap<String, Vec<String>>,
     /// The commands with their results. They have an order, but no times.
@@ -51,6 +53,7 @@ pub fn read(logs: &str, tables: &str) -> Vec<Step> {
         let Some(step) = steps.iter_mut().find(|step| row["step"] == step.name) else { continue };
         let line = (text(row, "level").into(), text(row, "msg").into());
         step.logged.entry(member.into()).or_default().push(line);
+        step.rows.push(row.clone());
         if row["args"].is_array() {
             step.args.insert(member.into(), texts(&row["args"]));
         }

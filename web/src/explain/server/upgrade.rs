@@ -52,6 +52,7 @@ pub(super) fn row(trace: &Row) -> Parts {
         | RowRewritten { member }
         | RowCorrected { member, .. }
         | RowUnchecked { member }
+        | AttributesSkipped { member }
         | ZombieRemoved { member } => vec![who(Operand::Member, *member)],
         ZombiesChecked { .. } => vec![],
     };

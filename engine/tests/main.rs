@@ -63,3 +63,4 @@ mod timeline;
 mod timeline_checks;
 mod timers;
 mod transcripts;
+mod transport_lines;

@@ -139,7 +139,7 @@ const MESSAGES: &[(&str, Kind, &str)] = &[
     ("peer became active", Kind::Other, "PeerActive"),
     ("established TCP streaming", Kind::Other, "PeerActive"),
     ("peer became inactive", Kind::Other, "PeerInactive"),
-    ("prober detected unhealthy", Kind::Other, "PeerInactive"),
+    ("prober detected unhealthy", Kind::Other, "ProbeFailed"),
     ("ReadIndex response took too long", Kind::Other, "ReadIndexRetried"),
     ("timed out waiting for read index", Kind::Other, "ReadIndexTimedOut"),
     ("failed to publish local member", Kind::Other, "PublishTimedOut"),

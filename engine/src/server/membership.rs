@@ -61,6 +61,10 @@ impl Membership {
         self.removed_at.is_some_and(|at| now.since(at) >= STOP_DELAY)
     }
 
+    pub fn has_connection(&self, peer: NodeId) -> bool {
+        self.connections.contains_key(&peer)
+    }
+
     /// Returns true if the member is this one, or has been connected to it since before `since`.
     fn is_connected(&self, cx: &Cx<'_>, member: NodeId, since: Time) -> bool {
         member == cx.id || self.connections.get(&member).is_some_and(|peer| peer.since < since)

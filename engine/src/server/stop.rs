@@ -79,6 +79,7 @@ impl EtcdServer {
         self.snapshots.transfers.release(cx, Time(0));
         let peers =
             self.applied.cluster.members().map(|member| member.id).filter(|id| *id != self.id);
+        let peers = peers.map(|peer| (peer, self.membership.has_connection(peer)));
         cx.trace(|| trace::Stop::Closing { peers: peers.collect() });
         // a defragmentation has committed the batch, and holds all later entries back
         if !self.defrag.is_under_way() {

@@ -12,6 +12,7 @@
 
 use super::ids::Peer;
 use super::machine::Machine;
+use super::prober::Prober;
 use super::queue::Due;
 use super::world::World;
 use crate::base::order;
@@ -86,6 +87,8 @@ impl World {
         };
         machine.next_tick = first;
         let incarnation = machine.incarnation;
+        self.probers.insert(id, Prober::new(now));
+        self.ended_peers.retain(|(member, _), _| *member != id);
         self.queue.push(first, self.moment, Due::Tick { member: id, incarnation });
         self.collect(id);
     }

@@ -177,13 +177,17 @@ impl World {
                 if !runs(member) || self.machine(member).is_some_and(Machine::is_paused) {
                     continue;
                 }
+                let (id, ended) = (self.member_at(peer), !runs(peer));
                 let network = match stands {
-                    true => Network::PeerActive { peer: self.member_at(peer) },
-                    false => {
-                        let ended = !runs(peer);
-                        Network::PeerInactive { peer: self.member_at(peer), ended }
-                    }
+                    true => Network::PeerActive {
+                        peer: id,
+                        replaces: self.replaces_stream(member, peer),
+                    },
+                    false => Network::PeerInactive { peer: id, ended },
                 };
+                if ended {
+                    self.ended_peers.insert((member, peer), self.now);
+                }
                 self.traces.push(|| Trace { member, what: What::Network(network) });
                 if stands && self.is_unknown_to(member, peer) {
                     let what = Network::UnknownPeer { peer: self.member_at(peer) }.into();

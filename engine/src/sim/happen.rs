@@ -29,6 +29,7 @@ impl World {
         let next = machine.next_tick;
         self.queue.push(next, self.moment, Due::Tick { member, incarnation });
         self.probe_clocks(member);
+        self.probe_peers(member);
         self.input(member, Input::Tick);
         Some(Event::Tick { member })
     }

@@ -83,11 +83,14 @@ decisions! {
         /// An outsider dropped a packet that was sent in the moment `sent`.
         PacketDropped { packet: PacketId, from: Peer, to: Peer, kind: PacketKind, sent: MomentId } =
             text!("packet {}, sent at moment {}, is dropped", packet, sent),
-        /// A member's transport is connected to a peer.
-        PeerActive { peer: NodeId } = format!("peer {peer:x} became active"),
+        /// A member's transport is connected to a peer. With `replaces`, it hadn't noticed yet that it can't write to the old
+        /// connection any more.
+        PeerActive { peer: NodeId, replaces: bool } = format!("peer {peer:x} became active"),
         /// A member's transport has lost its connection to a peer, because the peer's process ended or nothing came for too long.
         PeerInactive { peer: NodeId, ended: bool } =
             format!("peer {peer:x} became inactive: {}", if *ended { "its process ended" } else { "nothing came for 5s" }),
+        /// The prober's last question to a peer was refused, or got no answer.
+        ProbeFailed { peer: NodeId, refused: bool } = format!("prober detected unhealthy status of {peer:x}"),
         /// A peer has connected that this member doesn't know, because it hasn't applied the entry that adds it.
         UnknownPeer { peer: NodeId } = format!("failed to find remote peer {peer:x} in cluster"),
         /// This member's clock is more than a second ahead of a peer's.

@@ -28,6 +28,15 @@ impl World {
         }
     }
 
+    /// Returns true if a peer's process is back before the member has noticed that it can't write to the old one. A leader notices
+    /// at once, because it writes all the time. A follower only notices at the stream's own heartbeat.
+    pub(super) fn replaces_stream(&mut self, member: MachineId, peer: MachineId) -> bool {
+        let ended = self.ended_peers.remove(&(member, peer));
+        let is_leader =
+            self.machines[member.place()].server.as_ref().is_some_and(|it| it.is_leader());
+        !is_leader && ended.is_some_and(|at| self.now.since(at) < STREAM_HEARTBEAT)
+    }
+
     /// Counts a message on a cut link. Once the streams have broken, messages go through a pipeline, and a full pipeline drops them
     /// (`peer.send`).
     pub(super) fn queue_in_pipeline(&mut self, from: MachineId, to: MachineId, kind: MessageType) {
@@ -47,6 +56,8 @@ impl World {
 
 /// `statusMonitoringInterval`
 const PROBE: Time = Time::from_ms(30_000);
+/// A third of `ConnReadTimeout`.
+const STREAM_HEARTBEAT: Time = Time::from_ms(5_000 / 3);
 const DRIFT_MAX: Time = Time::from_ms(1_000);
 /// `pipelineBufSize`, and the four messages that are being sent (`connPerPipeline`).
 const PIPELINE_SIZE: u64 = 64 + 4;

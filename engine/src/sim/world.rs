@@ -11,6 +11,7 @@ use super::machine::Machine;
 use super::moment::{Event, Moment};
 use super::network::Network;
 use super::packet::{Body, Packet};
+use super::prober::Prober;
 use super::queue::{Due, Queue};
 use super::scenario::Scenario;
 use super::trace::Trace;
@@ -41,6 +42,9 @@ pub struct World {
     pub(super) network: Network,
     pub(super) connections: Connections,
     pub(super) pipelines: Pipelines,
+    pub(super) probers: SmallMap<MachineId, Prober>,
+    /// When a member's peer has ended, as long as the member's process runs. It only explains a log line.
+    pub(super) ended_peers: SmallMap<(MachineId, MachineId), Time>,
     pub(super) queue: Queue,
     pub(super) next_packet: PacketId,
     /// The number of the current moment.
@@ -71,6 +75,8 @@ impl World {
             network: Network::new(scenario),
             connections: Connections::default(),
             pipelines: Pipelines::new(),
+            probers: SmallMap::new(),
+            ended_peers: SmallMap::new(),
             queue: Queue::default(),
             now: Time(0),
             next_packet: 1,

@@ -48,7 +48,8 @@ pub(super) fn network(trace: &Network) -> Parts {
     let compared = match trace {
         PacketDropped { packet, .. } => vec![one(Operand::Message, packet)],
         HandshakeFailed { error, .. } => vec![one(Operand::Reason, error)],
-        PeerActive { peer }
+        PeerActive { peer, .. }
+        | ProbeFailed { peer, .. }
         | PeerInactive { peer, .. }
         | UnknownPeer { peer }
         | ClockAhead { peer, .. }

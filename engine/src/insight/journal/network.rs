@@ -9,6 +9,7 @@ use crate::sim::trace::{Client, Network};
 const MIN_CLUSTER_VERSION: &str = "3.0.0";
 
 const STREAMS: [&str; 2] = ["stream MsgApp v2", "stream Message"];
+const ROUND_TRIPPERS: [&str; 2] = ["ROUND_TRIPPER_SNAPSHOT", "ROUND_TRIPPER_RAFT_MESSAGE"];
 
 /// Logs nothing, because clients have their own logs.
 pub(super) fn tell_client(trace: &Client) {
@@ -27,34 +28,25 @@ pub(super) fn tell_client(trace: &Client) {
 
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
     match trace {
-        Network::PeerActive { peer } => {
-            let fields = vec![("peer-id", id(*peer))];
-            writer.info("rafthttp/peer_status.go:53", "peer became active", fields);
-            for stream in STREAMS {
-                let fields =
-                    vec![("from", writer.me()), ("to", id(*peer)), ("stream-type", text(stream))];
-                writer.info("rafthttp/stream.go:249", "set message encoder", fields);
-                let msg = "established TCP streaming connection with remote peer";
+        Network::PeerActive { peer, replaces } => active(writer, *peer, *replaces),
+        Network::PeerInactive { peer, ended } => {
+            inactive(writer, *peer, if *ended { "unexpected EOF" } else { "i/o timeout" })
+        }
+        Network::ProbeFailed { peer, refused } => {
+            let error = if *refused { "connect: connection refused" } else { "i/o timeout" };
+            for tripper in ROUND_TRIPPERS {
                 let fields = vec![
-                    ("stream-reader-type", text(stream)),
-                    ("local-member-id", writer.me()),
+                    ("round-tripper-name", text(tripper)),
                     ("remote-peer-id", id(*peer)),
+                    ("error", text(error)),
                 ];
-                writer.info("rafthttp/stream.go:412", msg, fields);
+                let msg = "prober detected unhealthy status";
+                writer.warn("rafthttp/probing_status.go:68", msg, fields);
             }
         }
-        Network::PeerInactive { peer, ended } => inactive(writer, *peer, *ended),
-        Network::UnknownPeer { peer } => {
-            let fields = vec![
-                ("local-member-id", writer.me()),
-                ("remote-peer-id-stream-handler", writer.me()),
-                ("remote-peer-id-from", id(*peer)),
-                ("cluster-id", writer.cluster()),
-            ];
-            writer.warn("rafthttp/http.go:413", "failed to find remote peer in cluster", fields);
-        }
+        Network::UnknownPeer { peer } => unknown_peer(writer, *peer),
         Network::ClockAhead { peer, by } => {
-            for tripper in ["ROUND_TRIPPER_SNAPSHOT", "ROUND_TRIPPER_RAFT_MESSAGE"] {
+            for tripper in ROUND_TRIPPERS {
                 let fields = vec![
                     ("round-tripper-name", text(tripper)),
                     ("remote-peer-id", id(*peer)),
@@ -109,8 +101,41 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
     }
 }
 
-fn inactive(writer: &mut LogWriter<'_>, peer: NodeId, ended: bool) {
-    let error = if ended { "unexpected EOF" } else { "i/o timeout" };
+fn active(writer: &mut LogWriter<'_>, peer: NodeId, replaces: bool) {
+    writer.info("rafthttp/peer_status.go:53", "peer became active", vec![("peer-id", id(peer))]);
+    for stream in STREAMS {
+        let fields = vec![("from", writer.me()), ("to", id(peer)), ("stream-type", text(stream))];
+        writer.info("rafthttp/stream.go:249", "set message encoder", fields);
+        let me = writer.me();
+        let fields = |side| {
+            vec![
+                (side, text(stream)),
+                ("local-member-id", me.clone()),
+                ("remote-peer-id", id(peer)),
+            ]
+        };
+        if replaces {
+            let msg = "closed TCP streaming connection with remote peer";
+            writer.warn("rafthttp/stream.go:265", msg, fields("stream-writer-type"));
+        }
+        let msg = "established TCP streaming connection with remote peer";
+        writer.info("rafthttp/stream.go:412", msg, fields("stream-reader-type"));
+    }
+}
+
+/// Logs that a peer has asked for a stream, although the transport doesn't know it yet, or not any more.
+pub(super) fn unknown_peer(writer: &mut LogWriter<'_>, peer: NodeId) {
+    let fields = vec![
+        ("local-member-id", writer.me()),
+        ("remote-peer-id-stream-handler", writer.me()),
+        ("remote-peer-id-from", id(peer)),
+        ("cluster-id", writer.cluster()),
+    ];
+    writer.warn("rafthttp/http.go:413", "failed to find remote peer in cluster", fields);
+}
+
+/// Logs that both streams from a peer have ended with this error.
+pub(super) fn inactive(writer: &mut LogWriter<'_>, peer: NodeId, error: &str) {
     let lost = |writer: &mut LogWriter<'_>, stream: &str| {
         let msg = "lost TCP streaming connection with remote peer";
         let fields = vec![
@@ -128,13 +153,6 @@ fn inactive(writer: &mut LogWriter<'_>, peer: NodeId, ended: bool) {
     let msg = "peer became inactive (message send to peer failed)";
     writer.warn("rafthttp/peer_status.go:66", msg, fields);
     lost(writer, second);
-    // etcd repeats this every 5 s
-    let fields = vec![
-        ("round-tripper-name", text("ROUND_TRIPPER_RAFT_MESSAGE")),
-        ("remote-peer-id", id(peer)),
-        ("error", text(error)),
-    ];
-    writer.warn("rafthttp/probing_status.go:68", "prober detected unhealthy status", fields);
 }
 
 fn buffer_full(writer: &mut LogWriter<'_>, peer: NodeId, kind: MessageType) {

@@ -140,7 +140,10 @@ pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
         }
         Stop::Closing { peers } => {
             writer.routine(&["monitors"], &[]);
-            peers.iter().for_each(|peer| writer.stop_peer(*peer));
+            peers.iter().for_each(|(peer, is_connected)| writer.stop_peer(*peer, *is_connected));
+            // the peers dial again at once, and the process still listens
+            let connected = peers.iter().filter(|(_, is_connected)| *is_connected);
+            connected.for_each(|(peer, _)| super::network::unknown_peer(writer, *peer));
             writer.routine(&["closed"], &[]);
         }
     }

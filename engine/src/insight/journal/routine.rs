@@ -3,7 +3,7 @@
 //! The table has `[parts]`, and a part has one row for each line: `RELEASES LEVEL FILE|MESSAGE|FIELDS|FLAG`. `RELEASES` has an `x`
 //! for each of [`Release::ALL`] that logs the line. A line with a `FLAG` is only logged if one of the process's flags contains it.
 
-use super::{Level, LogWriter, Value, id, text};
+use super::{Level, LogWriter, Value, id, network, text};
 use crate::base::{NodeId, Release};
 use crate::server::{client_url, peer_url};
 use crate::snap;
@@ -40,15 +40,22 @@ impl LogWriter<'_> {
         }
     }
 
-    /// Logs the end of the transport to a peer.
-    pub(super) fn stop_peer(&mut self, peer: NodeId) {
-        self.routine(&["stop peer"], &[("remote-peer-id", id(peer))]);
+    /// Logs the end of the transport to a peer. Only a connected peer has streams that break.
+    pub(super) fn stop_peer(&mut self, peer: NodeId, is_connected: bool) {
+        let fields = [("remote-peer-id", id(peer))];
+        if is_connected {
+            self.routine(&["stop peer", "close streams", "stop writers"], &fields);
+            network::inactive(self, peer, "context canceled");
+        } else {
+            self.routine(&["stop peer", "stop writers"], &fields);
+        }
+        self.routine(&["stop readers"], &fields);
     }
 
     /// Logs that the transport drops a peer for good.
     pub(super) fn remove_peer(&mut self, peer: NodeId) {
-        self.stop_peer(peer);
-        self.routine(&["forget peer"], &[("removed-remote-peer-id", id(peer))]);
+        let parts = ["stop peer", "close streams", "stop writers", "stop readers", "forget peer"];
+        self.routine(&parts, &[("remote-peer-id", id(peer)), ("removed-remote-peer-id", id(peer))]);
     }
 
     /// Returns a field that's the same in every line of this process.

@@ -13,7 +13,7 @@ decisions! {
         HandOverSkipped { lead: NodeId } = "skipped leadership transfer",
         /// No other member has taken over, so the cluster needs an election.
         HandOverFailed { error: RpcError } = format!("leadership transfer failed: {error}"),
-        /// The process leaves its peers and commits its batch.
-        Closing { peers: Vec<NodeId> } = "closing the log and the database",
+        /// The process leaves its peers and commits its batch. `peers` says whether each one is connected.
+        Closing { peers: Vec<(NodeId, bool)> } = "closing the log and the database",
     }
 }

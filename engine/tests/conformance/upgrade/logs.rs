@@ -72,8 +72,10 @@ const ASIDE: &[(&str, &str)] = &[
         "^raft.node: |^n (became|is starting|received|has received|sends|\\[term|\\[logterm|no leader|stepped down)",
         "who votes, and which votes arrive in time, is chance",
     ),
+    ("^closed TCP", "we only estimate whether a stream's writer has noticed that its peer is gone"),
+    ("^prober detected", "the phase of the prober's timers"),
     (
-        "TCP streaming connection|^peer became|^set message encoder|^added new remote peer|^failed to find remote peer|^prober detected|^failed to process Raft",
+        "TCP streaming connection|^peer became|^set message encoder|^added new remote peer|^failed to find remote peer|^failed to process Raft",
         "a race between a stream and the start or the end of a process",
     ),
     ("^rejecting member add request; local", "an attempt that came too early, by the clock"),

@@ -94,7 +94,9 @@ fn a_leader_that_is_cut_off_is_asked_about_by_name() {
     let lonely =
         |fact: &Fact| matches!(fact, Fact::Lonely { leader: of, .. } if of.machine == Some(leader));
     assert!(lonely(&answer.facts[0]), "{answer:?}");
-    assert!(answer.facts.iter().any(|fact| matches!(fact, Fact::Timer { .. })), "{answer:?}");
+    assert_eq!((answer.missing().len(), answer.short()), (2, 1));
+    let is_cut = |fact: &Fact| matches!(fact, Fact::Missing { why: Missing::CutTo, .. });
+    assert_eq!(answer.facts.iter().filter(|fact| is_cut(fact)).count(), 2, "{answer:?}");
 }
 
 #[test]

@@ -100,7 +100,11 @@ pub fn questions(world: &World) -> Vec<Question> {
 /// Answers a question from everything that an observer sees.
 pub fn answer(world: &World, question: &Question) -> Answer {
     match question {
-        Question::Leader | Question::Quorum { .. } => leader::no_leader(world),
+        Question::Leader => leader::no_leader(world),
+        Question::Quorum { leader } => (world.machine(*leader))
+            .and_then(|machine| machine.server.as_ref())
+            .map(|at| entry::unreached(world, at))
+            .unwrap_or_default(),
         Question::Follows { member } => {
             pick!(standing(world, *member), Standing::Waits { answer, .. } => answer)
                 .unwrap_or_default()

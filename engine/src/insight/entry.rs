@@ -33,6 +33,19 @@ pub fn uncommitted(world: &World, leader: &EtcdServer, index: Index) -> Answer {
     answer
 }
 
+/// Returns which voters a leader reaches, and what's between it and the others.
+pub fn unreached(world: &World, leader: &EtcdServer) -> Answer {
+    let raft = &leader.raft().raft;
+    let between = |id| stands_between(world, raft.id, id).filter(|_| id != raft.id);
+    let mut answer =
+        Answer::with_tally(world, &raft.tracker.config.voters, |id| between(id).is_none());
+    answer.facts.extend(lonely(world, raft));
+    for id in answer.missing() {
+        answer.facts.extend(between(id).map(|why| Fact::Missing { member: world.name(id), why }));
+    }
+    answer
+}
+
 /// Returns why a leader doesn't know that a member has an entry on its disk.
 fn why_not_acked(world: &World, raft: &Raft, id: NodeId, index: Index) -> Missing {
     let Some(peer) = world.server_of(id) else { return Missing::Down };

@@ -1,4 +1,4 @@
-//! What the transport logs when a peer stops, comes back or stays away. The expected lines are from recordings of real servers.
+//! What the transport logs when a peer stops, comes back or stays away. The prober's intervals are those in etcd's source.
 
 use engine::{
     base::MachineId,

@@ -7,7 +7,7 @@ words! {
     /// The headline above the cluster, and what to do next.
     pub struct HeadlineWords {
         /// Above the headline, on the first visit.
-        place: "etcd, rebuilt in Rust, running in this page";
+        place: "etcd keeps keys and values the same on several machines";
         /// One to nine, for the middle and for the start of a sentence.
         numbers: [
             ("one", "One"),

@@ -81,6 +81,15 @@ words! {
         write_here: "Write here";
         read_here: "Read here";
         look_inside: "Look inside";
+        /// Opens the member that took your write, and plays that write.
+        see_inside(member: MachineId): "See it inside {member}";
+        /// The revision of a member's store.
+        revision(revision: i64): "revision {revision}";
+        /// In place of the value, on a member that doesn't have your key.
+        no_value: "not here";
+        /// For screen readers: a member's value of the key that you last wrote.
+        holds(key: &str, value: &str): "{key} is {value}";
+        holds_older(key: &str, value: &str): "{key} is {value}, an older value";
         crash: "Crash";
         restart: "Restart";
         isolate: "Isolate";

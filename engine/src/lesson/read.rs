@@ -60,6 +60,8 @@ pub const PANELS: [&str; 17] = [
     "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
     "clients", "metrics", "alerts", "users", "versions", "odds", "history",
 ];
+/// More names that a step can show: a member's map, and the close-ups whose names in addresses aren't in [`PANELS`].
+pub const VIEWS: [&str; 5] = ["inside", "log", "database", "key-index", "watchers"];
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -344,10 +346,10 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
 fn shown(text: &str) -> Result<(String, Option<crate::base::MachineId>), Wrong> {
     let mut words = text.split_whitespace();
     let panel = words.next().unwrap_or_default();
-    if !PANELS.contains(&panel) {
+    if !PANELS.contains(&panel) && !VIEWS.contains(&panel) {
         return Err((
             text!("there's no panel called {}", panel),
-            text!("write {}", PANELS.join(", ")),
+            text!("write {}", [&PANELS[..], &VIEWS].concat().join(", ")),
         ));
     }
     Ok((panel.to_string(), words.next().map(node).transpose()?))

@@ -7,7 +7,8 @@ use crate::{
     lab::{Lab, link},
     language,
     lesson::LessonMsg,
-    msg::{Dialog, FilesMsg, Keep, Msg, Pane, Theme},
+    level::Level,
+    msg::{Dialog, FilesMsg, Keep, Msg, Pane, Selection, Theme},
     panic,
     present::{
         journal::{JournalOptions, whole},
@@ -17,7 +18,9 @@ use crate::{
     stage::geometry::Room,
     text::Words,
 };
-use engine::{insight::journal::form::Form, script::dump::dump, timeline::Timeline};
+use engine::{
+    client::value::node, insight::journal::form::Form, script::dump::dump, timeline::Timeline,
+};
 use gloo_events::EventListener;
 use std::{
     cell::{Cell, RefCell},
@@ -202,8 +205,9 @@ fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
         "/" => Some(Msg::Prompt),
         "t" => Some(Msg::Pane(Pane::Terminal)),
         "l" => Some(Msg::Pane(Pane::Lanes)),
-        "i" => Some(Msg::Pane(Pane::Inside)),
-        _ => None,
+        "i" if dom::find(".at-cluster").is_some() => Some(Msg::Show(Level::Member)),
+        "i" => Some(Msg::Show(Level::Cluster)),
+        key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
     }
 }
 

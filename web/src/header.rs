@@ -1,8 +1,9 @@
-//! The bar at the top: lessons, the cluster, faults, safety rules, sharing, language, and a menu for everything else.
+//! The bar at the top: lessons, the cluster, faults, tools, safety rules, sharing, language, and a menu for everything else.
 
 use crate::{
     dom, language,
     lesson::{self, LessonMsg},
+    level::{Level, Tool},
     msg::{Dialog, Msg, Theme},
     present::suggest::partition,
     text::Words,
@@ -39,6 +40,9 @@ pub struct HeaderProps {
     pub runs: Vec<(u32, f64, usize)>,
     /// Nothing was done to the cluster yet, so there's nothing to share.
     pub fresh: bool,
+    pub level: Level,
+    /// The answer of each tool, while their menu is open.
+    pub answers: Vec<Html>,
     pub on: Callback<Msg>,
 }
 
@@ -57,6 +61,8 @@ pub fn Header(props: &HeaderProps) -> Html {
             </button>
             <Menu label={page.cluster} icon={icon::nodes()} groups={sizes(props)} />
             <Menu label={page.faults} icon={icon::bolt()} groups={vec![Group::new(faults(props))]} />
+            <Menu label={page.tools} groups={tools(props)} notes={props.answers.clone()}
+                on_toggle={on.reform(Msg::Tools)} />
             <span class="grow"></span>
             { checks(props) }
             if !props.fresh {
@@ -98,12 +104,12 @@ fn to_prompt(event: MouseEvent) -> Msg {
     Msg::Prompt
 }
 
-fn item(on: &Callback<Msg>, label: impl Into<String>, msg: Msg) -> Item {
+pub(crate) fn item(on: &Callback<Msg>, label: impl Into<String>, msg: Msg) -> Item {
     let on = send(on, msg);
     Item { label: label.into(), hint: String::new(), chosen: false, lang: None, on }
 }
 
-fn command(on: &Callback<Msg>, label: impl Into<String>, command: Command) -> Item {
+pub(crate) fn command(on: &Callback<Msg>, label: impl Into<String>, command: Command) -> Item {
     let hint = command.to_string();
     Item { hint, ..item(on, label, Msg::Run(command)) }
 }
@@ -166,6 +172,17 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
     items
 }
 
+fn tools(props: &HeaderProps) -> Vec<Group> {
+    let HeaderProps { words, level, on, .. } = props;
+    let tools = Tool::ALL.iter().map(|tool| Item {
+        chosen: *level == Level::Tool(*tool),
+        ..item(on, words.inspect.tab(tool.tab()), Msg::Show(Level::Tool(*tool)))
+    });
+    let ask =
+        Item { on: lesson::library(on, Dialog::Ask), ..item(on, words.page.ask, Msg::Refresh) };
+    vec![Group::new(tools.collect()), Group::new(vec![ask])]
+}
+
 fn more(props: &HeaderProps) -> Vec<Group> {
     let HeaderProps { words, theme, on, .. } = props;
     let page = &words.page;
@@ -189,15 +206,16 @@ fn more(props: &HeaderProps) -> Vec<Group> {
         on: Callback::from(move |()| on(PICTURE, "cluster")),
         ..item(&props.on, page.save_picture(kind), Msg::Refresh)
     };
-    let files = vec![
+    let mut files = vec![
         item(on, page.qr, Msg::Dialog(Some(Dialog::Qr))),
         item(on, page.embed, Msg::Embed),
         item(on, page.save, Msg::Save),
         item(on, page.save_lesson, Msg::SaveLesson),
-        picture("SVG", save::as_svg),
-        picture("PNG", save::as_png),
-        item(on, page.open, Msg::Dialog(Some(Dialog::Files))),
     ];
+    if props.level == Level::Cluster {
+        files.extend([picture("SVG", save::as_svg), picture("PNG", save::as_png)]);
+    }
+    files.push(item(on, page.open, Msg::Dialog(Some(Dialog::Files))));
     vec![
         Group::new(help),
         Group { title: Some(page.more_looks), items: looks },

@@ -8,10 +8,11 @@
 //! - **No run gets lost.** `Lab::replace` is the only way to another cluster, and it keeps the run before.
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
 //!   error. `static/tokens.css` has every size and colour, once for light and dark.
-//! - **Nothing covers a control.** Notices are part of the page's flow. A member's actions are in its pane if that's open.
+//! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **Low windows scroll.** The stage asks for 300 pixels, and parts that scroll by themselves ask for none (`contain: size`).
 //! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `dom::scale`.
-//! - **The three panes** fit beside the cluster or not: `panes::Width` and `static/layout.css` have the same limits.
+//! - **One column, one stage.** The column has the words and the prompt. The stage shows one `level::Level`, and shares its room
+//!   only with the lanes and a compared run. On a phone a pane covers both: `panes::Width` and `static/layout.css` have that limit.
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
 //! - **Pictures of long histories stay cheap.** `present::wal_index` and `present::journal_index` remember what they've found, and
 //!   look at a bounded part of the rest.
@@ -43,8 +44,10 @@ pub mod lab;
 pub mod lanes;
 pub mod language;
 mod lesson;
+pub mod level;
 mod loaded;
 mod look;
+mod member;
 mod memory;
 pub mod msg;
 pub mod page;

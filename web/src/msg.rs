@@ -3,9 +3,9 @@
 
 use crate::{
     files::IncidentLook,
-    inspect::Tab,
     lanes::LanesMsg,
     lesson::LessonMsg,
+    level::Level,
     present::{
         inspect::Options,
         notice::{Notice, Refusal},
@@ -42,9 +42,9 @@ pub enum Msg {
     /// The tour of the cluster.
     Tour(TourMsg),
     Lesson(LessonMsg),
-    /// Move the playhead to a moment and explain it in the inspector.
+    /// Move the playhead to a moment and explain it in the column.
     Explain(MomentId),
-    /// Show the path of the request that was sent at this moment.
+    /// Open your member and follow the request that was sent at this moment.
     Follow(MomentId),
     /// Let time pass until whatever began at this moment takes its next step.
     StepOf(MomentId),
@@ -82,9 +82,13 @@ pub enum Msg {
 
     // Looking.
     Select(Selection),
-    /// Show a panel of the inspector.
-    Inspect(Tab),
-    /// Change what the visitor has chosen within the inspector.
+    /// Put a level on the stage.
+    Show(Level),
+    /// Open or close the explanation of the current moment.
+    Why(bool),
+    /// The Tools menu was opened or closed.
+    Tools(bool),
+    /// Change what the visitor has chosen within a close-up or a tool.
     InspectAt(Options),
     /// Opens or closes a pane.
     Pane(Pane),
@@ -100,13 +104,15 @@ pub enum Msg {
     Dialog(Option<Dialog>),
     /// Switch the presentation mode for lecture halls on or off.
     Present,
-    /// The stage's size or the prompt's position changed.
+    /// The size of the cluster's picture or the prompt's position changed.
     Resize(Room),
+    /// The stage's width and height changed.
+    ResizeStage(u32, u32),
     /// A script has changed the lab.
     Refresh,
 
     // Keeping and sharing.
-    /// Copy or save the lines that the inspector shows.
+    /// Copy or save the lines that a panel shows.
     Keep(Keep),
     /// Copy a link to the current moment.
     Share,
@@ -201,8 +207,8 @@ impl Msg {
             Msg::Clear(_) | Msg::OpenTerminal | Msg::Escape => Then::Wake,
             Msg::OpenRun(..) | Msg::ShowJump => Then::Keep,
             Msg::Prompt | Msg::CancelStudy | Msg::Worker(_) => Then::Redraw,
-            Msg::Select(_) | Msg::Inspect(_) | Msg::InspectAt(_) | Msg::Pane(_) => Then::Redraw,
-            Msg::Follow(_) => Then::Redraw,
+            Msg::Select(_) | Msg::Show(_) | Msg::InspectAt(_) | Msg::Pane(_) => Then::Redraw,
+            Msg::Follow(_) | Msg::Why(_) | Msg::Tools(_) | Msg::ResizeStage(..) => Then::Redraw,
             Msg::AsTable | Msg::Lanes(_) | Msg::Theme(_) | Msg::Dialog(_) => Then::Redraw,
             Msg::Language(_) | Msg::Speak(_) | Msg::Present => Then::Redraw,
             Msg::Resize(_) | Msg::Dismiss | Msg::Fade(_) | Msg::Tell(_) => Then::Redraw,
@@ -225,7 +231,7 @@ pub enum Selection {
     Client(ClientId),
 }
 
-/// What to do with the lines that the inspector shows for this member.
+/// What to do with the lines that a panel shows for this member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Keep {
     /// Copy the journal to the clipboard.
@@ -241,7 +247,6 @@ pub enum Keep {
 pub enum Pane {
     Terminal,
     Lanes,
-    Inside,
 }
 
 /// Light or dark.

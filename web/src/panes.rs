@@ -1,4 +1,4 @@
-//! Terminal, Lanes and Inside: which of the three panes are open. The browser remembers them, and links carry them.
+//! Terminal and Lanes: which of the two panes are open. The browser remembers them, and links carry them.
 
 use crate::{dom, msg::Pane};
 
@@ -11,25 +11,18 @@ pub struct Panes {
     covers: bool,
 }
 
-/// How many panes fit next to the cluster. `static/layout.css` has the same limits.
+/// Whether the panes fit next to the stage. `static/layout.css` has the same limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Width {
-    /// None: a pane covers the cluster.
+    /// A pane covers the stage.
     Narrow,
-    /// Inside, and one below the cluster.
-    Medium,
-    /// All three.
     Wide,
 }
 
 impl Width {
     /// The width of the window.
     pub fn now() -> Width {
-        match () {
-            () if dom::media(NARROW) => Width::Narrow,
-            () if dom::media("(max-width: 1279px)") => Width::Medium,
-            () => Width::Wide,
-        }
+        if dom::media(NARROW) { Width::Narrow } else { Width::Wide }
     }
 }
 
@@ -42,6 +35,15 @@ impl Panes {
         Panes::read(&dom::stored(KEY).unwrap_or_default())
     }
 
+    /// Returns true once if the last visit was to an earlier version and left its Inside pane open.
+    pub fn take_stored_inside() -> bool {
+        let was_open = dom::stored(KEY).is_some_and(|text| has_inside(&text));
+        if was_open {
+            Panes::stored().store();
+        }
+        was_open
+    }
+
     /// Remembers the open panes for the next visit.
     pub fn store(&self) {
         dom::store(KEY, &self.write());
@@ -50,19 +52,15 @@ impl Panes {
     /// Opens a closed pane and closes an open one. On a narrow screen, an open pane that is hidden comes to the front.
     pub fn toggle(&mut self, pane: Pane, width: Width) {
         match self.is_seen(pane, width) {
-            false => self.show(pane, width),
+            false => self.show(pane),
             true if width == Width::Narrow => self.covers = false,
             true => self.open.retain(|open| *open != pane),
         }
     }
 
     /// Opens a pane and brings it to the front.
-    pub fn show(&mut self, pane: Pane, width: Width) {
-        let below = [Pane::Terminal, Pane::Lanes];
-        let gives_way = |open: &Pane| {
-            *open == pane || width == Width::Medium && below.contains(&pane) && below.contains(open)
-        };
-        self.open.retain(|open| !gives_way(open));
+    pub fn show(&mut self, pane: Pane) {
+        self.open.retain(|open| *open != pane);
         self.open.push(pane);
         self.covers = true;
     }
@@ -76,7 +74,7 @@ impl Panes {
     pub fn is_seen(&self, pane: Pane, width: Width) -> bool {
         match width {
             Width::Narrow => self.front() == Some(pane),
-            Width::Medium | Width::Wide => self.is_open(pane),
+            Width::Wide => self.is_open(pane),
         }
     }
 
@@ -103,7 +101,7 @@ impl Panes {
         }
     }
 
-    /// `terminal.inside`, for links and for the browser's storage.
+    /// `terminal.lanes`, for links and for the browser's storage.
     pub fn write(&self) -> String {
         self.open.iter().map(|pane| name(*pane)).collect::<Vec<_>>().join(".")
     }
@@ -112,20 +110,24 @@ impl Panes {
     pub fn read(text: &str) -> Panes {
         let mut panes = Panes::default();
         let names = text.split('.');
-        names.filter_map(named).for_each(|pane| panes.show(pane, Width::Wide));
+        names.filter_map(named).for_each(|pane| panes.show(pane));
         panes.uncover();
         panes
     }
 }
 
-pub const ALL: [Pane; 3] = [Pane::Terminal, Pane::Lanes, Pane::Inside];
+pub const ALL: [Pane; 2] = [Pane::Terminal, Pane::Lanes];
+
+/// Returns true if a list of panes names `inside`. That was a pane in earlier versions, and now opens your member.
+pub fn has_inside(text: &str) -> bool {
+    text.split('.').any(|name| name == "inside")
+}
 
 /// The name of a pane in links and style sheets.
 pub fn name(pane: Pane) -> &'static str {
     match pane {
         Pane::Terminal => "terminal",
         Pane::Lanes => "lanes",
-        Pane::Inside => "inside",
     }
 }
 
@@ -144,32 +146,25 @@ mod tests {
     fn a_switch_opens_and_closes_its_pane() {
         let mut panes = Panes::default();
         panes.toggle(Pane::Terminal, Width::Wide);
-        panes.toggle(Pane::Inside, Width::Wide);
-        assert_eq!(panes.write(), "terminal.inside");
+        panes.toggle(Pane::Lanes, Width::Wide);
+        assert_eq!(panes.write(), "terminal.lanes");
         panes.toggle(Pane::Terminal, Width::Wide);
-        assert_eq!(panes.write(), "inside");
+        assert_eq!(panes.write(), "lanes");
     }
 
     #[test]
     fn a_narrow_screen_shows_one_pane_and_keeps_the_others() {
-        let mut panes = Panes::read("terminal.inside");
+        let mut panes = Panes::read("terminal.lanes");
         assert_eq!(panes.front(), None, "a link doesn't cover the cluster");
         panes.toggle(Pane::Terminal, Width::Narrow);
         assert_eq!(panes.front(), Some(Pane::Terminal));
         panes.toggle(Pane::Terminal, Width::Narrow);
-        assert_eq!((panes.front(), panes.is_open(Pane::Inside)), (None, true));
-    }
-
-    #[test]
-    fn a_medium_window_has_room_for_one_pane_below_the_cluster() {
-        let mut panes = Panes::read("terminal.inside");
-        panes.toggle(Pane::Lanes, Width::Medium);
-        assert_eq!(panes.write(), "inside.lanes");
+        assert_eq!((panes.front(), panes.is_open(Pane::Lanes)), (None, true));
     }
 
     #[test]
     fn a_link_opens_the_same_panes() {
-        let panes = Panes::read("lanes.inside");
+        let panes = Panes::read("lanes.terminal");
         let link = format!("#s=abc{}&lang=zh", panes.to_link());
         assert_eq!(Panes::in_link(&link), Some(panes));
         assert_eq!(Panes::in_link("#s=abc&lang=zh"), None, "an older link leaves them as they are");
@@ -177,7 +172,7 @@ mod tests {
 
     #[test]
     fn unknown_names_in_a_link_are_ignored() {
-        assert_eq!(Panes::read("inside.<b>.x.lanes.inside").write(), "lanes.inside");
+        assert_eq!(Panes::read("terminal.<b>.x.lanes.inside.terminal").write(), "lanes.terminal");
         assert_eq!(Panes::read(""), Panes::default());
     }
 }

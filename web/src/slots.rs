@@ -1,15 +1,16 @@
-//! Creates the terminals and the inspector from the lab's values.
+//! Creates the terminals and the parts of the open level from the lab's values.
 
 use crate::{
-    inspect::{About, Answer, Inspector, Panel, Seen, TABS},
+    inspect::{About, Inspector, Panel, Seen, Tab},
     lab::Lab,
+    level::{Level, Tool},
     look::Look,
-    msg::{Msg, Pane},
-    panes::Width,
+    member,
+    msg::Msg,
     present::{
-        frame::{Frame, Standing},
+        frame::Frame,
         inspect::{Header, Options, Read},
-        suggest,
+        seldom, suggest,
         versions::VersionsView,
     },
     terminal::{Completion, Terminals},
@@ -21,14 +22,26 @@ use std::{
 };
 use yew::prelude::*;
 
-/// What the terminals and the inspector need again and again. The callbacks are created only once, because new ones would cause a
+/// What the open level adds to the page. At the cluster, most of it is empty.
+#[derive(Default)]
+pub struct LevelParts {
+    pub headline: Html,
+    pub stage: Html,
+    /// The column below the prompt.
+    pub column: Html,
+    pub why: Html,
+    /// The answer of each tool, while their menu is open.
+    pub tools: Vec<Html>,
+}
+
+/// What the terminals and the panels need again and again. The callbacks are created only once, because new ones would cause a
 /// redraw.
 pub struct Slots {
     complete: Callback<String, Completion>,
-    /// Changes the options of the inspector.
+    /// Changes the options of the panels.
     go: Callback<Options>,
     on: Callback<Msg>,
-    /// The data that was read for the inspector's last panel.
+    /// The data that was read for the last panels.
     read: RefCell<Read>,
     /// The lab's `record_id` when that was read.
     record_id: Cell<u32>,
@@ -71,51 +84,66 @@ impl Slots {
         }
     }
 
-    /// The inspector for the chosen member, or else for the leader.
-    pub fn inspector(&self, lab: &Lab, look: &Look, frame: &Frame) -> Html {
-        let chosen = look.member.and_then(|id| frame.member(id));
-        // a member that was never started has nothing to show yet
-        let chosen = chosen.filter(|view| view.standing != Standing::Awaited);
-        let member = chosen.or_else(|| frame.leader());
-        let member = member.or_else(|| frame.members.first());
-        let header = member.map(|view| Header {
-            id: view.id,
-            member: view.member,
-            role: view.role,
-            term: view.term,
-        });
-        let (timeline, marks, study) = (lab.timeline(), lab.marks(), lab.session.study.as_ref());
-        let seen = member.filter(|_| look.panes.is_seen(Pane::Inside, Width::now()));
-        let alerts = seen.map(|_| self.read(lab).monitor(timeline).alerts(timeline.now()));
-        let alerts = alerts.as_deref().unwrap_or_default();
-        let seen = seen.and_then(|member| {
-            let machine = timeline.world().machine(member.id)?;
-            Some(Seen {
-                words: lab.words,
-                timeline,
-                frame,
-                marks: &marks,
-                alerts,
-                member,
-                machine,
-                study,
-            })
-        });
-        let answers = TABS.iter().map(|(tab, _)| seen.as_ref()?.answer(*tab));
-        let answers: Vec<Option<Answer>> = answers.collect();
-        let event = answers.iter().flatten().find_map(|answer| match answer.about {
-            About::Moment(moment) => Some(moment),
-            About::Member | About::Cluster | About::Command => None,
-        });
-        let panel = seen.and_then(|seen| {
-            let read = &mut *self.read(lab);
-            Panel::new(timeline, seen.member.id, look.tab, &look.options, (event, study), read)
-        });
-        html! {
-            <Inspector words={lab.words} {header} tab={look.tab} {panel}
-                {answers} members={frame.ids(false)} options={look.options.clone()}
-                go={self.go.clone()} on={self.on.clone()} />
+    /// Everything that depends on the level.
+    pub fn level(&self, lab: &Lab, look: &Look, frame: &Frame) -> LevelParts {
+        let mut parts = LevelParts::default();
+        if look.level.tab().is_some() || look.shows_why || look.shows_tools {
+            parts = seldom(|| self.panels(lab, look, frame)).unwrap_or_default();
         }
+        if look.level == Level::Member {
+            seldom(|| {
+                parts.headline = member::headline(lab, look, frame, &self.on);
+                parts.stage = member::stage(lab, look, frame, &self.on);
+                parts.column = member::column(lab, look, frame, &self.on);
+            });
+        }
+        parts
+    }
+
+    /// The close-up or the tool, Why, and the answers in the Tools menu.
+    fn panels(&self, lab: &Lab, look: &Look, frame: &Frame) -> Option<LevelParts> {
+        let (words, member) = (lab.words, look.shown(frame)?);
+        let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
+        let needs_alerts = look.shows_tools || look.level == Level::Tool(Tool::Alerts);
+        let alerts = needs_alerts.then(|| self.read(lab).monitor(timeline).alerts(timeline.now()));
+        let alerts = alerts.as_deref().unwrap_or_default();
+        let machine = timeline.world().machine(member.id)?;
+        let seen = Seen { words, timeline, frame, marks, alerts, member, machine, study };
+        let draw = |tab, header: Option<Header>, has_first_line: bool| {
+            let answer = seen.answer(tab);
+            let event = answer.as_ref().and_then(|answer| match answer.about {
+                About::Moment(moment) => Some(moment),
+                About::Member | About::Cluster | About::Command => None,
+            });
+            let (options, read) = (look.options.clone(), &mut *self.read(lab));
+            let panel = Panel::new(timeline, member.id, tab, &options, (event, study), read);
+            // Why may explain another moment, and then the panel itself says what happened
+            let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
+            let answer = answer.filter(|_| has_first_line && !is_other);
+            html! {
+                <Inspector {words} {header} {tab} {panel} {options} go={self.go.clone()}
+                    first_line={answer.map(|it| it.sentence(member.id))} on={self.on.clone()} />
+            }
+        };
+        let mut parts = LevelParts::default();
+        if let Some(tab) = look.level.tab() {
+            let (id, role, term) = (member.id, member.role, member.term);
+            let header = Header { id, member: member.member, role, term };
+            // these have a headline of their own, so the answer goes above the picture
+            let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
+            parts.stage = draw(tab, look.level.has_member().then_some(header), is_guided);
+            let answer = seen.answer(tab).map(|it| it.sentence(id));
+            parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
+        }
+        if look.shows_why {
+            parts.why = draw(Tab::Why, None, true);
+        }
+        let notes = Tool::ALL.iter().filter(|_| look.shows_tools).map(|tool| {
+            let Some(answer) = seen.answer(tool.tab()) else { return Html::default() };
+            html! { <small class={classes!(answer.is_urgent.then_some("urgent"))}>{ answer.sentence(member.id) }</small> }
+        });
+        parts.tools = notes.collect();
+        Some(parts)
     }
 }
 

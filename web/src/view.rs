@@ -23,6 +23,8 @@ pub struct View<'a> {
     pub words: Words,
     pub look: &'a Look,
     pub frame: Rc<Frame>,
+    /// The frame of the cluster's picture: `frame`, or an older one while the picture is hidden.
+    pub drawn: Rc<Frame>,
     pub layout: Rc<Layout>,
     pub selection: Selection,
     pub playback: Playback,

@@ -143,7 +143,9 @@ fn stage(words: Words, timeline: &Timeline) -> String {
 /// Draws keys and revisions if the step shows them.
 fn lattice(words: Words, timeline: &Timeline, step: &Step) -> String {
     let member = match &step.show {
-        Some((panel, Some(member))) if panel == "storage" => timeline.world().machine(*member),
+        Some((panel, Some(member))) if ["storage", "key-index"].contains(&panel.as_str()) => {
+            timeline.world().machine(*member)
+        }
         _ => None,
     };
     let Some(server) = member.and_then(|machine| machine.server.as_ref()) else {

@@ -9,12 +9,18 @@ use crate::{
         playback::{DEFAULT_SPEED, REAL_TIME},
     },
     lesson::{self, LessonMsg},
+    level::Level,
     look::Look,
     msg::{Dialog, Msg, Selection},
-    present::notice::{Notice, Noticed, Source},
+    panes::Width,
+    present::{
+        frame::Standing,
+        notice::{Notice, Noticed, Source},
+    },
     tour,
 };
 use engine::{
+    base::MachineId,
     insight::rehearsal::Setup,
     script::{Command, with_ids},
 };
@@ -29,7 +35,27 @@ impl App {
         if matches!(msg, Msg::Run(_) | Msg::Type(..)) {
             lesson::acted(&mut lab.borrow_mut(), &mut self.look);
         }
+        let (from, member) = (self.look.level, self.look.shown(&self.frame).map(|view| view.id));
+        let (had_why, had_twin) = (self.look.shows_why, self.twin.is_some());
+        let navigates = matches!(
+            msg,
+            Msg::Show(_)
+                | Msg::Select(_)
+                | Msg::Escape
+                | Msg::Follow(_)
+                | Msg::Why(_)
+                | Msg::Explain(_)
+        );
+        if matches!(msg, Msg::Show(_) | Msg::Escape) && from.has_member() {
+            self.look.member = member; // the next level is about the same member
+        }
         self.handle(msg, &mut lab.borrow_mut());
+        if !had_twin && lab.borrow().session.twin.is_some() {
+            self.look.show(Level::Cluster); // only this level has room for both runs
+        }
+        if navigates && dom::find("#terminal input:focus").is_none() {
+            self.focus = next_focus(&self.look, from, member, had_why);
+        }
     }
 
     fn handle(&mut self, msg: Msg, lab: &mut Lab) {
@@ -58,13 +84,20 @@ impl App {
             Msg::OpenTerminal => lab.open_terminal(),
             Msg::CloseTerminal(terminal) => lab.close_terminal(terminal),
             Msg::Cancel(block) => lab.cancel(block),
-            Msg::OpenRun(moment, seed) => lab.open_run(moment, seed),
-            Msg::ShowJump => lab.show_jump(),
+            Msg::OpenRun(moment, seed) => {
+                lab.open_run(moment, seed);
+                self.look.show(Level::Cluster);
+            }
+            Msg::ShowJump => {
+                lab.show_jump();
+                self.look.show(Level::Cluster);
+            }
             Msg::CancelStudy => lab.cancel_study(),
             Msg::Escape => escape(lab, &mut self.look),
             Msg::Prompt => to_prompt(&mut self.look),
             Msg::NewCluster(members) => {
-                (self.look.member, self.look.rehearses) = (None, false);
+                self.look.show_cluster();
+                self.look.rehearses = false;
                 lab.run(Command::Cluster(lab::newest(members, dom::seed())));
             }
             Msg::Rehearse(setup) => rehearse(setup, lab, &mut self.look),
@@ -81,7 +114,10 @@ impl App {
             Msg::Begin(at) => files::begin(at, lab, &mut self.look),
             Msg::Restore(client, path) => files::restore(client, &path, lab, &mut self.look),
             Msg::Follow(moment) => self.look.follow(moment),
-            Msg::Inspect(tab) => self.look.inspect(tab),
+            Msg::Show(level) => self.look.show(level),
+            Msg::Why(true) => self.look.explain(),
+            Msg::Why(false) => self.look.shows_why = false,
+            Msg::Tools(is_open) => self.look.shows_tools = is_open,
             Msg::InspectAt(options) => self.look.options = options,
             Msg::Pane(pane) => self.look.toggle(pane),
             Msg::AsTable => self.look.as_table = !self.look.as_table,
@@ -93,6 +129,7 @@ impl App {
             }
             Msg::Dialog(dialog) => self.look.dialog = dialog,
             Msg::Resize(room) => self.look.room = room,
+            Msg::ResizeStage(width, height) => self.look.stage = (width, height),
             Msg::Dismiss => {
                 self.look.notice = None;
                 self.opening = None;
@@ -140,27 +177,55 @@ impl App {
     }
 }
 
+/// Returns the selector of the element that gets the focus after the visitor went to another level, or opened or closed Why.
+fn next_focus(
+    look: &Look,
+    from: Level,
+    member: Option<MachineId>,
+    had_why: bool,
+) -> Option<String> {
+    Some(match look.level {
+        _ if look.shows_why && !had_why => ".why-place .panel-body".into(),
+        level if level == from => {
+            (had_why && !look.shows_why).then_some(".say, .lesson-text")?.into()
+        }
+        // only for the keyboard: after a click, Space must still play and pause
+        Level::Cluster => {
+            dom::find(":focus-visible")?;
+            format!(".middle .member[data-member={}] .halo", member?)
+        }
+        Level::Member | Level::Part(_) | Level::Tool(_) => ".crumbs [aria-current]".into(),
+    })
+}
+
 /// Begins or ends a rehearsal. It has no packets to watch, so it runs in real time.
 fn rehearse(setup: Option<Setup>, lab: &mut Lab, look: &mut Look) {
     look.rehearses = setup.is_some();
     lab.set_speed(if look.rehearses { REAL_TIME } else { DEFAULT_SPEED });
     let Some(setup) = setup else { return };
     lesson::close(lab, look);
-    (look.tour, look.member) = (None, None);
+    look.tour = None;
     for line in setup.lines() {
         lab.run_to_end(&with_ids(lab.timeline().world(), &line));
     }
-    look.panes.uncover();
     lab.play();
 }
 
-/// Handles a click on the stage. A click on a member may answer the tour's question.
+/// Handles a click on the stage. A click on a member opens it, unless it answers the tour's question.
 fn select(selection: Selection, lab: &mut Lab, look: &mut Look) {
     if let Selection::Member(id) = selection {
         if tour::guess(id, lab, look) {
             return;
         }
-        look.show_member(id);
+        match lab.frame().member(id).map(|view| view.standing) {
+            None => return,
+            // there's nothing inside yet, so the cluster offers to start it
+            Some(Standing::Awaited) => look.show(Level::Cluster),
+            Some(Standing::Member | Standing::Removed) => {
+                lab.selection = Selection::Nothing;
+                return look.show_member(id);
+            }
+        }
     }
     lab.selection = selection;
 }
@@ -172,15 +237,17 @@ fn to_prompt(look: &mut Look) {
     Timeout::new(0, || _ = dom::focus("#terminal input")).forget();
 }
 
-/// Closes whatever was opened last, when Esc is pressed.
+/// Closes whatever was opened last, or else goes up a level, when Esc is pressed.
 fn escape(lab: &mut Lab, look: &mut Look) {
     let opens = |notice: &mut Notice| matches!(notice.what, Noticed::Opening { .. });
     if look.lessons.term.take().is_some() || look.notice.take_if(|it| !opens(it)).is_some() {
         return;
     }
-    if lab.selection == Selection::Nothing {
+    if Width::now() == Width::Narrow && look.panes.front().is_some() {
         look.panes.uncover();
-    } else {
+    } else if look.level == Level::Cluster && lab.selection != Selection::Nothing {
         lab.selection = Selection::Nothing;
+    } else if !std::mem::take(&mut look.shows_why) {
+        look.show(look.level.up());
     }
 }

@@ -9,16 +9,15 @@ mod open;
 use crate::{
     address, browser, dom,
     embed::{self, LessonPlace},
-    files,
-    inspect::Tab,
-    js, kept,
+    files, js, kept,
     lab::{self, Lab},
     lanes::{Lanes, LanesLook, Scene},
     lesson::{self, LessonMsg},
+    level::{Level, Tool},
     look::Look,
     msg::{Dialog, Msg, Selection, Then},
     page::{self, Places},
-    panes::Width,
+    panes::{Panes, Width},
     present::{
         branches::{BranchesView, TwinView},
         frame::Frame,
@@ -37,6 +36,7 @@ use crate::{
     workers::Workers,
 };
 use engine::{
+    base::MachineId,
     script::open::Opening,
     sim::{MomentId, PacketId},
 };
@@ -62,6 +62,8 @@ pub struct App {
     lab: Rc<RefCell<Lab>>,
     look: Look,
     frame: Rc<Frame>,
+    /// The frame of the cluster's picture. It stands still while that's hidden, so nothing is drawn.
+    drawn: Rc<Frame>,
     /// The space-time diagram, or `None` while it's hidden.
     scene: Option<Rc<Scene>>,
     layout: Rc<Layout>,
@@ -84,7 +86,11 @@ pub struct App {
     /// What the page around this one was last told.
     told: LessonPlace,
     _listeners: Vec<EventListener>,
-    _observer: Option<browser::SizeObserver>,
+    _observers: [Option<browser::SizeObserver>; 2],
+    /// The level and the member that the address names, until they're shown.
+    linked: Option<(Level, Option<MachineId>)>,
+    /// The selector of the element that gets the focus once it's drawn.
+    focus: Option<String>,
     /// The words of the panels were already requested for what is open.
     asks_for_words: bool,
 }
@@ -103,6 +109,7 @@ impl Component for App {
         let leaving = browser::ask_before_leaving(&lab, &on);
         let frame = Rc::new(lab.borrow().frame());
         let mut app = App {
+            drawn: frame.clone(),
             frame,
             scene: None,
             lab,
@@ -125,7 +132,9 @@ impl Component for App {
                 .chain(embed::listen(&on))
                 .chain(leaving)
                 .collect(),
-            _observer: None,
+            _observers: [None, None],
+            linked: None,
+            focus: None,
             asks_for_words: false,
             on,
         };
@@ -139,6 +148,9 @@ impl Component for App {
         app.save();
         let lab = app.lab.clone();
         app.load_fragment(&mut lab.borrow_mut());
+        if Panes::take_stored_inside() && address::fragment().is_empty() {
+            app.linked = Some((Level::Member, None));
+        }
         if let Some((name, text, step)) = kept::lesson().filter(|_| address::fragment().is_empty())
         {
             app.on.emit(Msg::Lesson(LessonMsg::Own(name, text)));
@@ -162,7 +174,7 @@ impl Component for App {
             self.opening = None; // otherwise the opened run would replace the lesson's cluster
         }
         if self.lab.borrow().studies != studies {
-            self.look.inspect(Tab::Odds);
+            self.look.show(Level::Tool(Tool::Odds));
         }
         self.workers.feed(&mut self.lab.borrow_mut(), &self.on);
         let exported = self.lab.borrow_mut().exported.take();
@@ -192,7 +204,19 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, first: bool) {
         if first {
-            self._observer = browser::watch_stage(&self.places.canvas, &self.on);
+            let on = self.on.clone();
+            let resize = move |width, height| on.emit(Msg::ResizeStage(width, height));
+            self._observers = [
+                browser::watch_stage(&self.places.canvas, &self.on),
+                browser::watch(&self.places.stage, resize),
+            ];
+        }
+        if let Some(selector) = self.focus.take() {
+            dom::focus(&selector);
+        }
+        if self.look.level != Level::Cluster {
+            self.twin_packets = Packets::default();
+            return;
         }
         let Some(layer) = self.places.layer.cast::<web_sys::Element>() else {
             self.packets = Packets::default(); // the stage is a table, so there are no packets to move
@@ -220,13 +244,13 @@ impl Component for App {
         let view = self.view_of(&lab);
         let terminal =
             self.slots.terminal(&lab, view.rehearsal.as_ref().map(|it| it.advice.command()));
-        let inspector = self.slots.inspector(&lab, &self.look, &self.frame);
+        let level = self.slots.level(&lab, &self.look, &self.frame);
         let LanesLook { size, table, .. } = self.look.lanes;
         let lanes = html! {
             <Lanes words={self.look.words} scene={self.scene.clone()} {size} {table}
                 on={self.on.clone()} />
         };
-        page::draw(&view, &self.places, [terminal, inspector, lanes], &self.on)
+        page::draw(&view, &self.places, [terminal, lanes], level, &self.on)
     }
 }
 
@@ -262,11 +286,16 @@ impl App {
     }
 
     fn redraw(&mut self) {
+        self.show_linked();
         tour::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         lesson::look_around(&self.lab.borrow(), &mut self.look);
         let frame = self.lab.borrow().frame();
         if *self.frame != frame {
             self.frame = Rc::new(frame);
+        }
+        self.look.keep_member(&self.frame);
+        if self.look.level == Level::Cluster {
+            self.drawn = self.frame.clone();
         }
         {
             let lab = self.lab.borrow();
@@ -311,9 +340,9 @@ impl App {
         }
     }
 
-    /// Returns the packets that belong to the path in the Path tab.
+    /// Returns the packets that belong to the followed request.
     fn followed(&self, lab: &Lab) -> Vec<PacketId> {
-        if self.look.tab != Tab::Path {
+        if !self.look.follows {
             return Vec::new();
         }
         let path = path::chosen(lab.timeline(), &self.look.options);
@@ -333,6 +362,7 @@ impl App {
             words: look.words,
             look,
             frame: self.frame.clone(),
+            drawn: self.drawn.clone(),
             layout: self.layout.clone(),
             selection: lab.selection,
             playback: lab.playback,

@@ -6,6 +6,7 @@ use crate::{
     address, browser,
     lab::{Lab, link},
     language, lesson,
+    level::Level,
     msg::Msg,
     panes::Panes,
     present::notice::{Notice, Noticed, Source, Torn},
@@ -30,11 +31,22 @@ impl App {
         if let Some(panes) = Panes::in_link(&hash) {
             self.look.panes = panes;
         }
+        // the browser's Back button leads from `#inside=n2` to an address without a fragment
+        self.linked = Level::in_link(&hash).or(hash.is_empty().then_some((Level::Cluster, None)));
         match link::from_fragment(&hash) {
             None if !address::is_known(&hash) => self.torn(Torn::Unknown),
             None => lesson::begin_at(&hash, lab, &mut self.look, &self.on),
             Some(Ok(text)) => self.open(Source::Link, &text),
             Some(Err(why)) => self.torn(why),
+        }
+    }
+
+    /// Shows the level that the address names, as soon as its run and its lesson are open.
+    pub(super) fn show_linked(&mut self) {
+        let is_open = self.opening.is_none() && !self.look.lessons.is_awaited();
+        if let Some((level, member)) = self.linked.take_if(|_| is_open) {
+            self.look.show(level);
+            self.look.member = member;
         }
     }
 
@@ -78,7 +90,6 @@ impl App {
                 }
                 lab.recall();
                 drop(lab);
-                self.look.member = None;
                 if source == Source::Link {
                     lesson::follow(&address::fragment(), &mut self.look, &self.on);
                 }

@@ -3,8 +3,8 @@
 
 use super::{DataDir, Opened};
 use crate::{
-    inspect::Tab,
     lab::Lab,
+    level::{Level, Part},
     look::Look,
     memory,
     present::{
@@ -91,7 +91,7 @@ pub fn begin(at: usize, lab: &mut Lab, look: &mut Look) {
     // the files would take up memory twice
     look.files = None;
     lab.begin(timeline);
-    (look.dialog, look.tab) = (None, Tab::Storage);
+    (look.dialog, look.level) = (None, Level::Part(Part::KeyIndex));
     look.show_member(MachineId(1));
     look.notice = Some(Notice { what: Noticed::Began, bad: false });
 }

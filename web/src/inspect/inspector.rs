@@ -1,8 +1,8 @@
-//! The frame around the panels: the selected member, the list of panels with their answers, and controls that several panels have.
+//! The frame around a panel, with its name and its member, and controls that several panels have.
 
-use super::{About, Answer, GROUPS, Panel, TABS, Tab};
+use super::{Panel, Tab};
 use crate::{
-    msg::{Msg, Selection},
+    msg::Msg,
     present::{
         frame::Role,
         inspect::{Header, Options},
@@ -13,11 +13,10 @@ use crate::{
     ui::{
         pager::{PagerButton, pager},
         send,
-        tabs::{Tabs, tab_id},
     },
 };
 use engine::{
-    base::{Index, MachineId},
+    base::Index,
     script::{Clause, Command, WhatIf},
 };
 use std::ops::RangeInclusive;
@@ -28,115 +27,51 @@ use yew::prelude::*;
 pub struct InspectorProps {
     /// The page's language.
     pub words: Words,
-    /// The member that is shown, or `None` before one is chosen.
+    /// The member that the panel is about, if it's named above the panel.
+    #[prop_or_default]
     pub header: Option<Header>,
     /// The tab that `panel` belongs to.
     pub tab: Tab,
     pub panel: Option<Panel>,
     /// What the visitor has chosen within the panels.
     pub options: Options,
-    /// The first line of each panel, in the order of [`TABS`].
-    pub answers: Vec<Option<Answer>>,
-    /// The members to choose from.
-    pub members: Vec<MachineId>,
+    /// The panel's answer, unless that is the page's headline.
+    #[prop_or_default]
+    pub first_line: Option<String>,
     /// Changes the options.
     pub go: Callback<Options>,
     pub on: Callback<Msg>,
 }
 
-/// The prefix of the tabs' IDs.
-const TAB: &str = "inspect-tab";
-const PANEL: &str = "inspect-panel";
-
-/// Returns the ID of the tab whose panel shows this term of the glossary.
-pub fn tab_about(term: &str) -> Option<String> {
-    let at = TABS.iter().position(|(_, terms)| terms.split(' ').any(|one| one == term))?;
-    Some(tab_id(TAB, at))
-}
-
-/// The inspector.
+/// A panel in its frame.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
-    let InspectorProps { words, tab, panel, .. } = props;
-    let labels = TABS.iter().map(|(tab, _)| words.inspect.tab(*tab).into());
-    let labels: Vec<AttrValue> = labels.collect();
-    let at = TABS.iter().position(|(one, _)| one == tab).unwrap_or_default();
+    let InspectorProps { words, header, tab, panel, first_line, .. } = props;
+    let name = words.inspect.tab(*tab);
     html! {
-        <section class="inspector" aria-label={words.inspect.name}>
-            { header_row(props) }
-            <Tabs class="inspect-tabs" name={words.inspect.name} id={TAB} panel={PANEL} {labels}
-                around={around(props)} chosen={at} on={props.on.reform(|at: usize| Msg::Inspect(TABS[at].0))} />
-            <div class="panel-body" role="tabpanel" id={PANEL}
-                aria-labelledby={tab_id(TAB, at)} tabindex="0">
-                { first_line(props, at) }
-                { match panel {
-                    Some(panel) => panel.draw(props),
-                    None => html! { <p class="empty">{ words.inspect.nothing }</p> },
-                } }
+        <section class={classes!("inspector", header.as_ref().map(|it| term_class(it.term)))}>
+            <header class="member-head">
+                <h2>{ name }</h2>
+                { header.as_ref().map(|header| member(*words, header)) }
+            </header>
+            <div class="panel-body" role="region" aria-label={name} tabindex="0">
+                if let Some(line) = first_line { <p class="first-line">{ line }</p> }
+                { panel.as_ref().map(|panel| panel.draw(props)) }
             </div>
         </section>
     }
 }
 
-/// The member that is shown, and buttons for the others.
-fn header_row(props: &InspectorProps) -> Html {
-    let InspectorProps { words, header: Some(header), members, on, .. } = props else {
-        return Html::default();
-    };
-    let Header { id, member, role, term } = header;
-    let others = members.iter().map(|other| {
-        let shown = other == id;
-        let onclick = send(on, Msg::Select(Selection::Member(*other)));
-        html! {
-            <button class="quiet small" aria-pressed={shown.to_string()} {onclick}>{ other.to_string() }</button>
-        }
-    });
+/// The member's name, role and term.
+fn member(words: Words, Header { id, member, role, term }: &Header) -> Html {
     let name = words.stage.role(*role);
     let state =
         if *role == Role::Crashed { name.into() } else { words.inspect.in_term(name, *term) };
     html! {
-        <header class={classes!("member-head", term_class(*term))}>
-            <h2 title={format!("{member:x}")} data-verbatim="title">{ id.to_string() }</h2>
+        <>
+            <b title={format!("{member:x}")} data-verbatim="title" translate="no">{ id.to_string() }</b>
             <span class={classes!("role", (*role == Role::Crashed).then_some("down"))}>{ state }</span>
-            <nav aria-label={words.answers.others} translate="no">{ for others }</nav>
-        </header>
-    }
-}
-
-/// Returns what is around each tab: the name of its group, if it's the first one, and the panel's first line.
-fn around(props: &InspectorProps) -> Vec<[Html; 2]> {
-    let text = &props.words.answers;
-    let around = TABS.iter().zip(&props.answers).map(|((tab, _), answer)| {
-        let group = GROUPS.iter().position(|first| first == tab).map(|at| {
-            html! { <span class="group-name" aria-hidden="true">{ text.groups[at] }</span> }
-        });
-        let said = answer.as_ref().map(|answer| {
-            let class = classes!("said", (!answer.is_urgent).then_some("calm"));
-            let translate = (answer.about == About::Command).then_some("no");
-            html! { <span {class} {translate} aria-hidden="true">{ &answer.text }</span> }
-        });
-        [group.unwrap_or_default(), said.unwrap_or_default()]
-    });
-    around.collect()
-}
-
-/// The first line of the open panel, as a sentence about the member.
-fn first_line(props: &InspectorProps, at: usize) -> Html {
-    let answer = props.answers.get(at).and_then(Option::as_ref);
-    let Some((header, answer)) = props.header.as_ref().zip(answer) else { return Html::default() };
-    // Why may explain another moment, and then the panel itself says what happened
-    if let (Some(Panel::Why(view)), About::Moment(moment)) = (&props.panel, &answer.about)
-        && view.moment != *moment
-    {
-        return Html::default();
-    }
-    let text = &answer.text;
-    match answer.about {
-        About::Member => {
-            html! { <p class="first-line">{ header.id.to_string() }{ " " }{ text }</p> }
-        }
-        About::Command => html! { <p class="first-line" translate="no">{ text }</p> },
-        About::Cluster | About::Moment(_) => html! { <p class="first-line">{ begun(text) }</p> },
+        </>
     }
 }
 

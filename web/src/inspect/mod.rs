@@ -1,4 +1,4 @@
-//! The inspector: shows what is inside a member, and why things happened.
+//! The panels: the close-ups of a member's parts, the tools, and why things happened.
 //!
 //! This file lists the panels. Each panel has a file of its own, with its answer in one line and its picture. A panel is drawn from
 //! a value and reports only where the visitor wants to go. The values of larger panels are in `present`.
@@ -34,7 +34,7 @@ mod wal;
 mod watch;
 mod why;
 
-pub use inspector::{Inspector, InspectorProps, tab_about};
+pub use inspector::{Inspector, InspectorProps};
 use inspector::{breakpoint_button, command_button, form, heading, log_window, window};
 
 use crate::{
@@ -68,7 +68,6 @@ use crate::{
 use engine::{
     base::{MachineId, NOWHERE},
     insight::monitor::Alert,
-    lesson::read::PANELS,
     script::study::Study,
     server::EtcdServer,
     sim::{Machine, MomentId},
@@ -77,10 +76,9 @@ use engine::{
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The inspector's panels.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+/// The panels. [`crate::level`] says where each one is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tab {
-    #[default]
     Raft,
     Logs,
     Wal,
@@ -98,47 +96,6 @@ pub enum Tab {
     Versions,
     Odds,
     History,
-}
-
-/// The panels in the order of their tabs, each with the terms of the glossary that it shows. Lessons use the names in [`PANELS`],
-/// which have the same order.
-pub const TABS: [(Tab, &str); PANELS.len()] = [
-    (
-        Tab::Raft,
-        "term vote match-index next-index probe replicate inflight read-index joint-consensus conf-change",
-    ),
-    (Tab::Logs, "log entry index commit apply conflict no-op append"),
-    (Tab::Wal, "wal segment record crc fsync torn-write hard-state data-dir"),
-    (
-        Tab::Pages,
-        "boltdb page meta-page b-plus-tree bucket freelist copy-on-write batch read-buffer consistent-index defrag quota",
-    ),
-    (
-        Tab::Storage,
-        "mvcc revision sub-revision create-revision mod-revision version tree-index generation tombstone compaction \
-         auto-compaction",
-    ),
-    (Tab::Watch, "watch watcher synced unsynced victim event progress-notify watch-stream"),
-    (Tab::Leases, "lease ttl keepalive lessor lease-checkpoint"),
-    (Tab::Path, "linearizable serializable stale-read proposal"),
-    (Tab::Why, "rule invariant"),
-    (Tab::Journal, "slow-apply heartbeat"),
-    (Tab::Clients, "endpoint timeout unknown-outcome idempotent lock fencing-token campaign"),
-    (Tab::Metrics, "hash-kv"),
-    (Tab::Alerts, "alarm"),
-    (Tab::Users, ""),
-    (Tab::Versions, "cluster-version"),
-    (Tab::Odds, ""),
-    (Tab::History, ""),
-];
-
-/// The first tab of each group of panels.
-const GROUPS: [Tab; 7] =
-    [Tab::Raft, Tab::Wal, Tab::Storage, Tab::Path, Tab::Clients, Tab::Alerts, Tab::Odds];
-
-/// Returns the panel with this name in lessons.
-pub fn tab_named(name: &str) -> Tab {
-    PANELS.iter().position(|one| *one == name).map_or(Tab::default(), |at| TABS[at].0)
 }
 
 /// What the chosen tab shows.
@@ -308,6 +265,15 @@ pub enum About {
 }
 
 impl Answer {
+    /// The answer as a sentence. `member` is the one that it may be about.
+    pub fn sentence(&self, member: MachineId) -> String {
+        match self.about {
+            About::Member => format!("{member} {}", self.text),
+            About::Command => self.text.clone(),
+            About::Cluster | About::Moment(_) => inspector::begun(&self.text),
+        }
+    }
+
     fn calm(text: impl Into<String>) -> Answer {
         Answer { text: text.into(), is_urgent: false, about: About::Cluster }
     }
@@ -332,7 +298,7 @@ pub struct Seen<'a> {
 }
 
 impl Seen<'_> {
-    /// Returns a panel's answer, or `None` if it has none now. The list of panels shows all answers at once, so each must be cheap to
+    /// Returns a panel's answer, or `None` if it has none now. The Tools menu shows many answers at once, so each must be cheap to
     /// find.
     pub fn answer(&self, tab: Tab) -> Option<Answer> {
         let (text, server) = (&self.words.answers, self.machine.server.as_ref());
@@ -432,12 +398,5 @@ mod tests {
         let lines = "isolate n1; run until leader; run 3s; put a 1; put a 2; put a 3; run 1s";
         let answer = after(lines, Tab::Logs);
         assert!(answer.is_urgent, "{}", answer.text);
-    }
-
-    #[test]
-    fn lessons_call_the_panels_by_their_names() {
-        for name in PANELS {
-            assert!(name.eq_ignore_ascii_case(&format!("{:?}", tab_named(name))), "{name}");
-        }
     }
 }

@@ -1,6 +1,6 @@
-//! Lights up the meaning of a term on the stage, or the tab of the panel that shows it.
+//! Lights up the meaning of a term on the stage: a member, a message, or the part of a member that shows it.
 
-use crate::{dom, inspect};
+use crate::{dom, level::Part};
 
 /// Lights up everything with this name, and nothing else.
 pub(super) fn on(name: &str) {
@@ -38,7 +38,7 @@ fn selector(name: &str) -> Option<String> {
         name if engine::client::value::node(name).is_ok() => {
             format!(".member[data-member=\"{name}\"]")
         }
-        name => format!("#{}", inspect::tab_about(name)?),
+        name => format!("[data-part={}]", Part::about(name)?.name()),
     })
 }
 
@@ -50,7 +50,7 @@ mod tests {
     fn nothing_but_names_is_looked_for() {
         assert_eq!(selector("leader").as_deref(), Some(".member.leader"));
         assert_eq!(selector("n3").as_deref(), Some(".member[data-member=\"n3\"]"));
-        assert_eq!(selector("wal").as_deref(), Some("#inspect-tab-2"));
+        assert_eq!(selector("wal").as_deref(), Some("[data-part=wal]"));
         assert!(selector("a\"], body").is_none() && selector("seed").is_none());
     }
 }

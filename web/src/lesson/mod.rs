@@ -16,12 +16,13 @@ pub use panel::panel;
 pub use place::{begin_at, follow, write_address};
 
 use crate::{
-    embed, inspect,
+    embed,
     lab::Lab,
     lanes::LanesMsg,
+    level::Level,
     look::Look,
     msg::{Dialog, Msg, Pane},
-    panes::{Panes, Width},
+    panes::Panes,
     present::{
         lanes::Window,
         notice::{Notice, Noticed, Source},
@@ -38,7 +39,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Opens a dialog that needs the lessons, and loads them.
-pub fn library(on: &Callback<Msg>, dialog: Dialog) -> Callback<MouseEvent> {
+pub fn library<Event>(on: &Callback<Msg>, dialog: Dialog) -> Callback<Event> {
     let on = on.clone();
     Callback::from(move |_| {
         on.emit(Msg::Lesson(LessonMsg::Load));
@@ -344,8 +345,9 @@ fn turn(step: usize, lab: &mut Lab, look: &mut Look) {
                     .lessons
                     .open
                     .take()
-                    .map(|it| Reading::begun(lesson, step, it.is_ours, lab));
+                    .map(|it| Reading::begun(lesson.clone(), step, it.is_ours, lab));
                 look.close_step();
+                look.show_step(&lesson.steps[step]);
                 lab.play();
             }
             false => _ = go(lesson, step, lab, look),
@@ -385,11 +387,8 @@ fn go(lesson: Rc<Lesson>, step: usize, lab: &mut Lab, look: &mut Look) -> Rc<Tim
     before
 }
 
-/// Shows the panel that a step is about, and closes whatever covers it.
+/// Shows the level that a step is about, and closes whatever covers it.
 fn look_at(reading: &Reading, look: &mut Look) {
-    if let Some((panel, member)) = &reading.step().show {
-        (look.tab, look.member) = (inspect::tab_named(panel), *member);
-    }
     (look.dialog, look.tour) = (None, None);
     look.open_for_step(reading.step());
 }
@@ -413,8 +412,9 @@ fn see(lab: &mut Lab, look: &mut Look) {
     let margin = Time(until.since(from).us() / 20);
     look.lanes.change(LanesMsg::Show(Window { from: from.since(margin), to: until + margin }));
     look.panes = Panes::default();
-    look.panes.show(Pane::Lanes, Width::Wide);
-    look.panes.uncover();
+    look.panes.show(Pane::Lanes);
+    look.show(Level::Cluster);
+    look.shows_why = false;
 }
 
 /// How long it takes to show the outcome, in milliseconds.

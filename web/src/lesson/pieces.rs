@@ -43,7 +43,7 @@ fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// A term. If the stage or a panel shows its meaning, it lights up there. A click selects the member or opens the glossary entry.
+/// A term. If the stage or a panel shows its meaning, it lights up there. A click opens the member or the glossary entry.
 fn term(text: &str, of: &str, on: &Callback<Msg>) -> Html {
     let sign = message(of);
     let lit = of.to_string();

@@ -32,6 +32,11 @@ fn place_of(link: &str) -> Option<Place> {
 }
 
 impl Lessons {
+    /// Returns true while the lesson that a link leads to is loading.
+    pub fn is_awaited(&self) -> bool {
+        self.wanted.is_some()
+    }
+
     /// The part of a link to a run that names the open step, so that the link's reader can continue there.
     pub fn place(&self) -> String {
         let place = |it: &Reading| {

@@ -1,5 +1,6 @@
-//! The page as a whole: header, headline, prompt, cluster, panes and time.
+//! The page as a whole: header, the column of words with the prompt, the stage, and time.
 
+mod crumbs;
 mod dialogs;
 mod next;
 mod notices;
@@ -12,7 +13,8 @@ use crate::{
     header::Header,
     inspect::versions::ladder,
     lesson,
-    msg::{Msg, Pane, Selection},
+    level::Level,
+    msg::Msg,
     panes,
     present::{
         frame::{MemberView, Standing},
@@ -20,8 +22,10 @@ use crate::{
         seldom,
     },
     rules,
-    stage::{self, Stage},
+    slots::LevelParts,
+    stage::Stage,
     timeline::{self, Transport},
+    ui::{icon, send},
     view::View,
 };
 use engine::check::Property;
@@ -30,32 +34,33 @@ use yew::prelude::*;
 /// The elements that the application reads sizes from and puts packets into.
 #[derive(Clone, Default, PartialEq)]
 pub struct Places {
+    pub stage: NodeRef,
     pub canvas: NodeRef,
     pub layer: NodeRef,
     pub twin_layer: NodeRef,
 }
 
-/// Draws the page around the terminal, the inspector and the lanes.
+/// Draws the page around the terminal, the lanes and the parts of the open level.
 pub fn draw(
     view: &View,
     places: &Places,
-    [terminal, inspector, lanes]: [Html; 3],
+    [terminal, lanes]: [Html; 2],
+    level: LevelParts,
     on: &Callback<Msg>,
 ) -> Html {
     let words = view.words;
-    let page = &words.page;
+    let LevelParts { headline, stage: picture, column: below, why, tools } = level;
     let in_lesson = view.look.lessons.open.is_some();
     let at_goal =
         view.look.lessons.open.as_ref().is_some_and(|reading| reading.step().goal.is_some());
     let (tour, rehearsed) = (view.look.tour.as_ref(), view.rehearsal.as_deref());
-    // next to the stage, the actions for a member don't cover anything
-    let beside = matches!(view.selection, Selection::Member(_))
-        && view.look.panes.is_seen(Pane::Inside, view.width);
+    let at_cluster = view.look.level == Level::Cluster;
+    let twin = view.twin.as_ref().filter(|_| at_cluster);
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
             at_goal.then_some("at-goal"),
-            tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), view.twin.as_ref().map(|_| "comparing"))}>
-            { header(view, on) }
+            tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
+            { header(view, tools, on) }
             <div class="notices" aria-live="polite">
                 if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
                 if let Some(run) = view.offered.filter(|_| !in_lesson) {
@@ -65,29 +70,15 @@ pub fn draw(
             </div>
             { rules::line(view, on) }
             <main>
-                if let Some(versions) = rehearsed {
-                    { seldom(|| rehearsal::say(words, versions)) }
-                } else if !in_lesson || embed::is_on() {
-                    { say::say(view, on) }
-                }
-                { lesson::panel(words, &view.look.lessons, on) }
-                <div class="terminal-place" id="terminal">{ terminal }</div>
-                if let Some(versions) = rehearsed {
-                    { seldom(|| rehearsal::record(words, versions, on)) }
-                } else if !in_lesson {
-                    { next::next(view, on) }
-                }
-                <div class="middle">
-                    { stage(view, places, beside, on) }
+                { column(view, [headline, terminal, below, why], on) }
+                <div class="middle" ref={places.stage.clone()}>
+                    { stage(view, places, on) }
                     // `for` would change the number of children, and Yew would rebuild the stage whose size is watched
-                    if let Some(twin) = &view.twin { { seldom(|| twin::beside(words, twin, &places.twin_layer, on)) } }
-                    if let Some(versions) = rehearsed { { seldom(|| ladder(words, versions, on)) } }
+                    if let Some(twin) = twin { { seldom(|| twin::beside(words, twin, &places.twin_layer, on)) } }
+                    if let Some(versions) = rehearsed.filter(|_| at_cluster) { { seldom(|| ladder(words, versions, on)) } }
+                    if !at_cluster { { picture } }
                 </div>
                 <div class="lanes-place" id="lanes">{ lanes }</div>
-                <aside class="inspect-place" aria-label={page.inspector}>
-                    if beside { { stage::offer(words, &view.frame, view.selection, on) } }
-                    { inspector }
-                </aside>
             </main>
             <div>{ for view.branches.as_ref().map(|branches| seldom(|| timeline::tree(words, branches, on))) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
@@ -102,25 +93,65 @@ pub fn draw(
     }
 }
 
-/// The picture of the cluster. During a rehearsal it's hidden, but stays in the page, because its size is being watched.
-fn stage(view: &View, places: &Places, bare: bool, on: &Callback<Msg>) -> Html {
+/// The column: breadcrumb, headline or lesson, prompt, and what is below the prompt.
+fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callback<Msg>) -> Html {
+    let (words, look, rehearsed) = (view.words, view.look, view.rehearsal.as_deref());
+    let in_lesson = look.lessons.open.is_some();
+    html! {
+        <div class="column">
+            { crumbs::crumbs(view, on) }
+            if let Some(versions) = rehearsed {
+                { seldom(|| rehearsal::say(words, versions)) }
+            } else if !in_lesson || embed::is_on() {
+                { say::say(view, headline, on) }
+            }
+            { lesson::panel(words, &look.lessons, on) }
+            <div class="terminal-place" id="terminal">{ terminal }</div>
+            if look.shows_why {
+                <div class="below why-place">
+                    { icon::button(words.page.close, icon::cross(), send(on, Msg::Why(false))) }
+                    { why }
+                </div>
+            } else if look.level == Level::Member {
+                <div class="below">{ below }</div>
+            } else if let Some(versions) = rehearsed {
+                { seldom(|| rehearsal::record(words, versions, on)) }
+            } else if !in_lesson && look.level == Level::Cluster {
+                { next::next(view, on) }
+            } else if !in_lesson && matches!(look.level, Level::Part(_)) {
+                { seldom(|| crumbs::parts(view, on)) }
+            }
+        </div>
+    }
+}
+
+/// The picture of the cluster. At other levels and during a rehearsal it's hidden, but stays in the page, because its size is
+/// being watched.
+fn stage(view: &View, places: &Places, on: &Callback<Msg>) -> Html {
     let tour = view.look.tour.as_ref();
     html! {
-        <Stage words={view.words} frame={view.frame.clone()} layout={view.layout.clone()}
+        <Stage words={view.words} frame={view.drawn.clone()} layout={view.layout.clone()}
                selection={view.selection} as_table={view.look.as_table}
                notes={view.fresh && view.twin.is_none() && tour.is_none() && view.look.lessons.open.is_none()}
-               {bare} counts={tour.is_some_and(|tour| tour.asks_who_leads())}
+               counts={tour.is_some_and(|tour| tour.asks_who_leads())}
                canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
     }
 }
 
-/// A class for each pane that can be seen.
+/// The classes of the level and of each pane that can be seen.
 fn open(view: &View) -> Classes {
+    let level = match view.look.level {
+        Level::Cluster => "at-cluster",
+        Level::Member => "off-cluster at-member",
+        Level::Part(_) => "off-cluster at-part",
+        Level::Tool(_) => "off-cluster at-tool",
+    };
     let seen = panes::ALL.into_iter().filter(|pane| view.look.panes.is_seen(*pane, view.width));
-    seen.map(|pane| format!("{}-open", panes::name(pane))).collect()
+    let panes: Classes = seen.map(|pane| format!("{}-open", panes::name(pane))).collect();
+    classes!(level, panes, view.look.shows_why.then_some("why-open"))
 }
 
-fn header(view: &View, on: &Callback<Msg>) -> Html {
+fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
     let frame = &view.frame;
     let down = frame.members.iter().filter(|view| MemberView::is_down(view));
     let awaited = frame.members.iter().any(|member| member.standing == Standing::Awaited);
@@ -130,7 +161,7 @@ fn header(view: &View, on: &Callback<Msg>) -> Html {
             learners={frame.ids(true)} next={(frame.next, awaited)}
             down={down.map(|m| m.id).collect::<Vec<_>>()}
             leader={view.frame.leader().map(|m| m.id)} {checks} theme={view.look.theme}
-            presenting={view.look.presenting} as_table={view.look.as_table}
+            presenting={view.look.presenting} as_table={view.look.as_table} level={view.look.level} {answers}
             fresh={view.fresh && view.look.lessons.open.is_none()} {on} />
     }
 }

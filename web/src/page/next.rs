@@ -1,4 +1,4 @@
-//! What to do next, below the prompt: alternatives to the suggested command, and buttons for the tour, the lessons and questions.
+//! What to do next, below the prompt: alternatives to the suggested command, and buttons for the tour and the lessons.
 
 use crate::{
     lesson,
@@ -28,11 +28,7 @@ pub(super) fn next(view: &View, on: &Callback<Msg>) -> Html {
     });
     let ways: Vec<Html> = ways.collect();
     // in the same order as `text.doors`
-    let ways_in = [
-        send(on, Msg::Tour(TourMsg::Begin)),
-        lesson::library(on, Dialog::Lessons),
-        lesson::library(on, Dialog::Ask),
-    ];
+    let ways_in = [send(on, Msg::Tour(TourMsg::Begin)), lesson::library(on, Dialog::Lessons)];
     html! {
         <div class="next">
             if !ways.is_empty() {

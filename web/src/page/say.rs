@@ -2,7 +2,7 @@
 //! text is shown instead.
 
 use crate::{
-    inspect::Tab,
+    level::{Level, Tool},
     msg::Msg,
     present::{
         headline::{Headline, Reason, majority},
@@ -18,18 +18,26 @@ use yew::prelude::*;
 /// Lets time pass until there is a leader. Until then, only timers run.
 const UNTIL_LEADER: &str = "run until leader";
 
-/// The headline of the page.
-pub(super) fn say(view: &View, on: &Callback<Msg>) -> Html {
+/// The headline of the page. `own` is that of a member, a close-up or a tool.
+pub(super) fn say(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     if let Some(tour) = &view.look.tour {
         return tour::bar(view.words, tour, &view.frame, on);
     }
     let (headline, reason) = &view.headline;
     let (title, more) = sentences(view, headline);
     html! {
-        <section class="say">
-            if view.fresh { <p class="where">{ view.words.headline.place }</p> }
-            <h1>{ title }</h1>
-            <p class="more">{ more }{ " " }{ way_on(view, headline, *reason, on) }</p>
+        <section class="say" tabindex="-1">
+            if view.look.level == Level::Cluster {
+                if view.fresh { <p class="where">{ view.words.headline.place }</p> }
+                <h1>{ title }</h1>
+                <p class="more">{ more }{ " " }{ way_on(view, headline, *reason, on) }</p>
+            } else if view.look.level == Level::Member {
+                { own }
+            } else {
+                { own }
+                // the cluster is out of sight, so this line keeps you up to date
+                <p class="more">{ title }{ " " }{ way_on(view, headline, *reason, on) }</p>
+            }
         </section>
     }
 }
@@ -108,8 +116,8 @@ fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callbac
     let why = reason.map(|reason| {
         let msg = match reason {
             Reason::Moment(moment) => Msg::Explain(moment),
-            Reason::Now => Msg::Inspect(Tab::Why),
-            Reason::Alarm => Msg::Inspect(Tab::Alerts),
+            Reason::Now => Msg::Why(true),
+            Reason::Alarm => Msg::Show(Level::Tool(Tool::Alerts)),
         };
         button(text.why, None, msg)
     });

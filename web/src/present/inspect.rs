@@ -1,4 +1,4 @@
-//! What the inspector shows: one member, one tab, and what the visitor has chosen in it.
+//! What the panels share: their member, and what the visitor has chosen in them.
 
 use super::{
     frame::Role, journal::JournalOptions, journal_index::JournalIndex, metrics::Stretch,

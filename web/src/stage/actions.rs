@@ -2,7 +2,7 @@
 
 use super::member::state_word;
 use crate::{
-    msg::{Msg, Pane, Selection},
+    msg::{Msg, Selection},
     present::frame::{Frame, MemberView, PacketView, Role, Standing},
     text::{Span, Words, size},
     ui::{icon, send},
@@ -218,14 +218,7 @@ pub fn ActionBar(props: &ActionBarProps) -> Html {
             <span class="what"><b translate="no">{ &offer.title }</b>{ " " }<span>{ &offer.detail }</span>
                 if !offer.id.is_empty() { { " " }<code translate="no">{ &offer.id }</code> }
             </span>
-            <span class="parts">{ for buttons }
-                if !offer.id.is_empty() {
-                    // on a narrow screen, selecting a member keeps the cluster visible, so this button opens the inspector
-                    <button class="action look-inside" onclick={send(on, Msg::Pane(Pane::Inside))}>
-                        { words.stage.look_inside }
-                    </button>
-                }
-            </span>
+            <span class="parts">{ for buttons }</span>
             { icon::button(words.stage.deselect, icon::cross(), let_go) }
         </div>
     }

@@ -89,7 +89,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     }
 }
 
-/// Terminal, Lanes and Inside.
+/// Terminal and Lanes.
 fn switches(props: &TransportProps) -> Vec<Html> {
     let TransportProps { words, panes, width, on, .. } = props;
     let switch = |pane: Pane| {

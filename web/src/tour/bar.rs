@@ -35,9 +35,6 @@ fn Bar(props: &BarProps) -> Html {
         if !guesses || !dom::focus(".stage .member.follower .halo") {
             dom::focus(".tour .primary");
         }
-        if *state == StopState::Seen {
-            dom::reveal(".panel-body .happened");
-        }
     });
     let place = Stop::ALL.iter().position(|stop| *stop == tour.stop).unwrap_or_default() + 1;
     let (title, more) = headline(*words, props);

@@ -74,7 +74,7 @@ pub fn change(msg: TourMsg, lab: &mut Lab, look: &mut Look) {
             tour.act(lab);
             lab.set_speed(tour.stop.speed());
             lab.play();
-            look.panes.uncover();
+            look.show_cluster();
         }
         TourMsg::Next => {
             let Some(tour) = &mut look.tour else { return };
@@ -82,7 +82,7 @@ pub fn change(msg: TourMsg, lab: &mut Lab, look: &mut Look) {
                 Some(next) => tour.enter(next, lab),
                 None => return end(lab, look),
             }
-            look.panes.uncover();
+            look.show_cluster();
         }
     }
 }
@@ -96,12 +96,12 @@ fn begin(lab: &mut Lab, look: &mut Look) {
     }
     lab.pause();
     (look.tour, look.rehearses) = (Some(Tour::new(lab)), false);
-    (look.member, look.dialog, look.as_table) = (None, None, false);
+    (look.dialog, look.as_table) = (None, false);
 }
 
 fn end(lab: &mut Lab, look: &mut Look) {
     look.tour = None;
-    look.panes.uncover();
+    look.show_cluster();
     lab.set_speed(DEFAULT_SPEED);
     lab.play();
 }
@@ -122,7 +122,6 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
     if !tour.arrive(lab) {
         return;
     }
-    let (tab, old) = (tour.stop.tab(), (tour.stop == Stop::Heal).then_some(tour.old));
-    look.inspect(tab);
-    (look.member, look.options.followed) = (old, None);
+    let (view, old) = (tour.stop.view(), (tour.stop == Stop::Heal).then_some(tour.old));
+    look.show_named(view, old);
 }

@@ -2,7 +2,6 @@
 
 use super::{StopState, Tour};
 use crate::{
-    inspect::Tab,
     lab::{Lab, playback::DEFAULT_SPEED},
     present::{
         frame::{Frame, Role},
@@ -35,12 +34,12 @@ impl Stop {
     pub const ALL: [Stop; 6] =
         [Stop::Vote, Stop::Write, Stop::Crash, Stop::Split, Stop::Both, Stop::Heal];
 
-    /// The panel that explains what was seen.
-    pub fn tab(self) -> Tab {
+    /// The view that explains what was seen, by its name in lessons.
+    pub fn view(self) -> &'static str {
         match self {
-            Stop::Write => Tab::Path,
-            Stop::Split | Stop::Both => Tab::Logs,
-            Stop::Vote | Stop::Crash | Stop::Heal => Tab::Why,
+            Stop::Write => "path",
+            Stop::Split | Stop::Both => "log",
+            Stop::Vote | Stop::Crash | Stop::Heal => "why",
         }
     }
 

@@ -58,7 +58,6 @@ pub fn pane(pane: Pane) -> Html {
     match pane {
         Pane::Terminal => icon("M3 4H17V16H3Z M8 4V16", false),
         Pane::Lanes => icon("M3 4H17V16H3Z M3 11.5H17", false),
-        Pane::Inside => icon("M3 4H17V16H3Z M12 4V16", false),
     }
 }
 

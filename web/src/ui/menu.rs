@@ -42,6 +42,12 @@ pub struct MenuProps {
     #[prop_or_default]
     pub right: bool,
     pub groups: Vec<Group>,
+    /// A sentence beside each of the first lines.
+    #[prop_or_default]
+    pub notes: Vec<Html>,
+    /// Reports whether the list is open.
+    #[prop_or_default]
+    pub on_toggle: Callback<bool>,
 }
 
 #[component]
@@ -51,7 +57,8 @@ pub fn Menu(props: &MenuProps) -> Html {
         let whole = whole.clone();
         Callback::from(move |()| shut(&whole))
     };
-    let line = |item: &Item| {
+    let mut notes = props.notes.iter().cloned();
+    let mut line = |item: &Item| {
         let (on, close) = (item.on.clone(), close.clone());
         let onclick = Callback::from(move |_| {
             close.emit(());
@@ -62,13 +69,14 @@ pub fn Menu(props: &MenuProps) -> Html {
                 <button {onclick} aria-pressed={item.chosen.to_string()}>
                     <span lang={item.lang} translate={item.lang.map(|_| "no")}>{ &item.label }</span>
                     if !item.hint.is_empty() { <code translate="no">{ &item.hint }</code> }
+                    { notes.next() }
                 </button>
             </li>
         }
     };
     let groups = props.groups.iter().filter(|group| !group.items.is_empty()).map(|group| {
         let title = group.title.map(|title| html! { <li class="group-name">{ title }</li> });
-        html! { <ul>{ title }{ for group.items.iter().map(line) }</ul> }
+        html! { <ul>{ title }{ for group.items.iter().map(&mut line) }</ul> }
     });
     let onkeydown = keys(close.clone());
     use_closed_from_elsewhere(&whole);
@@ -82,11 +90,13 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         })
     };
-    let ontoggle = |event: Event| {
-        if event.target_unchecked_into::<web_sys::Element>().has_attribute("open") {
+    let ontoggle = props.on_toggle.reform(|event: Event| {
+        let is_open = event.target_unchecked_into::<web_sys::Element>().has_attribute("open");
+        if is_open {
             dom::focus("details[open] > .list button");
         }
-    };
+        is_open
+    });
     html! {
         <details class={classes!("menu", props.right.then_some("right"))} ref={whole} {onkeydown}
             {onfocusout} {ontoggle}>

@@ -10,6 +10,5 @@ pub mod qr;
 pub mod save;
 pub mod splitter;
 pub mod table;
-pub mod tabs;
 
 pub use event::{send, set, use_element};

@@ -63,8 +63,7 @@ pub fn header(id: MachineId) -> Header {
 /// Renders the details of a member as HTML.
 pub fn inspector(header: Header, tab: Tab, panel: Panel, options: Options) -> String {
     render::<Inspector>(InspectorProps {
-        answers: Vec::new(),
-        members: Vec::new(),
+        first_line: None,
         words: Words::EN,
         header: Some(header),
         tab,

@@ -6,11 +6,6 @@ use engine::{base::MachineId, sim::ClientId};
 words! {
     /// The answer of each panel, in one line.
     pub struct AnswersWords {
-        /// The headings above the panels, which say what they're about.
-        groups: ["Consensus", "Disk", "Store", "Events", "Load", "Admin", "What if"];
-        /// Next to the name of the selected member.
-        others: "Other members";
-
         down: "not running, so its memory is gone";
         leads(followers: usize): {
             0 => "leads, but has no followers",

@@ -9,7 +9,7 @@ words! {
     pub struct DisksWords {
         title: "What a failing disk does to a member";
         lead: "A member only confirms what’s on its disk. Break its disk or cut its power, start it again, and \
-            see what’s left in the WAL and Pages tabs.";
+            see what’s left in its WAL and its database.";
         who: "Member";
         disk: "The disk";
         slow: "Slow";

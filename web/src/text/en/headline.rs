@@ -94,7 +94,6 @@ words! {
         doors: [
             ("Take the tour", "six stops, two minutes"),
             ("Lessons", "each starts with something that went wrong"),
-            ("Got an error?", "paste the line, or open a data directory"),
         ];
     }
 }

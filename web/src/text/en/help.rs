@@ -16,18 +16,19 @@ words! {
             ("→", "one moment forward"),
             ("PgUp PgDn Home", "in a lesson: previous step, next step, start this step again"),
             ("/", "go to the prompt"),
-            ("T L I", "open or close Terminal, Lanes, Inside"),
+            ("T L", "open or close Terminal, Lanes"),
+            ("I 1–9", "open your member, or n1 to n9"),
             ("?", "this help"),
-            ("Esc", "close what you opened last"),
+            ("Esc", "close what you opened last, or go up a level"),
             ("← → ↑ ↓ Enter + −", "in the lanes: choose a message, go to it, zoom"),
         ];
-        lead: "Click a member, a message or a link to see what you can do with it. Every click is also a \
+        lead: "Click a member to open it. Click a message or a link to see what you can do with it. Every action is also a \
             command, and you’ll see it in the terminal.";
         which_title: "Which etcd this is";
         which: [
             "It’s etcd 3.5.16, rebuilt in Rust to run in a browser tab. You get the same answers, the same log \
              lines and the same bytes on disk. Flags that only 3.6 has aren’t known here, and the answer says \
-             so. In the Journal tab, the plain text has the format of 3.6’s --log-format=console.",
+             so. In Tools → Journal, the plain text has the format of 3.6’s --log-format=console.",
             "Raft decides and logs like etcd-io/raft 3.7 in its own test transcripts. The Raft library in 3.5 \
              counts a member’s own vote and entries at once, before they’re on its disk. So it logs its own \
              vote first and no tally of one.",
@@ -43,8 +44,8 @@ words! {
             "All members have the same version. There’s no TLS, so its flags have no effect.",
             "The network is like one between three distant cities (14–22 ms one way). An fsync takes 6–10 ms, \
              and computing takes no time.",
-            "Members are named after their machines: n1, n2, … etcdctl needs their IDs. Click a member to see \
-             its ID in the button bar.",
+            "Members are named after their machines: n1, n2, … etcdctl needs their IDs. Open a member, and the \
+             menu of members above the headline lists them.",
             "A process that starts waits for its whole election timeout. etcd shortens the first one once it \
              has found its peers (--initial-election-tick-advance).",
             "A segment of the write-ahead log has 64 KB instead of 64 MB, so you can see one fill up (for the \

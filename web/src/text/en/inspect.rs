@@ -1,21 +1,28 @@
-//! The frame of the inspector, around its panels.
+//! The ways between the levels, and the frame around the panels.
 
 use crate::{inspect::Tab, words};
 
 words! {
-    /// The frame of the inspector, around its panels.
+    /// The ways between the levels, and the frame around the panels.
     pub struct InspectWords {
-        name: "Inspector";
-        nothing: "Choose a member in the picture. For example, click n1.";
+        /// The name of the breadcrumb.
+        crumbs: "Where you are";
+        /// The first link of the breadcrumb. `count` is the number of members as a word.
+        all_members(count: &str): "All {count} members";
+        /// The same link, with one or two members.
+        cluster: "The cluster";
+        go_to: "Other members and parts";
+        actions: "Actions";
+        parts: "Parts of this member";
         down: "This member isn’t running. Its memory is gone, but everything it had synced is still on its \
-            disk. Look at the WAL and Pages tabs. When you restart it, it reads its state back from there.";
+            disk. Look at its WAL and its database. When you restart it, it reads its state back from there.";
         tab(Tab): {
             Raft => "Raft",
-            Logs => "Log",
+            Logs => "Raft log",
             Wal => "WAL",
-            Pages => "Pages",
-            Storage => "Storage",
-            Watch => "Watch",
+            Pages => "Database",
+            Storage => "Key index",
+            Watch => "Watchers",
             Leases => "Leases",
             Path => "Path",
             Why => "Why",

@@ -15,7 +15,7 @@ words! {
         same: "no conflicts";
         unfold: "Show them all";
         empty: "No log has an entry yet.";
-        down: "not running; its log is on its disk, in the WAL tab";
+        down: "not running; its log is on its disk, in the WAL";
         cell(term: Term, member: MachineId, index: Index, committed: &str, durable: &str):
             "{term}: {member}, index {index}, {committed}, {durable}";
         durable: "on disk";

@@ -138,9 +138,10 @@ words! {
         disks: "Disks and power…";
         close: "Close";
         dismiss: "Dismiss";
-        pane(Pane): { Terminal => "Terminal", Lanes => "Lanes", Inside => "Inside" };
+        pane(Pane): { Terminal => "Terminal", Lanes => "Lanes" };
         pane_list: "Panes";
-        inspector: "Inside a member";
+        tools: "Tools";
+        ask: "Got an error?";
         /// `error` is a sentence from the engine, or one of those below.
         load_failed(name: &str, error: &str):
             "{name} couldn’t be opened: {error} Your cluster hasn’t changed.";

@@ -80,7 +80,6 @@ words! {
         heal_all: "Reconnect the network";
         write_here: "Write here";
         read_here: "Read here";
-        look_inside: "Look inside";
         /// Opens the member that took your write, and plays that write.
         see_inside(member: MachineId): "See it inside {member}";
         /// The revision of a member's store.

@@ -17,16 +17,16 @@ words! {
 
         vote: [("Five machines, and no leader yet.", "The ring around each one is its election timer. The first to run out asks the others for votes.")];
         vote_do: "Watch the vote";
-        vote_seen: "A majority voted for it. The Why panel shows the rule behind that.";
+        vote_seen: "A majority voted for it. The rule behind that is below.";
         write: [("Machines fail.", "That’s why a write only counts once a majority has it on disk.")];
         write_do: "Write a key";
         write_seen: "Your write is safe.";
         write_seen_more(leader: MachineId, took: Span):
-            "It took {took}: {leader} sent it to the others, and a majority has it on disk. The Path panel shows every step.";
+            "It took {took}: {leader} sent it to the others, and a majority has it on disk. Every step is listed below.";
         crash(leader: MachineId): "{leader} is about to crash.";
         crash_more: "Which member leads next? Click it. The first timer to run out asks for votes.";
-        crash_seen: "The Why panel shows what it needed, back to the crash.";
-        crash_right: "You were right. The Why panel shows what it needed, back to the crash.";
+        crash_seen: "Below is what it needed, back to the crash.";
+        crash_right: "You were right. Below is what it needed, back to the crash.";
         crash_timers(guess: MachineId, leader: MachineId, ticks: u64, longer: u64):
             "You said {guess}, but {leader}’s timer was shorter: {ticks} ticks against {longer}.";
         crash_wrong(guess: MachineId, leader: MachineId): "You said {guess}, but {leader} won the vote.";

@@ -41,7 +41,7 @@ words! {
             1 => "{count} operation by clients",
             _ => "{count} operations by clients",
         };
-        no_operations: "This panel shows whether one order explains everything that clients saw. It needs a cluster that began empty, and some requests:";
+        no_operations: "This tool shows whether one order explains everything that clients saw. It needs a cluster that began empty, and some requests:";
         key: "Key";
         linearizable: "Linearizable";
         not_linearizable: "Not linearizable";

@@ -148,7 +148,7 @@ impl Setting {
     }
 
     /// Returns the release that was on a machine at a moment.
-    fn release_at(&self, machine: MachineId, moment: MomentId) -> &'static Release {
+    pub fn release_at(&self, machine: MachineId, moment: MomentId) -> &'static Release {
         let mut releases = self.releases.get(&machine).into_iter().flatten();
         releases.rfind(|(since, _)| *since <= moment).map_or(&V3_5_16, |(_, release)| release)
     }

@@ -17,7 +17,7 @@ use web::{
     explain::{
         Decision,
         compare::{Compared, Operand, Value},
-        rule::{Cite, Rule},
+        rule::{Rule, sources},
     },
     inspect::{Panel, Tab},
     present::{
@@ -82,7 +82,9 @@ fn why_shows_rule_values_log_line_and_causes() {
             "Vote refused",
             "last term here",
             "none",
-            "etcd-io/raft raft.go · Step",
+            "etcd-io/raft raft.go · Step</a>",
+            "href=\"https://github.com/etcd-io/raft/blob/v3.7.0/raft.go#L",
+            "rel=\"noreferrer\"",
             "n4 receives MsgVote from n2.",
             "6.420311 s · moment 1284",
             "You: campaign n2",
@@ -382,7 +384,7 @@ fn why() -> WhyView {
                     .into(),
                 fields: Vec::new(),
             }],
-            cites: &[Cite::Raft("raft.go", "Step"), Cite::Paper("5.4.1")],
+            cites: sources("VoteRejected", engine::base::Release::NEWEST),
         }],
         causes: vec![
             cause(1201, 6_402_001, received(MessageType::PreVoteResp, 1, 2), 0),

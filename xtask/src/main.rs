@@ -17,6 +17,7 @@ mod shipped;
 mod single;
 mod size;
 mod soak;
+mod sources;
 mod step;
 mod style;
 mod test;
@@ -42,6 +43,7 @@ usage: cargo xtask <task> [flags]
           To run only some: `cargo xtask drills disk learner`
   releases
           build real servers of etcd 3.5.36, 3.6.17 and 3.7.4, and start them from the engine's exports. Needs Go
+  sources find every function that the page cites in the source of each release, and rewrite the links. Needs Go
   mutants plant small bugs in the engine, one at a time, and list the ones that no test finds. All of them take
           a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, or `--in-diff HEAD~1` for
           the code that has changed since a commit
@@ -74,6 +76,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "bench" => bench::figures(&Tools::ready()?, flags),
         "drills" => drills::run_all(flags),
         "releases" => releases::check(),
+        "sources" => sources::check(),
         "soak" => soak::run_many(flags),
         "linearize" => linearize::judge(flags),
         "mutants" => mutants::run(flags),

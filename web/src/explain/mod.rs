@@ -4,7 +4,7 @@
 //! A decision is a typed value of the engine. Each subject has an exhaustive match that gives every
 //! decision its values, so a new decision doesn't compile until it has them. Its rule has the decision's own name, unless its
 //! arm chooses another. This module holds only what doesn't depend on a language; `text/en/rules.txt` has the title and the
-//! sentence of every rule, and `sources.txt` its sources.
+//! sentence of every rule, and `sources.txt` its sources. `steps.txt` has the sources of the stories' steps.
 
 pub mod alike;
 pub mod compare;
@@ -15,11 +15,11 @@ pub mod storage;
 pub mod world;
 
 use compare::Compared;
-use engine::base::MachineId;
+use engine::base::{MachineId, NOWHERE};
 use engine::insight::journal::{self, LogLine, Setting};
 use engine::script::Clause;
 use engine::sim::{MomentId, Trace, What};
-use rule::{Cite, Parts, Rule};
+use rule::{Parts, Rule, Source};
 
 /// One decision, explained.
 #[derive(Clone, PartialEq, Debug)]
@@ -30,14 +30,18 @@ pub struct Decision {
     pub compared: Vec<Compared>,
     /// The lines that etcd writes to the member's log.
     pub log: Vec<LogLine>,
-    pub cites: &'static [Cite],
+    /// The sources, as they are in the member's release.
+    pub cites: Vec<Source>,
     /// The breakpoint that stops at the next decision like this one.
     pub again: Clause,
 }
 
 /// Explains a decision: its rule, values and sources.
 pub fn explain(setting: &Setting, moment: MomentId, trace: &Trace) -> Decision {
-    let (rule, compared, cites) = parts(&trace.what);
+    let (rule, compared, cited) = parts(&trace.what);
+    // the world around the members has no release, so it takes that of the first machine
+    let machine = if trace.member == NOWHERE { MachineId(1) } else { trace.member };
+    let cites = rule::sources(cited, setting.release_at(machine, moment));
     let log = journal::log_lines(setting, moment, trace);
     Decision { member: trace.member, rule, compared, log, cites, again: Clause::like(trace) }
 }

@@ -1,8 +1,9 @@
 //! The rule behind a decision and the sources that describe it, independent of any language.
 
 use super::compare::Compared;
+use engine::base::Release;
 use engine::server::{self, ReadMode};
-use std::{fmt, sync::OnceLock};
+use std::fmt;
 
 /// The rule behind a decision. Every language has a title and a sentence for each rule: `text/en/rules.txt`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,79 +17,83 @@ pub enum Rule {
 }
 
 /// What each subject's file returns for a decision: the rule, the values (those that decided come
-/// first), and the sources.
-pub(super) type Parts = (Rule, Vec<Compared>, &'static [Cite]);
+/// first), and the name under which `sources.txt` has its sources.
+pub(super) type Parts = (Rule, Vec<Compared>, &'static str);
 
-/// Returns a decision under the rule with this name. The rule's sources are in `sources.txt`.
+/// Returns a decision under the rule with this name.
 pub(super) fn by_rule(name: &'static str, compared: Vec<Compared>) -> Parts {
-    (Rule::Of(name), compared, sources(name))
+    (Rule::Of(name), compared, name)
 }
 
-/// Returns the sources that describe a rule.
-pub fn sources(name: &str) -> &'static [Cite] {
-    static ALL: OnceLock<Vec<(&str, Vec<Cite>)>> = OnceLock::new();
-    let all = ALL.get_or_init(|| {
-        let lines = include_str!("sources.txt").lines();
-        let rules = lines.filter_map(|line| line.split_once(" = "));
-        rules.map(|(name, all)| (name, all.split(" | ").filter_map(Cite::read).collect())).collect()
-    });
-    all.iter().find(|(of, _)| *of == name).map_or(&[], |(_, cites)| cites)
-}
+/// The table that `cargo xtask sources` makes from `sources.txt`, `steps.txt` and `moved.txt`. It has three kinds of lines:
+///
+/// - `@work;addresses` begins a repository or a paper. A repository has an address for each release.
+/// - `/file` begins a file.
+/// - `function;names;distances` is a function or a section, with the names that cite it. Each release has the distance in lines
+///   from its previous function of this file. `-` means that the release is left out, and an empty or missing distance repeats
+///   the one to its left.
+const PLACES: &str = include_str!("places.txt");
 
-/// Where to read more. Function names and section numbers are the same in every language.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Cite {
-    /// A section of the Raft paper (extended version).
-    Paper(&'static str),
-    /// A section of Ongaro's thesis.
-    Thesis(&'static str),
-    /// A file of go.etcd.io/raft and a function in it.
-    Raft(&'static str, &'static str),
-    /// A file of etcd and a function in it.
-    Etcd(&'static str, &'static str),
-    /// A file of bbolt, etcd's database, and a function in it.
-    Bbolt(&'static str, &'static str),
-}
-
-impl Cite {
-    /// Reads a source from a text such as `paper 5.2` or `raft raft.go stepLeader`.
-    fn read(text: &'static str) -> Option<Cite> {
-        let (kind, rest) = text.split_once(' ')?;
-        let place = rest.split_once(' ');
-        match kind {
-            "paper" => Some(Cite::Paper(rest)),
-            "thesis" => Some(Cite::Thesis(rest)),
-            "raft" => place.map(|(file, symbol)| Cite::Raft(file, symbol)),
-            "etcd" => place.map(|(file, symbol)| Cite::Etcd(file, symbol)),
-            "bbolt" => place.map(|(file, symbol)| Cite::Bbolt(file, symbol)),
-            _ => None,
+/// Returns the sources of a rule or of a story's step, as they are in this release. What the release doesn't have is left out.
+pub fn sources(name: &str, release: &Release) -> Vec<Source> {
+    let column = Release::ALL.iter().filter(|older| **older < release).count();
+    let mut found = Vec::new();
+    let mut at = Source { work: "", address: "", file: "", symbol: "", line: 0 };
+    for row in PLACES.lines() {
+        let mut cells = row.split(';');
+        let mut cell = || cells.next().unwrap_or_default();
+        let (first, second, distances) = (cell(), cell(), cell());
+        if let Some(work) = first.strip_prefix('@') {
+            (at.work, at.address) = (work, second.split(' ').nth(column).unwrap_or_default());
+        } else if let Some(file) = first.strip_prefix('/') {
+            (at.file, at.line) = (file, 0);
+        } else if let Some(distance) = distance(distances, column) {
+            (at.symbol, at.line) = (first, at.line + distance);
+            if second.split(' ').any(|cited| cited == name) {
+                found.push(at);
+            }
         }
+    }
+    found
+}
+
+/// Reads one release's distance from a row of [`PLACES`].
+fn distance(distances: &str, column: usize) -> Option<i64> {
+    let mut cells = distances.split(',');
+    let (mut distance, mut cell) = (0, "");
+    for _ in 0..=column {
+        cell = cells.next().unwrap_or_default();
+        distance = cell.parse().unwrap_or(distance);
+    }
+    (cell != "-").then_some(distance)
+}
+
+/// Where to read more: a function in one release, or a section of the Raft paper (extended version) or of Ongaro's thesis.
+/// Function names and section numbers are the same in every language.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Source {
+    work: &'static str,
+    /// The repository and the tag. A paper has neither these nor a file.
+    address: &'static str,
+    file: &'static str,
+    symbol: &'static str,
+    line: i64,
+}
+
+impl Source {
+    /// Returns the address of the function's line. A section has none.
+    pub fn url(&self) -> Option<String> {
+        let Source { address, file, line, .. } = self;
+        (!file.is_empty()).then(|| format!("https://github.com/etcd-io/{address}/{file}#L{line}"))
     }
 }
 
-/// `etcd-io/raft raft.go · stepLeader`.
-impl fmt::Display for Cite {
+/// `etcd-io/raft raft.go · stepLeader`, or `Raft paper §5.2`.
+impl fmt::Display for Source {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Cite::Paper(section) => write!(f, "Raft paper §{section}"),
-            Cite::Thesis(section) => write!(f, "Raft thesis §{section}"),
-            Cite::Raft(file, symbol) => write!(f, "etcd-io/raft {file} · {symbol}"),
-            Cite::Etcd(file, symbol) => write!(f, "etcd {file} · {symbol}"),
-            Cite::Bbolt(file, symbol) => write!(f, "etcd-io/bbolt {file} · {symbol}"),
+            Source { work, file: "", symbol, .. } => write!(f, "{work} §{symbol}"),
+            Source { work, file, symbol, .. } => write!(f, "{work} {file} · {symbol}"),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_source_can_be_read() {
-        for line in include_str!("sources.txt").lines().filter(|line| line.contains(" = ")) {
-            let (name, all) = line.split_once(" = ").expect("a name");
-            assert_eq!(sources(name).len(), all.split(" | ").count(), "{line}");
-        }
-        assert_eq!(sources("VoteRejected")[0].to_string(), "etcd-io/raft raft.go · Step");
     }
 }

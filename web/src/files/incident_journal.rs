@@ -6,7 +6,7 @@ use crate::{
     inspect::journal::{LEVELS, move_focus},
     ui::pager::{PagerButton, pager},
 };
-use engine::{incident::Line, insight::journal::Level};
+use engine::{base::Release, incident::Line, insight::journal::Level};
 use yew::prelude::*;
 
 /// The filters, and one page of the lines that pass them.
@@ -88,7 +88,8 @@ fn line(shown: Shown<'_>, at: usize, is_stop: bool, moves: bool) -> Html {
     let is_chosen = at == shown.look.chosen;
     let is_open = is_chosen && shown.look.is_explained;
     let rule = line.rule.map(|name| words.rule(Rule::Of(name)));
-    let cites = line.rule.map_or(&[][..], sources).iter();
+    // the release that wrote the line isn't known
+    let cites = line.rule.filter(|_| is_open).map(|name| sources(name, Release::NEWEST));
     html! {
         <li>
             <button class={classes!("entry", line.level.min(Level::Error).name())}
@@ -108,7 +109,7 @@ fn line(shown: Shown<'_>, at: usize, is_stop: bool, moves: bool) -> Html {
                 <div class="line-rule">
                     <p>{ rule.map_or(words.files.no_rule, |rule| rule.rule) }</p>
                     <p class="aside" translate="no">
-                        { cites.map(ToString::to_string).collect::<Vec<_>>().join(", ") }
+                        { cites.unwrap_or_default().iter().map(ToString::to_string).collect::<Vec<_>>().join(", ") }
                     </p>
                 </div>
             }

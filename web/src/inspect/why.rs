@@ -6,6 +6,7 @@ use crate::{
     explain::{
         self, Decision,
         compare::{Compared, Value},
+        rule::Source,
     },
     msg::Msg,
     present::{
@@ -111,13 +112,20 @@ pub(super) fn card(words: Words, names: &Names, decision: &Decision, below: Html
             { log_lines(words, &decision.log) }
             if !decision.cites.is_empty() {
                 <ul class="cites" aria-label={words.why.sources}>
-                    { for decision.cites.iter().map(|cite| {
-                        html! { <li translate="no">{ cite.to_string() }</li> }
-                    }) }
+                    { for decision.cites.iter().map(|cite| html! { <li translate="no">{ source(cite) }</li> }) }
                 </ul>
             }
             { below }
         </article>
+    }
+}
+
+/// A source, as a link if it's code.
+fn source(source: &Source) -> Html {
+    let label = source.to_string();
+    match source.url() {
+        Some(href) => html! { <a {href} target="_blank" rel="noreferrer">{ label }</a> },
+        None => label.into(),
     }
 }
 

@@ -6,7 +6,7 @@ mod requests;
 mod upgrade;
 
 use super::compare::{Operand, each, one, place, request, two, who, yes_no};
-use super::rule::{Parts, Rule, by_rule, sources};
+use super::rule::{Parts, Rule, by_rule};
 use super::{raft, storage};
 use engine::base::NONE;
 use engine::raft::ConfChangeType;
@@ -300,10 +300,10 @@ fn switch(trace: &Switch) -> Parts {
         Switch::RuleSwitched { rule, on } => (
             Rule::Switched { rule: *rule, on: *on },
             vec![one(Operand::SafetyRule, rule.name()), yes_no(Operand::SwitchedOn, *on)],
-            sources(rule.name()),
+            rule.name(),
         ),
         Switch::ReadModeSwitched { mode } => {
-            (Rule::Reads(*mode), vec![one(Operand::Reads, mode.name())], sources("ReadsSwitched"))
+            (Rule::Reads(*mode), vec![one(Operand::Reads, mode.name())], "ReadsSwitched")
         }
     }
 }

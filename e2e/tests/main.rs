@@ -6,6 +6,7 @@ mod course;
 mod engines;
 mod files;
 mod first;
+mod holds;
 mod inside;
 mod journal;
 mod kept;

@@ -24,7 +24,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
     let network = world.network();
     let groups = groups(world, network);
     let (packets, piles) = packets(world);
-    let (mut members, alarms) = (members::all(world), alarms(world));
+    let (mut members, alarms) = (members::all(timeline), alarms(world));
     for view in &mut members {
         view.alarm =
             alarms.iter().find(|(_, name)| name.id == view.member).map(|(alarm, _)| *alarm);
@@ -35,6 +35,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         now: timeline.now(),
         members,
         alarms,
+        write: members::write(timeline),
         next: world.next_machine(),
         links: links(world, network),
         packets,
@@ -251,7 +252,8 @@ fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
     };
     let Packet { id, from, to, sent, due, .. } = *packet;
     let carries = if let Body::Snapshot { db, .. } = &packet.body { db.len() as u64 } else { 0 };
-    PacketView { id, from, to, sent, due, class, refuses, term, name, brief, held, carries }
+    let reads = matches!(class, Class::Heartbeat | Class::HeartbeatAnswer) && !brief.is_empty();
+    PacketView { id, from, to, sent, due, class, refuses, reads, term, name, brief, held, carries }
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "a new response shows its fields")]
@@ -308,7 +310,8 @@ fn raft_brief(class: Class, message: &Message) -> String {
             message.read_number().map(|number| format!("ctx {number}")).unwrap_or_default()
         }
         Class::ReadIndexAnswer => message.index.to_string(),
-        Class::ReadIndex | Class::Proposal | Class::Snapshot | Class::Other => String::new(),
+        Class::ReadIndex => "ReadIndex".to_string(),
+        Class::Proposal | Class::Snapshot | Class::Other => String::new(),
         Class::Request | Class::Reply | Class::Refusal => String::new(),
     }
 }

@@ -36,6 +36,8 @@ pub struct Frame {
     pub saved: Vec<(ClientId, String)>,
     /// The alarms that are raised, each with the member that it names.
     pub alarms: Vec<(AlarmType, Name)>,
+    /// The moment of your newest write, and the member that took it.
+    pub write: Option<(MomentId, MachineId)>,
 }
 
 impl Frame {
@@ -162,6 +164,20 @@ pub struct MemberView {
     pub timer: Option<(u64, u64)>,
     /// The last entries of the member's log, oldest first.
     pub log: Vec<EntryView>,
+    /// The revision of the member's store, while it's running.
+    pub revision: Option<i64>,
+    /// What a running member has of the key that you last wrote.
+    pub held: Option<Held>,
+}
+
+/// A member's value of one key. Long keys and values are cut.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Held {
+    pub key: String,
+    /// None if the key hasn't arrived there, or is deleted.
+    pub value: Option<String>,
+    /// There is a value, and no running member has changed it since.
+    pub newest: bool,
 }
 
 impl MemberView {
@@ -212,6 +228,8 @@ pub struct PacketView {
     pub class: Class,
     /// The message is a refusal.
     pub refuses: bool,
+    /// The message is a heartbeat that carries a read's context, or the answer to one.
+    pub reads: bool,
     /// The sender's term, if the message carries one.
     pub term: Option<Term>,
     /// The protocol's name for the message.

@@ -1,20 +1,99 @@
 //! The members as the stage shows them: those of the configuration, those that still have to be
 //! started, and those that were removed.
 
-use super::frame::{EntryState, EntryView, MemberView, Role, Standing};
+use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
 use engine::{
     base::{Index, MachineId, NodeId},
-    server::EtcdServer,
-    sim::{Machine, World},
+    script::TERMINAL,
+    server::{EtcdServer, Request, RequestOp, TxnRequest},
+    sim::{Machine, MomentId, RequestId, What, World, trace::Client},
+    timeline::{Act, Timeline},
 };
 
 /// Returns all members, sorted by ID.
-pub(super) fn all(world: &World) -> Vec<MemberView> {
+pub(super) fn all(timeline: &Timeline) -> Vec<MemberView> {
+    let world = timeline.world();
+    let key = writes(timeline).find_map(|(_, _, key)| key);
     let awaited = world.awaited();
     let awaited = awaited.map(|(machine, member)| {
         absent(machine, member.id, (Standing::Awaited, member.is_learner))
     });
-    world.machines().map(|machine| member(world, machine)).chain(awaited).collect()
+    let view = |machine| MemberView {
+        held: key.and_then(|key| held(world, machine, key)),
+        ..member(world, machine)
+    };
+    world.machines().map(view).chain(awaited).collect()
+}
+
+/// Returns your writes up to the playhead, newest first. Each has its key, unless it deletes a range.
+fn writes(timeline: &Timeline) -> impl Iterator<Item = (&Act, RequestId, Option<&[u8]>)> {
+    let acts = timeline.acts();
+    let past = &acts[..acts.partition_point(|act| act.moment <= timeline.cursor())];
+    past.iter().rev().filter_map(|act| {
+        let (client, number) = timeline.moment(act.moment)?.event.request()?;
+        #[expect(clippy::wildcard_enum_match_arm, reason = "only these write keys")]
+        let (key, end) = match act.action.request().filter(|_| client == TERMINAL)? {
+            Request::Put(put) => (&*put.key, &[][..]),
+            Request::DeleteRange(del) => (&*del.key, &*del.range_end),
+            Request::Txn(txn) => first_write(txn)?,
+            _ => return None,
+        };
+        Some((act, number, end.is_empty().then_some(key)))
+    })
+}
+
+/// Returns the key and the range's end of the first write in a transaction.
+fn first_write(txn: &TxnRequest) -> Option<(&[u8], &[u8])> {
+    txn.success.iter().chain(&txn.failure).find_map(|op| match op {
+        RequestOp::Put(put) => Some((&*put.key, &[][..])),
+        RequestOp::DeleteRange(del) => Some((&*del.key, &*del.range_end)),
+        RequestOp::Txn(txn) => first_write(txn),
+        RequestOp::Range(_) | RequestOp::Nothing => None,
+    })
+}
+
+/// Returns the moment of your newest write, and the member that it was last sent to.
+pub(super) fn write(timeline: &Timeline) -> Option<(MomentId, MachineId)> {
+    let (act, number, _) = writes(timeline).next()?;
+    let mut taker = None;
+    let moments = (act.moment..=timeline.cursor()).take(LOOKED_AHEAD);
+    for trace in moments.filter_map(|id| timeline.moment(id)).flat_map(|moment| &moment.traces) {
+        if let What::Client(Client::RequestSent { client: TERMINAL, request, member }) = trace.what
+            && request == number
+        {
+            taker = Some((act.moment, member));
+        }
+        if matches!(trace.what, What::Client(Client::RequestEnded { client: TERMINAL, request, .. }) if request == number)
+        {
+            break;
+        }
+    }
+    taker
+}
+
+/// How many moments after a write are searched for its member. This happens for every frame.
+const LOOKED_AHEAD: usize = 2000;
+
+fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
+    let changed = |server: &EtcdServer| {
+        let store = server.store();
+        store.key_index(key).filter(|index| index.is_live()).map(|index| index.modified())
+    };
+    let server = machine.server.as_ref()?;
+    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
+    let foremost = servers.max_by_key(|server| server.store().revision())?;
+    let row = changed(server).and_then(|revision| server.store().row(revision));
+    let newest = row.is_some() && changed(server) == changed(foremost);
+    Some(Held { key: text(key), value: row.map(|row| text(&row.kv.value)), newest })
+}
+
+/// Returns the beginning of a key or a value.
+fn text(bytes: &[u8]) -> String {
+    match bytes.get(..60).filter(|_| bytes.len() > 60) {
+        Some(first) => format!("{}…", String::from_utf8_lossy(first)),
+        None if bytes.is_empty() => "\"\"".to_string(),
+        None => String::from_utf8_lossy(bytes).into_owned(),
+    }
 }
 
 /// Returns whether a machine belongs to the cluster.
@@ -66,6 +145,8 @@ fn member(world: &World, machine: &Machine) -> MemberView {
         crash: None,
         timer: (role != Role::Leader).then(|| (u64::from(raft.election_elapsed), timeout)),
         log: log_end(server),
+        revision: Some(server.store().revision()),
+        held: None,
     }
 }
 
@@ -125,6 +206,31 @@ mod tests {
         assert_eq!(of(&timeline, MachineId(4)).standing, Standing::Removed, "{said}");
         assert_eq!(frame(&timeline).seats().len(), 3, "it has stopped: it stands there no more");
         assert_eq!(frame(&timeline).links.len(), 3);
+    }
+
+    #[test]
+    fn a_partition_leaves_one_side_with_an_older_value() {
+        let mut timeline = Timeline::new(Scenario::new(3, 1));
+        let values = |timeline: &Timeline| {
+            let held = frame(timeline).members.into_iter().filter_map(|view| view.held);
+            let shown = held.map(|it| format!("{}={:?}/{}", it.key, it.value, it.newest));
+            shown.collect::<Vec<_>>().join(" ").replace(['"', '(', ')'], "").replace("Some", "")
+        };
+        run(&mut timeline, "run until leader\nget a");
+        assert_eq!((values(&timeline), frame(&timeline).write), (String::new(), None));
+        run(&mut timeline, "put a 1 --endpoints=n3\nrun 1s");
+        let (first, then) = (frame(&timeline).write, timeline.cursor());
+        assert_eq!(first, Some((timeline.acts()[1].moment, MachineId(3))));
+        run(&mut timeline, "isolate n1\nrun 5s\nput a 2 --endpoints=n2\nrun 1s");
+        assert_eq!(values(&timeline), "a=1/false a=2/true a=2/true");
+        run(&mut timeline, "put b 3 --endpoints=n2\nrun 1s\nget a --endpoints=n3");
+        assert_eq!(values(&timeline), "b=None/false b=3/true b=3/true");
+        assert_eq!(frame(&timeline).write.map(|write| write.1), Some(MachineId(2)));
+        run(&mut timeline, "del a --endpoints=n2\nrun 1s\ncrash n3");
+        assert_eq!(values(&timeline), "a=1/false a=None/false");
+        timeline.seek(then);
+        assert_eq!(values(&timeline), "a=1/true a=1/true a=1/true");
+        assert_eq!(frame(&timeline).write, first);
     }
 
     #[test]

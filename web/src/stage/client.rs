@@ -149,7 +149,7 @@ fn fold(text: &str, most: usize) -> Vec<String> {
 }
 
 /// Cuts text to at most `most` characters.
-fn shorten(text: &str, most: usize) -> String {
+pub(super) fn shorten(text: &str, most: usize) -> String {
     match text.char_indices().nth(most) {
         None => text.to_string(),
         Some((at, _)) => {

@@ -1,6 +1,9 @@
 //! The layout of the stage in CSS pixels, without drawing anything.
 
-use super::seating::{Detail, Seating};
+use super::{
+    seating::{Area, Detail, Seating},
+    thread,
+};
 use crate::present::frame::Seat;
 use engine::{
     base::MachineId,
@@ -28,52 +31,36 @@ impl Point {
     }
 
     pub fn distance(self, other: Point) -> f64 {
-        (self.x - other.x).hypot(self.y - other.y)
+        // `hypot` is several times slower, and a layout measures a lot
+        let (across, down) = (self.x - other.x, self.y - other.y);
+        (across * across + down * down).sqrt()
     }
 }
 
 /// The line along which messages travel: straight between members, curved from the prompt.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct LinkLine {
     pub from: Point,
     pub to: Point,
-    /// The control points of the curve.
-    bend: Option<[Point; 2]>,
+    /// Points that a message passes, the ends included: two for a straight line, more for a curve.
+    pub points: Vec<Point>,
 }
 
 impl LinkLine {
     pub fn straight(from: Point, to: Point) -> LinkLine {
-        LinkLine { from, to, bend: None }
-    }
-
-    fn reversed(self) -> LinkLine {
-        LinkLine { from: self.to, to: self.from, bend: self.bend.map(|[a, b]| [b, a]) }
+        LinkLine { from, to, points: vec![from, to] }
     }
 
     /// The point `part` of the way along the line.
     pub fn at(&self, part: f64) -> Point {
-        let Some([a, b]) = self.bend else { return self.from.towards(self.to, part) };
-        let [first, middle, last] =
-            [self.from.towards(a, part), a.towards(b, part), b.towards(self.to, part)];
-        first.towards(middle, part).towards(middle.towards(last, part), part)
-    }
-
-    /// Points that a message passes: two for a straight line, more for a curve.
-    pub fn points(&self) -> Vec<Point> {
-        let steps = if self.bend.is_some() { CURVE_STEPS } else { 1 };
-        (0..=steps).map(|step| self.at(f64::from(step) / f64::from(steps))).collect()
+        let along = part * (self.points.len() - 1) as f64;
+        let piece = (along as usize).min(self.points.len() - 2);
+        self.points[piece].towards(self.points[piece + 1], along - piece as f64)
     }
 
     /// The `d` attribute of an SVG path.
     pub fn path(&self) -> String {
-        let LinkLine { from, to, bend } = self;
-        match bend {
-            None => format!("M{:.1} {:.1} L{:.1} {:.1}", from.x, from.y, to.x, to.y),
-            Some([a, b]) => format!(
-                "M{:.1} {:.1} C{:.1} {:.1} {:.1} {:.1} {:.1} {:.1}",
-                from.x, from.y, a.x, a.y, b.x, b.y, to.x, to.y
-            ),
-        }
+        self.points.iter().fold("M".into(), |path, at| path + &format!("{:.1} {:.1} ", at.x, at.y))
     }
 }
 
@@ -91,6 +78,10 @@ impl Room {
     pub fn new(width: u32, height: u32) -> Room {
         Room { width, height, prompt: None }
     }
+
+    fn prompt(self) -> Option<Point> {
+        self.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
+    }
 }
 
 /// Where members and clients are drawn. It depends on the stage's size and on how many there are.
@@ -104,22 +95,32 @@ pub struct Layout {
     /// The radius of a member's circle, and of everything around it.
     pub radius: f64,
     pub disc: f64,
-    /// Sorted by ID: voters on the ring, clockwise; learners inside it.
+    /// Sorted by ID: clockwise on the ring.
     pub members: Vec<(MachineId, Point)>,
     /// The middle of each client's card. With a prompt beside the stage, client 1 has no card.
     pub clients: Vec<Point>,
     /// Half the width and half the height of a client's card.
     pub card: (f64, f64),
     pub detail: Detail,
+    /// The way from the prompt to each member.
+    pub(super) threads: Vec<Vec<Point>>,
+    /// Where logs and clients' cards are.
+    taken: Vec<Area>,
 }
 
 impl Layout {
     pub fn new(room: Room, seats: &[Seat], clients: usize) -> Layout {
         let (width, height) = (f64::from(room.width), f64::from(room.height));
         let cards = clients.saturating_sub(usize::from(room.prompt.is_some()));
+        let prompt = room.prompt();
         let Seating { form, members, clients: places } =
-            Seating::new((width, height), seats, cards);
+            Seating::new((width, height), seats, cards, prompt);
+        let middles: Vec<Point> = members.iter().map(|(_, at)| *at).collect();
+        let logs = middles.iter().filter_map(|at| form.log(*at));
+        let cards = places.iter().map(|at| Area { middle: *at, half: form.card });
         Layout {
+            threads: prompt.map_or(Vec::new(), |at| thread::threads(at, &middles, form.disc())),
+            taken: logs.chain(cards).collect(),
             room,
             width,
             height,
@@ -141,7 +142,7 @@ impl Layout {
 
     /// The middle of a member or client; for client 1, the edge of the prompt.
     pub fn place(&self, peer: Peer) -> Option<Point> {
-        match (peer, self.prompt()) {
+        match (peer, self.room.prompt()) {
             (Peer::Member(id), _) => {
                 self.members.iter().find(|(member, _)| *member == id).map(|(_, at)| *at)
             }
@@ -158,32 +159,25 @@ impl Layout {
         client == TERMINAL && self.room.prompt.is_some()
     }
 
-    fn prompt(&self) -> Option<Point> {
-        self.room.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
+    /// True if no member, log or card is in this area.
+    pub(super) fn is_free(&self, area: Area) -> bool {
+        self.members.iter().all(|(_, at)| area.distance(*at) >= self.disc)
+            && !self.taken.iter().any(|taken| taken.meets(area))
     }
 
     /// The way of a message, from the edge of its sender to the edge of its receiver.
     pub fn way(&self, from: Peer, to: Peer) -> Option<LinkLine> {
         let (a, b) = (self.place(from)?, self.place(to)?);
-        Some(match (from, to, self.prompt()) {
-            (Peer::Client(TERMINAL), _, Some(prompt)) => self.thread(prompt, b),
-            (_, Peer::Client(TERMINAL), Some(prompt)) => self.thread(prompt, a).reversed(),
-            _ => LinkLine::straight(self.rim(from, a, b), self.rim(to, b, a)),
-        })
-    }
-
-    /// The curve from the prompt to a member.
-    fn thread(&self, prompt: Point, member: Point) -> LinkLine {
-        let distance = prompt.distance(member);
-        // it leaves the prompt at a right angle and meets the member on the side that faces the prompt
-        let to = member.towards(prompt, (self.disc + 2.0) / distance.max(1.0));
-        let reach = prompt.distance(to) * 0.45;
-        let leave = match prompt.x > 0.0 {
-            true => Point { y: prompt.y - reach, ..prompt },
-            false => Point { x: prompt.x + reach, ..prompt },
-        };
-        let arrive = to.towards(prompt, reach / prompt.distance(to).max(1.0));
-        LinkLine { from: prompt, to, bend: Some([leave, arrive]) }
+        let is_prompt = |peer| peer == Peer::Client(TERMINAL) && self.room.prompt.is_some();
+        if !is_prompt(from) && !is_prompt(to) {
+            return Some(LinkLine::straight(self.rim(from, a, b), self.rim(to, b, a)));
+        }
+        let seat = self.members.iter().position(|(id, _)| [from, to].contains(&Peer::Member(*id)));
+        let mut points = self.threads[seat?].clone();
+        if is_prompt(to) {
+            points.reverse();
+        }
+        Some(LinkLine { from: points[0], to: points[points.len() - 1], points })
     }
 
     /// The way of a snapshot: beside the other messages, because it has its own connection.
@@ -212,8 +206,6 @@ impl Layout {
 const OFF: f64 = 6.0;
 /// The distance between the two connections of a pair of members.
 const APART: f64 = 16.0;
-/// How many straight pieces a message follows along a curve.
-const CURVE_STEPS: i32 = 12;
 
 #[cfg(test)]
 mod tests {

@@ -1,10 +1,10 @@
 //! One member of the picture. The leader is a filled circle with a crown, a follower an outline. The colour and the number
 //! on the rim are its term, the dashes around it its election timer, the squares below it the end of its log.
 
-use super::{geometry::Point, seating::Detail};
+use super::{face::face, geometry::Point, seating::Detail};
 use crate::{
     msg::{Msg, Selection},
-    present::frame::{EntryState, EntryView, MemberView, Role, Standing},
+    present::frame::{EntryState, EntryView, Held, MemberView, Role, Standing},
     text::Words,
 };
 use engine::server::AlarmType;
@@ -19,6 +19,8 @@ pub struct MemberProps {
     /// The radius of everything around the circle.
     pub disc: f64,
     pub detail: Detail,
+    /// The stage is as narrow as a phone's, so only the value is shown, without key and revision.
+    pub narrow: bool,
     /// How many committed entries this member doesn't have.
     pub behind: u64,
     /// Shows how many ticks its election timer has left.
@@ -55,7 +57,7 @@ pub fn Member(props: &MemberProps) -> Html {
                 if leads { <circle class="rim" r={disc.to_string()} /> }
                 { timer(view.timer, disc - 3.0) }
                 { body(view.learner, own) }
-                { inside(props, own) }
+                { face(props, own) }
                 if view.role != Role::Crashed { { badge(view, own, *detail) } }
                 { for view.alarm.map(|alarm| alarm_tag(alarm, own)) }
                 { strip(view, *detail, disc + 5.0) }
@@ -100,7 +102,7 @@ pub fn state_word(words: Words, view: &MemberView) -> &'static str {
 }
 
 /// The word inside the circle. A plain follower has none: only what differs is labelled.
-fn label(words: Words, view: &MemberView) -> Option<&'static str> {
+pub(super) fn label(words: Words, view: &MemberView) -> Option<&'static str> {
     match (view.standing, view.role) {
         (Standing::Awaited, _) => Some(words.stage.awaited_short),
         (Standing::Member, Role::PreCandidate) if !view.paused => {
@@ -127,10 +129,23 @@ pub fn spoken(words: Words, view: &MemberView) -> String {
     }
     let member =
         words.stage.member(view.id, state, view.term, view.commit, view.applied, view.last);
+    let member = format!("{member}, {}", stored(words, view));
     match view.alarm {
         Some(alarm) => words.stage.with_alarm(&member, alarm.name()),
         None => member,
     }
+}
+
+/// A member's revision and its value of your key, in words.
+pub(super) fn stored(words: Words, view: &MemberView) -> String {
+    let text = &words.stage;
+    let revision = view.revision.map(|revision| text.revision(revision)).unwrap_or_default();
+    let Some(Held { key, value, newest }) = &view.held else { return revision };
+    let holds = match value {
+        Some(value) if !newest => text.holds_older(key, value),
+        value => text.holds(key, value.as_deref().unwrap_or(text.no_value)),
+    };
+    format!("{revision}, {holds}")
 }
 
 /// Sends a message on a click.
@@ -164,48 +179,17 @@ fn role_class(role: Role) -> &'static str {
     }
 }
 
-/// The name, the crown, and a word if there is something to say.
-fn inside(props: &MemberProps, radius: f64) -> Html {
-    let MemberProps { words, view, detail, counts, .. } = props;
-    let left =
-        view.timer.filter(|_| *counts).map(|(elapsed, timeout)| timeout.saturating_sub(elapsed));
-    let label = match left {
-        Some(ticks) => Some(words.stage.ticks_left(ticks)),
-        None => label(*words, view).map(str::to_string),
-    };
-    let crowned = view.role == Role::Leader && radius >= 34.0;
-    let label = label.filter(|_| !(crowned && *detail != Detail::Full));
-    let size = radius * 0.42;
-    // name and word are centred together, a little lower under the crown
-    let shift = if crowned { radius * 0.12 } else { 0.0 };
-    let base = size * 0.35 + shift - if label.is_some() { 7.0 } else { 0.0 };
-    html! {
-        <>
-            if crowned {
-                <path class="crown" d={CROWN}
-                    transform={format!("translate(0 {:.1}) scale({:.2})", -radius * 0.5, radius / 46.0)} />
-            }
-            <text class="name" y={format!("{base:.1}")} style={format!("font-size: {size:.1}px")}>
-                { view.id.to_string() }
-            </text>
-            if let Some(label) = label {
-                <text class="role" y={format!("{:.1}", base + 16.0)}>{ label }</text>
-            }
-        </>
-    }
-}
-
 /// A crown, 18 wide and 11 high, around the origin.
 pub const CROWN: &str = "M-9 4.5 L-9 -4 L-4.4 -0.6 L0 -6.5 L4.4 -0.6 L9 -4 L9 4.5 Z";
 
-/// The term, on the lower right of the rim. During an upgrade it's the release.
+/// The term, on the upper right of the rim. During an upgrade it's the release.
 fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {
     let term = view.release.map_or(view.term.to_string(), String::from);
     let (at, size) = (radius * 0.71, if detail == Detail::Least { 9.0 } else { 11.0 });
     // more than two digits need more room
     let half = size + term.len().saturating_sub(2) as f64 * 3.5;
     html! {
-        <g class="badge" transform={format!("translate({at:.1} {at:.1})")}>
+        <g class="badge" transform={format!("translate({at:.1} -{at:.1})")}>
             <rect x={(-half).to_string()} y={(-size).to_string()} width={(half * 2.0).to_string()}
                 height={(size * 2.0).to_string()} rx={size.to_string()} />
             <text class="term" y="4.3">{ term }</text>
@@ -213,10 +197,10 @@ fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {
     }
 }
 
-/// The name of an alarm, at the top of the rim.
+/// The name of an alarm, at the bottom of the rim.
 fn alarm_tag(alarm: AlarmType, radius: f64) -> Html {
     html! {
-        <g class="alarm" transform={format!("translate(0 {:.1})", -radius)}>
+        <g class="alarm" transform={format!("translate(0 {:.1})", radius + 2.0)}>
             <rect x="-36" y="-10" width="72" height="18" rx="9" />
             <text y="3.3" translate="no">{ alarm.name() }</text>
         </g>

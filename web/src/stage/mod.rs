@@ -5,7 +5,9 @@
 
 pub mod actions;
 pub mod client;
+mod face;
 pub mod geometry;
+mod inside;
 pub mod links;
 pub mod member;
 mod notes;
@@ -14,6 +16,7 @@ pub mod seating;
 pub mod shape;
 pub mod signs;
 pub mod table;
+mod thread;
 
 use crate::{
     msg::{Msg, Selection},
@@ -65,6 +68,8 @@ impl StageProps {
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps { words, frame, selection, as_table, on, .. } = props;
     let able = frame.groups.is_empty() && frame.leader().is_some();
+    // the actions for a selection could cover the button
+    let write = frame.write.filter(|_| props.bare || *selection == Selection::Nothing);
     html! {
         <section class="stage" aria-label={words.stage.title}>
             <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
@@ -74,6 +79,9 @@ pub fn Stage(props: &StageProps) -> Html {
                 } else {
                     { picture(props) }
                     if props.notes { { notes::notes(*words) } }
+                    if let Some(write) = write {
+                        <inside::SeeInside words={*words} {write} layout={props.layout.clone()} {on} />
+                    }
                 }
             </div>
             if !props.bare { { offer(*words, frame, *selection, on) } }
@@ -99,7 +107,7 @@ pub fn picture(props: &StageProps) -> Html {
         html! {
             <member::Member key={view.id.0} words={*words} view={view.clone()} {at}
                 radius={layout.radius} disc={layout.disc} detail={layout.detail} {behind}
-                counts={props.counts} {selected} {on} />
+                narrow={layout.width < NARROW} counts={props.counts} {selected} {on} />
         }
     });
     let clients = frame.clients.iter().map(|view| {
@@ -132,6 +140,9 @@ pub fn picture(props: &StageProps) -> Html {
         </>
     }
 }
+
+/// A stage that's narrower than this is a phone's.
+const NARROW: f64 = 440.0;
 
 /// How many committed entries a member lacks. A few are always on their way.
 fn behind(leader: &MemberView, view: &MemberView) -> u64 {

@@ -9,7 +9,7 @@
 use super::{
     geometry::{Layout, LinkLine, Point},
     member::term_class,
-    shape::{mark, sign},
+    shape::{STAR, mark, sign},
 };
 use crate::{
     dom,
@@ -207,10 +207,13 @@ impl Node {
         element.set_attribute("data-packet", &view.id.to_string()).ok()?;
         element.set_attribute("title", &view.name).ok()?;
         element.set_attribute("translate", "no").ok()?;
-        let sign = sign(view.class, view.refuses);
+        let sign = sign(view.class, view.refuses || view.reads);
         let svg = dom::svg("svg", &[("viewBox", "-12 -12 24 24"), ("aria-hidden", "true")])?;
         let class = if sign.filled { "sign filled" } else { "sign" };
         dom::put(&svg, dom::svg("path", &[("d", sign.path), ("class", class)])?);
+        if sign.starred {
+            dom::put(&svg, dom::svg("path", &[("d", STAR), ("class", "star")])?);
+        }
         element.append_child(&svg).ok()?;
         if !view.brief.is_empty() {
             let brief = dom::document().create_element("span").ok()?;
@@ -225,7 +228,7 @@ impl Node {
             element.append_child(&brief).ok()?;
         }
         layer.append_child(&element).ok()?;
-        let flight = clock.and_then(|clock| Flight::new(&element, view, way, clock));
+        let flight = clock.and_then(|clock| Flight::new(&element, view, &way, clock));
         let (view, moves) = (view.clone(), clock.is_some());
         Some(Node {
             element,
@@ -249,10 +252,10 @@ impl Node {
         if self.way == way {
             return;
         }
-        self.way = way;
         if let Some(flight) = &self.flight {
-            let _ = flight.effect.set_keyframes(Some(&keyframes(way)));
+            let _ = flight.effect.set_keyframes(Some(&keyframes(&way)));
         }
+        self.way = way;
     }
 
     /// Places a packet that isn't animated.
@@ -270,7 +273,7 @@ impl Flight {
     fn new(
         element: &HtmlElement,
         view: &PacketView,
-        way: LinkLine,
+        way: &LinkLine,
         clock: Clock,
     ) -> Option<Flight> {
         let options = web_sys::KeyframeEffectOptions::new();
@@ -306,8 +309,8 @@ impl Flight {
 
 /// The animation's frames: the packet moves during the first half of the time and stays at its destination during the second
 /// half.
-fn keyframes(way: LinkLine) -> js_sys::Object {
-    let points = way.points();
+fn keyframes(way: &LinkLine) -> js_sys::Object {
+    let points = &way.points;
     let last = points.len().saturating_sub(1).max(1) as f64;
     let moving = points.iter().enumerate().map(|(at, point)| (at as f64 / last / 2.0, *point));
     let frames = js_sys::Array::new();

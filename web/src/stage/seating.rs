@@ -1,9 +1,13 @@
 //! The positions of members and clients on the stage. Nothing overlaps, and the largest picture that fits is drawn.
 //!
-//! Members are spread evenly around a ring. If that doesn't fit, the ring is stretched into the corners, turned or made
-//! smaller, then the members shrink, and at last they're drawn with less [`Detail`]. Names, roles and terms always stay.
+//! Members are spread evenly around a ring, with a gap towards the prompt. If that doesn't fit, the ring is stretched into
+//! the corners, turned or made smaller, then the members shrink, and at last they're drawn with less [`Detail`].
+//! Names, roles and terms always stay.
 
-use super::geometry::Point;
+use super::{
+    geometry::Point,
+    thread::{is_below, spread},
+};
 use crate::present::frame::Seat;
 use engine::base::MachineId;
 use std::{
@@ -37,12 +41,12 @@ pub struct Form {
 
 /// The forms, largest first. Members grow with the stage.
 const FORMS: [Form; 11] = [
-    Form::full(92.0),
-    Form::full(78.0),
-    Form::full(66.0),
-    Form::full(56.0),
-    Form::full(48.0),
-    Form { gap: 36.0, ..Form::full(42.0) },
+    Form::full(92.0, 310.0),
+    Form::full(78.0, 250.0),
+    Form::full(66.0, 140.0),
+    Form::full(56.0, 110.0),
+    Form::full(48.0, 72.0),
+    Form::full(42.0, 36.0),
     Form { detail: Detail::Short, radius: 36.0, card: (62.0, 23.0), gap: 28.0 },
     Form { detail: Detail::Short, radius: 32.0, card: (62.0, 23.0), gap: 12.0 },
     Form { detail: Detail::Short, radius: 30.0, card: (20.0, 12.0), gap: 8.0 },
@@ -51,8 +55,8 @@ const FORMS: [Form; 11] = [
 ];
 
 impl Form {
-    const fn full(radius: f64) -> Form {
-        Form { detail: Detail::Full, radius, card: (84.0, 26.0), gap: radius * 3.4 }
+    const fn full(radius: f64, gap: f64) -> Form {
+        Form { detail: Detail::Full, radius, card: (84.0, 26.0), gap }
     }
 
     /// The radius of everything around a member: its timer, the leader's rim, the ring of a selected member.
@@ -78,7 +82,7 @@ impl Form {
     }
 
     /// The area of a member's log.
-    fn log(self, at: Point) -> Option<Area> {
+    pub(super) fn log(self, at: Point) -> Option<Area> {
         let (top, bottom) = self.below();
         let middle = Point { x: at.x, y: at.y + (top + bottom) / 2.0 };
         let half = (self.foot(), (bottom - top) / 2.0);
@@ -99,22 +103,27 @@ impl Form {
 }
 
 /// A rectangle, by its middle and half its sides.
-#[derive(Clone, Copy)]
-struct Area {
-    middle: Point,
-    half: (f64, f64),
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Area {
+    pub middle: Point,
+    pub half: (f64, f64),
 }
 
 impl Area {
-    fn meets(self, other: Area) -> bool {
+    pub fn meets(self, other: Area) -> bool {
         (self.middle.x - other.middle.x).abs() < self.half.0 + other.half.0
             && (self.middle.y - other.middle.y).abs() < self.half.1 + other.half.1
     }
 
     fn meets_disc(self, middle: Point, radius: f64) -> bool {
+        self.distance(middle) < radius
+    }
+
+    /// The distance of a point from the rectangle's edge; 0 inside it.
+    pub fn distance(self, middle: Point) -> f64 {
         let across = ((self.middle.x - middle.x).abs() - self.half.0).max(0.0);
         let down = ((self.middle.y - middle.y).abs() - self.half.1).max(0.0);
-        across.hypot(down) < radius
+        Point { x: across, y: down }.distance(Point::default())
     }
 }
 
@@ -128,10 +137,10 @@ pub struct Seating {
 
 impl Seating {
     /// The largest picture that fits the stage. If the stage is too small for any, things overlap.
-    pub fn new(size: (f64, f64), seats: &[Seat], clients: usize) -> Seating {
+    pub fn new(size: (f64, f64), seats: &[Seat], clients: usize, prompt: Option<Point>) -> Seating {
         let all = FORMS.into_iter().flat_map(|form| {
             let clients: Vec<Point> = (0..clients).map(|at| form.client(size, at)).collect();
-            let rings = Ring::all(size, form, seats.len());
+            let rings = Ring::all(size, form, seats.len(), prompt);
             rings.map(move |ring| Seating {
                 form,
                 members: ring.stand(seats),
@@ -190,15 +199,20 @@ struct Ring {
     half: (f64, f64),
     /// One of [`OUTLINES`].
     outline: &'static [Point],
-    /// How far the first member is from the top, as a part of the distance between two members.
+    /// The corner of the outline that faces the prompt. Without a prompt it's 0, the top.
+    start: usize,
+    /// How far the first member is from there, as a part of the distance between two members.
     turn: f64,
-    /// The distance of learners from each other's middle inside the ring.
-    apart: f64,
 }
 
 impl Ring {
     /// Returns the rings to try for this stage, simplest first.
-    fn all((width, height): (f64, f64), form: Form, members: usize) -> impl Iterator<Item = Ring> {
+    fn all(
+        (width, height): (f64, f64),
+        form: Form,
+        members: usize,
+        prompt: Option<Point>,
+    ) -> impl Iterator<Item = Ring> {
         // a large picture has a margin
         let margin = if form.gap > 100.0 { form.radius * 0.6 } else { 0.0 };
         let aside = form.disc().max(form.foot()) + 1.0 + margin;
@@ -208,44 +222,35 @@ impl Ring {
         let down = ((bottom - top) / 2.0).clamp(0.0, 420.0);
         let across = (width / 2.0 - aside).max(0.0);
         let round = across.min((down * 1.25).max(190.0));
-        let apart = form.disc() + form.gap / 2.0;
+        let (start, turns) = match prompt {
+            Some(prompt) => (STEPS / 4 * if is_below(prompt) { 2 } else { 3 }, [0.5, 0.25, 0.75]),
+            None => (0, [0.0, 0.5, 0.25]),
+        };
         let outlines = if members < 4 { &OUTLINES[..1] } else { &OUTLINES[..] };
-        let ring = move |half, outline, turn| Ring { centre, half, outline, turn, apart };
+        let ring = move |half, outline, turn| Ring { centre, half, outline, start, turn };
         let tried = outlines.iter().flat_map(move |outline| {
-            [0.0, 0.5, 0.25].into_iter().flat_map(move |turn| {
+            // a large picture would rather have smaller members than be lopsided
+            turns.into_iter().take(if margin > 0.0 { 1 } else { 3 }).flat_map(move |turn| {
                 DRAWN_IN.into_iter().map(move |(part, of_height)| {
                     ring((across * part, down * of_height), outline, turn)
                 })
             })
         });
-        let plain = [1.0, 0.9, 0.8].map(|part| ring((round * part, down), &OUTLINES[0], 0.0));
+        let plain = [1.0, 0.9, 0.8].map(|part| ring((round * part, down), &OUTLINES[0], turns[0]));
         plain.into_iter().chain(tried)
     }
 
-    /// Places the members. One or two learners go inside the ring if there are more than two voters around them.
+    /// Places the members. Learners stand on the ring too, because the thread needs the centre.
     fn stand(self, seats: &[Seat]) -> Vec<(MachineId, Point)> {
-        let learners = seats.iter().filter(|seat| seat.learner).count();
-        let voters = seats.len() - learners;
-        let within = learners <= 2 && voters > 2;
-        let mut places = self.places(if within { voters } else { seats.len() });
-        // n1 receives your requests first, so it's on the side of the prompt
-        places.rotate_right(1);
-        let (mut outer, mut inner) = (places.into_iter(), 0.0);
-        let members = seats.iter().map(|seat| {
-            let at = match seat.learner && within {
-                true => {
-                    inner += 1.0;
-                    let aside = self.apart * (inner * 2.0 - learners as f64 - 1.0);
-                    Point { x: self.centre.x + aside, ..self.centre }
-                }
-                false => outer.next().unwrap_or(self.centre),
-            };
-            (seat.id, at)
-        });
-        members.collect()
+        let mut places = self.places(seats.len());
+        if self.start == 0 && !places.is_empty() {
+            // n1 receives your requests first, so it's on the side of your card
+            places.rotate_right(1);
+        }
+        seats.iter().map(|seat| seat.id).zip(places).collect()
     }
 
-    /// Returns `count` points at equal distances along the curve, clockwise from the top.
+    /// Returns `count` points at equal distances along the curve, clockwise.
     fn places(self, count: usize) -> Vec<Point> {
         if count == 1 {
             return vec![self.centre];
@@ -254,22 +259,8 @@ impl Ring {
             x: self.centre.x + self.half.0 * at.x,
             y: self.centre.y + self.half.1 * at.y,
         };
-        let corners: Vec<Point> = self.outline.iter().map(corner).collect();
-        let sides = corners.windows(2).map(|side| side[0].distance(side[1]));
-        let whole: f64 = sides.clone().sum();
-        let (mut sides, mut passed) = (sides.enumerate(), 0.0);
-        let mut side = sides.next().unwrap_or_default();
-        let place = |n: usize| {
-            let wanted = whole * (n as f64 + self.turn) / count as f64;
-            while passed + side.1 < wanted {
-                let Some(next) = sides.next() else { break };
-                passed += side.1;
-                side = next;
-            }
-            let part = (wanted - passed) / side.1.max(1e-9);
-            corners[side.0].towards(corners[side.0 + 1], part)
-        };
-        (0..count).map(place).collect()
+        let around = (0..=STEPS).map(|n| corner(&self.outline[(self.start + n) % STEPS]));
+        spread(&around.collect::<Vec<Point>>(), count, self.turn)
     }
 }
 
@@ -311,16 +302,16 @@ const DRAWN_IN: [(f64, f64); 16] = [
 const STEPS: usize = 96;
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
 
-    fn seats(voters: u64, learners: u64) -> Vec<Seat> {
+    pub fn seats(voters: u64, learners: u64) -> Vec<Seat> {
         let seat = |id: MachineId| Seat { id, learner: id.0 > voters };
         MachineId::first(voters + learners).map(seat).collect()
     }
 
     /// From the stage of a 320×180 window, which scrolls, to that of a wall display.
-    const STAGES: [(f64, f64); 14] = [
+    pub const STAGES: [(f64, f64); 14] = [
         (320.0, 300.0),
         (360.0, 300.0),
         (390.0, 300.0),
@@ -337,13 +328,17 @@ mod tests {
         (1920.0, 1000.0),
     ];
 
+    const BESIDE: Option<Point> = Some(Point { x: -16.0, y: 200.0 });
+
     #[test]
     fn nothing_lies_over_anything_and_nothing_leaves_the_stage() {
         for size in STAGES {
             for members in 1..=9 {
                 for clients in 0..=4 {
-                    let seating = Seating::new(size, &seats(members, 0), clients);
-                    assert!(seating.fits(size), "{members} and {clients} at {size:?}");
+                    for prompt in [None, BESIDE, Some(Point { x: 36.0, y: size.1 })] {
+                        let seating = Seating::new(size, &seats(members, 0), clients, prompt);
+                        assert!(seating.fits(size), "{members}, {clients}, {size:?}, {prompt:?}");
+                    }
                 }
             }
         }
@@ -353,7 +348,7 @@ mod tests {
     fn learners_find_a_place_too() {
         for size in STAGES {
             for (voters, learners) in [(1, 1), (3, 1), (3, 2), (5, 1), (5, 2), (3, 3)] {
-                let seating = Seating::new(size, &seats(voters, learners), 1);
+                let seating = Seating::new(size, &seats(voters, learners), 1, None);
                 assert!(seating.fits(size), "{voters} and {learners} at {size:?}");
             }
         }
@@ -361,7 +356,7 @@ mod tests {
 
     #[test]
     fn five_members_show_their_logs_on_a_laptop_and_on_a_phone() {
-        let detail = |size, clients| Seating::new(size, &seats(5, 0), clients).form.detail;
+        let detail = |size, clients| Seating::new(size, &seats(5, 0), clients, BESIDE).form.detail;
         assert_eq!(detail((944.0, 780.0), 0), Detail::Full);
         assert!(detail((640.0, 300.0), 1) <= Detail::Short);
         assert!(detail((390.0, 400.0), 0) <= Detail::Short);
@@ -369,7 +364,7 @@ mod tests {
 
     #[test]
     fn members_grow_with_the_stage() {
-        let radius = |size| Seating::new(size, &seats(5, 0), 0).form.radius;
+        let radius = |size| Seating::new(size, &seats(5, 0), 0, BESIDE).form.radius;
         let sizes = [(390.0, 330.0), (640.0, 600.0), (944.0, 780.0), (1500.0, 1000.0)];
         let radii = sizes.map(radius);
         assert!(radii.is_sorted_by(|one, next| one < next), "{radii:?}");

@@ -6,14 +6,18 @@ use crate::present::message::Class;
 pub struct Sign {
     pub path: &'static str,
     pub filled: bool,
+    /// A small [`STAR`] lies on it, because the message belongs to a read.
+    pub starred: bool,
 }
 
-/// Returns the symbol of a message. Some answers have another symbol if they refuse.
-pub fn sign(class: Class, refuses: bool) -> Sign {
+/// Returns the symbol of a message. A `marked` answer refuses, and a `marked` heartbeat carries a read's context.
+pub fn sign(class: Class, marked: bool) -> Sign {
+    let starred = marked && matches!(class, Class::Heartbeat | Class::HeartbeatAnswer);
     let (path, filled) = match class {
-        Class::AppendAnswer if refuses => ("M-6 -6H6V6H-6Z M-6 6L6 -6", false),
-        Class::VoteAnswer | Class::PreVoteAnswer if refuses => ("M0 8L-8 -6H8Z M-5 4L5 -4", false),
-        Class::Reply if refuses => (CROSS, false),
+        _ if starred => ("M-9 0A9 9 0 1 1 9 0A9 9 0 1 1 -9 0Z", class == Class::Heartbeat),
+        Class::AppendAnswer if marked => ("M-6 -6H6V6H-6Z M-6 6L6 -6", false),
+        Class::VoteAnswer | Class::PreVoteAnswer if marked => ("M0 8L-8 -6H8Z M-5 4L5 -4", false),
+        Class::Reply if marked => (CROSS, false),
         Class::Append => (SQUARE, true),
         Class::AppendAnswer => (SQUARE, false),
         Class::Heartbeat => (CIRCLE, true),
@@ -22,8 +26,8 @@ pub fn sign(class: Class, refuses: bool) -> Sign {
         Class::VoteAnswer => (DOWN, true),
         Class::PreVote => (UP, false),
         Class::PreVoteAnswer => (DOWN, false),
-        Class::ReadIndex => (STAR, true),
-        Class::ReadIndexAnswer => (STAR, false),
+        Class::ReadIndex => (STAR, false),
+        Class::ReadIndexAnswer => (STAR, true),
         Class::Proposal => ("M0 -8L8 0L0 8L-8 0Z", true),
         Class::Snapshot => ("M-4.5 -8H4.5L9 0L4.5 8H-4.5L-9 0Z", true),
         Class::Other => ("M-7 0A7 7 0 1 1 7 0A7 7 0 1 1 -7 0Z M-1.5 0H1.5", false),
@@ -31,7 +35,7 @@ pub fn sign(class: Class, refuses: bool) -> Sign {
         Class::Reply => (PILL, false),
         Class::Refusal => (CROSS, false),
     };
-    Sign { path, filled }
+    Sign { path, filled, starred }
 }
 
 /// Returns the drawing for a ✓ or ✗ at the beginning of a text next to a message, in a square of 12 pixels, and the rest of the
@@ -46,6 +50,7 @@ const SQUARE: &str =
 const CIRCLE: &str = "M-6 0A6 6 0 1 1 6 0A6 6 0 1 1 -6 0Z";
 const UP: &str = "M0 -8L8 6H-8Z";
 const DOWN: &str = "M0 8L-8 -6H8Z";
-const STAR: &str = "M0 -9L2.2 -2.2L9 0L2.2 2.2L0 9L-2.2 2.2L-9 0L-2.2 -2.2Z";
+pub const STAR: &str =
+    "M0 -11L2.8 -3.8L10.5 -3.4L4.5 1.5L6.5 8.9L0 4.7L-6.5 8.9L-4.5 1.5L-10.5 -3.4L-2.8 -3.8Z";
 const PILL: &str = "M-5 -5H5A5 5 0 0 1 5 5H-5A5 5 0 0 1 -5 -5Z";
 const CROSS: &str = "M-5 -5L5 5M5 -5L-5 5";

@@ -2,7 +2,7 @@
 
 use super::{
     member::CROWN,
-    shape::{mark, sign as message_sign},
+    shape::{STAR, mark, sign as message_sign},
 };
 use crate::{present::message::Class, text::Words};
 use engine::raft::message::MessageType;
@@ -46,7 +46,9 @@ pub fn signs(words: Words) -> Html {
             },
             None => html! { <>{ sign }{ " " }</> },
         });
-        html! { <li><code translate="no">{ for each }</code><span>{ *means }</span></li> }
+        let reads = [Class::Heartbeat, Class::HeartbeatAnswer].into_iter();
+        let reads = reads.filter(|_| sign.starts_with("ctx")).map(|it| picture(it, true, "of-ink"));
+        html! { <li><code translate="no">{ for each }</code><span>{ for reads }{ *means }</span></li> }
     });
     html! {
         <div class="signs">
@@ -63,11 +65,12 @@ pub fn signs(words: Words) -> Html {
 }
 
 /// The symbol of a message as a small picture.
-pub fn picture(message: Class, refuses: bool, class: &'static str) -> Html {
-    let sign = message_sign(message, refuses);
+pub fn picture(message: Class, marked: bool, class: &'static str) -> Html {
+    let sign = message_sign(message, marked);
     html! {
         <svg viewBox="-12 -12 24 24" width="18" height="18" aria-hidden="true" {class}>
             <path class={classes!("sign", sign.filled.then_some("filled"))} d={sign.path} />
+            if sign.starred { <path class="star" d={STAR} /> }
         </svg>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{
     actions::{ActionButton, command_button, offer},
-    member::{state_word, term_class},
+    member::{state_word, stored, term_class},
     signs::picture,
 };
 use crate::{
@@ -105,7 +105,9 @@ fn member_row(words: Words, frame: &Frame, view: &MemberView, on: &Callback<Msg>
                 <td>{ state_word(words, view) }</td>
                 { for cells.into_iter().map(|cell| html! { <td class="mono">{ cell }</td> }) }
             </tr>
-            <tr class="actions"><td colspan={all}>{ actions(words, frame, selection, on) }</td></tr>
+            <tr class="deeds">
+                <td colspan={all}><p>{ stored(words, view) }</p>{ actions(words, frame, selection, on) }</td>
+            </tr>
         </>
     }
 }
@@ -120,8 +122,9 @@ fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Ms
     html! {
         <tr>
             <th scope="row" translate="no">
-                { picture(packet.class, packet.refuses, class) }
-                { format!("{} {}", packet.name, packet.brief) }
+                { picture(packet.class, packet.refuses || packet.reads, class) }
+                { &packet.name }
+                if !packet.name.ends_with(&packet.brief) { { " " }{ &packet.brief } }
             </th>
             <td>{ packet.from.to_string() }</td><td>{ packet.to.to_string() }</td>
             <td class="mono">{ term }</td><td class="mono">{ left }</td>

@@ -1,0 +1,66 @@
+//! The cluster's picture shows etcd, not only Raft: each member's revision and value, and reads on the wires.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    lab::{led, run},
+};
+
+/// What the members show, from n1 on. A dashed value is in brackets.
+const SHOWN: &str = "[...document.querySelectorAll('.stage .member')].map(member => {
+    const chip = member.querySelector('.held-value'), revision = member.querySelector('.revision, .rev')?.textContent;
+    const dashed = chip && getComputedStyle(chip.firstChild).strokeDasharray !== 'none';
+    return [dashed ? `(${chip.textContent})` : chip?.textContent, revision].filter(Boolean).join(', ');
+}).join(' | ')";
+
+async fn run_all(browser: &Browser, lines: &[&str]) -> Answer {
+    for line in lines {
+        run(browser, line).await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    browser.viewport(Viewport::DESKTOP).await?;
+    browser.until(&format!("{SHOWN} === 'revision 1 | revision 1 | revision 1'")).await?;
+    assert_eq!(browser.eval("!document.querySelector('.see-inside')").await?, true);
+    run_all(&browser, &["put color blue", "run 1s", "partition n1 | n2 n3", "run 5s"]).await?;
+    run_all(&browser, &["put color red --endpoints=n2", "run 1s"]).await?;
+    let sides = "(color blue), revision 2 | color red, revision 3 | color red, revision 3";
+    browser.until(&format!("{SHOWN} === '{sides}'")).await?;
+    let spoken = "document.querySelector('[data-member=n1] .halo').getAttribute('aria-label')";
+    browser.until(&format!("{spoken}.endsWith('color is blue, an older value')")).await?;
+    browser.until("document.querySelector('.see-inside').innerText === 'See it inside n2'").await?;
+    browser.viewport(Viewport::PHONE).await?;
+    browser.until(&format!("{SHOWN} === '(blue) | red | red'")).await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_message_of_a_read_has_a_star() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "run 1s").await?;
+    assert_eq!(browser.eval("!document.querySelector('.packet .star')").await?, true);
+    let follower = browser.eval("window.lab.state().members.find(m => m.role === 'follower').id");
+    run(&browser, &format!("get color --endpoints=n{}", follower.await?)).await?;
+    let seen = "(async () => {
+        const seen = new Set();
+        for (let step = 0; step < 200 && !seen.has('MsgReadIndexResp ★'); step++) {
+            window.lab.run('step');
+            await new Promise(requestAnimationFrame);
+            for (const packet of document.querySelectorAll('.packet[title]')) {
+                const filled = !!packet.querySelector('.filled');
+                if (packet.querySelector('.star')) seen.add(packet.title);
+                if (packet.title.includes('ReadIndex')) seen.add(packet.title + (filled ? ' ★' : ' ☆'));
+            }
+        }
+        return [...seen].join(', ');
+    })()";
+    let all = "MsgReadIndex ☆, MsgHeartbeat, MsgHeartbeatResp, MsgReadIndexResp ★";
+    assert_eq!(browser.eval(seen).await?, all);
+    browser.assert_quiet().await
+}

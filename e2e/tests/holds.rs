@@ -4,6 +4,7 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
+    story::type_line,
 };
 
 /// What the members show, from n1 on. A dashed value is in brackets.
@@ -46,7 +47,8 @@ async fn every_message_of_a_read_has_a_star() -> Answer {
     run(&browser, "run 1s").await?;
     assert_eq!(browser.eval("!document.querySelector('.packet .star')").await?, true);
     let follower = browser.eval("window.lab.state().members.find(m => m.role === 'follower').id");
-    run(&browser, &format!("get color --endpoints=n{}", follower.await?)).await?;
+    // a typed command doesn't run to its end while the clock stands still
+    type_line(&browser, &format!("get color --endpoints=n{}", follower.await?)).await?;
     let seen = "(async () => {
         const seen = new Set();
         for (let step = 0; step < 200 && !seen.has('MsgReadIndexResp ★'); step++) {

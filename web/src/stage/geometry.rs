@@ -159,6 +159,11 @@ impl Layout {
         client == TERMINAL && self.room.prompt.is_some()
     }
 
+    /// True for the stage of a phone. Half of a comparison is as narrow, but has the prompt beside it.
+    pub fn is_narrow(&self) -> bool {
+        self.width < 440.0 && self.room.prompt().is_none_or(thread::is_below)
+    }
+
     /// True if no member, log or card is in this area.
     pub(super) fn is_free(&self, area: Area) -> bool {
         self.members.iter().all(|(_, at)| area.distance(*at) >= self.disc)

@@ -107,7 +107,7 @@ pub fn picture(props: &StageProps) -> Html {
         html! {
             <member::Member key={view.id.0} words={*words} view={view.clone()} {at}
                 radius={layout.radius} disc={layout.disc} detail={layout.detail} {behind}
-                narrow={layout.width < NARROW} counts={props.counts} {selected} {on} />
+                narrow={layout.is_narrow()} counts={props.counts} {selected} {on} />
         }
     });
     let clients = frame.clients.iter().map(|view| {
@@ -140,9 +140,6 @@ pub fn picture(props: &StageProps) -> Html {
         </>
     }
 }
-
-/// A stage that's narrower than this is a phone's.
-const NARROW: f64 = 440.0;
 
 /// How many committed entries a member lacks. A few are always on their way.
 fn behind(leader: &MemberView, view: &MemberView) -> u64 {

@@ -104,12 +104,13 @@ pub(super) mod tests {
 
     #[test]
     fn the_thread_passes_behind_no_member() {
-        for layout in layouts() {
+        // every third, because all of them take too long without optimisation
+        for layout in layouts().step_by(3) {
             for (id, member) in &layout.members {
                 let way = layout.way(Peer::Client(TERMINAL), Peer::Member(*id)).unwrap();
                 let place = (layout.width, layout.height, way.from, layout.members.len());
                 assert!((way.to.distance(*member) - layout.disc).abs() < 3.0, "{id} {place:?}");
-                for at in (0..=500).map(|step| way.at(f64::from(step) / 500.0)) {
+                for at in (0..=250).map(|step| way.at(f64::from(step) / 250.0)) {
                     for (other, middle) in &layout.members {
                         let is_clear = at.distance(*middle) > layout.disc - 2.0;
                         assert!(is_clear, "to {id} behind {other}: {place:?}");

@@ -4,7 +4,6 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
-    story::type_line,
 };
 
 /// What the members show, from n1 on. A dashed value is in brackets.
@@ -46,13 +45,12 @@ async fn every_message_of_a_read_has_a_star() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "run 1s").await?;
     assert_eq!(browser.eval("!document.querySelector('.packet .star')").await?, true);
+    browser.eval("window.before = window.lab.state().moment").await?;
     let follower = browser.eval("window.lab.state().members.find(m => m.role === 'follower').id");
-    // a typed command doesn't run to its end while the clock stands still
-    type_line(&browser, &format!("get color --endpoints=n{}", follower.await?)).await?;
+    run(&browser, &format!("get color --endpoints=n{}", follower.await?)).await?;
     let seen = "(async () => {
         const seen = new Set();
-        for (let step = 0; step < 200 && !seen.has('MsgReadIndexResp ★'); step++) {
-            window.lab.run('step');
+        for (let moment = window.before; window.lab.seek(moment) === moment; moment++) {
             await new Promise(requestAnimationFrame);
             for (const packet of document.querySelectorAll('.packet[title]')) {
                 const filled = !!packet.querySelector('.filled');

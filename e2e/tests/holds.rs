@@ -51,6 +51,8 @@ async fn every_message_of_a_read_has_a_star() -> Answer {
     let seen = "(async () => {
         const seen = new Set();
         for (let moment = window.before; window.lab.seek(moment) === moment; moment++) {
+            const isDrawn = () => document.querySelector('.scrubber input').value == moment;
+            for (let frames = 0; frames < 600 && !isDrawn(); frames++) await new Promise(requestAnimationFrame);
             await new Promise(requestAnimationFrame);
             for (const packet of document.querySelectorAll('.packet[title]')) {
                 const filled = !!packet.querySelector('.filled');

@@ -60,7 +60,7 @@ pub fn is_known(fragment: &str) -> bool {
         || names.into_iter().any(|name| NAMES.contains(&name) || OTHERS.contains(&name))
 }
 
-const NAMES: [&str; 6] = ["lesson", "lang", "panes", "embed", "inside", "tool"];
+const NAMES: [&str; 7] = ["lesson", "lang", "panes", "embed", "inside", "tool", "step"];
 /// The names for a run, and the target of the skip link.
 const OTHERS: [&str; 5] = ["z", "s", "Z", "S", "terminal"];
 

@@ -402,7 +402,7 @@ pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
 }
 
 /// Parts of the page with keys of their own.
-const OWNERS: &str = "[tabindex='0']:not([role=button], [role=tab]), [role=tablist], .menu[open]";
+const OWNERS: &str = "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open]";
 /// Keys that presentation remotes send, and that this page doesn't use outside of lessons.
 const CLICKER: [&str; 4] = ["PageDown", "PageUp", ".", "b"];
 const THEME_KEY: &str = "etcdscope-theme";

@@ -7,6 +7,7 @@ use crate::{
     language,
     lesson::Lessons,
     level::Level,
+    member::following::Inside,
     msg::{Dialog, Pane, Selection, Theme},
     panes::{Panes, Width},
     present::{
@@ -19,7 +20,7 @@ use crate::{
     text::Words,
     tour::Tour,
 };
-use engine::{base::MachineId, lesson::Step, script::TERMINAL, sim::MomentId};
+use engine::{base::MachineId, lesson::Step, script::TERMINAL};
 use std::rc::Rc;
 
 /// The state that only this visitor's page has.
@@ -36,6 +37,7 @@ pub struct Look {
     pub step_view: Option<(Level, Option<MachineId>)>,
     /// A request is being followed: `options.followed`, or the newest one if that's `None`.
     pub follows: bool,
+    pub inside: Inside,
     /// The column explains the current moment.
     pub shows_why: bool,
     /// The Tools menu is open, so it needs the tools' answers.
@@ -69,6 +71,7 @@ impl Look {
             level: Level::Cluster,
             step_view: None,
             follows: false,
+            inside: Inside::default(),
             shows_why: false,
             shows_tools: false,
             options: Options::default(),
@@ -95,6 +98,7 @@ impl Look {
         self.lessons.place()
             + &panes
             + &self.level.to_link(self.member)
+            + &self.inside.to_link()
             + &language::place(self.words)
     }
 
@@ -194,12 +198,6 @@ impl Look {
         // the followed request and the journal's filters don't depend on the member
         let Options { followed, journal, .. } = std::mem::take(&mut self.options);
         self.options = Options { followed, journal, ..Options::default() };
-    }
-
-    /// Opens your member and follows the request that was sent at this moment.
-    pub fn follow(&mut self, moment: MomentId) {
-        self.show_named("path", None);
-        self.options.followed = Some(moment);
     }
 
     /// Explains the current moment in the column.

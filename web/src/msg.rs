@@ -6,6 +6,7 @@ use crate::{
     lanes::LanesMsg,
     lesson::LessonMsg,
     level::Level,
+    member::following::StoryMsg,
     present::{
         inspect::Options,
         notice::{Notice, Refusal},
@@ -46,8 +47,7 @@ pub enum Msg {
     Explain(MomentId),
     /// Open your member and follow the request that was sent at this moment.
     Follow(MomentId),
-    /// Let time pass until whatever began at this moment takes its next step.
-    StepOf(MomentId),
+    Story(StoryMsg),
     /// Move the playhead to a moment.
     Seek(MomentId),
     /// Move the playhead to a time.
@@ -199,7 +199,7 @@ impl Msg {
             Msg::Wake | Msg::Toggle | Msg::Play | Msg::Pause | Msg::Back | Msg::Forward => {
                 Then::Wake
             }
-            Msg::ToAnswer(_) | Msg::StepOf(_) | Msg::Explain(_) => Then::Wake,
+            Msg::ToAnswer(_) | Msg::Explain(_) => Then::Wake,
             Msg::Seek(_) | Msg::SeekTime(_) | Msg::Speed(_) | Msg::PauseWhen(_) => Then::Wake,
             Msg::Run(_) | Msg::Cancel(_) | Msg::Type(..) | Msg::NewCluster(_) => Then::Keep,
             Msg::CloseTerminal(_) | Msg::Tour(_) | Msg::Lesson(_) => Then::Keep,
@@ -208,7 +208,8 @@ impl Msg {
             Msg::OpenRun(..) | Msg::ShowJump => Then::Keep,
             Msg::Prompt | Msg::CancelStudy | Msg::Worker(_) => Then::Redraw,
             Msg::Select(_) | Msg::Show(_) | Msg::InspectAt(_) | Msg::Pane(_) => Then::Redraw,
-            Msg::Follow(_) | Msg::Why(_) | Msg::Tools(_) | Msg::ResizeStage(..) => Then::Redraw,
+            Msg::Follow(_) | Msg::Story(_) => Then::Keep,
+            Msg::Why(_) | Msg::Tools(_) | Msg::ResizeStage(..) => Then::Redraw,
             Msg::AsTable | Msg::Lanes(_) | Msg::Theme(_) | Msg::Dialog(_) => Then::Redraw,
             Msg::Language(_) | Msg::Speak(_) | Msg::Present => Then::Redraw,
             Msg::Resize(_) | Msg::Dismiss | Msg::Fade(_) | Msg::Tell(_) => Then::Redraw,

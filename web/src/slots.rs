@@ -92,9 +92,9 @@ impl Slots {
         }
         if look.level == Level::Member {
             seldom(|| {
-                parts.headline = member::headline(lab, look, frame, &self.on);
+                parts.headline = member::headline(lab, look, frame);
                 parts.stage = member::stage(lab, look, frame, &self.on);
-                parts.column = member::column(lab, look, frame, &self.on);
+                parts.column = member::column(lab, look, &self.on);
             });
         }
         parts

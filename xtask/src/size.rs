@@ -20,7 +20,7 @@ use std::{fs, io::Write, path::Path};
 /// gzip saved 260 KB. Loading the panels' words with the first panel saved 25 KB, and sorted lists in place of maps with few
 /// entries (`engine::base::small`) 73 KB. Repacking the program (`repack.rs`), the browser's own sine and power, and shared
 /// callbacks saved 44 KB together.
-const BUDGET: usize = 1_260_000;
+const BUDGET: usize = 1_300_000;
 
 /// One file of the page.
 struct Asset {

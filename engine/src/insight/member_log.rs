@@ -19,11 +19,16 @@ pub enum MemberLog<'a> {
 impl MemberLog<'_> {
     /// Returns the log of the member on a machine, whether it's running or not.
     pub fn new(machine: &Machine) -> MemberLog<'_> {
+        MemberLog::up_to(machine, DISK_MAX)
+    }
+
+    /// Does the same, but reads a log on disk only if it has at most `bytes` bytes.
+    pub fn up_to(machine: &Machine, bytes: u64) -> MemberLog<'_> {
         if let Some(server) = &machine.server {
             return MemberLog::Live(server);
         }
         let paths = machine.disk.paths(wal::DIR);
-        if paths.map(|path| machine.disk.written(path)).sum::<u64>() > DISK_MAX {
+        if paths.map(|path| machine.disk.written(path)).sum::<u64>() > bytes {
             return MemberLog::Unread;
         }
         let files = machine.disk.read_all(wal::DIR);

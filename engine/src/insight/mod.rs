@@ -11,6 +11,7 @@
 //!   ([`watch`]), why a lease still exists ([`lease`]), and why a transaction did its "else" ([`txn`]). [`waiting`] lists
 //!   everything else that's pending.
 //! - *How did it go?* What has happened is recorded with its reasons. [`path`] picks the moments that belong to one request,
+//!   [`story`] tells them and the rest of a member's life in steps for a beginner,
 //!   [`fate`] says what has become of a write without an answer, and [`dropped`] what a member gives up. [`spans`] keeps what
 //!   lasts (each member's state, open requests) and [`faults`] what was done to links and clocks, so no part of the past has to
 //!   be read from its start. [`journal`] has the lines that each member would have logged.
@@ -41,6 +42,7 @@ pub mod rehearsal;
 pub mod spans;
 mod step;
 mod store_steps;
+pub mod story;
 mod trail;
 pub mod txn;
 pub mod upgrade;

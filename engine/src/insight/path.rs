@@ -154,7 +154,7 @@ fn is_read(request: &Request) -> bool {
 }
 
 /// Returns true if the request becomes an entry that changes the store or its leases.
-fn is_write(request: &Request) -> bool {
+pub(super) fn is_write(request: &Request) -> bool {
     use Request::{Compact, DeleteRange, LeaseGrant, LeaseRevoke, Put, Txn};
     matches!(request, Put(_) | DeleteRange(_) | Compact(_) | LeaseGrant(_) | LeaseRevoke(_))
         || matches!(request, Txn(txn) if !txn.is_read_only())
@@ -169,6 +169,19 @@ pub fn follow(timeline: &Timeline, begun: Begun) -> Path {
         }
         Followed::Request { .. } | Followed::Expiry { .. } => entry_walk::follow(timeline, begun),
         Followed::Events { .. } => watch_walk::follow(timeline, begun),
+    }
+}
+
+/// Returns the member that a path goes through. Until a member has the request, that's the one that the client will try.
+pub(super) fn member(timeline: &Timeline, path: &Path) -> MachineId {
+    match path.what {
+        Followed::Request { client, .. } => {
+            let arrived = |step: &PathStep| pick!(step.what, StepKind::Arrived { member, .. } => member);
+            let asked = || timeline.world().client(client)?.asked();
+            path.steps.iter().rev().find_map(arrived).or_else(asked).unwrap_or(MachineId(1))
+        }
+        Followed::Events { member, .. } => member,
+        Followed::Expiry { leader, .. } => leader,
     }
 }
 

@@ -8,7 +8,7 @@
 
 use super::watch_streams::WatchStreams;
 use super::watcher::{
-    StreamId, WatchError, WatchStream, Watched, Watcher, WatcherId, WatcherResponse,
+    FirstRevision, StreamId, WatchError, WatchStream, Watched, Watcher, WatcherId, WatcherResponse,
 };
 use super::watcher_group::{Ids, WatcherGroup};
 use super::{Event, Store};
@@ -130,6 +130,7 @@ impl Watchable {
             watch_id,
             watched,
             start_revision,
+            first_revision: FirstRevision(min_revision),
             min_revision,
             no_put,
             no_delete,
@@ -352,6 +353,11 @@ impl Watchable {
     /// Returns one stream.
     pub fn stream(&self, stream: StreamId) -> Option<&WatchStream> {
         self.streams.all.get(&stream)
+    }
+
+    /// Returns one watcher.
+    pub fn watcher(&self, id: WatcherId) -> Option<&Watcher> {
+        self.watchers.get(&id)
     }
 
     /// Returns all watchers, the oldest first.

@@ -22,6 +22,7 @@ pub struct Watcher {
     pub watched: Watched,
     /// The revision that the client asked for; 0 means from now on.
     pub(super) start_revision: i64,
+    pub first_revision: FirstRevision,
     /// The watcher gets no change below this revision, because it already has it or didn't ask for it.
     pub min_revision: i64,
     pub no_put: bool,
@@ -31,6 +32,14 @@ pub struct Watcher {
     /// True if a snapshot has replaced the store. The next revision of the watcher may then be one that the store doesn't have
     /// yet.
     pub(super) is_restored: bool,
+}
+
+/// The first revision that a watcher could get. Only pictures use it, so it isn't part of a world's digest.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FirstRevision(pub i64);
+
+impl std::hash::Hash for FirstRevision {
+    fn hash<H: std::hash::Hasher>(&self, _: &mut H) {}
 }
 
 /// The keys that are watched.

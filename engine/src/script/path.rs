@@ -1,31 +1,59 @@
-//! What `path` prints: the steps of a request, of events on their way to watchers, or of the end of a lease, in the
-//! order in which they happened.
+//! What `path` prints: the steps of a story, each with the messages and checks that led to it.
 
 use super::{command::Which, state_output, why::line};
 use crate::{
     base::{Text, Time, ToText, name_list},
     insight::fate::Fate,
-    insight::path::{Begun, Followed, PathStep, begun, begun_at, follow},
-    sim::ClientId,
+    insight::path::{Begun, Followed, begun, begun_at, follow},
+    insight::story::{Kind, Story},
+    sim::{ClientId, MomentId},
     timeline::Timeline,
 };
 
-/// Returns one line for each step, or an error if there is nothing to follow.
+/// Returns a line for each step and for each of its details, or an error if there is nothing to follow.
 pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
     let asked = |begun: &Begun, of: Option<ClientId>| {
-        matches!(begun.what,
-            Followed::Request { client, .. } if of.is_none_or(|of| of == client))
+        matches!(begun.what, Followed::Request { client, .. } if of.is_none_or(|of| of == client))
     };
-    let begun = match which {
-        Which::Newest => begun(timeline).find(|begun| asked(begun, None)),
-        Which::Of(client) => begun(timeline).find(|begun| asked(begun, Some(client))),
-        Which::SentAt(moment) => begun_at(timeline, moment),
-        Which::Events => {
-            begun(timeline).find(|begun| matches!(begun.what, Followed::Events { .. }))
+    let newest = |is_it: &dyn Fn(&Begun) -> bool| {
+        begun(timeline).find(is_it).map(|begun| Story::of(timeline, begun))
+    };
+    let story = match which {
+        Which::Newest => newest(&|begun| asked(begun, None)),
+        Which::Of(client) => newest(&|begun| asked(begun, Some(client))),
+        Which::SentAt(moment) => Story::at(timeline, moment),
+        Which::Events => newest(&|begun| matches!(begun.what, Followed::Events { .. })),
+        Which::Lease => newest(&|begun| matches!(begun.what, Followed::Expiry { .. })),
+    };
+    let story = story.ok_or_else(|| none(which))?;
+    let began = timeline.moment(story.id).map(|moment| moment.at).unwrap_or_default();
+    let from = story.steps.first().map_or(began, |step| step.at.min(began));
+    let mut rows = Vec::new();
+    let mut row = |moment: MomentId, at: Time, step: Text, more: Text| {
+        let sign = if moment > timeline.cursor() { "*" } else { "" };
+        rows.push(vec![format!("{moment}{sign}").into(), at.since(from).to_text(), step, more]);
+    };
+    for (step, number) in story.steps.iter().zip(1..) {
+        let title = Text::from(format!("{number}. ")) + step.title.clone();
+        let is_own = step.kind == Kind::Other;
+        row(step.moment, step.at, title, if is_own { &step.text } else { &step.headline }.clone());
+        for detail in &step.details[..step.details.len() - usize::from(is_own)] {
+            let title = Text::from("    ") + detail.what.title();
+            row(detail.moment, detail.at, title, detail.what.detail());
         }
-        Which::Lease => begun(timeline).find(|begun| matches!(begun.what, Followed::Expiry { .. })),
+    }
+    let table = state_output::table(texts!["moment", "after", "step", ""], rows.into_iter());
+    let later = story.steps.iter().any(|step| step.moment > timeline.cursor());
+    let later = later.then(|| text!("* after the moment that you're looking at"));
+    let notes = later.into_iter().chain(story.fate.as_ref().map(fate));
+    Ok(head(timeline, &story) + "\n" + table + Text::join(notes.collect(), "\n"))
+}
+
+/// Says what is followed, and how long it took.
+fn head(timeline: &Timeline, story: &Story) -> Text {
+    let Some(path) = begun_at(timeline, story.id).map(|begun| follow(timeline, begun)) else {
+        return text!("what began in {} at moment {}", story.member, story.id);
     };
-    let path = follow(timeline, begun.ok_or_else(|| none(which))?);
     let what = match &path.what {
         Followed::Request { client, request, .. } => {
             text!("c{}: {} at moment {}", client, line(request), path.id)
@@ -34,24 +62,14 @@ pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
             text!("the events of revision {} from {} at moment {}", revision, member, path.id)
         }
         Followed::Expiry { leader, lease } => {
-            text!(
-                "the end of lease {}, found by {} at moment {}",
-                format!("{lease:016x}"),
-                leader,
-                path.id
-            )
+            let lease = format!("{lease:016x}");
+            text!("the end of lease {}, found by {} at moment {}", lease, leader, path.id)
         }
     };
-    let head = match path.over {
+    match path.over {
         true => text!("{} took {}", what, path.took),
         false => text!("{}: not finished after {}", what, path.took),
-    };
-    let rows = path.steps.iter().map(|step| row(step, path.from));
-    let table = state_output::table(texts!["moment", "after", "step", ""], rows);
-    let later = path.steps.iter().any(|step| step.later);
-    let later = later.then(|| text!("* after the moment that you're looking at"));
-    let notes = later.into_iter().chain(path.fate.as_ref().map(fate));
-    Ok(head + "\n" + table + Text::join(notes.collect(), "\n"))
+    }
 }
 
 /// Describes what happened to a write whose client hasn't got an answer.
@@ -94,14 +112,4 @@ fn none(which: Which) -> Text {
         }
         Which::Lease => text!("no lease has expired recently: try `lease grant 5`"),
     }
-}
-
-fn row(step: &PathStep, from: Time) -> Vec<Text> {
-    let sign = if step.later { "*" } else { "" };
-    vec![
-        format!("{}{sign}", step.moment).into(),
-        step.at.since(from).to_text(),
-        step.what.title(),
-        step.what.detail(),
-    ]
 }

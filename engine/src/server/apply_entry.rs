@@ -99,7 +99,11 @@ impl EtcdServer {
         if is_done
             && matches!(
                 request,
-                Request::Compact(_) | Request::AuthEnable(_) | Request::AuthDisable(_)
+                Request::Compact(_)
+                    | Request::AuthEnable(_)
+                    | Request::AuthDisable(_)
+                    // a batch that deletes a row is committed at once (`batch_tx.go`, `Unlock`)
+                    | Request::LeaseRevoke(_)
             )
         {
             // these commit a transaction that includes this entry, so the applied index must already include it

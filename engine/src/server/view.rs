@@ -23,6 +23,14 @@ impl EtcdServer {
         self.applied.index_of_revision(revision)
     }
 
+    /// Returns the last revision that the database file has. Later ones are in the batch, or are being written.
+    pub fn revision_in_file(&self) -> i64 {
+        let written = self.commits.committed.max(self.consistent_index());
+        let is_later = |revision: &i64| self.index_of_revision(*revision) > Some(written);
+        // the batch is committed after 10 000 changes at the latest, so this is a short way
+        (1..=self.store().revision()).rev().find(|revision| !is_later(revision)).unwrap_or(1)
+    }
+
     /// Returns the cluster's ID.
     pub fn cluster_id(&self) -> u64 {
         self.cluster_id

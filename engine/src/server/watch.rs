@@ -10,7 +10,7 @@ use super::{Cx, MAX_MESSAGE_BYTES, ReplyTo, Response, RpcError, Timer, TimerToke
 use crate::base::small::{SmallMap, SmallSet};
 use crate::base::{Peer, RequestId, Sink, Time};
 use crate::mvcc::watchable::ALL;
-use crate::mvcc::watcher::{StreamId, WatchError, WatcherResponse};
+use crate::mvcc::watcher::{StreamId, WatchError, Watcher, WatcherId, WatcherResponse};
 use crate::mvcc::{Event, KeyRange, KeyValue, RangeOptions, Store, Watchable, Watched, Wish};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -64,6 +64,14 @@ impl Watches {
     /// Returns the streams, each with its ID in the store.
     pub fn streams(&self) -> impl Iterator<Item = (StreamId, &ServerStream)> {
         self.streams.iter().map(|(id, stream)| (*id, stream))
+    }
+
+    /// Returns the watcher that a client created last.
+    pub fn newest_of(&self, client: Peer) -> Option<(WatcherId, &Watcher)> {
+        let streams = self.streams().filter(|(_, stream)| stream.to.caller == client);
+        let streams = streams.filter_map(|(id, _)| self.watchable.stream(id));
+        let id = *streams.flat_map(|stream| stream.watchers.values()).max()?;
+        Some((id, self.watchable.watcher(id)?))
     }
 
     /// Returns the stream of a request, and opens it if these are its first messages.

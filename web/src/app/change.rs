@@ -11,6 +11,7 @@ use crate::{
     lesson::{self, LessonMsg},
     level::Level,
     look::Look,
+    member::following,
     msg::{Dialog, Msg, Selection},
     panes::Width,
     present::{
@@ -49,7 +50,8 @@ impl App {
         if matches!(msg, Msg::Show(_) | Msg::Escape) && from.has_member() {
             self.look.member = member; // the next level is about the same member
         }
-        self.handle(msg, &mut lab.borrow_mut());
+        let msg = following::take(msg, &mut lab.borrow_mut(), &mut self.look, &self.on);
+        msg.into_iter().for_each(|msg| self.handle(msg, &mut lab.borrow_mut()));
         if !had_twin && lab.borrow().session.twin.is_some() {
             self.look.show(Level::Cluster); // only this level has room for both runs
         }
@@ -73,7 +75,7 @@ impl App {
                 lab.seek(moment);
                 self.look.explain();
             }
-            Msg::StepOf(moment) => lab.to_next_step(moment),
+            Msg::Story(msg) => following::change(msg, lab, &mut self.look, &self.on),
             Msg::Seek(moment) => lab.seek(moment),
             Msg::SeekTime(at) => lab.seek_time(at),
             Msg::Speed(speed) => lab.set_speed(speed),
@@ -113,7 +115,7 @@ impl App {
             }
             Msg::Begin(at) => files::begin(at, lab, &mut self.look),
             Msg::Restore(client, path) => files::restore(client, &path, lab, &mut self.look),
-            Msg::Follow(moment) => self.look.follow(moment),
+            Msg::Follow(moment) => following::follow(moment, lab, &mut self.look, &self.on),
             Msg::Show(level) => self.look.show(level),
             Msg::Why(true) => self.look.explain(),
             Msg::Why(false) => self.look.shows_why = false,

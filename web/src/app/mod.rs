@@ -15,6 +15,7 @@ use crate::{
     lesson::{self, LessonMsg},
     level::{Level, Tool},
     look::Look,
+    member::{self, following},
     msg::{Dialog, Msg, Selection, Then},
     page::{self, Places},
     panes::{Panes, Width},
@@ -242,8 +243,9 @@ impl Component for App {
     fn view(&self, _ctx: &Context<App>) -> Html {
         let lab = self.lab.borrow();
         let view = self.view_of(&lab);
-        let terminal =
-            self.slots.terminal(&lab, view.rehearsal.as_ref().map(|it| it.advice.command()));
+        let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
+        let inside = || (self.look.level == Level::Member).then(|| member::suggestion(&lab));
+        let terminal = self.slots.terminal(&lab, advised.or_else(inside));
         let level = self.slots.level(&lab, &self.look, &self.frame);
         let LanesLook { size, table, .. } = self.look.lanes;
         let lanes = html! {
@@ -289,6 +291,7 @@ impl App {
         self.show_linked();
         tour::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         lesson::look_around(&self.lab.borrow(), &mut self.look);
+        following::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         let frame = self.lab.borrow().frame();
         if *self.frame != frame {
             self.frame = Rc::new(frame);
@@ -345,7 +348,7 @@ impl App {
         if !self.look.follows {
             return Vec::new();
         }
-        let path = path::chosen(lab.timeline(), &self.look.options);
+        let path = path::path(lab.timeline(), &self.look.options);
         path.map_or(Vec::new(), |path| path.packets(lab.timeline()))
     }
 
@@ -365,7 +368,7 @@ impl App {
             drawn: self.drawn.clone(),
             layout: self.layout.clone(),
             selection: lab.selection,
-            playback: lab.playback,
+            playback: lab.playback.or_playing(look.inside.is_playing()),
             marks: lab.marks(),
             violations: seen.cloned().collect(),
             link: (look.dialog == Some(Dialog::Qr)).then(|| self.link(lab)).flatten(),

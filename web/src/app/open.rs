@@ -7,6 +7,7 @@ use crate::{
     lab::{Lab, link},
     language, lesson,
     level::Level,
+    member::following,
     msg::Msg,
     panes::Panes,
     present::notice::{Notice, Noticed, Source, Torn},
@@ -47,6 +48,7 @@ impl App {
         if let Some((level, member)) = self.linked.take_if(|_| is_open) {
             self.look.show(level);
             self.look.member = member;
+            following::open_link(&address::fragment(), &mut self.lab.borrow_mut(), &mut self.look);
         }
     }
 

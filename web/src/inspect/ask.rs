@@ -61,7 +61,7 @@ fn pending(words: Words, waits: &[Wait], is_folded: bool) -> Html {
 }
 
 /// Shows which members have answered, which are missing, and why.
-pub(super) fn answer(words: Words, answer: &Answer) -> Html {
+pub(crate) fn answer(words: Words, answer: &Answer) -> Html {
     let chip = |(id, there): &(Name, bool)| {
         let (class, sign) = if *there { ("yes", icon::tick()) } else { ("open", "…".into()) };
         html! { <li {class}>{ sign }{ format!(" {id}") }</li> }

@@ -21,8 +21,6 @@ mod metrics;
 mod metrics_chart;
 mod odds;
 mod pages;
-mod path;
-mod path_map;
 mod peers;
 mod raft;
 mod start;
@@ -34,6 +32,8 @@ mod wal;
 mod watch;
 mod why;
 
+pub(crate) use ask::answer;
+pub(crate) use why::card;
 pub use inspector::{Inspector, InspectorProps};
 use inspector::{breakpoint_button, command_button, form, heading, log_window, window};
 
@@ -51,7 +51,6 @@ use crate::{
         metrics::MetricsView,
         odds::OddsView,
         pages::PagesView,
-        path::PathView,
         raft::RaftView,
         seldom,
         start::StartView,
@@ -86,7 +85,6 @@ pub enum Tab {
     Storage,
     Watch,
     Leases,
-    Path,
     Why,
     Journal,
     Clients,
@@ -109,7 +107,6 @@ pub enum Panel {
     Storage(Rc<StorageView>),
     Watch(Rc<WatchView>),
     Leases(Rc<LeasesView>),
-    Path(Rc<PathView>),
     Journal(Rc<JournalView>),
     Why(Rc<WhyView>),
     Clients(Rc<ClientsView>),
@@ -160,7 +157,6 @@ impl Panel {
             Tab::Leases => server.map_or(Panel::Down, |server| {
                 seldom(|| Panel::Leases(Rc::new(LeasesView::new(world, machine, server))))
             }),
-            Tab::Path => seldom(|| Panel::Path(Rc::new(PathView::new(timeline, member, options)))),
             Tab::Journal => seldom(|| {
                 let (options, index) = (&options.journal, &mut read.journal);
                 Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
@@ -202,7 +198,6 @@ impl Panel {
             Panel::Storage(view) => draw::<storage::StoragePanel, _>(view, props),
             Panel::Watch(view) => draw::<watch::WatchPanel, _>(view, props),
             Panel::Leases(view) => draw::<leases::LeasesPanel, _>(view, props),
-            Panel::Path(view) => draw::<path::PathPanel, _>(view, props),
             Panel::Why(view) => draw::<why::WhyPanel, _>(view, props),
             Panel::Journal(view) => draw::<journal::JournalPanel, _>(view, props),
             Panel::Clients(view) => draw::<clients::ClientsPanel, _>(view, props),
@@ -315,7 +310,6 @@ impl Seen<'_> {
             Tab::Storage => of_memory(storage::answer),
             Tab::Watch => of_memory(watch::answer),
             Tab::Leases => of_memory(leases::answer),
-            Tab::Path => path::answer(self),
             Tab::Why => why::answer(self),
             Tab::Journal => Answer::calm(text.log_lines),
             Tab::Clients => clients::answer(self),
@@ -365,7 +359,6 @@ mod tests {
             ("run 1s", Tab::Logs, "all logs are the same"),
             ("run 1s", Tab::Wal, "a crash now wouldn’t lose an entry"),
             ("put a 1", Tab::Storage, "1 key at revision 2"),
-            ("put a 1", Tab::Path, "put a 1"),
             ("put a 1", Tab::Clients, "no client is waiting"),
             ("put a 1", Tab::Alerts, "nothing would have called you"),
             ("crash n1; run 5s", Tab::Alerts, "an alert may fire soon: n1 is down"),

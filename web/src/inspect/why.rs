@@ -97,7 +97,7 @@ fn steps(words: Words, view: &WhyView, props: &PanelProps<WhyView>) -> Html {
 }
 
 /// One decision: its rule, the values, etcd's own log line, and the places in the source that it comes from.
-pub(super) fn card(words: Words, names: &Names, decision: &Decision, below: Html) -> Html {
+pub(crate) fn card(words: Words, names: &Names, decision: &Decision, below: Html) -> Html {
     let text = words.rule(decision.rule);
     html! {
         <article class="decision">

@@ -8,7 +8,7 @@ use crate::{
         scrollback::{Block, LineKind},
     },
 };
-use engine::{base::Time, insight::path::run_to_next_step, script, sim::MomentId};
+use engine::{base::Time, insight::story::Story, script, sim::MomentId};
 
 impl Lab {
     /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
@@ -128,13 +128,23 @@ impl Lab {
         self.passed(before);
     }
 
-    /// Lets time pass until whatever began at the moment `began` takes its next step.
-    pub fn to_next_step(&mut self, began: MomentId) {
-        self.pause();
-        let before = self.timeline.cursor();
-        run_to_next_step(&mut self.timeline, began);
-        self.watch = self.timeline.watch();
-        self.passed(before);
+    /// Returns the story that began at a moment. If it isn't over, time first runs until it is, or for some seconds.
+    pub fn run_story(&mut self, began: MomentId) -> Option<Story> {
+        let mut story = Story::at(&self.timeline, began)?;
+        for span in AHEAD_MS {
+            if story.over {
+                break;
+            }
+            self.seek(self.timeline.head());
+            let (before, until) = (self.timeline.cursor(), self.timeline.now() + Time::from_ms(span));
+            while self.timeline.cursor() - before < AHEAD_MOMENTS && self.timeline.step_until(until).is_some() {
+                self.answer_now();
+            }
+            self.watch = self.timeline.watch();
+            self.passed(before);
+            story = Story::at(&self.timeline, began)?;
+        }
+        Some(story)
     }
 
     /// Goes one moment back.
@@ -270,3 +280,7 @@ mod tests {
         assert_eq!((lab.timeline().cursor(), lab.playback.playing), (end, false));
     }
 }
+/// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.
+const AHEAD_MS: [u64; 6] = [150, 150, 200, 500, 2000, 3000];
+/// The most moments in one such stretch.
+const AHEAD_MOMENTS: MomentId = 10_000;

@@ -5,6 +5,7 @@
 //! ([`Lab::run`]), so everything can be echoed, shared and replayed. A click carries the command itself, and the terminal echoes
 //! the command's own text.
 
+mod aside;
 mod clock;
 pub mod link;
 pub mod marks;
@@ -84,6 +85,8 @@ pub struct Lab {
     /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
     watch: PromiseWatch,
     shells: Shells,
+    /// The visitor's own run, while a story plays in a cluster of its own.
+    aside: Option<Box<Lab>>,
 }
 
 impl Lab {
@@ -125,6 +128,7 @@ impl Lab {
             parked: None,
 
             shells: Shells::default(),
+            aside: None,
         }
     }
 
@@ -160,6 +164,7 @@ impl Lab {
 
     /// Replaces the timeline. Every new timeline comes through here, so the previous run can always be restored.
     fn replace(&mut self, timeline: Timeline, playing: bool) -> Rc<Timeline> {
+        self.come_back();
         let text = self.is_worth_keeping().then(|| self.to_share());
         let new = Lab::with(self.words, timeline, playing);
         let old = std::mem::replace(self, new);
@@ -365,6 +370,7 @@ impl Lab {
         if command.is_action() {
             // a visitor who continues after a lesson makes its cluster their own
             self.lent &= self.in_lesson;
+            self.adopt();
             self.keep_future();
         }
         if let Command::WhatIf(WhatIf::Branch(_)) = command {

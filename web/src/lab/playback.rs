@@ -44,6 +44,11 @@ impl Playback {
         Playback { playing, speed: DEFAULT_SPEED, ..Playback::default() }
     }
 
+    /// Returns the playback as the buttons show it. A story that plays by itself counts as playing.
+    pub fn or_playing(self, story_plays: bool) -> Playback {
+        Playback { playing: self.playing || story_plays, ..self }
+    }
+
     /// Returns how many virtual milliseconds pass per real one. Infinite means full speed.
     pub fn rate(&self) -> f64 {
         if self.rush.is_some() {

@@ -81,7 +81,7 @@ impl Lab {
     /// Returns true if the visitor did something in this run. A lesson's cluster can be opened again, so it counts only if there
     /// is no other run.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.has_actions() && !(self.is_lent() && self.runs.list().next().is_some())
+        self.has_actions() && !self.is_aside() && !(self.is_lent() && self.runs.list().next().is_some())
     }
 
     /// Returns the run on the stage as text, if there is something to keep.
@@ -140,6 +140,7 @@ impl Lab {
         self.timeline.has_files() && self.has_actions()
             || self.runs.warning == Some(Noticed::NotKept)
             || self.runs.list().any(is_here)
+            || self.aside.as_ref().is_some_and(|own| own.is_fleeting())
     }
 }
 

@@ -104,7 +104,7 @@ impl LanesLook {
             }
         };
         let mut view = lab.lanes(Asks { window, heartbeats: self.heartbeats });
-        let path = if view.has_requests() { path::chosen(lab.timeline(), options) } else { None };
+        let path = if view.has_requests() { path::path(lab.timeline(), options) } else { None };
         if let Some(path) = path {
             let flying = path.packets(lab.timeline());
             let is_step = |moment| path.steps.iter().any(|step| step.moment == moment);

@@ -2,13 +2,14 @@
 //! steps of a path.
 
 use super::Words;
-use crate::{explain, present::entry};
+use crate::explain;
 use engine::{
     base::NOWHERE,
     insight::{
         Answer, Fact, Question,
         fate::Fate,
-        path::{Followed, StepKind},
+        path::StepKind,
+        story::{Kind, Step},
         waiting::Wait,
     },
     script::{path, why},
@@ -45,19 +46,23 @@ impl Words {
         if let StepKind::Link { trace } = step {
             title = self.rule(explain::rule(trace)).title.to_string();
             if trace.member != NOWHERE {
-                title = self.path.decided(trace.member, &title);
+                title = self.story.decided(trace.member, &title);
             }
         }
         (drawn(&title), drawn(&self.engine(&step.detail())))
     }
 
-    /// Returns a name for what is followed, short enough for a button.
-    pub fn followed(&self, what: &Followed) -> String {
-        match what {
-            Followed::Request { request, .. } => entry::request(request.clone()),
-            Followed::Events { member, revision } => self.path.events(*member, *revision),
-            Followed::Expiry { lease, .. } => self.path.expiry(&format!("{lease:x}")),
+    /// Returns the title of a story's step.
+    pub fn title(&self, step: &Step) -> String {
+        match step.kind == Kind::Other {
+            true => self.other_step(step).0,
+            false => self.engine(&step.title).replace('\'', "’"),
         }
+    }
+
+    /// Returns the title and the sentence of a step that is only its last detail.
+    pub fn other_step(&self, step: &Step) -> (String, String) {
+        step.details.last().map(|detail| self.step(&detail.what)).unwrap_or_default()
     }
 }
 

@@ -24,7 +24,6 @@ words! {
             Storage => "Key index",
             Watch => "Watchers",
             Leases => "Leases",
-            Path => "Path",
             Why => "Why",
             Journal => "Journal",
             Clients => "Clients",

@@ -13,12 +13,12 @@ mod journal;
 mod lanes;
 mod lesson;
 mod logs;
+mod map;
 mod metrics;
 mod news;
 mod operands;
 mod page;
 mod pages;
-mod path;
 mod print;
 mod raft;
 mod safety;
@@ -69,7 +69,8 @@ crate::groups! {
         versions: versions::VersionsWords,
         what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,
-        path: path::PathWords,
+        map: map::MapWords,
+        story: map::StoryWords,
         ask: ask::AskWords,
         why: why::WhyWords,
         events: why::EventWords,

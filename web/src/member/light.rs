@@ -1,0 +1,210 @@
+//! What a step adds to the map: the light on its place, the way there, and its caption.
+
+use super::{
+    canvas::{Anchor, Canvas, Form, Tag, text_width},
+    geometry::{Area, Rect, Y},
+    kinds::staging,
+    scene::Scene,
+};
+use crate::present::frame::Role;
+use engine::insight::story::Kind;
+
+/// A line with an arrowhead, as its corners.
+pub type Line = Vec<(i32, i32)>;
+
+/// What is lit, and the ways that lead there.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Light {
+    /// The step's number, from 1.
+    pub number: usize,
+    pub places: Vec<Rect>,
+    pub ways: Vec<Line>,
+    /// The ways of the earlier steps.
+    pub trail: Vec<Line>,
+    /// The place of the step's title, and the title.
+    pub caption: Option<(Rect, String)>,
+}
+
+/// A way across the map. Each runs in the followed column, on the axis, or in a lane.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Way {
+    In,
+    Out,
+    Append,
+    Send,
+    Receive,
+    Acks,
+    Write,
+    Replay,
+    Apply,
+    Store,
+    Notify,
+    Commit,
+    ToLeader,
+    FromLeader,
+    BackFromLeader,
+    Heartbeats,
+    Lookup,
+    Fetch,
+    Scan,
+    CatchUp,
+    Rebuild,
+    ToLease,
+    Renew,
+    Transfer,
+}
+
+pub(super) fn of_step(canvas: &mut Canvas, scene: &Scene) -> Light {
+    let Some(step) = scene.step() else { return Light::default() };
+    let (geometry, lit) = (canvas.geometry, staging(step.kind).lit);
+    let found = lit.iter().filter_map(|(area, tag)| canvas.find(*area, *tag));
+    let mut places: Vec<Rect> = found.map(|rect| rect.grown(4)).collect();
+    // an entry that isn't there, or isn't yours any more, is lit where it would be
+    let column = scene.plan.entries.iter().position(|column| column.is(scene.index()));
+    if let Some(at) = column.filter(|_| matches!(step.kind, Kind::Dropped | Kind::Behind)) {
+        let entry = Rect::around(geometry.log.x(at), geometry.y(Y::Log), geometry.log.cell(), 42);
+        places = vec![Rect { top: geometry.y(Y::Axis) - 12, ..entry }.grown(4)];
+    }
+    if places.is_empty() {
+        places.push(geometry.bounds(lit[0].0));
+    }
+    let lines = |kind: Kind| -> Vec<Line> {
+        staging(kind).ways.iter().flat_map(|way| lines(canvas, scene, *way)).collect()
+    };
+    let earlier = scene.steps[..scene.done - 1].iter().filter(|_| scene.is_running());
+    let (ways, trail) = (lines(step.kind), earlier.flat_map(|step| lines(step.kind)).collect());
+    let title = scene.words.title(step).replace('`', "");
+    let caption = geometry.is_full.then(|| (caption(canvas, places[0], &ways, &title), title));
+    Light { number: scene.done, places, ways, trail, caption }
+}
+
+/// Finds the caption's place: on the strip that's nearest to the lit place, and beside the ways. The name of a band gives way.
+fn caption(canvas: &mut Canvas, lit: Rect, ways: &[Line], title: &str) -> Rect {
+    let geometry = canvas.geometry;
+    let y = match lit.y() {
+        y if y < geometry.y(Y::Wall) => geometry.y(Y::Wall),
+        y if y < geometry.y(Y::Lease) - 10 => geometry.y(Y::Strip),
+        _ => geometry.y(Y::Ground),
+    };
+    let width = text_width(title, "bold") + 40;
+    let crosses = |pair: &&[(i32, i32)]| pair[0].1.min(pair[1].1) < y + 12 && pair[0].1.max(pair[1].1) > y - 12;
+    let way = ways.iter().flat_map(|line| line.windows(2)).find(crosses).map(|pair| pair[0].0);
+    // the member's name is on the wall too
+    let least = if y == geometry.y(Y::Wall) { 160 } else { 8 };
+    let left = match way {
+        Some(x) if x - 12 - width >= least => x - 12 - width,
+        Some(x) => x + 12,
+        None => lit.x() - width / 2,
+    };
+    let left = left.min(geometry.width - 8 - width).max(least);
+    let rect = Rect::between(left, left + width, y, 22);
+    canvas.shapes.retain(|shape| {
+        let is_band = shape.area == Area::Frame && matches!(shape.form, Form::Text(_, Anchor::Middle));
+        !(is_band && shape.rect.meets(rect.grown(2)))
+    });
+    rect
+}
+
+/// The points that ways begin and end at.
+struct Points {
+    /// The columns of the followed entry and the followed revision, or else of the newest ones.
+    entry: i32,
+    revision: i32,
+    /// The end of the request's box, and the lane beside the log.
+    request: i32,
+    lane: i32,
+    /// The leader's row, if another member leads.
+    leader: Option<i32>,
+    /// The lower edge of the other members' rows.
+    peers: Option<i32>,
+}
+
+impl Points {
+    fn new(canvas: &Canvas, scene: &Scene) -> Points {
+        let (geometry, plan) = (canvas.geometry, scene.plan);
+        let entry = plan.entries.iter().position(|column| column.is(scene.index()));
+        let revision = plan.revisions.iter().position(|column| column.is(plan.focus.revision));
+        let newest = plan.revisions.iter().rposition(|it| it.from <= scene.contents.revision);
+        let is_leader = scene.contents.role == Role::Leader;
+        Points {
+            entry: geometry.log.x(entry.unwrap_or(plan.entries.len().saturating_sub(1))),
+            revision: geometry.store.x(revision.or(newest).unwrap_or(0)),
+            request: scene.requests_end(geometry.log),
+            lane: geometry.log.end + 26,
+            leader: canvas.find(Area::Peers, Tag::Other).filter(|_| !is_leader).map(|row| row.top + 7),
+            peers: canvas.find(Area::Peers, Tag::Plain).map(|rows| rows.bottom + 5),
+        }
+    }
+}
+
+/// Returns the lines of a way. There are none if its start or its end isn't on the map.
+fn lines(canvas: &Canvas, scene: &Scene, way: Way) -> Vec<Line> {
+    let (geometry, points) = (canvas.geometry, Points::new(canvas, scene));
+    if way != Way::Heartbeats {
+        return line(canvas, scene, &points, way).into_iter().collect();
+    }
+    let (end, lane) = (geometry.log.end, points.lane);
+    let from = points.leader.unwrap_or(geometry.y(Y::Axis));
+    let names = canvas.shapes.iter().filter(|it| it.area == Area::Peers && it.class == "number bold");
+    let rows = names.map(|name| name.rect.y()).filter(|y| (y - from).abs() > 4);
+    rows.map(|y| vec![(end, from), (lane + 10, from), (lane + 10, y), (end + 20, y)]).collect()
+}
+
+fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Line> {
+    let (geometry, &Points { entry, revision, request, lane, leader, peers }) = (canvas.geometry, points);
+    let [ask, axis, log, lease, batch, disk] =
+        [Y::Requests, Y::Axis, Y::Log, Y::Lease, Y::Batch, Y::Disk].map(|row| geometry.y(row));
+    let (start, end, store) = (geometry.log.start, geometry.log.end, geometry.store);
+    let mine = |area| canvas.find(area, Tag::Mine);
+    Some(match way {
+        Way::In => vec![(0, ask), (start - 3, ask)],
+        Way::Out => vec![(start, ask), (3, ask)],
+        Way::Append if scene.plan.focus.request.is_none() => vec![(entry, lease - 10), (entry, log + 26)],
+        Way::Append if request < entry => vec![(request, ask), (entry, ask), (entry, axis - 17)],
+        Way::Append => vec![(entry, ask + 15), (entry, axis - 17)],
+        Way::Send => vec![(entry, axis - 12), (entry, peers?)],
+        Way::Receive => vec![(entry, peers?), (entry, axis - 17)],
+        Way::Acks if leader.is_none() => vec![(entry, peers?), (entry, axis - 13)],
+        Way::Acks => return None,
+        Way::Write => vec![(entry, log + 21), (entry, disk - 32)],
+        Way::Replay => vec![(entry, disk - 27), (entry, log + 26)],
+        Way::Apply => {
+            let lit = canvas.find(Area::Revisions, Tag::Mine).map_or(revision - 13, |it| it.left);
+            vec![(entry, axis), (lit - 5, axis)]
+        }
+        Way::Store => vec![(revision, axis + 12), (revision, batch - 26)],
+        Way::Notify => vec![(revision, axis - 12), (revision, mine(Area::Received)?.bottom + 5)],
+        Way::Commit => vec![(mine(Area::Rows).map(|_| revision)?, batch), (revision, disk - 32)],
+        Way::ToLeader => vec![(request, ask), (lane, ask), (lane, leader?), (end + 4, leader?)],
+        Way::FromLeader => vec![(end, leader?), (lane, leader?), (lane, axis), (entry + 31, axis)],
+        Way::BackFromLeader => vec![(end, leader?), (lane, leader?), (lane, ask), (request + 3, ask)],
+        Way::Lookup => {
+            let (x, y) = (store.gutter - 16, canvas.find(Area::Keys, Tag::Other)?.top + 10);
+            vec![(request, ask), (x, ask), (x, y), (store.gutter - 4, y)]
+        }
+        Way::Fetch => {
+            let row = mine(Area::Batch).or(mine(Area::Rows))?;
+            vec![(revision, mine(Area::Keys)?.bottom), (revision, row.top - 5)]
+        }
+        Way::Scan if scene.step()?.kind == Kind::Scan => {
+            let (chip, x) = (mine(Area::Watchers)?, store.end + 9);
+            vec![(store.end - 4, disk), (x, disk), (x, chip.y()), (chip.right + 3, chip.y())]
+        }
+        Way::CatchUp if scene.step()?.kind == Kind::Missed => {
+            let chip = mine(Area::Watchers)?;
+            vec![(chip.x(), chip.top), (chip.x(), mine(Area::Received)?.bottom + 5)]
+        }
+        Way::Scan | Way::CatchUp | Way::Heartbeats => return None,
+        Way::Rebuild => {
+            let (rows, keys) = (canvas.find(Area::Rows, Tag::Plain)?, canvas.find(Area::Keys, Tag::Plain)?);
+            vec![(rows.left + store.cell() / 2, rows.top), (rows.left + store.cell() / 2, keys.bottom + 5)]
+        }
+        Way::ToLease if request < entry => vec![(entry, log + 21), (entry, lease), (request + 5, lease)],
+        Way::ToLease => vec![(entry, log + 21), (entry, lease - 12)],
+        Way::Renew => vec![(request, ask), (lane, ask), (lane, lease), (request + 5, lease)],
+        Way::Transfer => {
+            let file = canvas.find(Area::Snapshot, Tag::Plain)?;
+            vec![(end, leader?), (lane, leader?), (lane, file.y()), (file.right + 5, file.y())]
+        }
+    })
+}

@@ -1,0 +1,85 @@
+//! The two short lines in the cell of an entry or a row.
+
+use crate::present::entry::{EntryContent, text};
+use engine::{
+    base::Names,
+    mvcc::store::Row,
+    raft::Entry,
+    server::{EntryData, Request},
+};
+
+/// What a cell says. Both lines are keys, values or etcd's own names, so they're the same in every language.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Label {
+    /// A key, or what kind of entry it is.
+    pub top: String,
+    /// The value or another detail. `None` for a tombstone.
+    pub bottom: Option<String>,
+}
+
+impl Label {
+    fn new(top: &str, bottom: impl ToString) -> Label {
+        Label { top: top.into(), bottom: Some(bottom.to_string()) }
+    }
+
+    pub fn of_row(row: &Row) -> Label {
+        Label { top: key(&row.kv.key), bottom: (!row.tombstone).then(|| value(&row.kv.value)) }
+    }
+
+    pub fn of_entry(names: &Names, entry: &Entry) -> Label {
+        if let Ok(EntryData::Request(internal)) = EntryData::decode(entry) {
+            return Label::of_request(&internal.request);
+        }
+        match EntryContent::new(names, entry) {
+            EntryContent::Empty => Label::new("no-op", ""),
+            EntryContent::Publish(name) => Label::new("name", name),
+            EntryContent::Version(version) => Label::new("version", version),
+            EntryContent::Change { changes, .. } => {
+                Label::new("member", changes.first().map(|it| it.1.to_string()).unwrap_or_default())
+            }
+            EntryContent::LeaveJoint => Label::new("member", ""),
+            EntryContent::Command(_) => Label::new("version", ""),
+            EntryContent::Unreadable(_) => Label::new("?", ""),
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "every request has a command to name it by")]
+    fn of_request(request: &Request) -> Label {
+        match request {
+            Request::Put(put) => Label::new(&key(&put.key), value(&put.value)),
+            Request::DeleteRange(delete) => Label::new("del", key(&delete.key)),
+            Request::Range(range) => Label::new("get", key(&range.key)),
+            Request::Txn(_) => Label::new("txn", ""),
+            Request::Compact(compaction) => Label::new("compact", compaction.revision),
+            Request::LeaseGrant(grant) => Label::new("lease", format!("{} s", grant.ttl)),
+            Request::LeaseRevoke(revoke) => Label::new("revoke", lease(revoke.id)),
+            other => {
+                let command = crate::present::entry::request(other.clone());
+                let mut words = command.split(' ');
+                Label::new(words.next().unwrap_or_default(), words.next().unwrap_or_default())
+            }
+        }
+    }
+}
+
+/// A key as text. Of a very long one, only the end is kept, because that's where keys differ.
+pub fn key(key: &[u8]) -> String {
+    text(&key[key.len().saturating_sub(KEY_MAX)..], 4 * KEY_MAX)
+}
+
+/// A value as text, or its size if it's too long to be recognised by its start.
+fn value(value: &[u8]) -> String {
+    match value.len() {
+        0..=VALUE_MAX => text(value, VALUE_MAX),
+        bytes @ ..10_000 => format!("{bytes} B"),
+        bytes => format!("{} kB", bytes / 1000),
+    }
+}
+
+/// The end of a lease's ID, in hex.
+pub fn lease(id: i64) -> String {
+    format!("…{:02x}", id & 0xff)
+}
+
+const KEY_MAX: usize = 96;
+const VALUE_MAX: usize = 16;

@@ -201,6 +201,8 @@ fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
         " " if !matches!(name.as_str(), "button" | "summary" | "a") => Some(Msg::Toggle),
         "ArrowLeft" => Some(Msg::Back),
         "ArrowRight" => Some(Msg::Forward),
+        "PageUp" if dom::find(".story").is_some() => Some(Msg::Back),
+        "PageDown" if dom::find(".story").is_some() => Some(Msg::Forward),
         "?" => Some(Msg::Dialog(Some(Dialog::Help))),
         "/" => Some(Msg::Prompt),
         "t" => Some(Msg::Pane(Pane::Terminal)),
@@ -402,7 +404,8 @@ pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
 }
 
 /// Parts of the page with keys of their own.
-const OWNERS: &str = "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open]";
+const OWNERS: &str =
+    "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open]";
 /// Keys that presentation remotes send, and that this page doesn't use outside of lessons.
 const CLICKER: [&str; 4] = ["PageDown", "PageUp", ".", "b"];
 const THEME_KEY: &str = "etcdscope-theme";

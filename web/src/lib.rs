@@ -47,7 +47,7 @@ mod lesson;
 pub mod level;
 mod loaded;
 mod look;
-mod member;
+pub mod member;
 mod memory;
 pub mod msg;
 pub mod page;

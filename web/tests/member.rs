@@ -26,6 +26,11 @@ fn lab(scenario: Scenario) -> Lab {
     Lab::paused(Words::EN, Timeline::new(scenario))
 }
 
+fn chinese() -> Words {
+    let text = include_str!("../src/text/zh.txt").to_string() + "=== phrases\n";
+    Words::parse("zh", &(text + include_str!("../src/text/zh-phrases.txt"))).expect("it's complete")
+}
+
 fn ideas() -> impl Iterator<Item = Idea> {
     GROUPS.into_iter().flatten().copied()
 }
@@ -56,7 +61,9 @@ fn faults(picture: &Picture) -> Vec<String> {
             }
         }
         let caption = picture.light.caption.as_ref().map(|(rect, _)| *rect);
-        if caption.is_some_and(|it| it.meets(shape.rect)) && (text(shape).is_some() || is_box(shape)) {
+        if caption.is_some_and(|it| it.meets(shape.rect))
+            && (text(shape).is_some() || is_box(shape))
+        {
             found.push(format!("the caption covers {shape:?}"));
         }
     }
@@ -89,8 +96,15 @@ fn check_story(lab: &mut Lab, story: &Story, stage: (u32, u32)) -> usize {
     let mut reader = Reader::default();
     for (at, step) in story.steps.iter().enumerate() {
         lab.seek(step.moment);
-        let picture = reader.picture(lab, story.member, Some((story, at + 1)), Geometry::new(stage));
-        assert_eq!(faults(&picture), [""; 0], "{:?} at {stage:?} in {}", step.kind, lab.to_share().unwrap());
+        let picture =
+            reader.picture(lab, story.member, Some((story, at + 1)), Geometry::new(stage));
+        assert_eq!(
+            faults(&picture),
+            [""; 0],
+            "{:?} at {stage:?} in {}",
+            step.kind,
+            lab.to_share().unwrap()
+        );
         if story.steps.get(at + 1).is_none_or(|next| next.moment > step.moment) {
             check_unfolded(lab, story, &picture);
         }
@@ -100,21 +114,30 @@ fn check_story(lab: &mut Lab, story: &Story, stage: (u32, u32)) -> usize {
 
 #[test]
 fn every_story_of_the_menu_plays_in_every_release() {
-    let chinese = super::chinese::chinese();
+    let chinese = chinese();
     let mut seen = Vec::new();
     for (release, seed) in Release::ALL.into_iter().zip(1..) {
         for idea in ideas() {
             let mut lab = lab(Scenario { release, ..Scenario::new(5, seed) });
             lab.words = if seed % 2 == 0 { chinese } else { Words::EN };
-            let (story, own) = make(&mut lab, idea, MachineId(2)).unwrap_or_else(|| panic!("{idea:?} in {release:?}"));
-            assert_ne!(own, Some(Own::Cannot), "{idea:?} plays in a healthy cluster of {}", release.version);
+            let (story, own) = make(&mut lab, idea, MachineId(2))
+                .unwrap_or_else(|| panic!("{idea:?} in {release:?}"));
+            assert_ne!(
+                own,
+                Some(Own::Cannot),
+                "{idea:?} plays in a healthy cluster of {}",
+                release.version
+            );
             assert!(story.over && story.steps.len() > 2, "{idea:?}: {story:#?}");
             STAGES.into_iter().for_each(|stage| _ = check_story(&mut lab, &story, stage));
             seen.extend(story.steps.iter().map(|step| step.kind));
             // the terminal prints the same steps
             let printed = lab.run_to_end(&format!("path {}", story.id)).to_string();
             for (step, number) in story.steps.iter().zip(1..) {
-                assert!(printed.contains(&format!("{number}. {}", step.title)), "{idea:?}: {printed}");
+                assert!(
+                    printed.contains(&format!("{number}. {}", step.title)),
+                    "{idea:?}: {printed}"
+                );
             }
         }
     }
@@ -126,10 +149,17 @@ fn every_story_of_the_menu_plays_in_every_release() {
 fn every_step_has_a_rule_and_a_place_in_each_release() {
     for kind in KINDS {
         let staging = staging(*kind);
-        assert!(!Words::EN.rule(web::explain::rule::Rule::Of(staging.rule)).rule.is_empty(), "{kind:?}");
+        assert!(
+            !Words::EN.rule(web::explain::rule::Rule::Of(staging.rule)).rule.is_empty(),
+            "{kind:?}"
+        );
         for release in Release::ALL {
             let sources = web::explain::rule::sources(staging.source, release);
-            assert!(sources.len() == 1 && sources[0].url().is_some(), "{kind:?} in {}", release.version);
+            assert!(
+                sources.len() == 1 && sources[0].url().is_some(),
+                "{kind:?} in {}",
+                release.version
+            );
         }
     }
 }
@@ -153,9 +183,16 @@ fn your_run_comes_back_after_a_story_with_its_own_cluster() {
     let mut lab = lab(newest(5, 1));
     lab.run_to_end("run until leader; put a 1; crash n1; crash n2; crash n3");
     let (digest, kept) = (lab.timeline().digest(), lab.to_keep().expect("it's kept").id);
-    for (idea, why) in [(Idea::Put, Own::Cannot), (Idea::Purge, Own::TinySegments), (Idea::Victim, Own::ManyWrites)] {
+    for (idea, why) in [
+        (Idea::Put, Own::Cannot),
+        (Idea::Purge, Own::TinySegments),
+        (Idea::Victim, Own::ManyWrites),
+    ] {
         assert_eq!(make(&mut lab, idea, MachineId(4)).expect("it plays").1, Some(why));
-        assert!(lab.to_keep().is_none() && lab.runs.list().next().is_none(), "a story is never a kept run");
+        assert!(
+            lab.to_keep().is_none() && lab.runs.list().next().is_none(),
+            "a story is never a kept run"
+        );
     }
     lab.come_back();
     assert_eq!((lab.timeline().digest(), lab.to_keep().map(|run| run.id)), (digest, Some(kept)));
@@ -175,11 +212,22 @@ fn each_part_changes_at_its_own_step_within_a_moment() {
     let mut seen = Vec::new();
     for (at, step) in story.steps.iter().enumerate() {
         lab.seek(step.moment);
-        let picture = reader.picture(&lab, story.member, Some((&story, at + 1)), Geometry::new(STAGES[0]));
+        let picture =
+            reader.picture(&lab, story.member, Some((&story, at + 1)), Geometry::new(STAGES[0]));
         let has = |area| texts(&picture, area, "data").contains(&"color");
         let is_applied = texts(&picture, Area::Revisions, "revision").contains(&"2");
-        let marks = [has(Area::Log), has(Area::Wal), is_applied, has(Area::Keys), has(Area::Batch), has(Area::Rows)];
-        seen.push((step.kind, marks.map(|has| if has { 'x' } else { '.' }).iter().collect::<String>()));
+        let marks = [
+            has(Area::Log),
+            has(Area::Wal),
+            is_applied,
+            has(Area::Keys),
+            has(Area::Batch),
+            has(Area::Rows),
+        ];
+        seen.push((
+            step.kind,
+            marks.map(|has| if has { 'x' } else { '.' }).iter().collect::<String>(),
+        ));
     }
     let expected = [
         (Kind::Arrives, "......"),
@@ -211,13 +259,22 @@ fn folds_count_all_the_rows_of_a_large_store() {
     let mut lab = lab(newest(1, 1));
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
     let picture = Reader::default().picture(&lab, MachineId(1), None, Geometry::new(STAGES[0]));
-    assert_eq!(texts(&picture, Area::Rows, "number"), ["+1994", "1996", "1997", "1998", "1999", "2000", "2001"]);
+    assert_eq!(
+        texts(&picture, Area::Rows, "number"),
+        ["+1994", "1996", "1997", "1998", "1999", "2000", "2001"]
+    );
     assert_eq!(faults(&picture), [""; 0]);
 }
 
 /// Returns a command for a random run: a request with a key that may be long, or a fault.
 fn random_line(rng: &mut Rng, members: u64) -> String {
-    let keys = ["a", "color", "/registry/pods/shop/web-7d9f8c6b5-x2k4p", "/registry/events/shop/web.17c2e9a41b03d", "键很长的名字在这里"];
+    let keys = [
+        "a",
+        "color",
+        "/registry/pods/shop/web-7d9f8c6b5-x2k4p",
+        "/registry/events/shop/web.17c2e9a41b03d",
+        "键很长的名字在这里",
+    ];
     let key = keys[rng.below(5) as usize];
     let (member, client, number) = (1 + rng.below(members), 2 + rng.below(12), rng.below(40));
     match rng.below(20) {
@@ -227,7 +284,10 @@ fn random_line(rng: &mut Rng, members: u64) -> String {
         7 => format!("c{client}: watch {key} --rev={}", number % 6),
         8 => format!("request c1 lease grant {}", 2 + number * number * number),
         9 => format!("request c1 compaction {}", 1 + number),
-        10 => format!("request c1 txn <<<$'\\n{}\\n\\n'", (0..=number % 8).map(|n| format!("put {key}{n} {n}\\n")).collect::<String>()),
+        10 => format!(
+            "request c1 txn <<<$'\\n{}\\n\\n'",
+            (0..=number % 8).map(|n| format!("put {key}{n} {n}\\n")).collect::<String>()
+        ),
         11 => format!("request c{client} load 200/s mix --keys=50 --for=200ms"),
         12 => format!("crash n{member}"),
         13 | 14 => format!("restart n{member}"),
@@ -244,9 +304,17 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
     for seed in 0..27 {
         let (mut rng, members) = (Rng::stream(seed, "map", 0), 1 + seed % 9);
         let release = Release::ALL[seed as usize % Release::ALL.len()];
-        let tiny = Scenario { segment_bytes: 1024, snapshot_count: 30, catch_up_entries: 2, ..Scenario::new(members, seed) };
-        let mut lab = lab(Scenario { release, ..if seed % 2 == 0 { tiny } else { Scenario::new(members, seed) } });
-        lab.words = if seed % 3 == 0 { super::chinese::chinese() } else { Words::EN };
+        let tiny = Scenario {
+            segment_bytes: 1024,
+            snapshot_count: 30,
+            catch_up_entries: 2,
+            ..Scenario::new(members, seed)
+        };
+        let mut lab = lab(Scenario {
+            release,
+            ..if seed % 2 == 0 { tiny } else { Scenario::new(members, seed) }
+        });
+        lab.words = if seed % 3 == 0 { chinese() } else { Words::EN };
         lab.run_to_end("run until leader; run 300ms");
         for _ in 0..40 {
             lab.run_to_end(&random_line(&mut rng, members));
@@ -257,10 +325,16 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
             lab.seek(head * n / 75 + rng.below(u64::from(head / 75)) as u32);
             let (member, stage) = (MachineId(1 + rng.below(members)), STAGES[n as usize % 4]);
             let picture = reader.picture(&lab, member, None, Geometry::new(stage));
-            assert_eq!(faults(&picture), [""; 0], "{member} at {stage:?} in {}", lab.to_share().unwrap());
+            assert_eq!(
+                faults(&picture),
+                [""; 0],
+                "{member} at {stage:?} in {}",
+                lab.to_share().unwrap()
+            );
             live += 1;
         }
-        let acts: Vec<u32> = lab.timeline().acts().iter().map(|act| act.moment).step_by(2).collect();
+        let acts: Vec<u32> =
+            lab.timeline().acts().iter().map(|act| act.moment).step_by(2).collect();
         for (n, moment) in acts.into_iter().enumerate() {
             let Some(story) = Story::at(lab.timeline(), moment) else { continue };
             steps += check_story(&mut lab, &story, STAGES[n % 4]);

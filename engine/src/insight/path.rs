@@ -176,7 +176,8 @@ pub fn follow(timeline: &Timeline, begun: Begun) -> Path {
 pub(super) fn member(timeline: &Timeline, path: &Path) -> MachineId {
     match path.what {
         Followed::Request { client, .. } => {
-            let arrived = |step: &PathStep| pick!(step.what, StepKind::Arrived { member, .. } => member);
+            let arrived =
+                |step: &PathStep| pick!(step.what, StepKind::Arrived { member, .. } => member);
             let asked = || timeline.world().client(client)?.asked();
             path.steps.iter().rev().find_map(arrived).or_else(asked).unwrap_or(MachineId(1))
         }

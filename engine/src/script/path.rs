@@ -12,9 +12,7 @@ use crate::{
 
 /// Returns a line for each step and for each of its details, or an error if there is nothing to follow.
 pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
-    let asked = |begun: &Begun, of: Option<ClientId>| {
-        matches!(begun.what, Followed::Request { client, .. } if of.is_none_or(|of| of == client))
-    };
+    let asked = |begun: &Begun, of: Option<ClientId>| matches!(begun.what, Followed::Request { client, .. } if of.is_none_or(|of| of == client));
     let newest = |is_it: &dyn Fn(&Begun) -> bool| {
         begun(timeline).find(is_it).map(|begun| Story::of(timeline, begun))
     };

@@ -33,9 +33,9 @@ mod watch;
 mod why;
 
 pub(crate) use ask::answer;
-pub(crate) use why::card;
 pub use inspector::{Inspector, InspectorProps};
 use inspector::{breakpoint_button, command_button, form, heading, log_window, window};
+pub(crate) use why::card;
 
 use crate::{
     msg::Msg,

@@ -8,7 +8,12 @@ use std::rc::Rc;
 
 impl Lab {
     /// Shows a story's cluster, which the command `line` starts, and lets `tell` act on it.
-    pub fn step_aside<T>(&mut self, timeline: Timeline, line: &str, tell: impl FnOnce(&mut Lab) -> T) -> T {
+    pub fn step_aside<T>(
+        &mut self,
+        timeline: Timeline,
+        line: &str,
+        tell: impl FnOnce(&mut Lab) -> T,
+    ) -> T {
         let mut story = Lab::paused(self.words, timeline);
         story.scrollback.push(LineKind::Echo, line, None);
         let told = tell(&mut story);

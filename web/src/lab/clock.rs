@@ -136,8 +136,11 @@ impl Lab {
                 break;
             }
             self.seek(self.timeline.head());
-            let (before, until) = (self.timeline.cursor(), self.timeline.now() + Time::from_ms(span));
-            while self.timeline.cursor() - before < AHEAD_MOMENTS && self.timeline.step_until(until).is_some() {
+            let (before, until) =
+                (self.timeline.cursor(), self.timeline.now() + Time::from_ms(span));
+            while self.timeline.cursor() - before < AHEAD_MOMENTS
+                && self.timeline.step_until(until).is_some()
+            {
                 self.answer_now();
             }
             self.watch = self.timeline.watch();

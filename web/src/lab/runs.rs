@@ -81,7 +81,9 @@ impl Lab {
     /// Returns true if the visitor did something in this run. A lesson's cluster can be opened again, so it counts only if there
     /// is no other run.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.has_actions() && !self.is_aside() && !(self.is_lent() && self.runs.list().next().is_some())
+        self.has_actions()
+            && !self.is_aside()
+            && !(self.is_lent() && self.runs.list().next().is_some())
     }
 
     /// Returns the run on the stage as text, if there is something to keep.

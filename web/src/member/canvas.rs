@@ -68,7 +68,14 @@ impl Canvas {
     }
 
     /// Begins an area with its name in the gutter, and a second line if that fits. An empty area has only a pale name.
-    pub fn begin(&mut self, area: Area, half: Half, y: i32, (name, more): (&str, &str), is_empty: bool) {
+    pub fn begin(
+        &mut self,
+        area: Area,
+        half: Half,
+        y: i32,
+        (name, more): (&str, &str),
+        is_empty: bool,
+    ) {
         (self.area, self.tag, self.term) = (area, Tag::Name, "");
         let has_more = !is_empty && !more.is_empty() && text_width(more, "note") <= half.names();
         let class = if is_empty { "name empty" } else { "name" };
@@ -89,7 +96,14 @@ impl Canvas {
     }
 
     pub fn add(&mut self, rect: Rect, form: Form, class: &'static str) {
-        self.shapes.push(Shape { area: self.area, rect, form, class, term: self.term, tag: self.tag });
+        self.shapes.push(Shape {
+            area: self.area,
+            rect,
+            form,
+            class,
+            term: self.term,
+            tag: self.tag,
+        });
     }
 
     pub fn boxed(&mut self, rect: Rect, radius: i32, class: &'static str) {
@@ -108,7 +122,14 @@ impl Canvas {
     }
 
     /// Adds a text with its middle at `y`, and returns its place.
-    pub fn text(&mut self, x: i32, y: i32, anchor: Anchor, text: &str, class: &'static str) -> Rect {
+    pub fn text(
+        &mut self,
+        x: i32,
+        y: i32,
+        anchor: Anchor,
+        text: &str,
+        class: &'static str,
+    ) -> Rect {
         let width = text_width(text, class);
         let left = match anchor {
             Anchor::Start => x,
@@ -123,13 +144,26 @@ impl Canvas {
     }
 
     /// A box with one line of text in its middle.
-    pub fn plate(&mut self, rect: Rect, radius: i32, class: &'static str, text: &str, ink: &'static str) {
+    pub fn plate(
+        &mut self,
+        rect: Rect,
+        radius: i32,
+        class: &'static str,
+        text: &str,
+        ink: &'static str,
+    ) {
         self.boxed(rect, radius, class);
         self.text(rect.x(), rect.y(), Anchor::Middle, text, ink);
     }
 
     /// The cell of an entry or a row. On the disk, its number is its first line.
-    pub fn cell(&mut self, rect: Rect, class: &'static str, number: Option<&str>, label: Option<&Label>) {
+    pub fn cell(
+        &mut self,
+        rect: Rect,
+        class: &'static str,
+        number: Option<&str>,
+        label: Option<&Label>,
+    ) {
         self.boxed(rect, 3, class);
         let is_filled = class.contains("full");
         let (x, room) = (rect.x(), rect.width() - 1);
@@ -139,7 +173,13 @@ impl Canvas {
         }
         let Some(Label { top, bottom }) = label else { return };
         let top_y = if bottom.as_deref() == Some("") { y } else { y - 8 };
-        self.text(x, top_y, Anchor::Middle, &tail(top, room), if is_filled { "data on" } else { "data" });
+        self.text(
+            x,
+            top_y,
+            Anchor::Middle,
+            &tail(top, room),
+            if is_filled { "data on" } else { "data" },
+        );
         match bottom {
             Some(bottom) => {
                 let class = if is_filled { "data bold on" } else { "data bold" };
@@ -151,7 +191,8 @@ impl Canvas {
 
     /// Returns the smallest rectangle around the shapes of an area with this tag. `Plain` stands for all its contents.
     pub fn find(&self, area: Area, tag: Tag) -> Option<Rect> {
-        let is_it = |shape: &&Shape| shape.tag == tag || tag == Tag::Plain && shape.tag != Tag::Name;
+        let is_it =
+            |shape: &&Shape| shape.tag == tag || tag == Tag::Plain && shape.tag != Tag::Name;
         let shapes = self.shapes.iter().filter(|shape| shape.area == area);
         shapes.filter(is_it).map(|shape| shape.rect).reduce(Rect::join)
     }
@@ -203,7 +244,8 @@ fn shorten(text: &str, room: i32, first: fn(usize) -> usize) -> String {
     let signs: Vec<char> = text.chars().collect();
     let most = signs.len().min(room.max(0) as usize * 10 / DATA_TENTHS);
     let shorter = (0..most).rev().map(|letters| {
-        let (start, end) = (&signs[..first(letters)], &signs[signs.len() - letters + first(letters)..]);
+        let (start, end) =
+            (&signs[..first(letters)], &signs[signs.len() - letters + first(letters)..]);
         start.iter().chain(&['…']).chain(end).collect::<String>()
     });
     std::iter::once(text.to_string()).chain(shorter).find(|text| fits(text)).unwrap_or_default()

@@ -35,7 +35,9 @@ pub fn headline(lab: &Lab, look: &Look, frame: &Frame) -> Html {
     let (title, more) = match (step, server) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => (words.engine(&step.headline), words.engine(&step.text)),
-        (None, Some(server)) => (text.holds(member, server.store().revision()), text.holds_more.into()),
+        (None, Some(server)) => {
+            (text.holds(member, server.store().revision()), text.holds_more.into())
+        }
         (None, None) => (text.down(member), text.down_more.into()),
     };
     // a live member changes too often to be read aloud
@@ -148,10 +150,11 @@ fn row(words: Words, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
     let (step, is_now) = (&steps[at], at + 1 == open.done);
     let after = step.at.since(steps[0].at);
     // steps that share a moment share one time
-    let time = (at == 0 || steps[at - 1].at != step.at).then(|| match after < Time::from_ms(1000) {
-        true => format!("{} ms", after.us() / 1000),
-        false => Span(after).to_string(),
-    });
+    let time =
+        (at == 0 || steps[at - 1].at != step.at).then(|| match after < Time::from_ms(1000) {
+            true => format!("{} ms", after.us() / 1000),
+            false => Span(after).to_string(),
+        });
     html! {
         <li class={(at < open.done).then_some("done")}>
             <button aria-current={is_now.then_some("step")} onclick={send(on, Msg::Story(StoryMsg::Go(at)))}>
@@ -163,8 +166,10 @@ fn row(words: Words, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
 
 /// The link to the step's function in the source of the member's release.
 fn source(lab: &Lab, open: &Following, step: &Step) -> Html {
-    let machine = lab.timeline().world().machine(open.story.member).filter(|_| step.kind != Kind::Other);
-    let sources = machine.map(|machine| explain::rule::sources(staging(step.kind).source, machine.release()));
+    let machine =
+        lab.timeline().world().machine(open.story.member).filter(|_| step.kind != Kind::Other);
+    let sources =
+        machine.map(|machine| explain::rule::sources(staging(step.kind).source, machine.release()));
     let links = sources.into_iter().flatten().map(|source| {
         html! {
             <a class="source" href={source.url()} target="_blank" rel="noreferrer" title={source.to_string()}
@@ -179,7 +184,11 @@ fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
     let (words, timeline, name) = (lab.words, lab.timeline(), staging(step.kind).rule);
     let traces = timeline.moment(step.moment).map_or(&[][..], |moment| &moment.traces);
     // a put and a transaction have a rule for each way in which they can go
-    let is_it = |variant: &str| variant == name || [(variant, name)] == [("KeyPut", "KeyChanged")] || variant == "TxnDecided" && step.kind == Kind::Compared;
+    let is_it = |variant: &str| {
+        variant == name
+            || [(variant, name)] == [("KeyPut", "KeyChanged")]
+            || variant == "TxnDecided" && step.kind == Kind::Compared
+    };
     let trace = traces.iter().find(|trace| is_it(trace.what.variant()));
     let card = match trace {
         Some(trace) => {
@@ -210,13 +219,16 @@ fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
 /// Returns what to try next in an opened member: a key's whole life, one command after the other.
 pub fn suggestion(lab: &Lab) -> String {
     let (timeline, key) = (lab.timeline(), ideas::key(lab.timeline()));
-    let stores = timeline.world().machines().filter_map(|machine| Some(machine.server.as_ref()?.store()));
+    let stores =
+        timeline.world().machines().filter_map(|machine| Some(machine.server.as_ref()?.store()));
     let store = stores.max_by_key(|store| store.revision());
     let revision = store.map_or(1, |store| store.revision());
     let found = store.and_then(|store| store.key_index(key.as_bytes())?.get(revision));
     let last = timeline.acts().iter().rev().find_map(|act| act.action.request());
     match (last, found) {
-        (Some(Request::Put(_)), Some(found)) if found.version > 1 => format!("get {key} --rev={}", found.created.main),
+        (Some(Request::Put(_)), Some(found)) if found.version > 1 => {
+            format!("get {key} --rev={}", found.created.main)
+        }
         (Some(Request::Put(_)), _) => format!("get {key}"),
         (Some(Request::Range(_)), Some(found)) if found.version > 1 => format!("del {key}"),
         _ => format!("put {key} {}", ideas::value(revision)),

@@ -5,13 +5,7 @@ use super::{
     ideas::{self, Idea, Own},
     reader::Reader,
 };
-use crate::{
-    lab::Lab,
-    level::Level,
-    look::Look,
-    msg::Msg,
-    present::path::chosen,
-};
+use crate::{lab::Lab, level::Level, look::Look, msg::Msg, present::path::chosen};
 use engine::{
     insight::{path::begun_at, story::Story},
     sim::MomentId,
@@ -126,14 +120,19 @@ pub fn take(msg: Msg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) -> Opt
         && is_followed(line)
     {
         // the prompt talks to the member that is open, and the map shows what it does with the request
-        let member = look.member.filter(|id| lab.timeline().world().machine(*id).is_some_and(|it| it.is_up()));
+        let member = look
+            .member
+            .filter(|id| lab.timeline().world().machine(*id).is_some_and(|it| it.is_up()));
         let member = member.filter(|_| !line.contains("--endpoints"));
         lab.adopt();
         if look.inside.story.is_some() {
             lab.seek(lab.timeline().head());
         }
         let moment = lab.timeline().cursor() + 1;
-        lab.type_line(*terminal, &member.map_or(line.clone(), |id| format!("{} --endpoints={id}", line.trim())));
+        lab.type_line(
+            *terminal,
+            &member.map_or(line.clone(), |id| format!("{} --endpoints={id}", line.trim())),
+        );
         if lab.timeline().cursor() == moment && begun_at(lab.timeline(), moment).is_some() {
             follow(moment, lab, look, on);
         }
@@ -153,7 +152,16 @@ pub fn take(msg: Msg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) -> Opt
     } else if msg == Msg::Toggle && is_free && !lab.playback.playing {
         look.inside.timer = Some(tick(0, on));
     } else {
-        if matches!(msg, Msg::Pause | Msg::Seek(_) | Msg::SeekTime(_) | Msg::Run(_) | Msg::Type(..) | Msg::Show(_) | Msg::Explain(_)) {
+        if matches!(
+            msg,
+            Msg::Pause
+                | Msg::Seek(_)
+                | Msg::SeekTime(_)
+                | Msg::Run(_)
+                | Msg::Type(..)
+                | Msg::Show(_)
+                | Msg::Explain(_)
+        ) {
             look.inside.timer = None;
         }
         return Some(msg);
@@ -164,7 +172,8 @@ pub fn take(msg: Msg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) -> Opt
 /// Returns true for a single, simple request that has a story.
 fn is_followed(line: &str) -> bool {
     let verbs = ["put ", "get ", "del ", "compaction ", "lease grant ", "lease revoke "];
-    let is_simple = !line.contains(['\n', ';', '|', '&', '$', '<', '>', '#', '`']) && !line.contains(" -- ");
+    let is_simple =
+        !line.contains(['\n', ';', '|', '&', '$', '<', '>', '#', '`']) && !line.contains(" -- ");
     is_simple && verbs.iter().any(|verb| line.trim_start().starts_with(verb))
 }
 
@@ -173,16 +182,20 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
     let is_guided = look.lessons.open.is_some() || look.tour.is_some();
     let (timeline, open) = (lab.timeline(), look.inside.story.as_ref());
     let seen = (lab.record_id, timeline.head());
-    let wanted = look.follows.then(|| look.options.followed.or_else(|| Some(chosen(timeline, &look.options)?.id)));
+    let wanted = look
+        .follows
+        .then(|| look.options.followed.or_else(|| Some(chosen(timeline, &look.options)?.id)));
     let wanted = wanted.flatten();
     if let Some(open) = open.filter(|_| !is_guided) {
-        let is_left = look.member != Some(open.story.member) || matches!(look.level, Level::Cluster);
+        let is_left =
+            look.member != Some(open.story.member) || matches!(look.level, Level::Cluster);
         if is_left || open.seen.0 != seen.0 || wanted.is_none() {
             return close(lab, look);
         }
     }
     let is_known = open.is_some_and(|open| {
-        Some(open.story.id) == wanted && (open.seen == seen || open.story.over && open.seen.0 == seen.0)
+        Some(open.story.id) == wanted
+            && (open.seen == seen || open.story.over && open.seen.0 == seen.0)
     });
     if !is_known {
         let old = look.inside.story.take();
@@ -238,7 +251,9 @@ fn tick(ms: u32, on: &Callback<Msg>) -> Timeout {
 fn close(lab: &mut Lab, look: &mut Look) {
     (look.follows, look.options.followed) = (false, None);
     (look.inside.timer, look.inside.shows_why) = (None, false);
-    let Some(open) = look.inside.story.take().filter(|open| open.seen.0 == lab.record_id) else { return };
+    let Some(open) = look.inside.story.take().filter(|open| open.seen.0 == lab.record_id) else {
+        return;
+    };
     lab.come_back();
     if look.lessons.open.is_none() {
         lab.seek(lab.timeline().head());

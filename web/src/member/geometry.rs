@@ -42,7 +42,12 @@ impl Rect {
     }
 
     pub fn grown(self, by: i32) -> Rect {
-        Rect { left: self.left - by, top: self.top - by, right: self.right + by, bottom: self.bottom + by }
+        Rect {
+            left: self.left - by,
+            top: self.top - by,
+            right: self.right + by,
+            bottom: self.bottom + by,
+        }
     }
 
     pub fn join(self, other: Rect) -> Rect {
@@ -55,7 +60,10 @@ impl Rect {
     }
 
     pub fn meets(self, other: Rect) -> bool {
-        self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
+        self.left < other.right
+            && other.left < self.right
+            && self.top < other.bottom
+            && other.top < self.bottom
     }
 }
 
@@ -155,10 +163,14 @@ pub enum Y {
 }
 
 /// The least heights, in the order of [`Y`]: with titles and captions, and without.
-const FULL: [i32; 23] =
-    [9, 32, 51, 116, 134, 152, 174, 164, 221, 248, 286, 320, 276, 298, 322, 362, 384, 420, 462, 501, 530, 568, 588];
-const LOW: [i32; 23] =
-    [0, 12, 31, 78, 96, 114, 135, 126, 0, 186, 224, 257, 212, 233, 256, 291, 293, 326, 360, 397, 424, 457, 476];
+const FULL: [i32; 23] = [
+    9, 32, 51, 116, 134, 152, 174, 164, 221, 248, 286, 320, 276, 298, 322, 362, 384, 420, 462, 501,
+    530, 568, 588,
+];
+const LOW: [i32; 23] = [
+    0, 12, 31, 78, 96, 114, 135, 126, 0, 186, 224, 257, 212, 233, 256, 291, 293, 326, 360, 397,
+    424, 457, 476,
+];
 
 /// The measures of one map.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -176,21 +188,32 @@ impl Geometry {
     /// Returns the measures for a stage of this size. If the map doesn't fit, it's larger, and the view follows the step.
     pub fn new((width, height): (u32, u32)) -> Geometry {
         // a phone shows one half at a time
-        let width = if (width as i32) < NARROWEST { TWO_PHONES } else { (width as i32).min(WIDEST) };
+        let width =
+            if (width as i32) < NARROWEST { TWO_PHONES } else { (width as i32).min(WIDEST) };
         let is_full = height as i32 >= FULL[Y::Bottom as usize];
         let height = (height as i32).clamp(LOW[Y::Bottom as usize], HIGHEST);
         let (margin, gutter, gap) = if width < 860 { (12, 80, 56) } else { (16, 90, 80) };
         let room = width - 2 * margin - 2 * gutter - gap - 4;
         let columns = (room / PITCH).min(13);
         let (pitch, entries) = ((room / columns).min(72), columns * 6 / 13);
-        let half = |left: i32, columns: i32| {
-            Half { gutter: left, start: left + gutter, end: left + gutter + columns * pitch, pitch }
+        let half = |left: i32, columns: i32| Half {
+            gutter: left,
+            start: left + gutter,
+            end: left + gutter + columns * pitch,
+            pitch,
         };
         let log = half(margin, entries);
         let store = half(log.end + gap + room - columns * pitch, columns - entries);
         let (keys, peers) = if is_full { (3, 4) } else { (2, 3) };
         let (entries, revisions) = (entries as usize, (columns - entries) as usize);
-        Geometry { width, height, log, store, capacity: Capacity { entries, revisions, keys, peers }, is_full }
+        Geometry {
+            width,
+            height,
+            log,
+            store,
+            capacity: Capacity { entries, revisions, keys, peers },
+            is_full,
+        }
     }
 
     pub fn y(&self, row: Y) -> i32 {

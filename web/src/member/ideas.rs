@@ -125,7 +125,8 @@ pub fn make(lab: &mut Lab, idea: Idea, member: MachineId) -> Option<(Story, Opti
         Some(_) => Own::TinySegments,
     };
     let release = lab.timeline().world().machine(member).map_or(Release::NEWEST, |it| it.release());
-    let line = format!("cluster 3 --seed=7 --version={} {}", release.version, recipe.own.unwrap_or(""));
+    let line =
+        format!("cluster 3 --seed=7 --version={} {}", release.version, recipe.own.unwrap_or(""));
     let mut trial = Lab::paused(lab.words, Timeline::new(lab::newest(1, 1)));
     trial.run_to_end(&line);
     let start = trial.timeline().clone();
@@ -140,7 +141,8 @@ pub fn make(lab: &mut Lab, idea: Idea, member: MachineId) -> Option<(Story, Opti
 fn is_plain(lab: &Lab, recipe: &Recipe) -> bool {
     let frame = lab.frame();
     let mends = ["heal", "mend"].iter().any(|verb| recipe.lines.contains(verb));
-    let is_broken = frame.is_split() || lab.timeline().world().machines().any(|it| !it.keeps_time());
+    let is_broken =
+        frame.is_split() || lab.timeline().world().machines().any(|it| !it.keeps_time());
     let switches = recipe.lines.contains("reads ") && frame.reads != Default::default();
     !(mends && is_broken || switches || lab.is_lent() || lab.timeline().head() > COPIED_MAX)
 }
@@ -165,11 +167,25 @@ fn cook(lab: &mut Lab, recipe: &Recipe, member: MachineId, delay: u32) -> Option
     for line in recipe.lines.lines() {
         let store = lab.timeline().world().machine(leader)?.server.as_ref().map(|it| it.store());
         let newest = store.map_or(0, |store| store.revision());
-        let exists = store.and_then(|store| store.key_index(key.as_bytes())).is_some_and(|it| it.is_live());
-        let gaps: [&dyn std::fmt::Display; 9] =
-            [&key, &value(newest), &format!("c{client}"), &lease, &kept, &newest, &leader, &follower, &member];
+        let exists =
+            store.and_then(|store| store.key_index(key.as_bytes())).is_some_and(|it| it.is_live());
+        let gaps: [&dyn std::fmt::Display; 9] = [
+            &key,
+            &value(newest),
+            &format!("c{client}"),
+            &lease,
+            &kept,
+            &newest,
+            &leader,
+            &follower,
+            &member,
+        ];
         let command = line.trim_start_matches(['*', '?', '=']).replace('@', "--endpoints=");
-        let command = crate::text::words::fill(&command, &["k", "v", "c", "l", "r", "n", "L", "F", "M"], &gaps);
+        let command = crate::text::words::fill(
+            &command,
+            &["k", "v", "c", "l", "r", "n", "L", "F", "M"],
+            &gaps,
+        );
         match line.as_bytes()[0] {
             b'?' if exists => continue,
             b'*' => began = lab.timeline().head() + 1,
@@ -193,10 +209,12 @@ fn find(timeline: &Timeline, from: MomentId, has: Kind, leader: MachineId) -> Op
     let is_of_leader = matches!(has, Kind::NextSegment | Kind::LogCut | Kind::Purged);
     let moments = (from..=timeline.head()).filter(|id| {
         let traces = timeline.moment(*id).map_or(&[][..], |moment| &moment.traces);
-        *id == from || traces.iter().any(|trace| {
-            let begins = ["Cut", "SnapshotTriggered", "SnapshotSending", "Expired"].contains(&trace.what.variant());
-            begins && (trace.member == leader || !is_of_leader)
-        })
+        *id == from
+            || traces.iter().any(|trace| {
+                let begins = ["Cut", "SnapshotTriggered", "SnapshotSending", "Expired"]
+                    .contains(&trace.what.variant());
+                begins && (trace.member == leader || !is_of_leader)
+            })
     });
     let mut stories = moments.filter_map(|id| Story::at(timeline, id));
     stories.find(|story| story.steps.iter().any(|step| step.kind == has))
@@ -205,10 +223,12 @@ fn find(timeline: &Timeline, from: MomentId, has: Kind, leader: MachineId) -> Op
 /// The key that the visitor last wrote, if it needs no quotes.
 pub fn key(timeline: &Timeline) -> String {
     let acts = timeline.acts().iter().rev().filter_map(|act| act.action.request());
-    let keys = acts.filter_map(|request| if let Request::Put(put) = request { Some(put) } else { None });
+    let keys =
+        acts.filter_map(|request| if let Request::Put(put) = request { Some(put) } else { None });
     let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"/_.".contains(byte);
     let mut keys = keys.filter(|put| put.lease == 0 && &*put.key != b"size").map(|put| &put.key);
-    let key = keys.next().filter(|key| !key.is_empty() && key.len() < 100 && key.iter().all(is_plain));
+    let key =
+        keys.next().filter(|key| !key.is_empty() && key.len() < 100 && key.iter().all(is_plain));
     key.map_or("color".into(), |key| String::from_utf8_lossy(key).into())
 }
 

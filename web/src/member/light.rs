@@ -87,7 +87,9 @@ fn caption(canvas: &mut Canvas, lit: Rect, ways: &[Line], title: &str) -> Rect {
         _ => geometry.y(Y::Ground),
     };
     let width = text_width(title, "bold") + 40;
-    let crosses = |pair: &&[(i32, i32)]| pair[0].1.min(pair[1].1) < y + 12 && pair[0].1.max(pair[1].1) > y - 12;
+    let crosses = |pair: &&[(i32, i32)]| {
+        pair[0].1.min(pair[1].1) < y + 12 && pair[0].1.max(pair[1].1) > y - 12
+    };
     let way = ways.iter().flat_map(|line| line.windows(2)).find(crosses).map(|pair| pair[0].0);
     // the member's name is on the wall too
     let least = if y == geometry.y(Y::Wall) { 160 } else { 8 };
@@ -99,7 +101,8 @@ fn caption(canvas: &mut Canvas, lit: Rect, ways: &[Line], title: &str) -> Rect {
     let left = left.min(geometry.width - 8 - width).max(least);
     let rect = Rect::between(left, left + width, y, 22);
     canvas.shapes.retain(|shape| {
-        let is_band = shape.area == Area::Frame && matches!(shape.form, Form::Text(_, Anchor::Middle));
+        let is_band =
+            shape.area == Area::Frame && matches!(shape.form, Form::Text(_, Anchor::Middle));
         !(is_band && shape.rect.meets(rect.grown(2)))
     });
     rect
@@ -131,7 +134,10 @@ impl Points {
             revision: geometry.store.x(revision.or(newest).unwrap_or(0)),
             request: scene.requests_end(geometry.log),
             lane: geometry.log.end + 26,
-            leader: canvas.find(Area::Peers, Tag::Other).filter(|_| !is_leader).map(|row| row.top + 7),
+            leader: canvas
+                .find(Area::Peers, Tag::Other)
+                .filter(|_| !is_leader)
+                .map(|row| row.top + 7),
             peers: canvas.find(Area::Peers, Tag::Plain).map(|rows| rows.bottom + 5),
         }
     }
@@ -145,13 +151,15 @@ fn lines(canvas: &Canvas, scene: &Scene, way: Way) -> Vec<Line> {
     }
     let (end, lane) = (geometry.log.end, points.lane);
     let from = points.leader.unwrap_or(geometry.y(Y::Axis));
-    let names = canvas.shapes.iter().filter(|it| it.area == Area::Peers && it.class == "number bold");
+    let names =
+        canvas.shapes.iter().filter(|it| it.area == Area::Peers && it.class == "number bold");
     let rows = names.map(|name| name.rect.y()).filter(|y| (y - from).abs() > 4);
     rows.map(|y| vec![(end, from), (lane + 10, from), (lane + 10, y), (end + 20, y)]).collect()
 }
 
 fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Line> {
-    let (geometry, &Points { entry, revision, request, lane, leader, peers }) = (canvas.geometry, points);
+    let (geometry, &Points { entry, revision, request, lane, leader, peers }) =
+        (canvas.geometry, points);
     let [ask, axis, log, lease, batch, disk] =
         [Y::Requests, Y::Axis, Y::Log, Y::Lease, Y::Batch, Y::Disk].map(|row| geometry.y(row));
     let (start, end, store) = (geometry.log.start, geometry.log.end, geometry.store);
@@ -159,7 +167,9 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
     Some(match way {
         Way::In => vec![(0, ask), (start - 3, ask)],
         Way::Out => vec![(start, ask), (3, ask)],
-        Way::Append if scene.plan.focus.request.is_none() => vec![(entry, lease - 10), (entry, log + 26)],
+        Way::Append if scene.plan.focus.request.is_none() => {
+            vec![(entry, lease - 10), (entry, log + 26)]
+        }
         Way::Append if request < entry => vec![(request, ask), (entry, ask), (entry, axis - 17)],
         Way::Append => vec![(entry, ask + 15), (entry, axis - 17)],
         Way::Send => vec![(entry, axis - 12), (entry, peers?)],
@@ -177,7 +187,9 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
         Way::Commit => vec![(mine(Area::Rows).map(|_| revision)?, batch), (revision, disk - 32)],
         Way::ToLeader => vec![(request, ask), (lane, ask), (lane, leader?), (end + 4, leader?)],
         Way::FromLeader => vec![(end, leader?), (lane, leader?), (lane, axis), (entry + 31, axis)],
-        Way::BackFromLeader => vec![(end, leader?), (lane, leader?), (lane, ask), (request + 3, ask)],
+        Way::BackFromLeader => {
+            vec![(end, leader?), (lane, leader?), (lane, ask), (request + 3, ask)]
+        }
         Way::Lookup => {
             let (x, y) = (store.gutter - 16, canvas.find(Area::Keys, Tag::Other)?.top + 10);
             vec![(request, ask), (x, ask), (x, y), (store.gutter - 4, y)]
@@ -196,10 +208,16 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
         }
         Way::Scan | Way::CatchUp | Way::Heartbeats => return None,
         Way::Rebuild => {
-            let (rows, keys) = (canvas.find(Area::Rows, Tag::Plain)?, canvas.find(Area::Keys, Tag::Plain)?);
-            vec![(rows.left + store.cell() / 2, rows.top), (rows.left + store.cell() / 2, keys.bottom + 5)]
+            let (rows, keys) =
+                (canvas.find(Area::Rows, Tag::Plain)?, canvas.find(Area::Keys, Tag::Plain)?);
+            vec![
+                (rows.left + store.cell() / 2, rows.top),
+                (rows.left + store.cell() / 2, keys.bottom + 5),
+            ]
         }
-        Way::ToLease if request < entry => vec![(entry, log + 21), (entry, lease), (request + 5, lease)],
+        Way::ToLease if request < entry => {
+            vec![(entry, log + 21), (entry, lease), (request + 5, lease)]
+        }
         Way::ToLease => vec![(entry, log + 21), (entry, lease - 12)],
         Way::Renew => vec![(request, ask), (lane, ask), (lane, lease), (request + 5, lease)],
         Way::Transfer => {

@@ -5,9 +5,7 @@ use super::{
     geometry::{Area, Rect, Y},
     scene::Scene,
 };
-use crate::{
-    present::member::{Peer, Segment, Slot, axis::columns},
-};
+use crate::present::member::{Peer, Segment, Slot, axis::columns};
 use engine::base::Index;
 
 pub(super) fn draw(canvas: &mut Canvas, scene: &Scene) {
@@ -25,7 +23,9 @@ pub(super) fn draw(canvas: &mut Canvas, scene: &Scene) {
 /// Returns the rows of the other members. If there are too many, equal logs share a row, and the leader comes first.
 fn peer_rows<'a>(scene: &'a Scene, room: usize) -> Vec<Vec<&'a Peer>> {
     let peers = &scene.contents.peers;
-    let look = |peer: &'a Peer| (peer.is_leader, peer.is_cut_off, scene.acks().contains(&peer.id), &peer.slots);
+    let look = |peer: &'a Peer| {
+        (peer.is_leader, peer.is_cut_off, scene.acks().contains(&peer.id), &peer.slots)
+    };
     let mut rows: Vec<Vec<&Peer>> = Vec::new();
     for peer in peers {
         match rows.iter_mut().find(|row| peers.len() > room && look(row[0]) == look(peer)) {
@@ -103,12 +103,24 @@ fn requests(canvas: &mut Canvas, scene: &Scene) {
     let (waiting, oldest) = &scene.contents.requests;
     let mine = scene.request();
     let shown = mine.clone().or(oldest.clone().map(|command| (command, text.waiting)));
-    canvas.begin(Area::Requests, half, y - 13, (text.requests, ""), shown.is_none() && *waiting == 0);
+    canvas.begin(
+        Area::Requests,
+        half,
+        y - 13,
+        (text.requests, ""),
+        shown.is_none() && *waiting == 0,
+    );
     let mut right = scene.requests_end(half);
     let is_counted = shown.as_ref().is_some_and(|(_, state)| *state == text.waiting);
     let others = waiting.saturating_sub(usize::from(is_counted));
     if others > 0 {
-        canvas.plate(Rect::between(right - 46, right, y, 28), 3, "fold", &count(others as i64), "number");
+        canvas.plate(
+            Rect::between(right - 46, right, y, 28),
+            3,
+            "fold",
+            &count(others as i64),
+            "number",
+        );
         right -= 50;
     }
     let Some((command, state)) = shown else { return };
@@ -118,7 +130,13 @@ fn requests(canvas: &mut Canvas, scene: &Scene) {
     let has_room = rect.width() - text_width(state, "note") >= 100;
     let state = canvas.text(right - 8, y, Anchor::End, if has_room { state } else { "" }, "note");
     let class = if mine.is_some() { "data yours" } else { "data" };
-    canvas.text(rect.left + 8, y, Anchor::Start, &head(&command, state.left - rect.left - 12), class);
+    canvas.text(
+        rect.left + 8,
+        y,
+        Anchor::Start,
+        &head(&command, state.left - rect.left - 12),
+        class,
+    );
 }
 
 fn log(canvas: &mut Canvas, scene: &Scene) {
@@ -155,8 +173,10 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
         }
         canvas.cell(rect, class, None, entry.as_ref().map(|entry| &entry.label));
         let number = tail(&to.to_string(), half.cell());
-        let bead = Rect::around(x, axis, (text_width(&number, "") + 14).clamp(30, half.cell() + 2), 24);
-        let (class, ink) = if is_mine { ("you", "number index on") } else { ("row", "number index") };
+        let bead =
+            Rect::around(x, axis, (text_width(&number, "") + 14).clamp(30, half.cell() + 2), 24);
+        let (class, ink) =
+            if is_mine { ("you", "number index on") } else { ("row", "number index") };
         canvas.plate(bead, 4, class, &number, ink);
     }
     let label = canvas.y(Y::Limits);
@@ -169,7 +189,14 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
 }
 
 /// Draws the line after an entry, and names it. If the entry is in a fold, the line is before the fold, and the name has the number.
-fn limit(canvas: &mut Canvas, scene: &Scene, index: Index, (y, reach): (i32, i32), label: i32, name: &str) {
+fn limit(
+    canvas: &mut Canvas,
+    scene: &Scene,
+    index: Index,
+    (y, reach): (i32, i32),
+    label: i32,
+    name: &str,
+) {
     let (half, columns) = (canvas.geometry.log, &scene.plan.entries);
     let Some(at) = columns.iter().position(|column| column.has(index as i64)) else { return };
     let newest = scene.contents.log.1.max(scene.contents.wal.0);
@@ -193,14 +220,26 @@ fn leases(canvas: &mut Canvas, scene: &Scene) {
     let (left, right) = (half.start + 2, scene.requests_end(half));
     for (lease, y) in leases.iter().zip([y, y + 19]).filter(|_| is_shown) {
         canvas.mine(lease.is_mine);
-        let id = canvas.text(left, y, Anchor::Start, &lease.id, if lease.is_mine { "data yours" } else { "data" });
+        let id = canvas.text(
+            left,
+            y,
+            Anchor::Start,
+            &lease.id,
+            if lease.is_mine { "data yours" } else { "data" },
+        );
         let time = match lease.left {
             Some(0) => text.expired.into(),
             Some(left) if lease.ttl < 1000 => text.left_of((left + 9) / 10, lease.ttl),
             Some(left) => text.seconds((left + 9) / 10),
             None => text.ttl(lease.ttl),
         };
-        let time = canvas.text(right, y, Anchor::End, &time, if lease.left == Some(0) { "bold" } else { "note" });
+        let time = canvas.text(
+            right,
+            y,
+            Anchor::End,
+            &time,
+            if lease.left == Some(0) { "bold" } else { "note" },
+        );
         let bar = Rect::between(id.right + 6, time.left - 6, y, 8);
         if let Some(tenths) = lease.left.filter(|_| bar.width() >= 24) {
             gauge(canvas, bar, tenths as u64, lease.ttl as u64 * 10);
@@ -251,7 +290,14 @@ fn wal(canvas: &mut Canvas, scene: &Scene) {
             None => canvas.plate(rect, 3, "fold", &span(from, to, half.cell() - 2), "number"),
         }
     }
-    limit(canvas, scene, contents.synced.min(*written), (y, 30), canvas.y(Y::DiskLimits), text.on_disk);
+    limit(
+        canvas,
+        scene,
+        contents.synced.min(*written),
+        (y, 30),
+        canvas.y(Y::DiskLimits),
+        text.on_disk,
+    );
 }
 
 /// Draws the files of the WAL, each with the entries that it holds.
@@ -275,7 +321,8 @@ fn segments(canvas: &mut Canvas, scene: &Scene) {
         match within.next() {
             Some(segment) if !file.is_fold() => {
                 let next = all.iter().find(|it| it.seq > segment.seq).map(|it| it.index - 1);
-                canvas.tag = if next.is_none() && !file.is(followed) { Tag::Other } else { canvas.tag };
+                canvas.tag =
+                    if next.is_none() && !file.is(followed) { Tag::Other } else { canvas.tag };
                 self::segment(canvas, scene, rect, segment, next);
             }
             Some(_) => canvas.plate(rect, 3, "fold", &count(within.count() as i64 + 1), "number"),
@@ -297,7 +344,11 @@ fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, la
     let room = rect.width() - 4;
     let entries = if from > to { "–".into() } else { span(from, to, room) };
     let named = text.entries(&entries);
-    let (entries, class) = if from <= to && text_width(&named, "") <= room { (named, "") } else { (entries, "number") };
+    let (entries, class) = if from <= to && text_width(&named, "") <= room {
+        (named, "")
+    } else {
+        (entries, "number")
+    };
     canvas.text(rect.x(), rect.top + 11, Anchor::Middle, &entries, class);
     let bar = Rect::between(rect.left + 6, rect.right - 6, rect.bottom - 10, 6);
     match is_released && text_width(text.released, "note") <= room {

@@ -41,19 +41,32 @@ impl Reader {
         let stopped = self.stopped(lab, world, member, cursor);
         let plan = match story {
             Some((story, _)) => self.plan(lab, story, capacity),
-            None => Rc::new(Plan::new(&[world], member, stopped.as_deref(), Focus::default(), capacity)),
+            None => {
+                Rc::new(Plan::new(&[world], member, stopped.as_deref(), Focus::default(), capacity))
+            }
         };
         let (past, later) = steps.split_at(done);
         let is_now = |step: &&Step| step.moment == cursor;
         let until = past.last().filter(is_now).and_then(|step| step.revision);
-        let mut contents = Contents::read((world, timeline.now()), &plan, stopped.as_deref(), (capacity, until));
+        let mut contents =
+            Contents::read((world, timeline.now()), &plan, stopped.as_deref(), (capacity, until));
         // the engine only has the states before and after a moment, so each facet switches at the step that changes it
         if later.first().is_some_and(|step| is_now(&step)) {
             let before = timeline.world_at(cursor - 1);
             let stopped = self.stopped(lab, &before, member, cursor - 1);
-            let before = Contents::read((&before, timeline.now()), &plan, stopped.as_deref(), (capacity, None));
+            let before = Contents::read(
+                (&before, timeline.now()),
+                &plan,
+                stopped.as_deref(),
+                (capacity, None),
+            );
             let changes = |steps: &[Step]| -> Vec<_> {
-                steps.iter().filter(is_now).flat_map(|step| staging(step.kind).changes).copied().collect()
+                steps
+                    .iter()
+                    .filter(is_now)
+                    .flat_map(|step| staging(step.kind).changes)
+                    .copied()
+                    .collect()
             };
             let changed = changes(past);
             for facet in changes(later).into_iter().filter(|facet| !changed.contains(facet)) {
@@ -66,7 +79,8 @@ impl Reader {
     /// Returns the plan that fits a story from its first step to its last, or to the playhead if that's later.
     fn plan(&mut self, lab: &Lab, story: &Story, capacity: Capacity) -> Rc<Plan> {
         let timeline = lab.timeline();
-        let [first, last] = [story.steps.first(), story.steps.last()].map(|it| it.map_or(1, |it| it.moment));
+        let [first, last] =
+            [story.steps.first(), story.steps.last()].map(|it| it.map_or(1, |it| it.moment));
         let key = (lab.record_id, first, last.max(timeline.cursor()), capacity);
         if let Some((_, plan)) = self.plan.as_ref().filter(|(known, _)| *known == key) {
             return plan.clone();
@@ -74,15 +88,24 @@ impl Reader {
         let start = timeline.world_at(first - 1);
         let end = (last > timeline.cursor()).then(|| timeline.world_at(last));
         let end = end.as_ref().unwrap_or(timeline.world());
-        let plan = Rc::new(Plan::new(&[end, &start], story.member, None, story.focus.clone(), capacity));
+        let plan =
+            Rc::new(Plan::new(&[end, &start], story.member, None, story.focus.clone(), capacity));
         self.plan.insert((key, plan)).1.clone()
     }
 
-    fn stopped(&mut self, lab: &Lab, world: &World, member: MachineId, moment: MomentId) -> Option<Rc<Stopped>> {
+    fn stopped(
+        &mut self,
+        lab: &Lab,
+        world: &World,
+        member: MachineId,
+        moment: MomentId,
+    ) -> Option<Rc<Stopped>> {
         let machine = world.machine(member).filter(|machine| !machine.is_up())?;
         // only an action changes the disk of a member that is down
         let acts = lab.timeline().acts();
-        let acted = acts[..acts.partition_point(|act| act.moment <= moment)].last().map_or(0, |act| act.moment);
+        let acted = acts[..acts.partition_point(|act| act.moment <= moment)]
+            .last()
+            .map_or(0, |act| act.moment);
         let key = (lab.record_id, member, acted.max(machine.started));
         if self.stopped.as_ref().is_none_or(|(known, _)| *known != key) {
             self.stopped = Some((key, Rc::new(Stopped::read(machine)?)));

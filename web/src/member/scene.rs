@@ -49,7 +49,8 @@ impl Scene<'_> {
         store_half::draw(&mut canvas, self);
         let light = light::of_step(&mut canvas, self);
         let areas = Area::OF.iter().flat_map(|(_, areas)| areas.iter().copied());
-        let faded = areas.filter(|area| self.step().is_some() && !self.has_reached(*area)).collect();
+        let faded =
+            areas.filter(|area| self.step().is_some() && !self.has_reached(*area)).collect();
         Picture { geometry, shapes: canvas.shapes, faded, light }
     }
 
@@ -65,18 +66,26 @@ impl Scene<'_> {
         canvas.boxed(Rect { top: ground - 16, bottom: ground, ..whole }, 0, class);
         canvas.add(Rect::between(1, width - 1, ground, 0), Form::Line, "ground");
         canvas.boxed(whole, 16, if self.is_running() { "outline" } else { "outline off" });
-        let (name, role) = (self.plan.member.to_string(), self.words.stage.role(self.contents.role));
+        let (name, role) =
+            (self.plan.member.to_string(), self.words.stage.role(self.contents.role));
         let x = log.gutter + 12 + text_width(&name, "title") + 6;
         let leads = self.contents.role == Role::Leader;
         let badge = Rect::between(log.gutter, x + text_width(role, "") + 12, wall, 26);
         canvas.boxed(badge, 13, if leads { "full" } else { "open" });
-        canvas.text(log.gutter + 12, wall, Anchor::Start, &name, if leads { "number title on" } else { "number title" });
+        canvas.text(
+            log.gutter + 12,
+            wall,
+            Anchor::Start,
+            &name,
+            if leads { "number title on" } else { "number title" },
+        );
         canvas.text(x, wall, Anchor::Start, role, if leads { "on" } else { "note" });
         for (name, y) in text.bands.iter().zip([wall - 10, ground - 9, ground + 11]) {
             canvas.text(canvas.geometry.middle(), y, Anchor::Middle, name, "band halo");
         }
         for (half, (title, more)) in [log, store].iter().zip(text.halves).filter(|_| is_full) {
-            let title = canvas.text(half.gutter, canvas.y(Y::Titles), Anchor::Start, title, "title");
+            let title =
+                canvas.text(half.gutter, canvas.y(Y::Titles), Anchor::Start, title, "title");
             let end = if *half == log { store.gutter - 8 } else { width };
             if title.right + 4 + text_width(more, "note") <= end {
                 canvas.text(title.right + 4, title.y(), Anchor::Start, more, "note");
@@ -84,7 +93,13 @@ impl Scene<'_> {
         }
         for half in [log, store].iter().filter(|_| !self.is_running()) {
             let x = (half.gutter + half.end) / 2;
-            canvas.text(x, (wall + ground) / 2, Anchor::Middle, text.memory_gone[usize::from(*half == store)], "note");
+            canvas.text(
+                x,
+                (wall + ground) / 2,
+                Anchor::Middle,
+                text.memory_gone[usize::from(*half == store)],
+                "note",
+            );
         }
     }
 
@@ -158,7 +173,9 @@ fn is_about(steps: &[Step], area: Area) -> bool {
     let lit = steps.iter().flat_map(|step| staging(step.kind).lit);
     lit.into_iter().any(|(lit, tag)| match (*lit, area) {
         // a plain write reaches the database, but needs no look at what else is stored there
-        (Area::Stored, Area::Stored) if *tag == Tag::Mine => steps.iter().any(|it| matches!(it.kind, Kind::Granted | Kind::Revoked)),
+        (Area::Stored, Area::Stored) if *tag == Tag::Mine => {
+            steps.iter().any(|it| matches!(it.kind, Kind::Granted | Kind::Revoked))
+        }
         (Area::Keys | Area::Watchers, Area::Revisions) | (Area::Watchers, Area::Received) => true,
         (Area::Received, Area::Watchers) | (Area::Snapshot, Area::Segments) => true,
         (lit, area) => lit == area,

@@ -29,13 +29,17 @@ fn received(canvas: &mut Canvas, scene: &Scene) {
     let (geometry, text) = (canvas.geometry, &scene.words.map);
     let (half, rows) = (geometry.store, geometry.capacity.peers);
     canvas.area = Area::Received;
-    for (n, client) in scene.contents.received.iter().enumerate().filter(|_| scene.has_details(Area::Watchers)) {
+    for (n, client) in
+        scene.contents.received.iter().enumerate().filter(|_| scene.has_details(Area::Watchers))
+    {
         let [above, y] = [2, 1].map(|up| geometry.nth(Y::Peer, Y::NextPeer, rows - 2 * n - up));
         canvas.tag = if client.is_mine { Tag::Other } else { Tag::Plain };
-        let name = canvas.text(half.gutter, above, Anchor::Start, &text.watching(client.client), "halo");
+        let name =
+            canvas.text(half.gutter, above, Anchor::Start, &text.watching(client.client), "halo");
         let room = (half.end - name.right - 5).min(150);
         canvas.text(name.right + 5, above, Anchor::Start, &middle(&client.key, room), "data halo");
-        let (state, class) = if client.is_paused { (text.not_reading, "bold") } else { (text.received, "note") };
+        let (state, class) =
+            if client.is_paused { (text.not_reading, "bold") } else { (text.received, "note") };
         canvas.text(half.gutter, y, Anchor::Start, state, class);
         canvas.rail(half, y);
         canvas.mine(client.is_mine);
@@ -54,7 +58,8 @@ fn watchers(canvas: &mut Canvas, scene: &Scene) {
     let (half, top) = (geometry.store, geometry.y(Y::Watchers));
     let groups = &contents.watchers;
     let is_followed = scene.plan.focus.watcher.is_some();
-    let is_shown = scene.has_details(Area::Watchers) && (is_followed || groups.iter().any(|it| it.count > 0));
+    let is_shown =
+        scene.has_details(Area::Watchers) && (is_followed || groups.iter().any(|it| it.count > 0));
     canvas.begin(Area::Watchers, half, top, (text.watchers, ""), !is_shown);
     for (n, group) in groups.iter().enumerate().filter(|_| is_shown) {
         let y = geometry.nth(Y::Synced, Y::Unsynced, n);
@@ -66,9 +71,12 @@ fn watchers(canvas: &mut Canvas, scene: &Scene) {
         }
         // an unsynced watcher stands at the first revision that it needs
         let revision = (group.revision + i64::from(n == 1)).min(contents.revision);
-        let at = scene.plan.revisions.iter().rposition(|column| column.from <= revision).unwrap_or(0);
+        let at =
+            scene.plan.revisions.iter().rposition(|column| column.from <= revision).unwrap_or(0);
         canvas.mine(group.is_mine);
-        let (class, ink) = [("chip", "number bold"), ("chip pending", "number bold"), ("ink", "number bold on")][n];
+        let (class, ink) =
+            [("chip", "number bold"), ("chip pending", "number bold"), ("ink", "number bold on")]
+                [n];
         let name = format!("c{}", group.client);
         let chip = Rect::around(half.x(at), y, (text_width(&name, ink) + 14).min(half.pitch), 20);
         canvas.plate(chip, 6, class, &tail(&name, half.cell() - 6), ink);
@@ -81,7 +89,13 @@ fn watchers(canvas: &mut Canvas, scene: &Scene) {
     let fullest = groups.iter().max_by_key(|group| (group.is_mine, group.buffered));
     if let Some(group) = fullest.filter(|group| is_shown && group.buffered > 0) {
         canvas.tag = Tag::Other;
-        let label = canvas.text(half.end, top, Anchor::End, &text.buffer(group.buffered, QUEUE_MAX), "halo");
+        let label = canvas.text(
+            half.end,
+            top,
+            Anchor::End,
+            &text.buffer(group.buffered, QUEUE_MAX),
+            "halo",
+        );
         let bar = Rect::between((label.left - 106).max(half.start + 8), label.left - 6, top, 8);
         gauge(canvas, bar, group.buffered as u64, QUEUE_MAX as u64);
     }
@@ -140,16 +154,30 @@ fn keys(canvas: &mut Canvas, scene: &Scene) {
     let first = keys.first().map_or("", |key| &key.name);
     let is_long = keys.iter().any(|key| text_width(&key.name, "data") > half.names());
     let mut folders = first.rmatch_indices('/').map(|(at, _)| &first[..=at]);
-    let is_common = |prefix: &&str| keys.iter().all(|key| key.name.len() > prefix.len() && key.name.starts_with(prefix));
+    let is_common = |prefix: &&str| {
+        keys.iter().all(|key| key.name.len() > prefix.len() && key.name.starts_with(prefix))
+    };
     let prefix = folders.find(is_common).filter(|_| is_long && known > 0).unwrap_or_default();
     let more = if *all > keys.len() { text.more_keys(all - known) } else { String::new() };
     canvas.tag = Tag::Name;
     let more = canvas.text(half.end, top, Anchor::End, &more, "note halo");
-    canvas.text(half.start + 6, top, Anchor::Start, &tail(prefix, more.left - half.start - 14), "data note halo");
+    canvas.text(
+        half.start + 6,
+        top,
+        Anchor::Start,
+        &tail(prefix, more.left - half.start - 14),
+        "data note halo",
+    );
     for (n, key) in keys.iter().enumerate().filter(|(_, key)| !key.cells.is_empty()) {
         let y = geometry.nth(Y::Key, Y::NextKey, n);
         canvas.tag = if key.is_mine { Tag::Other } else { Tag::Plain };
-        canvas.text(half.gutter, y, Anchor::Start, &middle(&key.name[prefix.len()..], half.names()), "data");
+        canvas.text(
+            half.gutter,
+            y,
+            Anchor::Start,
+            &middle(&key.name[prefix.len()..], half.names()),
+            "data",
+        );
         generations(canvas, scene, key, y);
     }
 }
@@ -160,21 +188,33 @@ fn generations(canvas: &mut Canvas, scene: &Scene, key: &KeyRow, y: i32) {
     let mut began = None;
     for (at, cell) in key.cells.iter().enumerate() {
         began = began.or((cell.changes > 0).then_some(at));
-        let Some(first) = began.filter(|_| cell.since.is_none() || at + 1 == key.cells.len()) else { continue };
+        let Some(first) = began.filter(|_| cell.since.is_none() || at + 1 == key.cells.len())
+        else {
+            continue;
+        };
         let reach = |at: usize| if key.cells[at].changes > 1 { 24 } else { 13 };
         let open = if cell.since.is_some() { half.cell() / 2 } else { reach(at) };
-        canvas.boxed(Rect::between(half.x(first) - reach(first), half.x(at) + open, y, 21), 10, "capsule");
+        canvas.boxed(
+            Rect::between(half.x(first) - reach(first), half.x(at) + open, y, 21),
+            10,
+            "capsule",
+        );
         // a generation is named by the revision that began it, because that never changes
-        let name = key.cells[first].since.map(|since| scene.words.map.since(since)).unwrap_or_default();
+        let name =
+            key.cells[first].since.map(|since| scene.words.map.since(since)).unwrap_or_default();
         let next = (first + 1..=at).find(|at| key.cells[*at].changes > 0);
-        let (left, right) = (half.x(first) + reach(first) - 3, next.map_or(half.x(at) + open - 5, |at| half.x(at) - reach(at) + 5));
+        let (left, right) = (
+            half.x(first) + reach(first) - 3,
+            next.map_or(half.x(at) + open - 5, |at| half.x(at) - reach(at) + 5),
+        );
         if text_width(&name, "note") <= right - left {
             canvas.text(left, y, Anchor::Start, &name, "note");
         }
         began = None;
     }
     for (at, (cell, column)) in key.cells.iter().zip(&scene.plan.revisions).enumerate() {
-        let is_mine = key.is_mine && column.is(scene.plan.focus.revision) && scene.has_reached(Area::Keys);
+        let is_mine =
+            key.is_mine && column.is(scene.plan.focus.revision) && scene.has_reached(Area::Keys);
         canvas.tag = if is_mine { Tag::Mine } else { row_tag };
         match (cell.changes, cell.since) {
             (0, _) => {}
@@ -183,7 +223,9 @@ fn generations(canvas: &mut Canvas, scene: &Scene, key: &KeyRow, y: i32) {
                 let class = if is_mine { "cross yours" } else { "cross" };
                 canvas.add(Rect::around(half.x(at), y, 10, 10), Form::Cross, class);
             }
-            (changes, _) => drop(canvas.text(half.x(at), y, Anchor::Middle, &count(changes as i64), "number")),
+            (changes, _) => {
+                drop(canvas.text(half.x(at), y, Anchor::Middle, &count(changes as i64), "number"))
+            }
         }
     }
     canvas.tag = row_tag;
@@ -195,12 +237,25 @@ fn rows(canvas: &mut Canvas, scene: &Scene, all: &[Rows], y: i32) {
     for (at, (rows, column)) in all.iter().zip(&scene.plan.revisions).enumerate() {
         let rect = Rect::around(half.x(at), y, half.cell(), if is_file { 54 } else { 42 });
         let is_mine = column.is(scene.plan.focus.revision) && scene.has_reached(canvas.area);
-        canvas.tag = if scene.is_in_span(column) { Tag::Other } else if is_mine { Tag::Mine } else { Tag::Plain };
+        canvas.tag = if scene.is_in_span(column) {
+            Tag::Other
+        } else if is_mine {
+            Tag::Mine
+        } else {
+            Tag::Plain
+        };
         let name = name(column, i64::MAX, half.cell() - 2);
         match (&rows.label, rows.count) {
-            (Some(label), _) if !column.is_fold() && !is_file => canvas.cell(rect, "pending", None, Some(label)),
+            (Some(label), _) if !column.is_fold() && !is_file => {
+                canvas.cell(rect, "pending", None, Some(label))
+            }
             (Some(label), _) if !column.is_fold() => {
-                canvas.cell(rect, if is_mine { "row strong" } else { "row" }, Some(&name), Some(label));
+                canvas.cell(
+                    rect,
+                    if is_mine { "row strong" } else { "row" },
+                    Some(&name),
+                    Some(label),
+                );
             }
             // revision 1 is the empty store, and has never had a row
             (_, 0) if is_file && column.to > 1 && column.to < scene.contents.compacted => {
@@ -225,7 +280,9 @@ fn database(canvas: &mut Canvas, scene: &Scene) {
         canvas.text(half.start + 2, y, Anchor::Start, text.unread, "note");
     }
     rows(canvas, scene, &contents.rows, y);
-    let Some(at) = scene.plan.revisions.iter().position(|it| it.has(contents.compacted)) else { return };
+    let Some(at) = scene.plan.revisions.iter().position(|it| it.has(contents.compacted)) else {
+        return;
+    };
     let (x, label) = (half.start + half.pitch * at as i32, canvas.y(Y::DiskLimits));
     let name = text.compacted_at(contents.compacted);
     canvas.tag = Tag::Name;
@@ -262,7 +319,8 @@ fn stored(canvas: &mut Canvas, scene: &Scene) {
     canvas.begin(Area::Stored, half, y, (text.stored, ""), stored.is_none());
     let Some((index, leases)) = stored else { return };
     let mut left = half.start + 2;
-    for label in [text.applied_up_to(index), text.lease_rows(leases)].iter().take(1 + leases.min(1)) {
+    for label in [text.applied_up_to(index), text.lease_rows(leases)].iter().take(1 + leases.min(1))
+    {
         let rect = Rect::between(left, left + text_width(label, "") + 16, y, 24);
         if rect.right <= half.end {
             canvas.plate(rect, 3, "row", label, "");

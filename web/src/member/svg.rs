@@ -17,11 +17,14 @@ use yew::{prelude::*, virtual_dom::VTag};
 /// The whole map. `name` is what screen readers call it.
 pub(super) fn map(words: Words, picture: &Picture, name: String, on: &Callback<Msg>) -> Html {
     let Picture { geometry, shapes, faded, light } = picture;
-    let of = |areas: &[Area]| shapes.iter().filter(|it| areas.contains(&it.area)).cloned().collect::<Vec<_>>();
+    let of = |areas: &[Area]| {
+        shapes.iter().filter(|it| areas.contains(&it.area)).cloned().collect::<Vec<_>>()
+    };
     let frame = of(&[Area::Frame]);
     let (sheets, names) = frame.split_at(SHEETS);
     let parts = Area::OF.iter().map(|(part, areas)| {
-        let areas: Vec<(Area, bool)> = areas.iter().map(|area| (*area, faded.contains(area))).collect();
+        let areas: Vec<(Area, bool)> =
+            areas.iter().map(|area| (*area, faded.contains(area))).collect();
         let shapes = of(&areas.iter().map(|it| it.0).collect::<Vec<_>>());
         html! { <PartView {words} part={*part} {areas} {shapes} geometry={*geometry} {on} /> }
     });
@@ -91,7 +94,8 @@ fn element(name: &'static str, class: String, attributes: &[(&'static str, i32)]
 
 fn rect(rect: Rect, radius: i32, class: String) -> Html {
     let size = [("width", rect.width()), ("height", rect.height())];
-    element("rect", class, &[("x", rect.left), ("y", rect.top), size[0], size[1], ("rx", radius)]).into()
+    element("rect", class, &[("x", rect.left), ("y", rect.top), size[0], size[1], ("rx", radius)])
+        .into()
 }
 
 fn path(class: String, outline: String) -> VTag {
@@ -117,8 +121,13 @@ fn shape(shape: &Shape) -> Html {
     match &shape.form {
         Form::Box(radius) => rect(place, *radius, class),
         Form::Line => path(class, format!("M{left} {top}L{right} {bottom}")).into(),
-        Form::Cross => path(class, format!("M{left} {top}L{right} {bottom}M{right} {top}L{left} {bottom}")).into(),
-        Form::Tick => path(class, format!("M{left} {}L{} {bottom}L{right} {top}", place.y(), left + 4)).into(),
+        Form::Cross => {
+            path(class, format!("M{left} {top}L{right} {bottom}M{right} {top}L{left} {bottom}"))
+                .into()
+        }
+        Form::Tick => {
+            path(class, format!("M{left} {}L{} {bottom}L{right} {top}", place.y(), left + 4)).into()
+        }
         Form::Text(words, Anchor::Start) => text(left, place.y(), class, words),
         Form::Text(words, Anchor::Middle) => text(place.x(), place.y(), class + " middle", words),
         Form::Text(words, Anchor::End) => text(right, place.y(), class + " end", words),
@@ -134,7 +143,8 @@ fn way(line: &Line) -> Html {
     };
     let mut outline = format!("M{x} {y}");
     for corner in line.windows(3) {
-        let ((x, y), back, on) = (corner[1], towards(corner[1], corner[0], 8), towards(corner[1], corner[2], 8));
+        let ((x, y), back, on) =
+            (corner[1], towards(corner[1], corner[0], 8), towards(corner[1], corner[2], 8));
         let _ = write!(outline, "L{} {}Q{x} {y} {} {}", x + back.0, y + back.1, x + on.0, y + on.1);
     }
     let before = line[line.len() - 2];
@@ -142,7 +152,13 @@ fn way(line: &Line) -> Html {
     let _ = write!(outline, "L{} {}", end_x + 6 * dx, end_y + 6 * dy);
     let mut shaft = path("way".into(), outline);
     shaft.add_attribute("pathLength", "1");
-    let head = format!("M{end_x} {end_y}l{} {}l{} {}z", 9 * dx + 5 * dy, 9 * dy + 5 * dx, -10 * dy, -10 * dx);
+    let head = format!(
+        "M{end_x} {end_y}l{} {}l{} {}z",
+        9 * dx + 5 * dy,
+        9 * dy + 5 * dx,
+        -10 * dy,
+        -10 * dx
+    );
     html! { <>{ Html::from(shaft) }{ Html::from(path("arrow".into(), head)) }</> }
 }
 

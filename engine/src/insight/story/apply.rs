@@ -43,16 +43,26 @@ pub(super) fn tell(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
     notified(teller, moment, &decisions);
     let Some(written) = batch_written(teller, moment, index) else { return };
     let text = match teller.has(Kind::Revoked) {
-        true => text!("The lease's row is deleted in the same transaction. A batch that deletes a row is written at once."),
-        false if teller.has(Kind::Deleted) => text!("A tombstone is a row too. The old values stay until a compaction removes them."),
-        false => text!("That happens every 100 ms, in one BoltDB transaction for all changes since the last one."),
+        true => text!(
+            "The lease's row is deleted in the same transaction. A batch that deletes a row is written at once."
+        ),
+        false if teller.has(Kind::Deleted) => {
+            text!("A tombstone is a row too. The old values stay until a compaction removes them.")
+        }
+        false => text!(
+            "That happens every 100 ms, in one BoltDB transaction for all changes since the last one."
+        ),
     };
     let headline = text!("The batch goes into the database file.");
     teller.step(written, Kind::Batch, [text!("The batch is written"), headline, text]);
 }
 
 /// Returns the moment at which the database file has an entry. Until then, the story isn't over.
-pub(super) fn batch_written(teller: &mut Teller<'_>, from: MomentId, entry: Index) -> Option<MomentId> {
+pub(super) fn batch_written(
+    teller: &mut Teller<'_>,
+    from: MomentId,
+    entry: Index,
+) -> Option<MomentId> {
     let written = find!(teller.since(from), Trace::Database(Database::BatchCommitted { index, .. }) if index >= entry => ());
     teller.story.over &= written.is_some();
     written.map(|(moment, ())| moment)
@@ -67,7 +77,12 @@ pub(super) fn of_entry<'a>(teller: &Teller<'a>, moment: MomentId, entry: Index) 
 }
 
 /// Adds the steps of the keys that change. Returns false if there are none.
-pub(super) fn store(teller: &mut Teller<'_>, moment: MomentId, index: Index, decisions: &[&Trace]) -> bool {
+pub(super) fn store(
+    teller: &mut Teller<'_>,
+    moment: MomentId,
+    index: Index,
+    decisions: &[&Trace],
+) -> bool {
     let mut changes = Vec::new();
     for what in decisions {
         match what {
@@ -90,16 +105,24 @@ pub(super) fn store(teller: &mut Teller<'_>, moment: MomentId, index: Index, dec
     let (headline, text) = match count {
         1 => (
             text!("Entry {} becomes revision {}.", index, revision),
-            text!("A revision is a version of the whole store. It only counts changes to keys, while the index counts every entry."),
+            text!(
+                "A revision is a version of the whole store. It only counts changes to keys, while the index counts every entry."
+            ),
         ),
         _ => (
             text!("{} changes share revision {}.", count, revision),
-            text!("They're numbered {}.0 to {}.{}: main revision, then sub revision. Readers see all of them or none.", revision, revision, count - 1),
+            text!(
+                "They're numbered {}.0 to {}.{}: main revision, then sub revision. Readers see all of them or none.",
+                revision,
+                revision,
+                count - 1
+            ),
         ),
     };
     let title = text!("{} becomes revision {}", index, revision);
     teller.step(moment, Kind::Applied, [title, headline, text]).revision = Some(revision);
-    let kind = if changes.iter().any(|it| it.version.is_some()) { Kind::Put } else { Kind::Deleted };
+    let kind =
+        if changes.iter().any(|it| it.version.is_some()) { Kind::Put } else { Kind::Deleted };
     teller.step(moment, kind, indexed(&changes, kind)).revision = Some(revision);
     true
 }
@@ -109,7 +132,9 @@ fn compared(teller: &mut Teller<'_>, moment: MomentId, holds: bool) {
         true => text!("The comparisons are true, so the first branch runs."),
         false => text!("A comparison is false, so the second branch runs."),
     };
-    let text = text!("Every member decides that by itself, when it applies the entry. Nothing can come in between.");
+    let text = text!(
+        "Every member decides that by itself, when it applies the entry. Nothing can come in between."
+    );
     teller.step(moment, Kind::Compared, [text!("The comparisons"), headline, text]);
 }
 
@@ -117,17 +142,23 @@ fn compared(teller: &mut Teller<'_>, moment: MomentId, holds: bool) {
 fn indexed(changes: &[Change<'_>], kind: Kind) -> [Text; 3] {
     let Change { key, revision, version } = changes[0];
     let (key, count) = (short(key), changes.len());
-    let ends = text!("A tombstone ends a generation: a key's life from its first put to its delete. You can still read the old values.");
+    let ends = text!(
+        "A tombstone ends a generation: a key's life from its first put to its delete. You can still read the old values."
+    );
     let (headline, text) = match (count, kind, version) {
         (1, _, None) => (text!("{} gets a tombstone.", key), ends),
         (_, Kind::Deleted, _) => (text!("{} keys get a tombstone.", count), ends),
         (1, _, Some(1)) => (
             text!("{} begins a generation at revision {}.", key, revision),
-            text!("A generation is a key's life from its first put to its delete. The key index only notes the revision; the value goes into the batch."),
+            text!(
+                "A generation is a key's life from its first put to its delete. The key index only notes the revision; the value goes into the batch."
+            ),
         ),
         (1, ..) => (
             text!("The key index notes that {} changed at {}.", key, revision),
-            text!("The value goes into the batch, under that revision. Nothing is overwritten, so you can still read the old value."),
+            text!(
+                "The value goes into the batch, under that revision. Nothing is overwritten, so you can still read the old value."
+            ),
         ),
         _ => (
             text!("The key index notes each change."),
@@ -149,7 +180,9 @@ pub(super) fn notified(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&
     let words = [
         text!("An event for c{}", client),
         text!("{} sends c{} the event.", me, client),
-        text!("A watcher is a client's wish to hear of changes. This one is synced, so it gets each change as soon as it's applied."),
+        text!(
+            "A watcher is a client's wish to hear of changes. This one is synced, so it gets each change as soon as it's applied."
+        ),
     ];
     teller.step(moment, Kind::Notified, words);
 }
@@ -168,7 +201,11 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
     let words = [
         text!("The key index is trimmed"),
         text!("The key index forgets what no read can reach."),
-        text!("Generations that ended before {} go. Each living key keeps the value that it had at {}, however old, and all later ones.", line, line),
+        text!(
+            "Generations that ended before {} go. Each living key keeps the value that it had at {}, however old, and all later ones.",
+            line,
+            line
+        ),
     ];
     teller.step(moment, Kind::Trimmed, words);
     let finished = find!(teller.since(moment), Trace::Mvcc(mvcc::Trace::CompactionFinished { revision, deleted, .. }) if revision == line => deleted);
@@ -177,7 +214,9 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
     let words = [
         text!("Rows are deleted"),
         text!("Their rows are deleted: {} in all.", deleted),
-        text!("A row stays only if the key index still knows its revision. The log and the WAL aren't touched."),
+        text!(
+            "A row stays only if the key index still knows its revision. The log and the WAL aren't touched."
+        ),
     ];
     teller.step(finished, Kind::Swept, words);
     let txid = teller.during(finished).filter_map(|(_, what)| pick!(*what, Trace::Database(Database::BatchCommitting { txid, .. }) => txid)).last();
@@ -187,7 +226,9 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
         let words = [
             text!("The file doesn't shrink"),
             text!("The file doesn't get smaller."),
-            text!("BoltDB keeps free pages and uses them for later writes. Only `defrag` gives them back."),
+            text!(
+                "BoltDB keeps free pages and uses them for later writes. Only `defrag` gives them back."
+            ),
         ];
         teller.step(written, Kind::Pages, words);
     }

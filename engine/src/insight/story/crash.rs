@@ -19,14 +19,22 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
         let words = [
             text!("Revision {} is only in memory", revision),
             text!("What if the power fails now?"),
-            text!("{} has applied revision {}, but hasn't written its batch. The database file ends at revision {}.", me, revision, in_file),
+            text!(
+                "{} has applied revision {}, but hasn't written its batch. The database file ends at revision {}.",
+                me,
+                revision,
+                in_file
+            ),
         ];
         teller.step(moment - 1, Kind::AtRisk, words);
     }
     let words = [
         text!("Memory is gone"),
         text!("Only the disk is left."),
-        text!("The WAL has every entry up to {}, because each one was synced before it counted.", before.stable_index()),
+        text!(
+            "The WAL has every entry up to {}, because each one was synced before it counted.",
+            before.stable_index()
+        ),
     ];
     teller.step(moment, Kind::Crashed, words);
     let boot = find!(teller.since(moment), Trace::Boot(Boot::Restarted { commit, last, ref stored, .. }) => (commit, last, stored.consistent));
@@ -34,14 +42,21 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
     let words = [
         text!("The log is read back"),
         text!("{} starts again, and reads its log from the WAL.", me),
-        text!("It finds entries up to {}, and a note that those up to {} are committed.", last, commit),
+        text!(
+            "It finds entries up to {}, and a note that those up to {} are committed.",
+            last,
+            commit
+        ),
     ];
     teller.step(boot, Kind::Replayed, words);
     let restored = teller.server_at(boot)?.revision_in_file();
     let words = [
         text!("The key index is rebuilt"),
         text!("It rebuilds the key index from the database."),
-        text!("It has to read every row, so a large database starts slowly. Entries up to {} are in there and aren't applied again.", consistent),
+        text!(
+            "It has to read every row, so a large database starts slowly. Entries up to {} are in there and aren't applied again.",
+            consistent
+        ),
     ];
     teller.step(boot, Kind::Restored, words).revision = Some(restored);
     teller.story.over = true;
@@ -52,7 +67,11 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
         let words = [
             text!("Entry {} is applied again", index),
             text!("Revision {} is back.", revision),
-            text!("Once {} knows that entry {} is committed, it applies it again, with the same result. Nothing was lost.", me, index),
+            text!(
+                "Once {} knows that entry {} is committed, it applies it again, with the same result. Nothing was lost.",
+                me,
+                index
+            ),
         ];
         teller.step(applied, Kind::Reapplied, words);
     }

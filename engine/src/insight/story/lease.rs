@@ -49,7 +49,9 @@ pub(super) fn expires(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
     let words = [
         text!("Expired, but the keys remain"),
         text!("{} finds that the lease has expired.", me),
-        text!("It checks every 500 ms. The keys can still be read, because a clock alone never deletes anything."),
+        text!(
+            "It checks every 500 ms. The keys can still be read, because a clock alone never deletes anything."
+        ),
     ];
     teller.step(moment, Kind::Expired, words);
 }
@@ -63,13 +65,20 @@ fn countdown(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
     let words = [
         text!("The lease runs down"),
         text!("The leader counts the lease down."),
-        text!("A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."),
+        text!(
+            "A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."
+        ),
     ];
     teller.step(moment, Kind::Countdown, words);
 }
 
 /// Returns the story of the first keepalive of a command. It plays at the leader, wherever the client sends it.
-pub(super) fn keep_alive(timeline: &Timeline, id: MomentId, lease: LeaseId, request: &Request) -> Story {
+pub(super) fn keep_alive(
+    timeline: &Timeline,
+    id: MomentId,
+    lease: LeaseId,
+    request: &Request,
+) -> Story {
     let mut teller = Teller::new(timeline, id, timeline.world().leader().unwrap_or_default());
     let renewed = find!(teller.everywhere(id), Trace::Lease(lease::Trace::Renewed { id, ttl }) if id == lease => ttl);
     let Some((moment, ttl)) = renewed else { return teller.end() };
@@ -88,7 +97,9 @@ pub(super) fn keep_alive(timeline: &Timeline, id: MomentId, lease: LeaseId, requ
     let words = [
         text!("{} s again", ttl),
         text!("The lease has its {} seconds again.", ttl),
-        text!("That's no entry, and nothing is written. A new leader simply gives every lease its full time."),
+        text!(
+            "That's no entry, and nothing is written. A new leader simply gives every lease its full time."
+        ),
     ];
     teller.step(moment, Kind::Renewed, words);
     teller.end()

@@ -48,15 +48,21 @@ fn arrives(teller: &mut Teller<'_>, moment: MomentId, is_local: bool) {
     let (headline, text) = match teller.server_at(moment).is_some_and(|it| it.is_leader()) {
         _ if is_local => (
             text!("You ask {} for a serializable read.", me),
-            text!("It answers from its own store and asks no other member. That's fast, but the value may be old."),
+            text!(
+                "It answers from its own store and asks no other member. That's fast, but the value may be old."
+            ),
         ),
         true => (
             text!("You ask {}, the leader.", me),
-            text!("Even a leader can't be sure that its store is the latest. The others may have elected a new one."),
+            text!(
+                "Even a leader can't be sure that its store is the latest. The others may have elected a new one."
+            ),
         ),
         false => (
             text!("You ask {}, a follower.", me),
-            text!("It has a copy of the store. But on its own, it can't know whether that's still the latest."),
+            text!(
+                "It has a copy of the store. But on its own, it can't know whether that's still the latest."
+            ),
         ),
     };
     teller.step(moment, Kind::ReadArrives, [text!("Your read arrives"), headline, text]);
@@ -70,7 +76,9 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("ReadIndex: {} asks {}", me, leader),
                 text!("{} asks the leader how far the log is committed.", me),
-                text!("This is ReadIndex. Nothing is added to the log, and nothing is written to disk."),
+                text!(
+                    "This is ReadIndex. Nothing is added to the log, and nothing is written to disk."
+                ),
             ];
             teller.step(moment, Kind::ReadIndex, words);
         }
@@ -78,7 +86,9 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("The leader is too new"),
                 text!("{} can't answer yet.", leader),
-                text!("A new leader only knows how far the log is committed once it has committed an entry of its own."),
+                text!(
+                    "A new leader only knows how far the log is committed once it has committed an entry of its own."
+                ),
             ];
             teller.step(moment, Kind::Waits, words);
         }
@@ -87,7 +97,10 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("Heartbeats go out"),
                 text!("{} checks that it's still the leader.", leader),
-                text!("It notes its commit index, {}, as the read index. Then it sends everyone a heartbeat.", index),
+                text!(
+                    "It notes its commit index, {}, as the read index. Then it sends everyone a heartbeat.",
+                    index
+                ),
             ];
             teller.step(moment, Kind::Heartbeats, words);
         }
@@ -95,7 +108,11 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("A majority still follows {}", leader),
                 text!("A majority still follows {}.", leader),
-                text!("That's {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.", name_list(acks), index),
+                text!(
+                    "That's {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.",
+                    name_list(acks),
+                    index
+                ),
             ];
             teller.step(moment, Kind::Confirmed, words).acks = machines(acks);
         }
@@ -104,7 +121,10 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("No heartbeats"),
                 text!("{} trusts that it's still the leader.", leader),
-                text!("It names its commit index, {}, without asking the others. If they've elected another leader, you may get an old value.", index),
+                text!(
+                    "It names its commit index, {}, without asking the others. If they've elected another leader, you may get an old value.",
+                    index
+                ),
             ];
             teller.step(moment, Kind::Trusted, words);
         }
@@ -115,7 +135,9 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                 true => (
                     Kind::Behind,
                     text!("The read index is {}, but {} has only applied {}.", index, me, applied),
-                    text!("Its store may lack a write that a client already got an OK for. So your read waits."),
+                    text!(
+                        "Its store may lack a write that a client already got an OK for. So your read waits."
+                    ),
                 ),
                 false => (
                     Kind::IndexKnown,
@@ -130,7 +152,9 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("The read is entry {}", index),
                 text!("Your read becomes entry {}.", index),
-                text!("In this mode, as before etcd 3.1, a read goes through the log. It costs as much as a write."),
+                text!(
+                    "In this mode, as before etcd 3.1, a read goes through the log. It costs as much as a write."
+                ),
             ];
             let kind = if leader == me { Kind::Appended } else { Kind::PassedToLeader };
             teller.step(moment, kind, words);
@@ -142,7 +166,9 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("{} passes it to {}", me, leader),
                 text!("{} passes it to the leader, {}.", me, leader),
-                text!("In this mode, the leader answers every read. etcd doesn't do that, because the leader would have all the work."),
+                text!(
+                    "In this mode, the leader answers every read. etcd doesn't do that, because the leader would have all the work."
+                ),
             ];
             teller.step(moment, Kind::PassedOn, words);
         }
@@ -209,7 +235,10 @@ fn look_up(teller: &mut Teller<'_>, moment: MomentId, range: &RangeRequest) {
         let words = [
             text!("Revision {} → {}", revision, value),
             text!("Revision {} holds {}.", revision, value),
-            text!("{} looks in the batch and in the database. Both are sorted by revision, not by key.", teller.story.member),
+            text!(
+                "{} looks in the batch and in the database. Both are sorted by revision, not by key.",
+                teller.story.member
+            ),
         ];
         teller.step(moment, Kind::Fetch, words);
     }
@@ -226,7 +255,9 @@ fn answered(teller: &mut Teller<'_>, moment: MomentId, range: Option<&RangeReque
     } else if teller.has(Kind::ReadIndex) {
         text!("The leader only sent an index. It was never told which key you wanted.")
     } else {
-        text!("The read is linearizable: it has seen every write that was confirmed before you asked.")
+        text!(
+            "The read is linearizable: it has seen every write that was confirmed before you asked."
+        )
     };
     teller.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
 }

@@ -177,7 +177,9 @@ pub(super) fn machines(names: &[Name]) -> Vec<MachineId> {
 pub(super) fn short(bytes: &[u8]) -> String {
     let start = &bytes[..bytes.len().min(4 * SHORT + 4)];
     let text = match std::str::from_utf8(start) {
-        Ok(text) if text.chars().all(|c| c.is_alphanumeric() || c.is_ascii_graphic()) => text.into(),
+        Ok(text) if text.chars().all(|c| c.is_alphanumeric() || c.is_ascii_graphic()) => {
+            text.into()
+        }
         _ => start.escape_ascii().to_string(),
     };
     match text.char_indices().nth(SHORT) {

@@ -40,7 +40,11 @@ pub(super) fn tell(
         let words = [
             text!("Unsynced: it starts at {}", start),
             text!("c{}'s watcher starts in the past.", client),
-            text!("It wants every change from revision {} on, and the store is at {}. So it's unsynced: it can't get new events before the old ones.", start, revision),
+            text!(
+                "It wants every change from revision {} on, and the store is at {}. So it's unsynced: it can't get new events before the old ones.",
+                start,
+                revision
+            ),
         ];
         teller.step(moment, Kind::Unsynced, words);
         catch_up(&mut teller, client, moment);
@@ -48,7 +52,9 @@ pub(super) fn tell(
         let words = [
             text!("A synced watcher"),
             text!("c{} starts to watch {}.", client, short(&create.key)),
-            text!("A watcher is a client's wish to hear of changes. This one is synced, so it gets each change as soon as it's applied."),
+            text!(
+                "A watcher is a client's wish to hear of changes. This one is synced, so it gets each change as soon as it's applied."
+            ),
         ];
         teller.step(moment, Kind::Watching, words);
         if !falls_behind(&mut teller, client, moment) {
@@ -72,7 +78,9 @@ pub(super) fn events(teller: &mut Teller<'_>, path: &Path) {
                 teller.story.focus.watcher = Some(client);
                 missed(teller, step.moment, client, events);
             }
-            StepKind::EventsArrived { client, .. } if Some(client) == teller.story.focus.watcher => {
+            StepKind::EventsArrived { client, .. }
+                if Some(client) == teller.story.focus.watcher =>
+            {
                 received(teller, path.id, client);
             }
             _ => {}
@@ -115,7 +123,9 @@ fn received(teller: &mut Teller<'_>, sent: MomentId, client: ClientId) {
 
 /// Adds the steps of an unsynced watcher, until it's synced or cancelled.
 fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
-    let Some((moment, ())) = find!(teller.since(from + 1), Trace::Watch(Watch::CaughtUp { .. }) => ()) else {
+    let Some((moment, ())) =
+        find!(teller.since(from + 1), Trace::Watch(Watch::CaughtUp { .. }) => ())
+    else {
         return;
     };
     let Some((watcher, _)) = state(teller, moment - 1, client) else { return };
@@ -132,7 +142,9 @@ fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
         let words = [
             text!("The watcher is cancelled"),
             text!("c{}'s watcher is cancelled.", client),
-            text!("etcd never skips an event silently. The client has to read the keys again, and watch from the revision of that read."),
+            text!(
+                "etcd never skips an event silently. The client has to read the keys again, and watch from the revision of that read."
+            ),
         ];
         teller.step(moment, Kind::Cancelled, words);
         teller.story.over = true;
@@ -141,7 +153,10 @@ fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
     let words = [
         text!("Rows from {} on are read", start),
         text!("A loop reads the old revisions for it."),
-        text!("It runs every 100 ms and reads every row from revision {} on. It doesn't use the key index.", start),
+        text!(
+            "It runs every 100 ms and reads every row from revision {} on. It doesn't use the key index.",
+            start
+        ),
     ];
     teller.step(moment, Kind::Scan, words);
     let sent = teller.during(moment).filter_map(|(_, what)| {
@@ -169,7 +184,9 @@ fn resynced(teller: &mut Teller<'_>, moment: MomentId) {
     let words = [
         text!("Now it's synced"),
         text!("Now the watcher is synced."),
-        text!("It has reached the newest revision. From here on, it gets each change as soon as it's applied."),
+        text!(
+            "It has reached the newest revision. From here on, it gets each change as soon as it's applied."
+        ),
     ];
     teller.step(moment, Kind::Resynced, words);
     teller.story.over = true;
@@ -178,23 +195,34 @@ fn resynced(teller: &mut Teller<'_>, moment: MomentId) {
 /// Adds the steps of a watcher that becomes a victim. Returns false if it doesn't.
 fn falls_behind(teller: &mut Teller<'_>, client: ClientId, from: MomentId) -> bool {
     let is_slow = |what: &Trace| matches!(what, Trace::Watch(Watch::ClientTooSlow { .. }));
-    let slow: Vec<MomentId> = teller.since(from).filter(|(_, what)| is_slow(what)).map(|it| it.0).collect();
-    let is_victim = |moment: &&MomentId| state(teller, **moment, client).is_some_and(|it| it.0.is_victim);
+    let slow: Vec<MomentId> =
+        teller.since(from).filter(|(_, what)| is_slow(what)).map(|it| it.0).collect();
+    let is_victim =
+        |moment: &&MomentId| state(teller, **moment, client).is_some_and(|it| it.0.is_victim);
     let Some(&moment) = slow.first().filter(is_victim) else { return false };
     let acts = teller.timeline.acts();
-    let act = |action: Action| acts.iter().filter(move |act| act.moment > from && act.action == action).map(|act| act.moment);
+    let act = |action: Action| {
+        acts.iter()
+            .filter(move |act| act.moment > from && act.action == action)
+            .map(|act| act.moment)
+    };
     if let Some(paused) = act(Action::PauseClient { client }).rfind(|paused| *paused < moment) {
         let words = [
             text!("c{} stops reading", client),
             text!("c{} stops reading its events.", client),
-            text!("Writes go on. Their events first fill the connection, and then a buffer in the member."),
+            text!(
+                "Writes go on. Their events first fill the connection, and then a buffer in the member."
+            ),
         ];
         teller.step(paused, Kind::Stalls, words);
     }
     let words = [
         text!("The buffer is full"),
         text!("The buffer for c{} is full.", client),
-        text!("It holds {} responses. Writes must never wait for a watcher, so the next event has nowhere to go.", QUEUE_MAX),
+        text!(
+            "It holds {} responses. Writes must never wait for a watcher, so the next event has nowhere to go.",
+            QUEUE_MAX
+        ),
     ];
     teller.step(moment - 1, Kind::Full, words);
     let words = [
@@ -219,16 +247,20 @@ fn falls_behind(teller: &mut Teller<'_>, client: ClientId, from: MomentId) -> bo
 /// Adds the steps of a victim after the last attempt that found no room.
 fn recovers(teller: &mut Teller<'_>, client: ClientId, attempt: MomentId) {
     let timer = Event::Timer { member: teller.story.member };
-    let later = teller.timeline.moments().iter().zip(0..).skip(attempt as usize).take(ARRIVES_WITHIN);
+    let later =
+        teller.timeline.moments().iter().zip(0..).skip(attempt as usize).take(ARRIVES_WITHIN);
     let timers = later.filter(|(moment, _)| moment.cause == attempt && moment.event == timer);
-    let mut states = timers.filter_map(|(_, moment)| Some((moment, state(teller, moment, client)?)));
+    let mut states =
+        timers.filter_map(|(_, moment)| Some((moment, state(teller, moment, client)?)));
     match states.find(|(_, (watcher, _))| !watcher.is_victim) {
         Some((moment, (_, true))) => resynced(teller, moment),
         Some((moment, (_, false))) => {
             let words = [
                 text!("Now it's unsynced"),
                 text!("The kept event fits, and the watcher is unsynced."),
-                text!("A loop tries that every 10 ms. The watcher is still behind, like one that starts in the past."),
+                text!(
+                    "A loop tries that every 10 ms. The watcher is still behind, like one that starts in the past."
+                ),
             ];
             teller.step(moment, Kind::Retried, words);
             catch_up(teller, client, moment);

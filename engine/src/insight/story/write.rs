@@ -61,7 +61,9 @@ fn of_entry(teller: &mut Teller<'_>, step: &PathStep) {
             let words = [
                 text!("{} learns of the commit", me),
                 text!("{} learns that entry {} is committed.", me, index),
-                text!("A follower always hears of it one message later. Only now may it apply the entry."),
+                text!(
+                    "A follower always hears of it one message later. Only now may it apply the entry."
+                ),
             ];
             teller.step(moment, Kind::Learned, words);
         }
@@ -78,7 +80,10 @@ pub(super) fn appended(teller: &mut Teller<'_>, moment: MomentId, leader: Machin
         let words = [
             text!("{} passes it to {}", me, leader),
             text!("{} passes it to the leader, {}.", me, leader),
-            text!("Only the leader decides the order. It adds the request to its log as entry {}.", index),
+            text!(
+                "Only the leader decides the order. It adds the request to its log as entry {}.",
+                index
+            ),
         ];
         teller.step(moment, Kind::PassedToLeader, words);
         return;
@@ -86,11 +91,15 @@ pub(super) fn appended(teller: &mut Teller<'_>, moment: MomentId, leader: Machin
     let (headline, text) = match teller.story.focus.request {
         Some(_) => (
             text!("It becomes entry {}.", index),
-            text!("The leader adds it to its log, and numbers it with an index. So far it's only in memory, so a crash would lose it."),
+            text!(
+                "The leader adds it to its log, and numbers it with an index. So far it's only in memory, so a crash would lose it."
+            ),
         ),
         None => (
             text!("The revoke becomes entry {}.", index),
-            text!("It goes through the log like any write, so every member deletes the keys at the same revision."),
+            text!(
+                "It goes through the log like any write, so every member deletes the keys at the same revision."
+            ),
         ),
     };
     teller.step(moment, Kind::Appended, [text!("Entry {}, only in memory", index), headline, text]);
@@ -110,7 +119,12 @@ pub(super) fn committed(
     let words = [
         text!("{} of {}: committed", has.len(), all),
         text!("{} of {} have it on disk. It's committed.", has.len(), all),
-        text!("{} counts a majority: {}. So every later leader will have entry {}.", leader, name_list(&has), index),
+        text!(
+            "{} counts a majority: {}. So every later leader will have entry {}.",
+            leader,
+            name_list(&has),
+            index
+        ),
     ];
     teller.step(moment, Kind::Committed, words).acks = machines(&has);
 }
@@ -121,7 +135,11 @@ fn answered(teller: &mut Teller<'_>, moment: MomentId) {
     let (headline, text) = match teller.story.focus.changes > 0 && !is_in_file {
         true => (
             text!("You get your answer before the database file has the change."),
-            text!("That's safe. Reads already see it, and after a crash, {} would find entry {} in its log and apply it again.", me, index),
+            text!(
+                "That's safe. Reads already see it, and after a crash, {} would find entry {} in its log and apply it again.",
+                me,
+                index
+            ),
         ),
         false => (
             text!("You get your answer."),
@@ -136,7 +154,9 @@ fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
     let me = teller.story.member;
     let saved = find!(teller.since(appended),
         Trace::Wal(wal::Trace::Saved { first, last, .. }) if (first..=last).contains(&index) => ());
-    let Some((saved, ())) = saved.filter(|(saved, ())| holds(teller, *saved, index)) else { return };
+    let Some((saved, ())) = saved.filter(|(saved, ())| holds(teller, *saved, index)) else {
+        return;
+    };
     let accepted = find!(teller.during(saved), Trace::Raft(raft::Trace::Append(Append::AppendAccepted { .. })) => ());
     let sends = find!(teller.during(saved), Trace::Fsync(Fsync::SentBeforeFsync { .. }) => ());
     let (kind, words) = match (accepted.is_some() || !teller.has(Kind::Appended), sends) {
@@ -145,7 +165,9 @@ fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
             [
                 text!("{} gets entry {}", me, index),
                 text!("Entry {} comes back to {}.", index, me),
-                text!("The leader sends it to every follower. Each one adds it to its log and writes it to its write-ahead log, the WAL."),
+                text!(
+                    "The leader sends it to every follower. Each one adds it to its log and writes it to its write-ahead log, the WAL."
+                ),
             ],
         ),
         (false, Some(_)) => (
@@ -153,7 +175,9 @@ fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
             [
                 text!("Sent and written at once"),
                 text!("{} sends it and writes it, both at once.", me),
-                text!("It goes to the followers and into the write-ahead log, the WAL. Raft hands both jobs to the server, in a bundle called Ready."),
+                text!(
+                    "It goes to the followers and into the write-ahead log, the WAL. Raft hands both jobs to the server, in a bundle called Ready."
+                ),
             ],
         ),
         (false, None) => (
@@ -161,7 +185,9 @@ fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
             [
                 text!("Written to the WAL"),
                 text!("{} writes it to its write-ahead log, the WAL.", me),
-                text!("Raft doesn't write by itself. It hands the job to the server, in a bundle called Ready."),
+                text!(
+                    "Raft doesn't write by itself. It hands the job to the server, in a bundle called Ready."
+                ),
             ],
         ),
     };
@@ -171,7 +197,10 @@ fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
         let words = [
             text!("On {}'s disk", me),
             text!("{} has entry {} on disk.", me, index),
-            text!("The fsync has finished, so the entry would survive a crash of {}. Only now does this copy count towards a majority.", me),
+            text!(
+                "The fsync has finished, so the entry would survive a crash of {}. Only now does this copy count towards a majority.",
+                me
+            ),
         ];
         // on a member that is its own majority, this is the moment of the commit, and comes before it
         teller.step(synced, Kind::Synced, words);
@@ -185,7 +214,9 @@ fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
 fn holds(teller: &Teller<'_>, moment: MomentId, index: Index) -> bool {
     teller.server_at(moment).is_some_and(|server| {
         let entry = server.raft().raft.raft_log.entry(index);
-        entry.is_ok_and(|entry| crate::server::codec::written_id(entry) == teller.story.focus.request_id)
+        entry.is_ok_and(|entry| {
+            crate::server::codec::written_id(entry) == teller.story.focus.request_id
+        })
     })
 }
 
@@ -198,7 +229,9 @@ fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
     let words = [
         text!("No majority"),
         text!("Entry {} isn't committed.", index),
-        text!("The leader hasn't heard from a majority that has it. So nothing is applied, and you keep waiting."),
+        text!(
+            "The leader hasn't heard from a majority that has it. So nothing is applied, and you keep waiting."
+        ),
     ];
     teller.step(moment - 1, Kind::Unheard, words);
     let words = [
@@ -213,7 +246,9 @@ fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
             let words = [
                 text!("Entry {} is replaced", index),
                 text!("{} drops your entry.", me),
-                text!("The new leader has another one in its place. Yours was never committed, so no client got an OK for it."),
+                text!(
+                    "The new leader has another one in its place. Yours was never committed, so no client got an OK for it."
+                ),
             ];
             teller.step(dropped, Kind::Dropped, words);
         }

@@ -113,10 +113,12 @@ impl Contents {
         if let Some(server) = &machine.server {
             contents.read_log(world, server, plan);
             contents.read_store(server, plan, until);
-            contents.leases = (server.lessor().len(), log::leases(server, machine.clock(now), plan));
+            contents.leases =
+                (server.lessor().len(), log::leases(server, machine.clock(now), plan));
             contents.received = store::received(world, server, plan, capacity.peers / 2);
         } else if let Some(Stopped { log, store }) = stopped {
-            (contents.wal, contents.synced) = ((log.last(), log::entries(world, log, plan)), log.last());
+            (contents.wal, contents.synced) =
+                ((log.last(), log::entries(world, log, plan)), log.last());
             let has_files = (machine.has_log(), machine.disk.exists(snap::DB));
             contents.unread =
                 (has_files.0 && matches!(log, MemberLog::Unread), has_files.1 && store.is_none());

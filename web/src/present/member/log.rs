@@ -1,11 +1,7 @@
 //! Reads the left half of the map: the logs of all members, waiting requests, leases, and the files of the WAL.
 
 use super::{Label, Plan, label};
-use crate::present::{
-    entry,
-    frame::Standing,
-    members::standing,
-};
+use crate::present::{entry, frame::Standing, members::standing};
 use engine::{
     base::{self, Index, MachineId, Term, Time},
     insight::member_log::MemberLog,
@@ -83,7 +79,9 @@ pub(super) fn peers(world: &World, plan: &Plan) -> Vec<Peer> {
             is_leader: server.is_some_and(EtcdServer::is_leader),
             is_cut_off: world.network().is_cut(me, peer) && world.network().is_cut(peer, me),
             slots: server.map(|server| {
-                let slot = |column: &super::axis::Column| slot(server, column.from as Index, column.to as Index, coming);
+                let slot = |column: &super::axis::Column| {
+                    slot(server, column.from as Index, column.to as Index, coming)
+                };
                 plan.entries.iter().map(slot).collect()
             }),
         }
@@ -164,7 +162,9 @@ pub(super) fn segments(machine: &Machine) -> Vec<Segment> {
     if let Some(wal) = machine.server.as_ref().map(EtcdServer::wal) {
         let bytes = |path: &str| if path == wal.path() { wal.len() } else { wal.segment_bytes() };
         let all = wal.segments().iter();
-        return all.map(|it| Segment { seq: it.seq, index: it.index, bytes: bytes(&it.path) }).collect();
+        return all
+            .map(|it| Segment { seq: it.seq, index: it.index, bytes: bytes(&it.path) })
+            .collect();
     }
     let segments = machine.disk.paths(wal::DIR).filter_map(|path| {
         let (seq, index) = wal::segment::parse_name(&path[wal::DIR.len()..])?;

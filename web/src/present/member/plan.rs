@@ -56,7 +56,8 @@ impl Plan {
         let entries = columns(1, last, &wanted, capacity.entries);
         let names = worlds.first().map(|world| world.names()).unwrap_or_default();
         let labels = entries.iter().map(|column| {
-            let entry = servers().find_map(|it| it.raft().raft.raft_log.entry(column.to as u64).ok());
+            let entry =
+                servers().find_map(|it| it.raft().raft.raft_log.entry(column.to as u64).ok());
             entry.filter(|_| worlds.len() > 1).map(|entry| Label::of_entry(&names, entry))
         });
         let revisions = revisions(&stores, &focus, capacity.revisions);
@@ -98,7 +99,8 @@ fn keys(stores: &[&Store], focus: &Focus, revisions: &[Column], room: usize) -> 
     focus.keys.iter().for_each(&mut add);
     for store in stores {
         for column in revisions.iter().rev() {
-            let row = store.row(Revision { main: column.to, sub: column.subs.map_or(0, |it| it.0) });
+            let row =
+                store.row(Revision { main: column.to, sub: column.subs.map_or(0, |it| it.0) });
             row.iter().for_each(|row| add(&row.kv.key));
         }
     }

@@ -38,7 +38,11 @@ pub(super) fn keys(store: &Store, revision: i64, plan: &Plan) -> Vec<KeyRow> {
             columns.map(|column| key_cell(index, ends(column, revision))).collect::<Vec<_>>()
         });
         let cells = cells.filter(|cells| cells.iter().any(|cell| cell.changes > 0));
-        KeyRow { name: label::key(key), is_mine: plan.focus.keys.contains(key), cells: cells.unwrap_or_default() }
+        KeyRow {
+            name: label::key(key),
+            is_mine: plan.focus.keys.contains(key),
+            cells: cells.unwrap_or_default(),
+        }
     });
     rows.collect()
 }
@@ -52,7 +56,8 @@ fn key_cell(index: &KeyIndex, (first, last): (Revision, Revision)) -> KeyCell {
     }
     let alive = index.generations_within(last.main, last.main).find(|generation| {
         let oldest = generation.versions().next().map(|(revision, _)| revision);
-        oldest.is_some_and(|oldest| oldest <= last) && generation.tombstone.is_none_or(|it| it > last)
+        oldest.is_some_and(|oldest| oldest <= last)
+            && generation.tombstone.is_none_or(|it| it > last)
     });
     KeyCell { changes, since: alive.map(|generation| generation.created().main) }
 }
@@ -81,7 +86,8 @@ pub(super) fn rows(store: &Store, after: i64, until: i64, plan: &Plan) -> Vec<Ro
         if first > last {
             return Rows::default();
         }
-        let (from, to) = (first.row_key(false), Revision { sub: last.sub + 1, ..last }.row_key(false));
+        let (from, to) =
+            (first.row_key(false), Revision { sub: last.sub + 1, ..last }.row_key(false));
         let mut rows = store.backend().range(Bucket::Key, &from, &to).map(|(key, _)| key);
         let first = rows.next().and_then(|key| store.row(Revision::of_row_key(key)?.0));
         let count = usize::from(first.is_some()) + rows.take(COUNTED - 1).count();
@@ -94,7 +100,8 @@ pub(super) fn rows(store: &Store, after: i64, until: i64, plan: &Plan) -> Vec<Ro
 /// Works out the size of a large fold of the file from the number of all rows, if it's the only large one.
 pub(super) fn count_large_fold(store: &Store, file: &mut [Rows], batch: &[Rows]) {
     let all = || file.iter().chain(batch);
-    let (large, counted) = (all().filter(|it| it.has_more).count(), all().map(|it| it.count).sum::<usize>());
+    let (large, counted) =
+        (all().filter(|it| it.has_more).count(), all().map(|it| it.count).sum::<usize>());
     if let Some(fold) = file.iter_mut().find(|rows| rows.has_more && large == 1) {
         fold.count += store.backend().count(Bucket::Key).saturating_sub(counted);
         fold.has_more = false;
@@ -131,8 +138,11 @@ pub(super) fn watchers(server: &EtcdServer, plan: &Plan) -> [WatcherGroup; 3] {
     let [synced, unsynced] = [all.synced(), all.unsynced()]
         .map(|it| group(it.len(), followed.filter(|id| it.contains(*id)), it.iter().next()));
     let victims = all.victims();
-    let victims =
-        group(victims.len(), followed.filter(|id| victims.contains_key(id)), victims.keys().next().copied());
+    let victims = group(
+        victims.len(),
+        followed.filter(|id| victims.contains_key(id)),
+        victims.keys().next().copied(),
+    );
     [synced, unsynced, victims].map(Option::unwrap_or_default)
 }
 
@@ -153,7 +163,12 @@ pub struct Received {
 }
 
 /// Returns the followed client and the oldest others, at most `room` of them.
-pub(super) fn received(world: &World, server: &EtcdServer, plan: &Plan, room: usize) -> Vec<Received> {
+pub(super) fn received(
+    world: &World,
+    server: &EtcdServer,
+    plan: &Plan,
+    room: usize,
+) -> Vec<Received> {
     let (watches, followed) = (server.watches(), plan.focus.watcher);
     let oldest = watches.watchable().watchers().take(2 * room);
     let others = oldest.filter_map(|(_, watcher)| client_of(server, watcher));
@@ -188,7 +203,8 @@ fn first_event(store: &Store, watched: &Watched, first: Revision, last: Revision
     };
     let (from, to) = (first.row_key(false), Revision { sub: last.sub + 1, ..last }.row_key(false));
     let rows = (first <= last).then(|| store.backend().range(Bucket::Key, &from, &to))?;
-    let mut rows = rows.take(SEARCHED).filter_map(|(key, _)| store.row(Revision::of_row_key(key)?.0));
+    let mut rows =
+        rows.take(SEARCHED).filter_map(|(key, _)| store.row(Revision::of_row_key(key)?.0));
     rows.find(|row| is_watched(&row.kv.key)).map(|row| row.revision.main)
 }
 

@@ -32,6 +32,46 @@ async fn figures_of_the_page() -> Answer {
     crowded(&browser).await
 }
 
+/// Measures the map of a member: live under load, and opened on a large store.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_a_member() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    lead(&browser, &site, 9, 7).await?;
+    run(&browser, "run 2s; request c2 load 1000/s put --clients=50 --for=10s; run 1s").await?;
+    open_leader(&browser).await?;
+    browser.eval("window.lab.play()").await?;
+    browser.slow_down(4).await?;
+    let now = async || browser.eval("window.lab.state().time_us").await;
+    let (before, frames) = (now().await?, browser.frames_a_second(SPAN).await?);
+    let passed = now().await?.as_f64().unwrap_or_default() - before.as_f64().unwrap_or_default();
+    browser.slow_down(1).await?;
+    println!("member_frames_slowed_4x: {frames:.1} /s");
+    // at the usual speed, that's 50 ms in each second
+    println!("member_pace_slowed_4x: {:.1} ms/s", passed / 1000.0 / SPAN.as_secs_f64());
+
+    lead(&browser, &site, 1, 7).await?;
+    let fill = "for (let at = 0; at < 1000; at++) window.lab.run(`txn <<<$'\\\\n${
+        Array.from({ length: 100 }, (_, key) => `put k${at}/${key} v\\\\n`).join('')}\\\\n\\\\n'`)";
+    browser.eval(&format!("(() => {{ {fill} }})()")).await?;
+    let keys = browser.eval("window.lab.run('get k --prefix --count-only -w fields').text").await?;
+    assert!(keys.as_str().is_some_and(|keys| keys.contains("100000")), "{keys}");
+    println!("member_opens_100000_keys: {:.0} ms", open_leader(&browser).await?);
+    Ok(())
+}
+
+/// Opens the leader, and returns the milliseconds until its map is painted.
+async fn open_leader(browser: &Browser) -> Answer<f64> {
+    browser.until("!!document.querySelector('.middle .member.leader')").await?;
+    let open = "new Promise(done => { const begun = performance.now();
+        const key = `${window.lab.state().members.find(m => m.role === 'leader').id}`;
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+        const look = () => document.querySelector('.member-map .revision')
+            ? setTimeout(() => done(performance.now() - begun)) : requestAnimationFrame(look);
+        requestAnimationFrame(look); })";
+    Ok(browser.eval(open).await?.as_f64().unwrap_or_default())
+}
+
 /// Measures 500 seeds of five members and ten seconds, with the start of the workers, and the frames meanwhile.
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
@@ -40,7 +80,7 @@ async fn figures_of_the_odds() -> Answer {
     lead(&browser, &site, 5, 7).await?;
     run(&browser, "put color red; crash leader").await?;
     let watch = "document.querySelector('.prompt input').addEventListener('keydown', () => window.began = performance.now()); \
-        new MutationObserver(() => { if (document.querySelector('.first-line')?.textContent.includes('end that way')) \
+        new MutationObserver(() => { if (document.querySelector('.say h1')?.textContent.includes('end that way')) \
         window.took ??= performance.now() - window.began }).observe(document.body, { subtree: true, childList: true, characterData: true })";
     browser.eval(watch).await?;
     e2e::story::type_line(&browser, "odds 500 --for=10s leader n1").await?;

@@ -37,6 +37,14 @@ fn page_figures(tools: &Tools) -> Outcome<Vec<String>> {
     printed("figures of the page", &mut speed)
 }
 
+/// Records the README's animation in a real browser.
+pub fn picture(tools: &Tools) -> Outcome {
+    setup::browser()?;
+    page::dist(tools, &[])?;
+    let mut record = cargo_for_all("test");
+    run("record the page", record.args(["--test", "page", "--", "--ignored", "picture::"]))
+}
+
 /// Runs a program and returns the figures that it prints.
 fn printed(what: &str, program: &mut Command) -> Outcome<Vec<String>> {
     let mut figures = Vec::new();

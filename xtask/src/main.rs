@@ -49,6 +49,7 @@ usage: cargo xtask <task> [flags]
           the code that has changed since a commit
   bench   measure the figures of docs/performance.md; add a word to pick figures by name
   lesson  play lessons and list what isn't true in them: `cargo xtask lesson check static/lessons/en/*.md`
+  picture record docs/put.gif, the README's animation, from the page. Needs the typeface Inter
   size    compare the size of the download with the budget
   setup   install the tools that the tasks need
 
@@ -74,6 +75,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "dist" => page::dist(&Tools::ready()?, flags).and_then(|()| size::weigh().map(drop)),
         "test" => test::run(flags),
         "bench" => bench::figures(&Tools::ready()?, flags),
+        "picture" => bench::picture(&Tools::ready()?),
         "drills" => drills::run_all(flags),
         "releases" => releases::check(),
         "sources" => sources::check(),

@@ -110,7 +110,7 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
             }
             <div class="row">
                 <button class="back" disabled={done < 2} onclick={say(StoryMsg::Back)}>{ text.back }</button>
-                <button class="main forward" onclick={say(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
+                <button class="primary forward" onclick={say(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
                     { if is_at_end { text.again } else { text.next } }
                 </button>
                 <button class="link why" disabled={step.is_none()} aria-expanded={look.inside.shows_why.to_string()}

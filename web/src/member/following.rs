@@ -58,6 +58,12 @@ impl Inside {
         self.timer.is_some()
     }
 
+    /// The first and the last moment of the open story.
+    pub fn moments(&self) -> Option<(MomentId, MomentId)> {
+        let steps = &self.story.as_ref()?.story.steps;
+        Some((steps.first()?.moment, steps.last()?.moment))
+    }
+
     /// The part of a link that opens this step: the story's moment and the step's number.
     pub fn to_link(&self) -> String {
         let step = self.story.as_ref().map(|it| format!("&{LINK}{}.{}", it.story.id, it.done));

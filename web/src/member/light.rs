@@ -58,7 +58,11 @@ pub(super) fn of_step(canvas: &mut Canvas, scene: &Scene) -> Light {
     let Some(step) = scene.step() else { return Light::default() };
     let (geometry, lit) = (canvas.geometry, staging(step.kind).lit);
     let found = lit.iter().filter_map(|(area, tag)| canvas.find(*area, *tag));
-    let mut places: Vec<Rect> = found.map(|rect| rect.grown(4)).collect();
+    let mut places: Vec<Rect> = found.map(|rect| rect.grown(5).join(Rect::around(rect.x(), rect.y(), 36, 30))).collect();
+    // a key's change and its row in the batch are one place
+    if let ([key, row], Kind::Put | Kind::Deleted) = (&places[..], step.kind) {
+        places = vec![key.join(*row)];
+    }
     // an entry that isn't there, or isn't yours any more, is lit where it would be
     let column = scene.plan.entries.iter().position(|column| column.is(scene.index()));
     if let Some(at) = column.filter(|_| matches!(step.kind, Kind::Dropped | Kind::Behind)) {

@@ -126,7 +126,7 @@ fn requests(canvas: &mut Canvas, scene: &Scene) {
     let Some((command, state)) = shown else { return };
     let rect = Rect::between(half.start + 2, right, y, 30);
     canvas.mine(mine.is_some());
-    canvas.boxed(rect, 8, if mine.is_some() { "asked" } else { "row" });
+    canvas.boxed(rect, 8, if mine.is_some() { "asked" } else { "plain" });
     let has_room = rect.width() - text_width(state, "note") >= 100;
     let state = canvas.text(right - 8, y, Anchor::End, if has_room { state } else { "" }, "note");
     let class = if mine.is_some() { "data yours" } else { "data" };
@@ -176,7 +176,7 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
         let bead =
             Rect::around(x, axis, (text_width(&number, "") + 14).clamp(30, half.cell() + 2), 24);
         let (class, ink) =
-            if is_mine { ("you", "number index on") } else { ("row", "number index") };
+            if is_mine { ("you", "number index on") } else { ("plain", "number index") };
         canvas.plate(bead, 4, class, &number, ink);
     }
     let label = canvas.y(Y::Limits);
@@ -257,7 +257,7 @@ fn leases(canvas: &mut Canvas, scene: &Scene) {
 /// A bar that is filled to `part` of `whole`.
 pub(super) fn gauge(canvas: &mut Canvas, bar: Rect, part: u64, whole: u64) {
     let filled = (bar.width() as u64 * part.min(whole)).div_ceil(whole.max(1)) as i32;
-    canvas.boxed(bar, 2, "row");
+    canvas.boxed(bar, 2, "plain");
     if filled > 0 {
         canvas.boxed(Rect { right: bar.left + filled, ..bar }, 2, "ink");
     }
@@ -282,8 +282,8 @@ fn wal(canvas: &mut Canvas, scene: &Scene) {
         let label = entry.as_ref().map(|entry| &entry.label).or(scene.plan.labels[at].as_ref());
         let class = match () {
             () if to as Index > contents.synced => "pending",
-            () if is_mine => "row strong",
-            () => "row",
+            () if is_mine => "plain strong",
+            () => "plain",
         };
         match label.filter(|_| !column.is_fold()) {
             Some(label) => canvas.cell(rect, class, Some(&to.to_string()), Some(label)),
@@ -339,7 +339,7 @@ fn segments(canvas: &mut Canvas, scene: &Scene) {
 fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, last: Option<Index>) {
     let (text, contents) = (&scene.words.map, &scene.contents);
     let is_released = segment.seq < contents.locked;
-    canvas.boxed(rect, 3, if is_released { "released" } else { "row" });
+    canvas.boxed(rect, 3, if is_released { "released" } else { "plain" });
     let (from, to) = (segment.index.max(1) as i64, last.unwrap_or(contents.wal.0) as i64);
     let room = rect.width() - 4;
     let entries = if from > to { "–".into() } else { span(from, to, room) };
@@ -352,7 +352,7 @@ fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, la
     canvas.text(rect.x(), rect.top + 11, Anchor::Middle, &entries, class);
     let bar = Rect::between(rect.left + 6, rect.right - 6, rect.bottom - 10, 6);
     match is_released && text_width(text.released, "note") <= room {
-        true => drop(canvas.text(rect.x(), bar.y(), Anchor::Middle, text.released, "note")),
+        true => _ = canvas.text(rect.x(), bar.y(), Anchor::Middle, text.released, "note"),
         false if last.is_some() => gauge(canvas, bar, 1, 1),
         false => gauge(canvas, bar, segment.bytes, contents.segment_bytes),
     }
@@ -368,5 +368,5 @@ fn snapshot(canvas: &mut Canvas, scene: &Scene) {
         false => text.up_to(snapshot.index),
     };
     let right = (half.start + text_width(&label, "") + 22).min(half.end + 20);
-    canvas.plate(Rect::between(half.start + 2, right, y, 24), 3, "row", &label, "");
+    canvas.plate(Rect::between(half.start + 2, right, y, 24), 3, "plain", &label, "");
 }

@@ -137,7 +137,7 @@ fn revisions(canvas: &mut Canvas, scene: &Scene) {
             () if is_mine => ("you", "number revision on"),
             () if column.has(contents.revision) => ("ink", "number revision on"),
             () if column.is_fold() => ("fold", "number revision"),
-            () => ("row", "number revision"),
+            () => ("plain", "number revision"),
         };
         let name = name(column, contents.revision, half.cell() - 2);
         let width = (text_width(&name, ink) + 14).clamp(26, half.cell() + 2);
@@ -224,7 +224,7 @@ fn generations(canvas: &mut Canvas, scene: &Scene, key: &KeyRow, y: i32) {
                 canvas.add(Rect::around(half.x(at), y, 10, 10), Form::Cross, class);
             }
             (changes, _) => {
-                drop(canvas.text(half.x(at), y, Anchor::Middle, &count(changes as i64), "number"))
+                canvas.text(half.x(at), y, Anchor::Middle, &count(changes as i64), "number");
             }
         }
     }
@@ -252,7 +252,7 @@ fn rows(canvas: &mut Canvas, scene: &Scene, all: &[Rows], y: i32) {
             (Some(label), _) if !column.is_fold() => {
                 canvas.cell(
                     rect,
-                    if is_mine { "row strong" } else { "row" },
+                    if is_mine { "plain strong" } else { "plain" },
                     Some(&name),
                     Some(label),
                 );
@@ -305,7 +305,7 @@ fn pages(canvas: &mut Canvas, scene: &Scene) {
     if all <= room as u64 / 18 {
         for page in 0..all {
             let rect = Rect::around(left + 7 + 18 * page as i32, y - 9, 14, 14);
-            canvas.boxed(rect, 2, if page < all - free { "row" } else { "gone" });
+            canvas.boxed(rect, 2, if page < all - free { "plain" } else { "gone" });
         }
     } else {
         gauge(canvas, Rect::between(left, left + room, y - 9, 10), all - free, all);
@@ -323,7 +323,7 @@ fn stored(canvas: &mut Canvas, scene: &Scene) {
     {
         let rect = Rect::between(left, left + text_width(label, "") + 16, y, 24);
         if rect.right <= half.end {
-            canvas.plate(rect, 3, "row", label, "");
+            canvas.plate(rect, 3, "plain", label, "");
         }
         left = rect.right + 6;
     }

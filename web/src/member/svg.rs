@@ -30,7 +30,7 @@ pub(super) fn map(words: Words, picture: &Picture, name: String, on: &Callback<M
     });
     let (width, height) = (geometry.width.to_string(), geometry.height.to_string());
     html! {
-        <svg class="member-map picture" role="group" aria-label={name} viewBox={format!("0 0 {width} {height}")}
+        <svg class="member-map" role="group" aria-label={name} viewBox={format!("0 0 {width} {height}")}
             {width} {height}>
             <g>{ for sheets.iter().map(shape) }</g>
             <g class="trail">{ for light.trail.iter().map(way) }</g>
@@ -129,7 +129,7 @@ fn shape(shape: &Shape) -> Html {
             path(class, format!("M{left} {}L{} {bottom}L{right} {top}", place.y(), left + 4)).into()
         }
         Form::Text(words, Anchor::Start) => text(left, place.y(), class, words),
-        Form::Text(words, Anchor::Middle) => text(place.x(), place.y(), class + " middle", words),
+        Form::Text(words, Anchor::Middle) => text(place.x(), place.y(), class + " centre", words),
         Form::Text(words, Anchor::End) => text(right, place.y(), class + " end", words),
     }
 }
@@ -170,8 +170,8 @@ fn caption(light: &Light) -> Html {
         <g key={light.number} class="caption" aria-hidden="true">
             { rect(*place, 11, "you".into()) }
             { rect(Rect::around(x, y, 18, 18), 9, "blank".into()) }
-            { text(x, y, "number bold yours middle".into(), &light.number.to_string()) }
-            { text(place.x() + 8, y, "bold on middle".into(), title) }
+            { text(x, y, "number bold yours centre".into(), &light.number.to_string()) }
+            { text(place.x() + 8, y, "bold on centre".into(), title) }
         </g>
     }
 }

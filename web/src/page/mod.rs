@@ -82,7 +82,7 @@ pub fn draw(
             </main>
             <div>{ for view.branches.as_ref().map(|branches| seldom(|| timeline::tree(words, branches, on))) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
-                now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
+                zoom={view.look.inside.moments().filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
                 width={view.width} breakpoints={view.breakpoints.clone()} way_out={embed::way_out()} {on} />
             if view.look.dialog.is_some() { { seldom(|| dialogs::dialog(view, on)) } }
             <p class="unseen" role="status" aria-live="polite"

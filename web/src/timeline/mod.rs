@@ -33,6 +33,9 @@ pub struct TransportProps {
     pub playback: Playback,
     pub moment: MomentId,
     pub head: MomentId,
+    /// The first and the last moment of an open story.
+    #[prop_or_default]
+    pub zoom: Option<(MomentId, MomentId)>,
     pub now: Time,
     pub marks: Rc<Vec<Mark>>,
     pub panes: Panes,
@@ -77,7 +80,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <span class="when mono" aria-hidden="true" title={time.position(*moment, *head, Span(props.now))}>
                 { span(props.now) }
             </span>
-            <Scrubber words={*words} moment={*moment} head={*head} now={props.now}
+            <Scrubber words={*words} moment={*moment} head={*head} zoom={props.zoom} now={props.now}
                 marks={props.marks.clone()} {on} />
             if let Some(way_out) = props.way_out.clone() {
                 <a class="way-out" href={way_out} target="_blank" rel="noopener">{ icon::logo() }<span>{ time.way_out }</span></a>

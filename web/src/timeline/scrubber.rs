@@ -22,6 +22,8 @@ pub struct ScrubberProps {
     pub words: Words,
     pub moment: MomentId,
     pub head: MomentId,
+    /// The first and the last moment of an open story. The slider then covers only those.
+    pub zoom: Option<(MomentId, MomentId)>,
     pub now: Time,
     pub marks: Rc<Vec<Mark>>,
     pub on: Callback<Msg>,
@@ -39,12 +41,14 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         }
     });
     let past = moment < head;
-    let part = if *head == 0 { 1.0 } else { f64::from(*moment) / f64::from(*head) };
+    let zoom = props.zoom.filter(|(first, last)| first < last && (first..=last).contains(&moment));
+    let (first, last) = zoom.unwrap_or((0, *head));
+    let part = if last == 0 { 1.0 } else { f64::from(moment - first) / f64::from(last - first) };
     html! {
         <div class={classes!("scrubber", past.then_some("past"))}
             style={format!("--played: {:.3}%", part * 100.0)}>
-            <Marks words={*words} marks={marks.clone()} head={coarse(*head)} {on} />
-            <input type="range" min="0" max={head.to_string()} step="1" value={moment.to_string()}
+            if zoom.is_none() { <Marks words={*words} marks={marks.clone()} head={coarse(*head)} {on} /> }
+            <input type="range" min={first.to_string()} max={last.to_string()} step="1" value={moment.to_string()}
                 aria-label={words.time.scrubber} aria-valuetext={position} {oninput} />
         </div>
     }

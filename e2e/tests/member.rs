@@ -1,0 +1,162 @@
+//! The map of a member, and the stories that play on it.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    lab::{READY, led, run},
+    story::{click, type_line},
+};
+use serde_json::Value;
+
+const STEP: &str = "+document.querySelector('.story')?.dataset.step";
+
+/// Clicks an element, which must be in sight.
+async fn press(browser: &Browser, selector: &str) -> Answer {
+    let element = format!("document.querySelector(`{selector}`)");
+    browser.until(&format!("!!{element}?.checkVisibility()")).await?;
+    let click = "dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }))";
+    browser.eval(&format!("{element}.{click}")).await.map(drop)
+}
+
+/// Starts a story from the cluster with three clicks at most: a member, the story's group, and the story.
+pub async fn begin(browser: &Browser, story: &str) -> Answer {
+    press(browser, ".middle .member[data-member=n2] .halo").await?;
+    let group = format!("details:has([data-story={story}])");
+    browser.until(&format!("!!document.querySelector('{group}')")).await?;
+    if browser.eval(&format!("document.querySelector('{group}').open")).await? == false {
+        press(browser, &format!("{group} summary")).await?;
+    }
+    press(browser, &format!("[data-story={story}]")).await?;
+    browser.until(&format!("{STEP} === 1 && !!document.querySelector('.member-map .glow')")).await
+}
+
+pub async fn steps(browser: &Browser) -> Answer<u64> {
+    Ok(browser.eval("+document.querySelector('.story').dataset.steps").await?.as_u64().unwrap_or(0))
+}
+
+pub async fn go(browser: &Browser, step: u64) -> Answer {
+    press(browser, &format!(".story-steps li:nth-child({step}) button")).await?;
+    browser.until(&format!("{STEP} === {step}")).await
+}
+
+/// The newest index, the newest revision and the newest entry of the WAL on the map, and the same numbers of the engine.
+const NUMBERS: &str = "(() => {
+    const newest = selector => { const texts = [...document.querySelectorAll(`.member-map ${selector}`)];
+        const text = texts.sort((a, b) => a.getAttribute('x') - b.getAttribute('x')).at(-1)?.textContent ?? '0';
+        return text.startsWith('+') ? null : parseInt(text.split('–').at(-1)); };
+    const id = +document.querySelector('.member-map .title.number').textContent.slice(1);
+    const member = window.lab.state().members.find(it => it.id === id);
+    const limit = [...document.querySelectorAll('[data-area=Log] text')].map(it => it.textContent);
+    return { moment: window.lab.state().moment,
+        map: [newest('[data-area=Log] .number'), newest('.revision'), limit.includes('committed, applied')],
+        engine: [member.last, member.revision, member.alive && member.commit === member.applied] };
+})()";
+
+#[tokio::test]
+async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbers() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    press(&browser, ".middle .member[data-member=n2] .halo").await?;
+    browser.until("document.querySelectorAll('.stories details').length === 7").await?;
+    let all = browser.eval("[...document.querySelectorAll('[data-story]')].map(it => it.dataset.story)").await?;
+    let all: Vec<&str> = all.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    assert_eq!(all.len(), 25);
+    let mut compared = 0;
+    for story in all {
+        run(&browser, "cluster 5 --seed=7 --version=3.7; run until leader").await?;
+        press(&browser, ".crumbs button.link").await?;
+        begin(&browser, story).await?;
+        let mut seen: Vec<Value> = Vec::new();
+        for step in 1..=steps(&browser).await? {
+            browser.until(&format!("{STEP} === {step}")).await?;
+            let whole = "document.querySelector('.told h1').textContent.length > 5
+                && document.querySelector('.story .source').href.startsWith('https://github.com/etcd-io/')
+                && [1, 2].includes(document.querySelectorAll('.member-map .glow').length)";
+            assert_eq!(browser.eval(whole).await?, true, "step {step} of {story}");
+            seen.push(browser.eval(NUMBERS).await?);
+            browser.eval("document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))").await?;
+        }
+        // within a moment, the map only reaches the engine's state at the last step
+        for (at, numbers) in seen.iter().enumerate() {
+            if seen.get(at + 1).is_none_or(|next| next["moment"] != numbers["moment"]) {
+                for part in (0..3).filter(|part| !numbers["map"][part].is_null()) {
+                    assert_eq!(numbers["map"][part], numbers["engine"][part], "step {} of {story}: {numbers}", at + 1);
+                    compared += 1;
+                }
+            }
+        }
+    }
+    assert!(compared > 300, "only {compared} numbers were compared");
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    begin(&browser, "Put").await?;
+    let map = "document.querySelector('.member-map').getBoundingClientRect()";
+    browser.until(&format!("{map}.width * {map}.height >= innerWidth * innerHeight / 2")).await?;
+    for (width, height) in [(1280, 720), (1024, 768)] {
+        browser.viewport(Viewport { width, height, mobile: false }).await?;
+        let fits = "(it => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight)";
+        let places = "[document.querySelector('.member-place'), document.documentElement]";
+        browser.until(&format!("innerWidth === {width} && {places}.every({fits})")).await?;
+    }
+    browser.viewport(Viewport::PHONE).await?;
+    for step in [2, 7, 4] {
+        go(&browser, step).await?;
+        let lit = "document.querySelector('.member-map .glow').getBoundingClientRect()";
+        browser.until(&format!("{lit}.left >= 0 && {lit}.right <= innerWidth && {lit}.bottom <= innerHeight")).await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    run(&browser, "put color blue").await?;
+    browser.eval("window.lab.play()").await?;
+    press(&browser, ".see-inside").await?;
+    browser.until(&format!("{STEP} >= 2 && !window.lab.state().playing")).await?;
+    click(&browser, "Close the story").await?;
+    browser.until("window.lab.state().playing && !!document.querySelector('.stories')").await?;
+
+    // the prompt talks to the member that is open
+    let open = browser.eval("document.querySelector('.member-map .title.number').textContent").await?;
+    type_line(&browser, "get color").await?;
+    let asks = format!("You ask {}", open.as_str().unwrap_or_default());
+    browser.until("document.querySelector('.story-steps')?.textContent.includes('blue')").await?;
+    go(&browser, 1).await?;
+    browser.until(&format!("document.querySelector('.told h1').textContent.startsWith('{asks}')")).await
+}
+
+#[tokio::test]
+async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    run(&browser, "put color blue").await?;
+    let kept = "JSON.stringify(Object.keys(localStorage).filter(it => it.startsWith('etcdscope-run')))";
+    let state = format!("[window.lab.digest(), window.lab.text(), {kept}]");
+    let before = browser.eval(&state).await?;
+    begin(&browser, "Purge").await?;
+    browser.until("document.querySelector('.story .own')?.textContent.includes('tiny segments')").await?;
+    assert_eq!(browser.eval(kept).await?, before[2]);
+    click(&browser, "Close the story").await?;
+    browser.until("window.lab.state().members.length === 5").await?;
+    assert_eq!(browser.eval(&state).await?, before);
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_shared_link_restores_the_step_within_a_moment() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    begin(&browser, "Put").await?;
+    go(&browser, 6).await?;
+    let headline = browser.eval("document.querySelector('.told h1').textContent").await?;
+    browser.eval("navigator.clipboard.writeText = async text => { window.shared = text; }").await?;
+    press(&browser, "header .share").await?;
+    browser.until("!!window.shared").await?;
+    let link = browser.eval("window.shared").await?;
+    browser.open("about:blank").await?;
+    browser.open(link.as_str().unwrap_or_default()).await?;
+    browser.until(&format!("{READY} && {STEP} === 6")).await?;
+    browser.until(&format!("document.querySelector('.told h1').textContent === {headline}")).await
+}

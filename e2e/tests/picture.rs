@@ -1,0 +1,79 @@
+//! Records the animation in the README from the real page: `cargo xtask picture`.
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use e2e::{
+    Browser, Scheme, Site, Viewport,
+    browser::Answer,
+    lab::{lead, run},
+};
+use serde_json::json;
+use std::{fs::File, io::Cursor};
+
+const WINDOW: Viewport = Viewport { width: 1280, height: 760, mobile: false };
+/// The frames of each step: how far its animations have come, and how long the frame stays, both in milliseconds.
+const FRAMES: [(u32, u16); 4] = [(60, 90), (160, 90), (420, 120), (1000, 2200)];
+
+#[tokio::test]
+#[ignore = "writes docs/put.gif: cargo xtask picture"]
+async fn a_put_moves_through_a_member() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(WINDOW).await?;
+    browser.prefers(Scheme::Light, false).await?;
+    lead(&browser, &site, 5, 7).await?;
+    let has_inter = "new FontFace('probe', 'local(Inter), local(\"Inter Regular\")').load().then(() => true, () => false)";
+    assert_eq!(browser.eval(has_inter).await?, true, "install the typeface Inter: on Debian, fonts-inter");
+    run(&browser, "run 1s; put color blue; put color red; del color; put size 9; put color gold; run 1s").await?;
+    super::member::begin(&browser, "Put").await?;
+    let file = File::create(e2e::root().join("docs/put.gif"))?;
+    let mut gif = gif::Encoder::new(file, WINDOW.width as u16, WINDOW.height as u16, &[])?;
+    gif.set_repeat(gif::Repeat::Infinite)?;
+    let mut shown = Vec::new();
+    for step in 1..=super::member::steps(&browser).await? {
+        super::member::go(&browser, step).await?;
+        for (at, stays) in FRAMES {
+            let hold = format!(
+                "document.activeElement.blur(), document.getAnimations().forEach(it => {{ it.pause(); \
+                 it.currentTime = it.animationName === 'open' ? 1000 : {at}; }})"
+            );
+            browser.eval(&hold).await?;
+            let now = pixels(&browser).await?;
+            let mut frame = changes(&std::mem::replace(&mut shown, now.clone()), now);
+            frame.delay = stays / 10;
+            gif.write_frame(&frame)?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns what the window shows, as red, green and blue.
+async fn pixels(browser: &Browser) -> Answer<Vec<[u8; 3]>> {
+    let shot = browser.cdp("Page.captureScreenshot", json!({ "format": "png" })).await?;
+    let png = STANDARD.decode(shot["data"].as_str().unwrap_or_default())?;
+    let mut reader = png::Decoder::new(Cursor::new(png)).read_info()?;
+    let mut bytes = vec![0; reader.output_buffer_size().unwrap_or_default()];
+    let samples = reader.next_frame(&mut bytes)?.color_type.samples();
+    Ok(bytes.chunks(samples).map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect())
+}
+
+/// Returns a frame in which everything that stays the same is transparent.
+fn changes(before: &[[u8; 3]], now: Vec<[u8; 3]>) -> gif::Frame<'static> {
+    // the commonest colours are kept exactly, because a flat area shows the smallest change
+    let changed: Vec<Option<[u8; 3]>> =
+        now.iter().enumerate().map(|(at, it)| Some(*it).filter(|_| before.get(at) != Some(it))).collect();
+    let mut counts = std::collections::BTreeMap::<[u8; 3], usize>::new();
+    changed.iter().flatten().for_each(|colour| *counts.entry(*colour).or_default() += 1);
+    let mut palette: Vec<[u8; 3]> = counts.keys().copied().collect();
+    palette.sort_by_key(|colour| std::cmp::Reverse(counts[colour]));
+    palette.truncate(usize::from(CLEAR));
+    for (colour, place) in &mut counts {
+        let distance = |other: &[u8; 3]| (0..3).map(|at| u32::from(colour[at].abs_diff(other[at])).pow(2)).sum::<u32>();
+        *place = (0..palette.len()).min_by_key(|at| distance(&palette[*at])).unwrap_or_default();
+    }
+    palette.resize(256, [0; 3]);
+    let indexes: Vec<u8> = changed.iter().map(|it| it.map_or(CLEAR, |colour| counts[&colour] as u8)).collect();
+    let (width, height) = (WINDOW.width as u16, WINDOW.height as u16);
+    gif::Frame::from_palette_pixels(width, height, indexes, palette.concat(), Some(CLEAR))
+}
+
+/// The place of the transparent colour in a palette.
+const CLEAR: u8 = 255;

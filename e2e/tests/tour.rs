@@ -19,20 +19,30 @@ async fn said(browser: &Browser) -> Answer<String> {
     Ok(text.as_str().unwrap_or_default().to_string())
 }
 
-/// What the six stops show at their end: the tab, and a text in it.
+/// What the six stops show at their end: an element, and a text in it.
 const SEEN: [(&str, &str); 6] = [
-    ("Why", "Became leader"),
-    ("Path", "put color blue took"),
-    ("Why", "Became leader"),
-    ("Log", "The logs differ from index"),
-    ("Log", "The logs differ from index"),
-    ("Why", "its client’s answer"),
+    (WHY, "Became leader"),
+    (STEP, "Key index and batch"),
+    (STEP, "ReadIndex"),
+    (WHY, "Became leader"),
+    (".middle", "The logs differ from index"),
+    (WHY, "its client’s answer"),
 ];
+const WHY: &str = ".at-cluster .why-place";
+/// The step that is lit on a member's map.
+const STEP: &str = ".at-member .story-steps [aria-current]";
+
+/// Waits until an element has this text.
+async fn shows(browser: &Browser, element: &str, text: &str) -> Answer {
+    browser
+        .until(&format!("document.querySelector('{element}')?.textContent.includes('{text}')"))
+        .await
+}
 
 /// Takes the whole tour. `press` continues it.
 async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Answer {
     let mut sentences = Vec::new();
-    for (tab, shown) in SEEN {
+    for (element, shown) in SEEN {
         sentences.push(said(browser).await?);
         press(browser).await?;
         // passing time can be skipped; on a busy machine the result may be there already
@@ -41,10 +51,7 @@ async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Ans
             press(browser).await?;
         }
         sentences.push(said(browser).await?);
-        let open = "document.querySelector('.inspect-tabs [aria-selected=true]').innerText";
-        browser.until(&format!("{open} === '{tab}'")).await?;
-        let panel = "document.querySelector('.panel-body').innerText";
-        browser.until(&format!("{panel}.includes('{shown}')")).await?;
+        shows(browser, element, shown).await?;
         press(browser).await?;
         // on a busy machine, the next stop isn't drawn at once
         let (last, now) = (sentences.last(), "document.querySelector('.tour .more')?.innerText");
@@ -88,9 +95,9 @@ async fn the_tour_ends_at_six_explanations_at_every_size() -> Answer {
 const OTHERWISE: [&str; 6] = [
     "run until leader",
     "put shape round",
+    "get shape",
     "crash *; run until leader",
     "isolate *; put shape square --endpoints=* --command-timeout=1s; run until leader",
-    "put shape flat --endpoints=*",
     "heal; run 3s",
 ];
 
@@ -101,7 +108,7 @@ async fn the_tour_goes_on_whatever_is_done_instead() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "cluster 5 --seed=7").await?;
     browser.eval("document.querySelector('.door').click()").await?;
-    for (lines, (tab, _)) in OTHERWISE.into_iter().zip(SEEN) {
+    for (lines, (element, _)) in OTHERWISE.into_iter().zip(SEEN) {
         said(&browser).await?;
         let leader = "window.lab.state().members.filter(m => m.role === 'leader').map(m => 'n' + m.id).at(-1) ?? ''";
         let leader = browser.eval(leader).await?;
@@ -109,11 +116,9 @@ async fn the_tour_goes_on_whatever_is_done_instead() -> Answer {
             // a write to a member that's cut off fails, as expected
             browser.eval(&format!("window.lab.run({})", serde_json::Value::from(line))).await?;
         }
-        let next =
-            "['Next', 'Now you'].includes(document.querySelector('.tour .primary')?.innerText)";
+        let next = "['Continue the tour', 'Now you'].includes(document.querySelector('.tour .primary')?.innerText)";
         browser.until(next).await?;
-        let open = "document.querySelector('.inspect-tabs [aria-selected=true]').innerText";
-        browser.until(&format!("{open} === '{tab}'")).await?;
+        shows(browser, element, "").await?;
         browser.eval("document.querySelector('.tour .primary').click()").await?;
     }
     browser.until("!document.querySelector('.tour')").await?;

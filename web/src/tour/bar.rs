@@ -55,24 +55,25 @@ fn Bar(props: &BarProps) -> Html {
 /// The headline, and the sentence below it.
 fn headline(words: Words, props: &BarProps) -> (String, String) {
     let (text, tour) = (&words.tour, &props.tour);
-    let leader = props.frame.leader().map(|view| view.id).unwrap_or(tour.old);
     let own = |(title, more): (&str, &str)| (title.to_string(), more.to_string());
     if tour.state != StopState::Seen {
         return match tour.stop {
             Stop::Vote => own(text.vote[0]),
             Stop::Write => own(text.write[0]),
+            Stop::Read => own(text.read[0]),
             Stop::Crash => (text.crash(tour.old), text.crash_more.into()),
             Stop::Split => (text.split(tour.old), text.split_more.into()),
-            Stop::Both => (text.both(leader), text.both_more.into()),
             Stop::Heal => own(text.heal[0]),
         };
     }
     match tour.stop {
         Stop::Vote => (text.leads(tour.new), text.vote_seen.into()),
-        Stop::Write => (text.write_seen.into(), text.write_seen_more(tour.old, Span(tour.took))),
+        Stop::Write => {
+            (text.write_seen(tour.revision), text.write_seen_more(Span(tour.took), tour.member))
+        }
+        Stop::Read => (text.read_seen.into(), text.read_seen_more(tour.member)),
         Stop::Crash => (text.leads(tour.new), guessed(words, tour)),
         Stop::Split => (text.split_seen(tour.new), text.split_seen_more(tour.old)),
-        Stop::Both => own(text.both_seen[0]),
         Stop::Heal => (text.heal_seen(tour.old), text.heal_seen_more.into()),
     }
 }
@@ -106,9 +107,9 @@ fn way_on(props: &BarProps) -> Html {
             (text.let_lead, TourMsg::Do(None))
         }
         (StopState::Asks, Stop::Write) => (text.write_do, TourMsg::Do(None)),
+        (StopState::Asks, Stop::Read) => (text.read_do, TourMsg::Do(None)),
         (StopState::Asks, Stop::Crash) => return Html::default(),
         (StopState::Asks, Stop::Split) => (text.split_do, TourMsg::Do(None)),
-        (StopState::Asks, Stop::Both) => (text.both_do, TourMsg::Do(None)),
         (StopState::Asks, Stop::Heal) => (text.heal_do, TourMsg::Do(None)),
     };
     let onclick = send(&props.on, Msg::Tour(msg));

@@ -12,6 +12,7 @@ use crate::{
     lab::{Lab, newest, playback::DEFAULT_SPEED},
     lesson,
     look::Look,
+    member::following::{self, Inside},
     present::frame::Role,
 };
 use engine::{
@@ -30,8 +31,12 @@ pub struct Tour {
     /// The leader when the stop began, and the leader since then.
     old: MachineId,
     new: MachineId,
-    /// How long the write took.
+    /// The moment at which the stop's write or read began, and how long it took.
+    request: Option<MomentId>,
     took: Time,
+    /// The member in which that request is shown, and the revision that it wrote or read.
+    member: MachineId,
+    revision: i64,
     /// The ticks that each election timer had left when the leader crashed.
     timers: Vec<(MachineId, u64)>,
     /// The stop's end must come after this moment.
@@ -77,12 +82,12 @@ pub fn change(msg: TourMsg, lab: &mut Lab, look: &mut Look) {
             look.show_cluster();
         }
         TourMsg::Next => {
+            come_out(lab, look);
             let Some(tour) = &mut look.tour else { return };
             match Stop::ALL.into_iter().find(|stop| *stop > tour.stop) {
                 Some(next) => tour.enter(next, lab),
-                None => return end(lab, look),
+                None => end(lab, look),
             }
-            look.show_cluster();
         }
     }
 }
@@ -91,6 +96,8 @@ pub fn change(msg: TourMsg, lab: &mut Lab, look: &mut Look) {
 /// uses it.
 fn begin(lab: &mut Lab, look: &mut Look) {
     lesson::close(lab, look);
+    lab.come_back();
+    come_out(lab, look);
     if lab.has_actions() || lab.frame().leader().is_some() || lab.frame().members.len() != 5 {
         lab.run(Command::Cluster(newest(5, dom::seed())));
     }
@@ -101,9 +108,16 @@ fn begin(lab: &mut Lab, look: &mut Look) {
 
 fn end(lab: &mut Lab, look: &mut Look) {
     look.tour = None;
-    look.show_cluster();
+    come_out(lab, look);
     lab.set_speed(DEFAULT_SPEED);
     lab.play();
+}
+
+/// Returns to the cluster and to the present, because a story's step is in the past.
+fn come_out(lab: &mut Lab, look: &mut Look) {
+    look.inside = Inside::default();
+    look.show_cluster();
+    lab.seek(lab.timeline().head());
 }
 
 /// Handles a click on a member as an answer to "Who will be the next leader?". Returns false if the tour isn't asking that.
@@ -116,12 +130,22 @@ pub fn guess(member: MachineId, lab: &mut Lab, look: &mut Look) -> bool {
     asks && could
 }
 
-/// Pauses when the state that a stop waits for is reached, and shows the reason.
+/// Pauses when the state that a stop waits for is reached, and shows the reason: on a member's map, if it was a request.
 pub fn look_around(lab: &mut Lab, look: &mut Look) {
     let Some(tour) = &mut look.tour else { return };
     if !tour.arrive(lab) {
         return;
     }
     let (view, old) = (tour.stop.view(), (tour.stop == Stop::Heal).then_some(tour.old));
+    let story = tour.request.and_then(|began| lab.run_story(began));
+    let step = story.as_ref().and_then(|story| tour.stop.step_in(story));
+    if let Some(story) = &story {
+        (tour.member, tour.revision) = (story.member, story.focus.revision.unwrap_or_default());
+    }
     look.show_named(view, old);
+    look.options.followed = story.map(|story| story.id);
+    if let Some(step) = step {
+        following::look_around(lab, look);
+        following::go(step, lab, look);
+    }
 }

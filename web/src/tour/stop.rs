@@ -11,9 +11,12 @@ use crate::{
 use engine::{
     base::{MachineId, Time},
     client::Call,
-    insight::path::{Followed, begun, follow},
+    insight::{
+        path::{Followed, Path, begun, follow},
+        story::{Kind, Story},
+    },
     script::{Command, TERMINAL},
-    server::{PutRequest, Request},
+    server::{PutRequest, RangeRequest, Request},
     sim::{Action, MomentId},
     timeline::Timeline,
 };
@@ -24,23 +27,31 @@ pub enum Stop {
     #[default]
     Vote,
     Write,
+    Read,
     Crash,
     Split,
-    Both,
     Heal,
 }
 
 impl Stop {
     pub const ALL: [Stop; 6] =
-        [Stop::Vote, Stop::Write, Stop::Crash, Stop::Split, Stop::Both, Stop::Heal];
+        [Stop::Vote, Stop::Write, Stop::Read, Stop::Crash, Stop::Split, Stop::Heal];
 
     /// The view that explains what was seen, by its name in lessons.
     pub fn view(self) -> &'static str {
         match self {
-            Stop::Write => "path",
-            Stop::Split | Stop::Both => "log",
+            Stop::Write | Stop::Read => "path",
+            Stop::Split => "log",
             Stop::Vote | Stop::Crash | Stop::Heal => "why",
         }
+    }
+
+    /// Returns the step of the request's story that the stop's text is about.
+    pub fn step_in(self, story: &Story) -> Option<usize> {
+        // a read at the leader has no member to ask, so it begins with the heartbeats
+        let kinds: &[Kind] =
+            if self == Stop::Read { &[Kind::ReadIndex, Kind::Heartbeats] } else { &[Kind::Put] };
+        story.steps.iter().position(|step| kinds.contains(&step.kind))
     }
 
     /// The speed of time during the stop. Before an election, only timers run for a second or two, so time passes faster.
@@ -94,23 +105,28 @@ impl Tour {
     }
 
     fn actions(&self, frame: &Frame) -> Vec<Command> {
-        let put = |value: &str, at: Option<MachineId>| {
-            let put =
-                PutRequest { key: "color".into(), value: value.into(), ..PutRequest::default() };
-            let endpoints = at.into_iter().collect();
-            let call = Box::new(Call { endpoints, ..Call::new(Request::Put(put)) });
+        let call = |request: Request, at: Option<MachineId>| {
+            let call = Box::new(Call { endpoints: at.into_iter().collect(), ..Call::new(request) });
             Command::Call { client: TERMINAL, call }
+        };
+        let put = |value: &str, at: Option<MachineId>| {
+            let put = PutRequest { key: KEY.into(), value: value.into(), ..PutRequest::default() };
+            call(Request::Put(put), at)
         };
         match self.stop {
             Stop::Vote => Vec::new(),
             Stop::Write => vec![put("blue", None)],
+            Stop::Read => {
+                let get = RangeRequest { key: KEY.into(), ..RangeRequest::default() };
+                let follower = frame.members.iter().find(|view| view.role == Role::Follower);
+                vec![call(Request::Range(get), follower.map(|view| view.id))]
+            }
             Stop::Crash => vec![Command::Act(Action::Crash { member: self.old })],
             Stop::Split => {
                 let others = frame.ids(false).into_iter().filter(|id| *id != self.old).collect();
                 let groups = vec![vec![self.old], others];
                 vec![Command::Act(Action::Partition { groups }), put("red", Some(self.old))]
             }
-            Stop::Both => vec![put("green", frame.leader().map(|leader| leader.id))],
             Stop::Heal => vec![Command::Act(Action::Heal)],
         }
     }
@@ -146,15 +162,16 @@ impl Tour {
         if self.state == StopState::Seen || lab.timeline().in_the_past() {
             return false;
         }
-        let Some((moment, took)) = self.reached(lab) else { return false };
+        let Some((moment, path)) = self.reached(lab) else { return false };
         lab.stop_at(moment);
         self.new = lab.frame().leader().map(|view| view.id).unwrap_or_default();
-        (self.state, self.took) = (StopState::Seen, took);
+        self.state = StopState::Seen;
+        (self.request, self.took) = path.map_or((None, Time(0)), |it| (Some(it.id), it.took));
         true
     }
 
-    /// Returns the moment that ended the stop, and how long that took, or `None` if it isn't over.
-    fn reached(&self, lab: &Lab) -> Option<(MomentId, Time)> {
+    /// Returns the moment that ended the stop, and the request that it waited for, or `None` if it isn't over.
+    fn reached(&self, lab: &Lab) -> Option<(MomentId, Option<Path>)> {
         let (frame, timeline) = (lab.frame(), lab.timeline());
         // in a new cluster, every moment is after the beginning of the stop
         let since = if self.since > timeline.head() { 0 } else { self.since };
@@ -168,7 +185,10 @@ impl Tour {
         let old = frame.member(self.old);
         let moment = match self.stop {
             Stop::Vote => leader.and_then(|_| elected()),
-            Stop::Write | Stop::Both => return written(timeline, since),
+            Stop::Write | Stop::Read => {
+                let path = answered(timeline, since, self.stop)?;
+                return Some((path.steps.last()?.moment, Some(path)));
+            }
             Stop::Crash => {
                 let is_down = old.is_none_or(|old| old.role == Role::Crashed);
                 elected().filter(|_| another && is_down)
@@ -180,21 +200,26 @@ impl Tour {
             Stop::Heal => last(|news| matches!(news, News::Dropped { .. }))
                 .filter(|moment| *moment > since && !frame.is_split()),
         };
-        moment.map(|moment| (moment, Time(0)))
+        moment.map(|moment| (moment, None))
     }
 }
 
-/// Returns the moment at which the newest write after `since` was answered, and how long that took.
-fn written(timeline: &Timeline, since: MomentId) -> Option<(MomentId, Time)> {
-    let mut writes = begun(timeline).take_while(|begun| begun.id > since);
-    let written = writes.find(|begun| {
+/// Returns the newest request after `since` that was answered and is what the stop waits for: a put or a linearizable read.
+fn answered(timeline: &Timeline, since: MomentId, stop: Stop) -> Option<Path> {
+    let mut requests = begun(timeline).take_while(|begun| begun.id > since);
+    let found = requests.find(|begun| {
         let Followed::Request { client, number, request } = &begun.what else { return false };
-        matches!((request, timeline.outcome(*client, *number)), (Request::Put(_), Some(Ok(_))))
+        let is_wanted = match stop == Stop::Read {
+            true => matches!(request, Request::Range(range) if !range.serializable),
+            false => matches!(request, Request::Put(_)),
+        };
+        is_wanted && matches!(timeline.outcome(*client, *number), Some(Ok(_)))
     })?;
-    let path = follow(timeline, written);
-    Some((path.steps.last()?.moment, path.took))
+    Some(follow(timeline, found))
 }
 
+/// The key that the tour writes and reads.
+const KEY: &str = "color";
 /// In a healthy cluster, no stop takes longer than this.
 const LONGEST: Time = Time::from_ms(20_000);
 /// The seed of a cluster in which every stop can be reached.
@@ -226,13 +251,30 @@ mod tests {
         }
     }
 
+    #[test]
+    fn the_write_and_the_read_light_their_steps() {
+        for seed in 1..10 {
+            let mut lab = fresh(seed);
+            let mut tour = Tour::new(&lab);
+            let mut kinds = Vec::new();
+            for stop in [Stop::Vote, Stop::Write, Stop::Read] {
+                tour.enter(stop, &lab);
+                tour.act(&mut lab);
+                assert!(tour.run(&mut lab) && tour.arrive(&mut lab), "seed {seed}: {stop:?}");
+                let story = tour.request.and_then(|id| Story::at(lab.timeline(), id));
+                kinds.extend(story.and_then(|story| Some(story.steps[stop.step_in(&story)?].kind)));
+            }
+            assert_eq!(kinds, [Kind::Put, Kind::ReadIndex], "seed {seed}");
+        }
+    }
+
     /// Other commands that reach each stop. `*` stands for the leader.
     const OTHERWISE: [&str; 6] = [
         "run until leader",
         "put shape round; run 1s",
+        "get shape --endpoints=*; run 1s",
         "crash *; run until leader; run 1s",
         "isolate *; put shape square --endpoints=* --command-timeout=1s; run until leader; run 3s",
-        "put shape flat --endpoints=*; run 1s",
         "heal; run 3s",
     ];
 

@@ -8,7 +8,7 @@ words! {
     pub struct TourWords {
         title: "Tour";
         place(at: usize, all: usize): "Tour: {at} of {all}";
-        next: "Next";
+        next: "Continue the tour";
         skip: "Skip ahead";
         end: "End the tour";
         finish: "Now you";
@@ -20,9 +20,14 @@ words! {
         vote_seen: "A majority voted for it. The rule behind that is below.";
         write: [("Machines fail.", "That’s why a write only counts once a majority has it on disk.")];
         write_do: "Write a key";
-        write_seen: "Your write is safe.";
-        write_seen_more(leader: MachineId, took: Span):
-            "It took {took}: {leader} sent it to the others, and a majority has it on disk. Every step is listed below.";
+        write_seen(revision: i64): "Your write is revision {revision}.";
+        write_seen_more(took: Span, member: MachineId): "It took {took}. This is the inside of {member}: every change gets the \
+            next revision. The key index adds it to the key’s generation, its life from first put to delete.";
+        read: [("Can a follower answer a read?", "It has a copy of your key. But it may have missed a newer write.")];
+        read_do: "Read from a follower";
+        read_seen: "It checks first, with ReadIndex.";
+        read_seen_more(member: MachineId): "The leader makes sure that a majority still follows it, and says how far the log \
+            is committed. Once {member} has applied that much, it reads its own store.";
         crash(leader: MachineId): "{leader} is about to crash.";
         crash_more: "Which member leads next? Click it. The first timer to run out asks for votes.";
         crash_seen: "Below is what it needed, back to the crash.";
@@ -35,11 +40,7 @@ words! {
         split_do: "Cut it off and write to it";
         split_seen(leader: MachineId): "The others have elected {leader}.";
         split_seen_more(old: MachineId): "{old} has the write in its log, but it can’t reach a majority.";
-        both(leader: MachineId): "What if you write to {leader}?";
-        both_more: "It can reach a majority.";
-        both_do: "Write to it, too";
-        both_seen: [("That write counts at once.", "The two logs differ now. Only the entries that a majority has are committed.")];
-        heal: [("Which of the two writes stays?", "Reconnect the network to find out.")];
+        heal: [("Will that write ever count?", "Reconnect the network to find out.")];
         heal_do: "Reconnect the network";
         heal_seen(old: MachineId): "{old} dropped its own entry.";
         heal_seen_more: "It was never committed, and no client got an OK for it. So you haven’t lost anything \

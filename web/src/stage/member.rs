@@ -143,7 +143,8 @@ pub(super) fn stored(words: Words, view: &MemberView) -> String {
     let Some(Held { key, value, newest }) = &view.held else { return revision };
     let holds = match value {
         Some(value) if !newest => text.holds_older(key, value),
-        value => text.holds(key, value.as_deref().unwrap_or(text.no_value)),
+        Some(value) => text.holds(key, value),
+        None => text.holds_none(key),
     };
     format!("{revision}, {holds}")
 }

@@ -103,6 +103,9 @@ fn members(words: Words) -> Vec<Html> {
         html! { <g class={classes!("member", "t2", role)}>{ inside }</g> }
     };
     let body = || html! { <circle class="body" r="12" /> };
+    let chip = |older: Option<&'static str>| {
+        html! { <g class={classes!("held-value", older)}><rect x="-16" y="-8" width="32" height="16" rx="6" /></g> }
+    };
     vec![
         sign(
             member(
@@ -127,6 +130,8 @@ fn members(words: Words) -> Vec<Html> {
             text.learner,
         ),
         sign(member("crashed", body()), text.crashed),
+        sign(member("follower", chip(None)), text.value),
+        sign(member("follower", chip(Some("older"))), text.older_value),
         sign(
             html! {
                 <g class="timer" transform="rotate(-90)">

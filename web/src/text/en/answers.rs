@@ -49,7 +49,6 @@ words! {
             1 => "{leases} lease, which ends in {left}",
             _ => "{leases} leases; the next one ends in {left}",
         };
-        no_request: "no request yet";
         no_event: "no decision yet";
         log_lines: "what this member prints as it runs";
         nobody_waits: "no client is waiting";

@@ -12,12 +12,14 @@ words! {
         keys_title: "Keys";
         keys: [
             ("Space", "play or pause"),
-            ("←", "one moment back"),
-            ("→", "one moment forward"),
-            ("PgUp PgDn Home", "in a lesson: previous step, next step, start this step again"),
+            ("←", "one moment back; in a story, the previous step"),
+            ("→", "one moment forward; in a story, the next step"),
+            ("PgUp PgDn", "in a lesson or a story: previous step, next step"),
+            ("Home", "in a lesson: start this step again"),
             ("/", "go to the prompt"),
             ("T L", "open or close Terminal, Lanes"),
-            ("I 1–9", "open your member, or n1 to n9"),
+            ("I", "open your member, or go back to the cluster"),
+            ("1–9", "open n1 to n9"),
             ("?", "this help"),
             ("Esc", "close what you opened last, or go up a level"),
             ("← → ↑ ↓ Enter + −", "in the lanes: choose a message, go to it, zoom"),

@@ -48,6 +48,8 @@ words! {
         candidate: "candidate: asks for votes";
         learner: "learner: gets the log but has no vote";
         crashed: "not running";
+        value: "this member’s value of the key that you last wrote; it’s the newest";
+        older_value: "the same, but the value is older, or the member doesn’t have the key";
         timer: "election timer: the thick part has passed. Each heartbeat resets it; when it’s full, the \
             member starts an election";
         log: "the end of a log: committed, on this member’s disk, only in its memory";

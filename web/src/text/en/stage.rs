@@ -88,6 +88,7 @@ words! {
         no_value: "not here";
         /// For screen readers: a member's value of the key that you last wrote.
         holds(key: &str, value: &str): "{key} is {value}";
+        holds_none(key: &str): "it doesn’t have {key}";
         holds_older(key: &str, value: &str): "{key} is {value}, an older value";
         crash: "Crash";
         restart: "Restart";

@@ -118,7 +118,7 @@ async fn the_tour_goes_on_whatever_is_done_instead() -> Answer {
         }
         let next = "['Continue the tour', 'Now you'].includes(document.querySelector('.tour .primary')?.innerText)";
         browser.until(next).await?;
-        shows(browser, element, "").await?;
+        shows(&browser, element, "").await?;
         browser.eval("document.querySelector('.tour .primary').click()").await?;
     }
     browser.until("!document.querySelector('.tour')").await?;

@@ -5,7 +5,7 @@ use crate::{
     dom,
     msg::Msg,
     present::frame::Frame,
-    text::{Span, Words},
+    text::Words,
     ui::{icon, send},
 };
 use engine::base::MachineId;
@@ -68,9 +68,7 @@ fn headline(words: Words, props: &BarProps) -> (String, String) {
     }
     match tour.stop {
         Stop::Vote => (text.leads(tour.new), text.vote_seen.into()),
-        Stop::Write => {
-            (text.write_seen(tour.revision), text.write_seen_more(Span(tour.took), tour.member))
-        }
+        Stop::Write => (text.write_seen(tour.revision), text.write_seen_more(tour.member)),
         Stop::Read => (text.read_seen.into(), text.read_seen_more(tour.member)),
         Stop::Crash => (text.leads(tour.new), guessed(words, tour)),
         Stop::Split => (text.split_seen(tour.new), text.split_seen_more(tour.old)),

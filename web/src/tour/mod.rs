@@ -15,11 +15,7 @@ use crate::{
     member::following::{self, Inside},
     present::frame::Role,
 };
-use engine::{
-    base::{MachineId, Time},
-    script::Command,
-    sim::MomentId,
-};
+use engine::{base::MachineId, script::Command, sim::MomentId};
 
 /// The visitor's place in the tour.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -31,9 +27,8 @@ pub struct Tour {
     /// The leader when the stop began, and the leader since then.
     old: MachineId,
     new: MachineId,
-    /// The moment at which the stop's write or read began, and how long it took.
+    /// The moment at which the stop's write or read began.
     request: Option<MomentId>,
-    took: Time,
     /// The member in which that request is shown, and the revision that it wrote or read.
     member: MachineId,
     revision: i64,

@@ -162,16 +162,15 @@ impl Tour {
         if self.state == StopState::Seen || lab.timeline().in_the_past() {
             return false;
         }
-        let Some((moment, path)) = self.reached(lab) else { return false };
+        let Some((moment, request)) = self.reached(lab) else { return false };
         lab.stop_at(moment);
         self.new = lab.frame().leader().map(|view| view.id).unwrap_or_default();
-        self.state = StopState::Seen;
-        (self.request, self.took) = path.map_or((None, Time(0)), |it| (Some(it.id), it.took));
+        (self.state, self.request) = (StopState::Seen, request);
         true
     }
 
-    /// Returns the moment that ended the stop, and the request that it waited for, or `None` if it isn't over.
-    fn reached(&self, lab: &Lab) -> Option<(MomentId, Option<Path>)> {
+    /// Returns the moment that ended the stop, and the one at which its request began, or `None` if it isn't over.
+    fn reached(&self, lab: &Lab) -> Option<(MomentId, Option<MomentId>)> {
         let (frame, timeline) = (lab.frame(), lab.timeline());
         // in a new cluster, every moment is after the beginning of the stop
         let since = if self.since > timeline.head() { 0 } else { self.since };
@@ -187,7 +186,7 @@ impl Tour {
             Stop::Vote => leader.and_then(|_| elected()),
             Stop::Write | Stop::Read => {
                 let path = answered(timeline, since, self.stop)?;
-                return Some((path.steps.last()?.moment, Some(path)));
+                return Some((path.steps.last()?.moment, Some(path.id)));
             }
             Stop::Crash => {
                 let is_down = old.is_none_or(|old| old.role == Role::Crashed);

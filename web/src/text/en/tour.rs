@@ -1,6 +1,6 @@
 //! The tour. Each stop has a headline and a sentence, before and after its action.
 
-use crate::{text::Span, words};
+use crate::words;
 use engine::base::MachineId;
 
 words! {
@@ -21,8 +21,8 @@ words! {
         write: [("Machines fail.", "That’s why a write only counts once a majority has it on disk.")];
         write_do: "Write a key";
         write_seen(revision: i64): "Your write is revision {revision}.";
-        write_seen_more(took: Span, member: MachineId): "It took {took}. This is the inside of {member}: every change gets the \
-            next revision. The key index adds it to the key’s generation, its life from first put to delete.";
+        write_seen_more(member: MachineId): "This is the inside of {member}. Every change gets the next revision. The key \
+            index adds it to a generation: the key’s life from its first put to its delete.";
         read: [("Can a follower answer a read?", "It has a copy of your key. But it may have missed a newer write.")];
         read_do: "Read from a follower";
         read_seen: "It checks first, with ReadIndex.";

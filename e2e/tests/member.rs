@@ -57,7 +57,9 @@ async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbe
     let (_site, browser) = led(5, 7).await?;
     press(&browser, ".middle .member[data-member=n2] .halo").await?;
     browser.until("document.querySelectorAll('.stories details').length === 7").await?;
-    let all = browser.eval("[...document.querySelectorAll('[data-story]')].map(it => it.dataset.story)").await?;
+    let all = browser
+        .eval("[...document.querySelectorAll('[data-story]')].map(it => it.dataset.story)")
+        .await?;
     let all: Vec<&str> = all.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     assert_eq!(all.len(), 25);
     let mut compared = 0;
@@ -79,7 +81,12 @@ async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbe
         for (at, numbers) in seen.iter().enumerate() {
             if seen.get(at + 1).is_none_or(|next| next["moment"] != numbers["moment"]) {
                 for part in (0..3).filter(|part| !numbers["map"][part].is_null()) {
-                    assert_eq!(numbers["map"][part], numbers["engine"][part], "step {} of {story}: {numbers}", at + 1);
+                    assert_eq!(
+                        numbers["map"][part],
+                        numbers["engine"][part],
+                        "step {} of {story}: {numbers}",
+                        at + 1
+                    );
                     compared += 1;
                 }
             }
@@ -105,7 +112,11 @@ async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answe
     for step in [2, 7, 4] {
         go(&browser, step).await?;
         let lit = "document.querySelector('.member-map .glow').getBoundingClientRect()";
-        browser.until(&format!("{lit}.left >= 0 && {lit}.right <= innerWidth && {lit}.bottom <= innerHeight")).await?;
+        browser
+            .until(&format!(
+                "{lit}.left >= 0 && {lit}.right <= innerWidth && {lit}.bottom <= innerHeight"
+            ))
+            .await?;
     }
     Ok(())
 }
@@ -121,23 +132,29 @@ async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
     browser.until("window.lab.state().playing && !!document.querySelector('.stories')").await?;
 
     // the prompt talks to the member that is open
-    let open = browser.eval("document.querySelector('.member-map .title.number').textContent").await?;
+    let open =
+        browser.eval("document.querySelector('.member-map .title.number').textContent").await?;
     type_line(&browser, "get color").await?;
     let asks = format!("You ask {}", open.as_str().unwrap_or_default());
     browser.until("document.querySelector('.story-steps')?.textContent.includes('blue')").await?;
     go(&browser, 1).await?;
-    browser.until(&format!("document.querySelector('.told h1').textContent.startsWith('{asks}')")).await
+    browser
+        .until(&format!("document.querySelector('.told h1').textContent.startsWith('{asks}')"))
+        .await
 }
 
 #[tokio::test]
 async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put color blue").await?;
-    let kept = "JSON.stringify(Object.keys(localStorage).filter(it => it.startsWith('etcdscope-run')))";
+    let kept =
+        "JSON.stringify(Object.keys(localStorage).filter(it => it.startsWith('etcdscope-run')))";
     let state = format!("[window.lab.digest(), window.lab.text(), {kept}]");
     let before = browser.eval(&state).await?;
     begin(&browser, "Purge").await?;
-    browser.until("document.querySelector('.story .own')?.textContent.includes('tiny segments')").await?;
+    browser
+        .until("document.querySelector('.story .own')?.textContent.includes('tiny segments')")
+        .await?;
     assert_eq!(browser.eval(kept).await?, before[2]);
     click(&browser, "Close the story").await?;
     browser.until("window.lab.state().members.length === 5").await?;

@@ -21,8 +21,16 @@ async fn a_put_moves_through_a_member() -> Answer {
     browser.prefers(Scheme::Light, false).await?;
     lead(&browser, &site, 5, 7).await?;
     let has_inter = "new FontFace('probe', 'local(Inter), local(\"Inter Regular\")').load().then(() => true, () => false)";
-    assert_eq!(browser.eval(has_inter).await?, true, "install the typeface Inter: on Debian, fonts-inter");
-    run(&browser, "run 1s; put color blue; put color red; del color; put size 9; put color gold; run 1s").await?;
+    assert_eq!(
+        browser.eval(has_inter).await?,
+        true,
+        "install the typeface Inter: on Debian, fonts-inter"
+    );
+    run(
+        &browser,
+        "run 1s; put color blue; put color red; del color; put size 9; put color gold; run 1s",
+    )
+    .await?;
     super::member::begin(&browser, "Put").await?;
     let file = File::create(e2e::root().join("docs/put.gif"))?;
     let mut gif = gif::Encoder::new(file, WINDOW.width as u16, WINDOW.height as u16, &[])?;
@@ -58,19 +66,25 @@ async fn pixels(browser: &Browser) -> Answer<Vec<[u8; 3]>> {
 /// Returns a frame in which everything that stays the same is transparent.
 fn changes(before: &[[u8; 3]], now: Vec<[u8; 3]>) -> gif::Frame<'static> {
     // the commonest colours are kept exactly, because a flat area shows the smallest change
-    let changed: Vec<Option<[u8; 3]>> =
-        now.iter().enumerate().map(|(at, it)| Some(*it).filter(|_| before.get(at) != Some(it))).collect();
+    let changed: Vec<Option<[u8; 3]>> = now
+        .iter()
+        .enumerate()
+        .map(|(at, it)| Some(*it).filter(|_| before.get(at) != Some(it)))
+        .collect();
     let mut counts = std::collections::BTreeMap::<[u8; 3], usize>::new();
     changed.iter().flatten().for_each(|colour| *counts.entry(*colour).or_default() += 1);
     let mut palette: Vec<[u8; 3]> = counts.keys().copied().collect();
     palette.sort_by_key(|colour| std::cmp::Reverse(counts[colour]));
     palette.truncate(usize::from(CLEAR));
     for (colour, place) in &mut counts {
-        let distance = |other: &[u8; 3]| (0..3).map(|at| u32::from(colour[at].abs_diff(other[at])).pow(2)).sum::<u32>();
+        let distance = |other: &[u8; 3]| {
+            (0..3).map(|at| u32::from(colour[at].abs_diff(other[at])).pow(2)).sum::<u32>()
+        };
         *place = (0..palette.len()).min_by_key(|at| distance(&palette[*at])).unwrap_or_default();
     }
     palette.resize(256, [0; 3]);
-    let indexes: Vec<u8> = changed.iter().map(|it| it.map_or(CLEAR, |colour| counts[&colour] as u8)).collect();
+    let indexes: Vec<u8> =
+        changed.iter().map(|it| it.map_or(CLEAR, |colour| counts[&colour] as u8)).collect();
     let (width, height) = (WINDOW.width as u16, WINDOW.height as u16);
     gif::Frame::from_palette_pixels(width, height, indexes, palette.concat(), Some(CLEAR))
 }

@@ -302,16 +302,11 @@ fn what_is_typed_finds_the_clock_as_it_was() {
 }
 
 #[test]
-fn one_request_is_followed_step_by_step() {
+fn time_runs_ahead_until_a_story_is_over() {
     let mut lab = led();
     lab.type_line(FIRST, "put a 1");
-    let begun = lab.timeline().cursor();
-    let mut stops = vec![begun];
-    for _ in 0..30 {
-        lab.to_next_step(begun);
-        stops.push(lab.timeline().cursor());
-    }
-    stops.dedup();
-    assert!(stops.len() > 8 && stops.is_sorted(), "{stops:?}");
+    let story = lab.run_story(lab.timeline().cursor()).expect("a write has a story");
+    let stops: Vec<_> = story.steps.iter().map(|step| step.moment).collect();
+    assert!(story.over && stops.len() > 8 && stops.is_sorted(), "{stops:?}");
     assert!(lab.owed().is_empty() && !lab.playback.playing);
 }

@@ -244,7 +244,8 @@ impl Component for App {
         let lab = self.lab.borrow();
         let view = self.view_of(&lab);
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
-        let inside = || (self.look.level == Level::Member).then(|| member::suggestion(&lab));
+        let inside =
+            || (self.look.level == Level::Member).then(|| member::suggestion(&lab, &self.look));
         let terminal = self.slots.terminal(&lab, advised.or_else(inside));
         let level = self.slots.level(&lab, &self.look, &self.frame);
         let LanesLook { size, table, .. } = self.look.lanes;

@@ -217,7 +217,12 @@ fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
 }
 
 /// Returns what to try next in an opened member: a key's whole life, one command after the other.
-pub fn suggestion(lab: &Lab) -> String {
+/// During the story of a request, it's that request.
+pub fn suggestion(lab: &Lab, look: &Look) -> String {
+    let followed = look.inside.story.as_ref().and_then(|open| open.story.focus.request.clone());
+    if let Some(request) = followed.filter(|request| !request.is_stream()) {
+        return engine::script::print::call(&engine::client::Call::new(request));
+    }
     let (timeline, key) = (lab.timeline(), ideas::key(lab.timeline()));
     let stores =
         timeline.world().machines().filter_map(|machine| Some(machine.server.as_ref()?.store()));

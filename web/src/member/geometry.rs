@@ -195,7 +195,7 @@ impl Geometry {
         let (margin, gutter, gap) = if width < 860 { (12, 80, 56) } else { (16, 90, 80) };
         let room = width - 2 * margin - 2 * gutter - gap - 4;
         let columns = (room / PITCH).min(13);
-        let (pitch, entries) = ((room / columns).min(72), columns * 6 / 13);
+        let (pitch, entries) = ((room / columns).min(72), (columns - 5).min(columns / 2).max(3));
         let half = |left: i32, columns: i32| Half {
             gutter: left,
             start: left + gutter,

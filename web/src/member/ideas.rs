@@ -11,7 +11,7 @@ use engine::{
 
 /// How to make a story happen.
 ///
-/// The lines are commands. `*` marks the one after which the story begins. A line with `?` only runs if the key doesn't exist, and
+/// The lines are commands. `*` marks the one with which the story begins, and a number repeats one. A line with `?` only runs if the key doesn't exist, and
 /// after a line with `=`, `{r}` is the store's revision. `{k}` is the visitor's key, `{v}` a new value, `{c}` a new client, and `{l}`
 /// the last lease. `{L}` is the leader, `{F}` a follower, and `{M}` the member that is open.
 struct Recipe {
@@ -55,7 +55,7 @@ recipes! {
         Behind: Behind, None,
             "cut {L} -> {F}\nput {k} {v} @{L}\n*request c1 get {k} @{F}\nrun 20ms\nmend {L} {F}";
         Serializable: Fetch, None, "?put {k} {v} @{L}\n*get {k} --consistency=s @{M}";
-        Past: Fetch, None, "=put {k} {v} @{L}\nput {k} {v} @{L}\nrun 200ms\n*get {k} --rev={r} @{M}";
+        Past: Fetch, None, "put {k} {v} @{L}\n=put size 9 @{L}\nput {k} {v} @{L}\nrun 200ms\n*get {k} --rev={r} @{M}";
         ThroughLog: Committed, None, "?put {k} {v} @{L}\nreads log\n*get {k} @{L}\nreads read-index";
         Forwarded: HandedBack, None, "?put {k} {v} @{L}\nreads forward\n*get {k} @{F}\nreads read-index";
         Trusting: Trusted, None, "?put {k} {v} @{L}\nreads lease\n*get {k} @{F}\nreads read-index";
@@ -83,11 +83,12 @@ recipes! {
              put {k} {v} @{L}\nrun 200ms\n*compaction {r} @{M}";
     ]
     [
-        Segment: NextSegment, Some("--segment-size-bytes=2048"), "*load 10/s put --keys=2 --size=4 --for=2s";
-        Snapshot: LogCut, TINY, "*load 10/s put --keys=2 --size=4 --for=2s";
-        Purge: Purged, TINY, "*load 10/s put --keys=2 --size=4 --for=8s";
+        Segment: NextSegment, Some("--segment-size-bytes=2048"), "*20 put {k} {v} @{L}";
+        Snapshot: LogCut, TINY, "*20 put {k} {v} @{L}";
+        Purge: Purged, Some("--segment-size-bytes=1024 --snapshot-count=60 --snapshot-catchup-entries=2"),
+            "*60 put {k} {v} @{L}";
         Transfer: Installed, TINY,
-            "put {k} {v} @{L}\nrun 200ms\ncrash {F}\nload 20/s put --keys=2 --size=4 --for=2s\n*restart {F}\nrun 1s";
+            "put {k} {v} @{L}\nrun 200ms\ncrash {F}\n40 put {k} {v} @{L}\n*restart {F}\nrun 1s";
     ]
     [
         Crash: Reapplied, None,
@@ -164,7 +165,7 @@ fn cook(lab: &mut Lab, recipe: &Recipe, member: MachineId, delay: u32) -> Option
     let follower = followers.min_by_key(|id| *id != member).unwrap_or(leader);
     let client = world.clients().map(|client| client.id).max().unwrap_or(1) + 1;
     let (key, mut began, mut kept, mut lease) = (key(lab.timeline()), 0, 0, String::new());
-    for line in recipe.lines.lines() {
+    for (mark, line) in recipe.lines.lines().flat_map(repeated) {
         let store = lab.timeline().world().machine(leader)?.server.as_ref().map(|it| it.store());
         let newest = store.map_or(0, |store| store.revision());
         let exists =
@@ -180,13 +181,13 @@ fn cook(lab: &mut Lab, recipe: &Recipe, member: MachineId, delay: u32) -> Option
             &follower,
             &member,
         ];
-        let command = line.trim_start_matches(['*', '?', '=']).replace('@', "--endpoints=");
+        let command = line.replace('@', "--endpoints=");
         let command = crate::text::words::fill(
             &command,
             &["k", "v", "c", "l", "r", "n", "L", "F", "M"],
             &gaps,
         );
-        match line.as_bytes()[0] {
+        match mark {
             b'?' if exists => continue,
             b'*' => began = lab.timeline().head() + 1,
             b'=' => kept = newest + 1,
@@ -196,12 +197,20 @@ fn cook(lab: &mut Lab, recipe: &Recipe, member: MachineId, delay: u32) -> Option
         if let Some(granted) = output.strip_prefix("lease ").filter(|it| it.contains("granted")) {
             lease = granted.split(' ').next()?.into();
         }
-        if line.starts_with('?') {
+        if mark == b'?' {
             lab.run_to_end("run 200ms");
         }
     }
     lab.run_to_end("run 400ms");
     find(lab.timeline(), began, recipe.has, leader)
+}
+
+/// Returns the command of a line as often as it's to be run. The first has the line's mark.
+fn repeated(line: &str) -> impl Iterator<Item = (u8, &str)> {
+    let bare = line.trim_start_matches(['*', '?', '=']);
+    let counted = bare.split_once(' ').and_then(|(times, rest)| Some((times.parse().ok()?, rest)));
+    let (times, command): (u32, _) = counted.unwrap_or((1, bare));
+    (0..times).map(move |n| (if n == 0 { line.as_bytes()[0] } else { b' ' }, command))
 }
 
 /// Returns the first story from a moment on that has this step. The stories of the disk are those in the leader.

@@ -47,7 +47,7 @@ stagings! {
     Synced: Wal.Mine, , Wal, ReleasedByFsync, Synced;
     Committed: Peers.Mine, Acks, Peers Committed, CommitAdvanced, Committed;
     Learned: Log.Mine, FromLeader, Committed, CommitLearned, Learned;
-    Unheard: Peers.Plain, , , CommitAdvanced, Committed;
+    Unheard: Peers.Mine, , , CommitAdvanced, Committed;
     Elected: Peers.Other, , Peers, BecameLeader, Appended;
     Dropped: Log.Other, Receive, Log Wal, ConflictFound, Dropped;
     Compared: Keys.Other, , , TxnSucceeds, Txn;
@@ -62,12 +62,12 @@ stagings! {
 
     ReadArrives: Requests.Mine, In, , ReadIndexAsked, ReadArrives;
     ReadIndex: Peers.Other, ToLeader, , ReadIndexAsked, ReadIndex;
-    Heartbeats: Peers.Plain, Heartbeats, , ReadRequested, ReadNoted;
-    Confirmed: Peers.Plain, , , ReadConfirmed, ReadConfirmed;
+    Heartbeats: Peers.Mine, Heartbeats, , ReadRequested, ReadNoted;
+    Confirmed: Peers.Mine, , , ReadConfirmed, ReadConfirmed;
     Trusted: Peers.Other, , , ReadTrusted, ReadNoted;
     IndexKnown: Log.Mine, FromLeader, , ReadAnswered, ReadWaits;
     Behind: Log.Other Requests.Mine, FromLeader, , ReadAnswered, ReadWaits;
-    CaughtUp: Log.Mine, Apply, Applied Revision Keys Batch, ReadAnswered, ReadWaits;
+    CaughtUp: Log.Mine, , Applied Revision Keys Batch, ReadAnswered, ReadWaits;
     PassedOn: Peers.Other, ToLeader, , Forwarded, ReadArrives;
     HandedBack: Peers.Other, BackFromLeader, , ForwardAnswered, ReadArrives;
     Lookup: Keys.Other, Lookup, , RangeAt, Lookup;
@@ -78,14 +78,14 @@ stagings! {
     Unsynced: Watchers.Mine, , Watchers Received, CaughtUp, Watch;
     Scan: Rows.Other Batch.Other, Scan, , CaughtUp, SyncWatchers;
     Missed: Received.Mine, CatchUp, Received, EventsSent, SyncWatchers;
-    Resynced: Watchers.Mine, , Watchers, CaughtUp, SyncWatchers;
+    Resynced: Watchers.Mine, , Watchers Buffer, CaughtUp, SyncWatchers;
     Received: Received.Mine, , Received, EventsSent, WatchSend;
     Stalls: Received.Other, , , ClientTooSlow, WatchSend;
-    Full: Watchers.Other, , , ClientTooSlow, Notify;
+    Full: Watchers.Other, , Buffer, ClientTooSlow, Notify;
     Victim: Watchers.Mine, , Watchers, ClientTooSlow, Notify;
     Resumes: Received.Other, , , ClientTooSlow, WatchSend;
     Retried: Watchers.Mine, , Watchers, ClientTooSlow, Victims;
-    Cancelled: Watchers.Plain, , Watchers Received, WatcherCompacted, ChooseWatchers;
+    Cancelled: Watchers.Mine, , Watchers Received, WatcherCompacted, ChooseWatchers;
 
     Granted: Leases.Mine, ToLease, Applied Leases, Granted, Grant;
     Countdown: Leases.Mine, , , Granted, Attach;
@@ -112,9 +112,9 @@ stagings! {
     Installed: Rows.Plain Keys.Plain, Rebuild, , SnapshotApplied, SnapshotApply;
 
     AtRisk: Batch.Plain, , , BatchCommitting, Batch;
-    Crashed: Wal.Plain, , , CrashLost, Crash;
+    Crashed: Wal.Plain Rows.Plain, , , CrashLost, Crash;
     Replayed: Log.Plain, Replay, Log Committed, Opened, ReplayWal;
-    Restored: Keys.Plain, Rebuild, Revision Keys Leases, Restarted, RestoreIndex;
+    Restored: Keys.Plain, Rebuild, Applied Revision Keys Leases, Restarted, RestoreIndex;
     Reapplied: Revisions.Mine Batch.Mine, Apply Store, Applied Batch, Applied, Applied;
 
     Other: Requests.Mine, , , Handled, WriteArrives;

@@ -1,7 +1,7 @@
 //! What a step adds to the map: the light on its place, the way there, and its caption.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Tag, text_width},
+    canvas::{Canvas, Tag, text_width},
     geometry::{Area, Rect, Y},
     kinds::staging,
     scene::Scene,
@@ -56,22 +56,7 @@ pub enum Way {
 
 pub(super) fn of_step(canvas: &mut Canvas, scene: &Scene) -> Light {
     let Some(step) = scene.step() else { return Light::default() };
-    let (geometry, lit) = (canvas.geometry, staging(step.kind).lit);
-    let found = lit.iter().filter_map(|(area, tag)| canvas.find(*area, *tag));
-    let mut places: Vec<Rect> = found.map(|rect| rect.grown(5).join(Rect::around(rect.x(), rect.y(), 36, 30))).collect();
-    // a key's change and its row in the batch are one place
-    if let ([key, row], Kind::Put | Kind::Deleted) = (&places[..], step.kind) {
-        places = vec![key.join(*row)];
-    }
-    // an entry that isn't there, or isn't yours any more, is lit where it would be
-    let column = scene.plan.entries.iter().position(|column| column.is(scene.index()));
-    if let Some(at) = column.filter(|_| matches!(step.kind, Kind::Dropped | Kind::Behind)) {
-        let entry = Rect::around(geometry.log.x(at), geometry.y(Y::Log), geometry.log.cell(), 42);
-        places = vec![Rect { top: geometry.y(Y::Axis) - 12, ..entry }.grown(4)];
-    }
-    if places.is_empty() {
-        places.push(geometry.bounds(lit[0].0));
-    }
+    let (geometry, places) = (canvas.geometry, places(canvas, scene, step.kind));
     let lines = |kind: Kind| -> Vec<Line> {
         staging(kind).ways.iter().flat_map(|way| lines(canvas, scene, *way)).collect()
     };
@@ -80,6 +65,39 @@ pub(super) fn of_step(canvas: &mut Canvas, scene: &Scene) -> Light {
     let title = scene.words.title(step).replace('`', "");
     let caption = geometry.is_full.then(|| (caption(canvas, places[0], &ways, &title), title));
     Light { number: scene.done, places, ways, trail, caption }
+}
+
+/// Returns the one or two places that a step lights.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other step lights what is there")]
+fn places(canvas: &Canvas, scene: &Scene, kind: Kind) -> Vec<Rect> {
+    let (geometry, lit) = (canvas.geometry, staging(kind).lit);
+    let log = geometry.log;
+    // an entry that isn't there, or isn't yours any more, is lit where it would be
+    let column = scene.plan.entries.iter().position(|column| column.is(scene.index()));
+    let column = column.map(|at| Rect::around(log.x(at), 0, log.cell(), 0));
+    let missing = match kind {
+        Kind::Dropped | Kind::Behind => Some((geometry.y(Y::Axis) - 12, geometry.y(Y::Log) + 21)),
+        Kind::Unheard => canvas.find(Area::Peers, Tag::Plain).map(|rows| (rows.top, rows.bottom)),
+        _ => None,
+    };
+    if let Some((column, (top, bottom))) = column.zip(missing) {
+        return vec![Rect { top, bottom, ..column }.grown(4)];
+    }
+    let found = lit.iter().filter_map(|&(area, tag)| {
+        let rect = canvas.find(area, tag)?;
+        Some(match (area, tag) {
+            (Area::Peers, Tag::Other) => Rect { right: log.end, ..rect }.grown(3),
+            (Area::Keys, Tag::Other | Tag::Plain) => Rect { left: rect.left - 3, ..rect }.grown(3),
+            _ => rect.grown(5).join(Rect::around(rect.x(), rect.y(), 34, 0)),
+        })
+    });
+    let found: Vec<Rect> = found.collect();
+    match found[..] {
+        [] => vec![geometry.bounds(lit[0].0)],
+        // a key's change and its row in the batch are one place
+        [key, row] if matches!(kind, Kind::Put | Kind::Deleted) => vec![key.join(row)],
+        _ => found,
+    }
 }
 
 /// Finds the caption's place: on the strip that's nearest to the lit place, and beside the ways. The name of a band gives way.
@@ -105,8 +123,7 @@ fn caption(canvas: &mut Canvas, lit: Rect, ways: &[Line], title: &str) -> Rect {
     let left = left.min(geometry.width - 8 - width).max(least);
     let rect = Rect::between(left, left + width, y, 22);
     canvas.shapes.retain(|shape| {
-        let is_band =
-            shape.area == Area::Frame && matches!(shape.form, Form::Text(_, Anchor::Middle));
+        let is_band = shape.class.starts_with("band");
         !(is_band && shape.rect.meets(rect.grown(2)))
     });
     rect
@@ -137,7 +154,7 @@ impl Points {
             entry: geometry.log.x(entry.unwrap_or(plan.entries.len().saturating_sub(1))),
             revision: geometry.store.x(revision.or(newest).unwrap_or(0)),
             request: scene.requests_end(geometry.log),
-            lane: geometry.log.end + 26,
+            lane: geometry.log.end + 23,
             leader: canvas
                 .find(Area::Peers, Tag::Other)
                 .filter(|_| !is_leader)
@@ -183,7 +200,9 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
         Way::Write => vec![(entry, log + 21), (entry, disk - 32)],
         Way::Replay => vec![(entry, disk - 27), (entry, log + 26)],
         Way::Apply => {
-            let lit = canvas.find(Area::Revisions, Tag::Mine).map_or(revision - 13, |it| it.left);
+            let past =
+                canvas.find(Area::Revisions, Tag::Other).filter(|_| scene.plan.focus.changes == 0);
+            let lit = past.or(mine(Area::Revisions)).map_or(revision - 13, |it| it.left);
             vec![(entry, axis), (lit - 5, axis)]
         }
         Way::Store => vec![(revision, axis + 12), (revision, batch - 26)],
@@ -195,7 +214,7 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
             vec![(end, leader?), (lane, leader?), (lane, ask), (request + 3, ask)]
         }
         Way::Lookup => {
-            let (x, y) = (store.gutter - 16, canvas.find(Area::Keys, Tag::Other)?.top + 10);
+            let (x, y) = (lane, canvas.find(Area::Keys, Tag::Other)?.top + 10);
             vec![(request, ask), (x, ask), (x, y), (store.gutter - 4, y)]
         }
         Way::Fetch => {
@@ -204,7 +223,8 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
         }
         Way::Scan if scene.step()?.kind == Kind::Scan => {
             let (chip, x) = (mine(Area::Watchers)?, store.end + 9);
-            vec![(store.end - 4, disk), (x, disk), (x, chip.y()), (chip.right + 3, chip.y())]
+            let rows = canvas.find(Area::Rows, Tag::Other)?;
+            vec![(rows.right, disk), (x, disk), (x, chip.y()), (chip.right + 3, chip.y())]
         }
         Way::CatchUp if scene.step()?.kind == Kind::Missed => {
             let chip = mine(Area::Watchers)?;

@@ -6,7 +6,7 @@ use super::{
     scene::Scene,
 };
 use crate::present::member::{Peer, Segment, Slot, axis::columns};
-use engine::base::Index;
+use engine::{base::Index, insight::story::Kind};
 
 pub(super) fn draw(canvas: &mut Canvas, scene: &Scene) {
     peers(canvas, scene);
@@ -74,7 +74,7 @@ fn peers(canvas: &mut Canvas, scene: &Scene) {
         canvas.tag = Tag::Mine;
         if scene.acks().contains(&peer.id) {
             canvas.add(Rect::around(half.end + 11, y, 12, 10), Form::Tick, "tick");
-        } else if scene.sends_heartbeats() && !peer.is_leader {
+        } else if scene.is_at(Kind::Heartbeats) && !peer.is_leader {
             canvas.dot(half.end + 12, y, "you");
         }
     }
@@ -89,8 +89,8 @@ fn peer_name(canvas: &mut Canvas, scene: &Scene, row: &[&Peer], y: i32) {
     };
     let name = canvas.text(half.gutter, y, Anchor::Start, &name, "number bold");
     let note = match (peer.is_cut_off, peer.is_leader) {
-        (true, _) => text.cut_off,
         (_, true) => text.leader,
+        (true, _) => text.cut_off,
         _ => "",
     };
     if name.right + 5 + text_width(note, "note") <= half.start {
@@ -111,7 +111,7 @@ fn requests(canvas: &mut Canvas, scene: &Scene) {
         shown.is_none() && *waiting == 0,
     );
     let mut right = scene.requests_end(half);
-    let is_counted = shown.as_ref().is_some_and(|(_, state)| *state == text.waiting);
+    let is_counted = shown.as_ref().is_some_and(|(_, state)| *state != text.answered);
     let others = waiting.saturating_sub(usize::from(is_counted));
     if others > 0 {
         canvas.plate(
@@ -183,8 +183,8 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
     if contents.applied == contents.committed {
         limit(canvas, scene, contents.committed, (y, 25), label, text.committed_and_applied);
     } else {
-        limit(canvas, scene, contents.committed, (y, 25), label, text.committed);
-        limit(canvas, scene, contents.applied, (y, 25), label + 14, text.applied);
+        limit(canvas, scene, contents.applied, (y, 25), label, text.applied);
+        limit(canvas, scene, contents.committed, (y, 25), label + 14, text.committed);
     }
 }
 
@@ -265,14 +265,14 @@ pub(super) fn gauge(canvas: &mut Canvas, bar: Rect, part: u64, whole: u64) {
 
 fn wal(canvas: &mut Canvas, scene: &Scene) {
     let (half, y, text) = (canvas.geometry.log, canvas.y(Y::Disk), &scene.words.map);
-    let (contents, (written, entries)) = (&scene.contents, &scene.contents.wal);
+    let (contents, written, entries) = (&scene.contents, scene.written(), &scene.contents.wal.1);
     canvas.begin(Area::Wal, half, y, (text.wal, text.wal_more), contents.segments.is_empty());
     if contents.unread.0 {
         canvas.text(half.start + 2, y, Anchor::Start, text.unread, "note");
     }
     let oldest = contents.segments.first().map_or(0, |segment| segment.index as i64);
     for (at, (column, entry)) in scene.plan.entries.iter().zip(entries).enumerate() {
-        let (from, to) = (column.from.max(oldest), column.to.min(*written as i64));
+        let (from, to) = (column.from.max(oldest), column.to.min(written));
         if from > to {
             continue;
         }
@@ -293,7 +293,7 @@ fn wal(canvas: &mut Canvas, scene: &Scene) {
     limit(
         canvas,
         scene,
-        contents.synced.min(*written),
+        contents.synced.min(written as Index),
         (y, 30),
         canvas.y(Y::DiskLimits),
         text.on_disk,
@@ -340,7 +340,8 @@ fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, la
     let (text, contents) = (&scene.words.map, &scene.contents);
     let is_released = segment.seq < contents.locked;
     canvas.boxed(rect, 3, if is_released { "released" } else { "plain" });
-    let (from, to) = (segment.index.max(1) as i64, last.unwrap_or(contents.wal.0) as i64);
+    let (from, to) =
+        (segment.index.max(1) as i64, last.map_or(scene.written(), |last| last as i64));
     let room = rect.width() - 4;
     let entries = if from > to { "–".into() } else { span(from, to, room) };
     let named = text.entries(&entries);
@@ -353,7 +354,7 @@ fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, la
     let bar = Rect::between(rect.left + 6, rect.right - 6, rect.bottom - 10, 6);
     match is_released && text_width(text.released, "note") <= room {
         true => _ = canvas.text(rect.x(), bar.y(), Anchor::Middle, text.released, "note"),
-        false if last.is_some() => gauge(canvas, bar, 1, 1),
+        false if last.is_some() || scene.is_at(Kind::Cut) => gauge(canvas, bar, 1, 1),
         false => gauge(canvas, bar, segment.bytes, contents.segment_bytes),
     }
 }

@@ -11,7 +11,7 @@ use crate::{
 };
 use engine::{
     base::MachineId,
-    insight::story::{Focus, Step, Story},
+    insight::story::{Focus, Kind, Step, Story},
     sim::{MomentId, World},
 };
 use std::rc::Rc;
@@ -69,6 +69,9 @@ impl Reader {
                     .collect()
             };
             let changed = changes(past);
+            if past.last().is_some_and(|step| step.kind == Kind::Trimmed) {
+                contents.trimmed.clone_from(&before.keys.1);
+            }
             for facet in changes(later).into_iter().filter(|facet| !changed.contains(facet)) {
                 contents.take_back(facet, &before);
             }

@@ -81,7 +81,7 @@ impl Scene<'_> {
         );
         canvas.text(x, wall, Anchor::Start, role, if leads { "on" } else { "note" });
         for (name, y) in text.bands.iter().zip([wall - 10, ground - 9, ground + 11]) {
-            canvas.text(canvas.geometry.middle(), y, Anchor::Middle, name, "band halo");
+            canvas.text(store.gutter - 5, y, Anchor::End, name, "band");
         }
         for (half, (title, more)) in [log, store].iter().zip(text.halves).filter(|_| is_full) {
             let title =
@@ -121,8 +121,16 @@ impl Scene<'_> {
         self.step().map_or(&[], |step| &step.acks)
     }
 
-    pub fn sends_heartbeats(&self) -> bool {
-        self.step().is_some_and(|step| step.kind == Kind::Heartbeats)
+    /// Returns true if the step that is shown is of this kind.
+    pub fn is_at(&self, kind: Kind) -> bool {
+        self.step().is_some_and(|step| step.kind == kind)
+    }
+
+    /// The last entry in the WAL. A snapshot from the leader moves the WAL's end, but brings no entries.
+    pub fn written(&self) -> i64 {
+        let is_skipped = self.steps.first().is_some_and(|step| step.kind == Kind::Needed)
+            && self.contents.log.0 > self.contents.log.1;
+        self.index().filter(|_| is_skipped).unwrap_or(self.contents.wal.0 as i64)
     }
 
     /// Returns true if a step so far has been about this area.
@@ -158,7 +166,8 @@ impl Scene<'_> {
                 state = state.or(Some(text.waiting));
             }
         }
-        Some((entry::request(self.plan.focus.request.clone()?), state?))
+        let command = entry::request(self.plan.focus.request.clone()?);
+        Some((if command.starts_with("txn") { "txn".into() } else { command }, state?))
     }
 
     /// Where the rows of requests and leases end. If there's room, they leave the followed entry's column free for its ways.

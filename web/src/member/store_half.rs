@@ -7,7 +7,7 @@ use super::{
     scene::Scene,
 };
 use crate::present::member::{KeyRow, Rows, axis::Column};
-use engine::mvcc::watcher::QUEUE_MAX;
+use engine::{insight::story::Kind, mvcc::watcher::QUEUE_MAX};
 
 pub(super) fn draw(canvas: &mut Canvas, scene: &Scene) {
     if scene.is_running() {
@@ -86,18 +86,24 @@ fn watchers(canvas: &mut Canvas, scene: &Scene) {
             canvas.plate(beside, 3, "fold", &count(group.count as i64 - 1), "number");
         }
     }
-    let fullest = groups.iter().max_by_key(|group| (group.is_mine, group.buffered));
-    if let Some(group) = fullest.filter(|group| is_shown && group.buffered > 0) {
+    let start = scene.plan.revisions.iter().position(|it| it.is(scene.plan.focus.revision));
+    if let Some(at) = start.filter(|_| scene.is_at(Kind::Cancelled)) {
+        canvas.tag = Tag::Mine;
+        let chip = Rect::around(half.x(at), geometry.y(Y::Unsynced), 34, 20);
+        canvas.boxed(chip, 6, "gone opaque");
+        canvas.add(Rect::around(chip.x(), chip.y(), 9, 9), Form::Cross, "cross");
+    }
+    if is_shown && contents.buffered > 0 {
         canvas.tag = Tag::Other;
         let label = canvas.text(
             half.end,
             top,
             Anchor::End,
-            &text.buffer(group.buffered, QUEUE_MAX),
+            &text.buffer(contents.buffered, QUEUE_MAX),
             "halo",
         );
         let bar = Rect::between((label.left - 106).max(half.start + 8), label.left - 6, top, 8);
-        gauge(canvas, bar, group.buffered as u64, QUEUE_MAX as u64);
+        gauge(canvas, bar, contents.buffered as u64, QUEUE_MAX as u64);
     }
 }
 
@@ -114,12 +120,12 @@ fn name(column: &Column, until: i64, room: i32) -> String {
 
 fn revisions(canvas: &mut Canvas, scene: &Scene) {
     let (half, y, text) = (canvas.geometry.store, canvas.y(Y::Axis), &scene.words.map);
-    let (contents, middle) = (&scene.contents, canvas.geometry.middle());
+    let contents = &scene.contents;
     (canvas.area, canvas.tag, canvas.term) = (Area::Frame, Tag::Name, "");
     canvas.add(Rect::between(canvas.geometry.log.end, half.start, y, 0), Form::Line, "rail");
-    canvas.text(middle, y - 11, Anchor::Middle, text.apply, "note halo");
+    canvas.text(half.gutter - 5, y + 11, Anchor::End, text.apply, "note");
     canvas.area = Area::Revisions;
-    canvas.text(half.gutter, y - 11, Anchor::Start, text.revision, "note");
+    canvas.text(half.gutter, y - 10, Anchor::Start, text.revision, "note");
     canvas.rail(half, y);
     for (at, column) in scene.plan.revisions.iter().enumerate() {
         if column.from > contents.revision {
@@ -168,6 +174,12 @@ fn keys(canvas: &mut Canvas, scene: &Scene) {
         &tail(prefix, more.left - half.start - 14),
         "data note halo",
     );
+    if prefix.is_empty()
+        && known > 0
+        && half.start + 12 + text_width(text.generations, "note") <= more.left
+    {
+        canvas.text(half.start + 6, top, Anchor::Start, text.generations, "note halo");
+    }
     for (n, key) in keys.iter().enumerate().filter(|(_, key)| !key.cells.is_empty()) {
         let y = geometry.nth(Y::Key, Y::NextKey, n);
         canvas.tag = if key.is_mine { Tag::Other } else { Tag::Plain };
@@ -179,6 +191,20 @@ fn keys(canvas: &mut Canvas, scene: &Scene) {
             "data",
         );
         generations(canvas, scene, key, y);
+    }
+    // what a compaction has just removed leaves its outline for one step
+    canvas.tag = Tag::Plain;
+    for (n, (before, now)) in scene.contents.trimmed.iter().zip(keys).enumerate() {
+        let is_gone = |at: &usize| {
+            before.cells[*at].changes > 0 && now.cells.get(*at).is_none_or(|it| it.changes == 0)
+        };
+        for at in (0..before.cells.len()).filter(is_gone) {
+            canvas.boxed(
+                Rect::around(half.x(at), geometry.nth(Y::Key, Y::NextKey, n), 16, 16),
+                8,
+                "gone",
+            );
+        }
     }
 }
 
@@ -319,6 +345,7 @@ fn stored(canvas: &mut Canvas, scene: &Scene) {
     canvas.begin(Area::Stored, half, y, (text.stored, ""), stored.is_none());
     let Some((index, leases)) = stored else { return };
     let mut left = half.start + 2;
+    canvas.mine(scene.plan.focus.lease.is_some());
     for label in [text.applied_up_to(index), text.lease_rows(leases)].iter().take(1 + leases.min(1))
     {
         let rect = Rect::between(left, left + text_width(label, "") + 16, y, 24);

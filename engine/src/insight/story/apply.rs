@@ -181,7 +181,7 @@ pub(super) fn notified(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&
         text!("An event for c{}", client),
         text!("{} sends c{} the event.", me, client),
         text!(
-            "A watcher is a client's wish to hear of changes. This one is synced, so it gets each change as soon as it's applied."
+            "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
         ),
     ];
     teller.step(moment, Kind::Notified, words);

@@ -20,7 +20,6 @@ pub(super) fn tell(teller: &mut Teller<'_>, path: &Path, request: &Request) {
     let arrived = path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
     let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
     teller.details.extend_from_slice(earlier);
-    teller.story.focus.request_id = path.round.proposed;
     for step in steps {
         teller.details.push(step.clone());
         let moment = step.moment;

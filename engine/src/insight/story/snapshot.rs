@@ -6,10 +6,7 @@ use super::{
 };
 use crate::{
     base::{Index, NodeId},
-    server::{
-        EtcdServer, Trace,
-        trace::{Fsync, Snapshot},
-    },
+    server::{EtcdServer, Trace, trace::Snapshot},
     sim::MomentId,
 };
 
@@ -38,7 +35,6 @@ pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
         ),
     ];
     teller.step(moment, Kind::Cut, words);
-    let synced = find!(teller.since(moment + 1), Trace::Fsync(Fsync::ReleasedByFsync { .. }) => ());
     let words = [
         text!("A new segment starts"),
         text!("Entry {} will go into a new segment.", next.index),
@@ -47,7 +43,7 @@ pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
             format!("`{:x}-{:x}.wal`", next.seq, next.index)
         ),
     ];
-    teller.step(synced.map_or(moment, |(synced, ())| synced), Kind::NextSegment, words);
+    teller.step(moment, Kind::NextSegment, words);
     teller.story.over = true;
     Some(())
 }

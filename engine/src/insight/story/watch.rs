@@ -53,7 +53,7 @@ pub(super) fn tell(
             text!("A synced watcher"),
             text!("c{} starts to watch {}.", client, short(&create.key)),
             text!(
-                "A watcher is a client's wish to hear of changes. This one is synced, so it gets each change as soon as it's applied."
+                "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
             ),
         ];
         teller.step(moment, Kind::Watching, words);
@@ -114,7 +114,7 @@ fn received(teller: &mut Teller<'_>, sent: MomentId, client: ClientId) {
     let Some((_, moment)) = arrivals.last() else { return };
     let words = [
         text!("c{} has it", client),
-        text!("c{} has received every change so far.", client),
+        text!("c{} has received what was sent.", client),
         text!("It never had to ask again. The watcher stays, and waits for the next change."),
     ];
     teller.step(moment, Kind::Received, words);
@@ -168,6 +168,10 @@ fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
     }
     if state(teller, moment, client).is_some_and(|(_, is_synced)| is_synced) {
         resynced(teller, moment);
+        // a victim's events are still behind those in its buffer
+        if sent > 0 && !teller.has(Kind::Victim) {
+            received(teller, moment, client);
+        }
     }
 }
 
@@ -224,7 +228,7 @@ fn falls_behind(teller: &mut Teller<'_>, client: ClientId, from: MomentId) -> bo
             QUEUE_MAX
         ),
     ];
-    teller.step(moment - 1, Kind::Full, words);
+    teller.step(moment, Kind::Full, words);
     let words = [
         text!("A victim"),
         text!("The watcher becomes a victim."),

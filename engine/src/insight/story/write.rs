@@ -118,9 +118,9 @@ pub(super) fn committed(
     let all = world.machines().filter(|machine| votes(machine.member())).count().max(has.len());
     let words = [
         text!("{} of {}: committed", has.len(), all),
-        text!("{} of {} have it on disk. It's committed.", has.len(), all),
+        text!("{} of {} have confirmed it. It's committed.", has.len(), all),
         text!(
-            "{} counts a majority: {}. So every later leader will have entry {}.",
+            "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",
             leader,
             name_list(&has),
             index

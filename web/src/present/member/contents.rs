@@ -52,7 +52,11 @@ pub struct Contents {
     pub stored: Option<(Index, usize)>,
     /// Synced, unsynced, victims.
     pub watchers: [WatcherGroup; 3],
+    /// The responses that wait for the followed client, or else the most that wait for one of the shown ones.
+    pub buffered: usize,
     pub received: Vec<Received>,
+    /// The keys as they were before a compaction that has just trimmed them.
+    pub trimmed: Vec<KeyRow>,
     /// The member is down, and this part of its disk is damaged or too large to be read: the WAL, the database.
     pub unread: (bool, bool),
 }
@@ -74,6 +78,7 @@ pub enum Facet {
     Batch,
     Rows,
     Watchers,
+    Buffer,
     Received,
 }
 
@@ -147,8 +152,15 @@ impl Contents {
         self.keys = (store.tree().len(), store::keys(store, self.revision, plan));
         self.batch = store::rows(store, in_file, self.revision, plan);
         self.watchers = store::watchers(server, plan);
+        let fullest = self.watchers.iter().max_by_key(|group| (group.is_mine, group.buffered));
+        self.buffered = fullest.map_or(0, |group| group.buffered);
         let index = server.commits().committed.max(server.consistent_index());
         self.read_file(store, in_file, index, plan);
+        if let Some((_, leases)) =
+            self.stored.as_mut().filter(|it| it.1 > 0 || plan.focus.lease.is_some())
+        {
+            *leases = leases.saturating_add_signed(-log::granted_after(server, index));
+        }
     }
 
     fn read_file(&mut self, store: &Store, revision: i64, index: Index, plan: &Plan) {
@@ -177,6 +189,7 @@ impl Contents {
             Facet::Batch => self.batch.clone_from(&before.batch),
             Facet::Rows => (self.rows, self.pages) = (before.rows.clone(), before.pages),
             Facet::Watchers => self.watchers.clone_from(&before.watchers),
+            Facet::Buffer => self.buffered = before.buffered,
             Facet::Received => self.received.clone_from(&before.received),
         }
     }

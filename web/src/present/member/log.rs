@@ -6,7 +6,7 @@ use engine::{
     base::{self, Index, MachineId, Term, Time},
     insight::member_log::MemberLog,
     raft::MessageType,
-    server::{EtcdServer, codec::written_id},
+    server::{EntryData, EtcdServer, Request, codec::written_id},
     sim::{Body, Machine, World},
     snap, wal,
 };
@@ -148,6 +148,19 @@ pub(super) fn leases(server: &EtcdServer, clock: Time, plan: &Plan) -> Vec<Lease
     leases.collect()
 }
 
+/// Returns how many more leases were granted than revoked in the last applied entries after `index`.
+pub(super) fn granted_after(server: &EtcdServer, index: Index) -> isize {
+    let log = &server.raft().raft.raft_log;
+    let entries =
+        (index + 1..=server.applied()).rev().take(100).filter_map(|at| log.entry(at).ok());
+    let changes = entries.map(|entry| match EntryData::decode(entry) {
+        Ok(EntryData::Request(it)) if matches!(it.request, Request::LeaseGrant(_)) => 1,
+        Ok(EntryData::Request(it)) if matches!(it.request, Request::LeaseRevoke(_)) => -1,
+        _ => 0,
+    });
+    changes.sum()
+}
+
 /// One file of the WAL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Segment {
@@ -182,10 +195,13 @@ pub struct Snapshot {
 }
 
 pub(super) fn snapshot(machine: &Machine) -> Option<Snapshot> {
-    let files = machine.disk.paths(snap::DIR).filter_map(|path| {
-        let name = &path[snap::DIR.len()..];
-        let own = snap::parse_name(name).map(|(_, index)| (index, false));
-        own.or(snap::parse_db_name(name).map(|index| (index, true)))
-    });
+    let files =
+        machine.disk.paths(snap::DIR).filter(|path| machine.disk.durable(path) > 0).filter_map(
+            |path| {
+                let name = &path[snap::DIR.len()..];
+                let own = snap::parse_name(name).map(|(_, index)| (index, false));
+                own.or(snap::parse_db_name(name).map(|index| (index, true)))
+            },
+        );
     files.max().map(|(index, is_database)| Snapshot { index, is_database })
 }

@@ -56,6 +56,7 @@ words! {
         apply: "apply →";
         revision: "Revision";
         key_index: "Key index";
+        generations: "each key’s generations";
         more_keys(n: usize): { 1 => "{n} more key", _ => "{n} more keys" };
         since(revision: i64): "since {revision}";
         batch: "Batch";

@@ -58,6 +58,7 @@ mod smallest;
 mod snapshot_files;
 mod snapshots;
 mod spans;
+mod stories;
 mod terminal;
 mod timeline;
 mod timeline_checks;

@@ -264,6 +264,14 @@ fn folds_count_all_the_rows_of_a_large_store() {
         ["+1994", "1996", "1997", "1998", "1999", "2000", "2001"]
     );
     assert_eq!(faults(&picture), [""; 0]);
+
+    // the check itself sees a cell that has slipped onto its neighbour, and one that has left its part
+    for (by, fault) in [(20, "overlaps"), (2000, "leaves")] {
+        let mut slipped = picture.clone();
+        let cell = slipped.shapes.iter_mut().find(|it| it.area == Area::Rows && it.class == "fold");
+        cell.expect("a fold").rect.right += by;
+        assert!(faults(&slipped).iter().any(|found| found.contains(fault)));
+    }
 }
 
 /// Returns a command for a random run: a request with a key that may be long, or a fault.

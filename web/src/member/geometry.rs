@@ -216,6 +216,15 @@ impl Geometry {
         }
     }
 
+    /// Gives the names of keys one column more, if the store can spare it.
+    pub fn with_long_names(mut self) -> Geometry {
+        if self.capacity.revisions > 5 {
+            self.store.start += self.store.pitch;
+            self.capacity.revisions -= 1;
+        }
+        self
+    }
+
     pub fn y(&self, row: Y) -> i32 {
         let least = if self.is_full { &FULL } else { &LOW };
         least[row as usize] * self.height / least[Y::Bottom as usize]
@@ -254,6 +263,10 @@ impl Geometry {
             Area::Stored => (true, y(Y::Snapshot) - 13, y(Y::Snapshot) + 13),
         };
         match is_store {
+            // heartbeats travel beside the other members' logs
+            false if area == Area::Peers => {
+                Rect { left: self.log.gutter - 4, top, right: self.log.end + 36, bottom }
+            }
             true => Rect { left: self.store.gutter - 4, top, right: self.store.end + 6, bottom },
             false => Rect { left: self.log.gutter - 4, top, right: self.log.end + 22, bottom },
         }

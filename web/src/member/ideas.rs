@@ -234,10 +234,13 @@ pub fn key(timeline: &Timeline) -> String {
     let acts = timeline.acts().iter().rev().filter_map(|act| act.action.request());
     let keys =
         acts.filter_map(|request| if let Request::Put(put) = request { Some(put) } else { None });
-    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"/_.".contains(byte);
+    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"/_.-".contains(byte);
     let mut keys = keys.filter(|put| put.lease == 0 && &*put.key != b"size").map(|put| &put.key);
-    let key =
-        keys.next().filter(|key| !key.is_empty() && key.len() < 100 && key.iter().all(is_plain));
+    let key = keys.next().filter(|key| {
+        key.first().is_some_and(|first| *first != b'-')
+            && key.len() < 100
+            && key.iter().all(is_plain)
+    });
     key.map_or("color".into(), |key| String::from_utf8_lossy(key).into())
 }
 

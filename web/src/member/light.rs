@@ -60,7 +60,10 @@ pub(super) fn of_step(canvas: &mut Canvas, scene: &Scene) -> Light {
     let lines = |kind: Kind| -> Vec<Line> {
         staging(kind).ways.iter().flat_map(|way| lines(canvas, scene, *way)).collect()
     };
-    let earlier = scene.steps[..scene.done - 1].iter().filter(|_| scene.is_running());
+    // the heartbeats' many ways would hide the next steps
+    let earlier = scene.steps[..scene.done - 1].iter().filter(|it| {
+        scene.is_running() && (it.kind != Kind::Heartbeats || step.kind == Kind::Confirmed)
+    });
     let (ways, trail) = (lines(step.kind), earlier.flat_map(|step| lines(step.kind)).collect());
     let title = scene.words.title(step).replace('`', "");
     let caption = geometry.is_full.then(|| (caption(canvas, places[0], &ways, &title), title));
@@ -170,12 +173,14 @@ fn lines(canvas: &Canvas, scene: &Scene, way: Way) -> Vec<Line> {
     if way != Way::Heartbeats {
         return line(canvas, scene, &points, way).into_iter().collect();
     }
-    let (end, lane) = (geometry.log.end, points.lane);
+    let (end, lane) = (geometry.log.end, geometry.log.end + 48);
     let from = points.leader.unwrap_or(geometry.y(Y::Axis));
     let names =
         canvas.shapes.iter().filter(|it| it.area == Area::Peers && it.class == "number bold");
     let rows = names.map(|name| name.rect.y()).filter(|y| (y - from).abs() > 4);
-    rows.map(|y| vec![(end, from), (lane + 10, from), (lane + 10, y), (end + 20, y)]).collect()
+    // a leader that is another member sends one to this member too
+    let rows = rows.chain(points.leader.map(|_| geometry.y(Y::Axis)));
+    rows.map(|y| vec![(end, from), (lane, from), (lane, y), (end + 3, y)]).collect()
 }
 
 fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Line> {

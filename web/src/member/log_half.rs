@@ -75,7 +75,7 @@ fn peers(canvas: &mut Canvas, scene: &Scene) {
         if scene.acks().contains(&peer.id) {
             canvas.add(Rect::around(half.end + 11, y, 12, 10), Form::Tick, "tick");
         } else if scene.is_at(Kind::Heartbeats) && !peer.is_leader {
-            canvas.dot(half.end + 12, y, "you");
+            canvas.dot(half.end + 28, y, "you");
         }
     }
 }
@@ -178,6 +178,11 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
         let (class, ink) =
             if is_mine { ("you", "number index on") } else { ("plain", "number index") };
         canvas.plate(bead, 4, class, &number, ink);
+    }
+    // the member's own copy, or its own answer, counts too
+    if scene.acks().contains(&scene.plan.member) {
+        canvas.tag = Tag::Name;
+        canvas.add(Rect::around(half.end + 12, y, 12, 10), Form::Tick, "tick");
     }
     let label = canvas.y(Y::Limits);
     if contents.applied == contents.committed {

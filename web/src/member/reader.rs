@@ -34,11 +34,13 @@ impl Reader {
         story: Option<(&Story, usize)>,
         geometry: Geometry,
     ) -> Picture {
-        let (timeline, capacity) = (lab.timeline(), geometry.capacity);
+        let timeline = lab.timeline();
         let (world, cursor) = (timeline.world(), timeline.cursor());
         let story = story.filter(|(story, done)| story.member == member && *done > 0);
         let (steps, done) = story.map_or((&[][..], 0), |(story, done)| (&story.steps, done));
-        let stopped = self.stopped(lab, world, member, cursor);
+        let is_long = has_long_keys(world, member, story.map(|(story, _)| story));
+        let geometry = if is_long { geometry.with_long_names() } else { geometry };
+        let (capacity, stopped) = (geometry.capacity, self.stopped(lab, world, member, cursor));
         let plan = match story {
             Some((story, _)) => self.plan(lab, story, capacity),
             None => {
@@ -116,3 +118,13 @@ impl Reader {
         self.stopped.as_ref().map(|(_, stopped)| stopped.clone())
     }
 }
+
+/// Returns true if the story's keys are long, or else the member's first key. Those seldom change, so the columns stay in place.
+fn has_long_keys(world: &World, member: MachineId, story: Option<&Story>) -> bool {
+    let first = || Some(world.machine(member)?.server.as_ref()?.store().key_indices().next()?.0);
+    let key = story.map_or_else(first, |story| story.focus.keys.first());
+    key.is_some_and(|key| key.len() > SHORT_KEY)
+}
+
+/// The bytes of a key that fit into the gutter.
+const SHORT_KEY: usize = 11;

@@ -5,7 +5,7 @@ use super::{
     teller::{KEYS, Teller, find, short},
 };
 use crate::{
-    base::{Bytes, Index, Peer, Text},
+    base::{Bytes, Index, Peer, Text, ToText},
     mvcc,
     server::{
         Trace,
@@ -29,6 +29,12 @@ pub(super) fn tell(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
     let changes = store(teller, moment, index, &decisions);
     let is_stored = lease::applied(teller, moment, &decisions) || changes;
     if compaction(teller, moment, &decisions) {
+        return;
+    }
+    let failed = |what: &&Trace| pick!(what, Trace::Apply(Apply::ApplyFailed { error, .. }) => error.to_text());
+    if let Some(error) = decisions.iter().find_map(failed).filter(|_| !is_stored) {
+        let headline = text!("Your request fails at {}.", teller.story.member);
+        teller.step(moment, Kind::Refused, [text!("It fails"), headline, error]);
         return;
     }
     if !is_stored {

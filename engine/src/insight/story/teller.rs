@@ -119,13 +119,40 @@ impl<'a> Teller<'a> {
 
     /// Returns the story, with its steps in the order of time.
     pub fn end(mut self) -> Story {
-        if let Some(last) = self.story.steps.iter_mut().rfind(|step| !step.details.is_empty()) {
+        if let Some(last) = self.details.last().filter(|_| self.story.steps.is_empty()).cloned() {
+            self.other(&last);
+        }
+        let steps = &mut self.story.steps;
+        sort_by_key(steps, |step| step.moment);
+        if let Some(last) = steps.last_mut().filter(|last| last.kind != Kind::Other) {
             last.details.append(&mut self.details);
         }
-        sort_by_key(&mut self.story.steps, |step| step.moment);
+        // a detail went to the next step that was told, but some have a step of their own that was told at another time
+        for at in 0..steps.len() {
+            for detail in std::mem::take(&mut steps[at].details) {
+                let is_its =
+                    |step: &Step| step.moment == detail.moment && tells(step.kind, &detail.what);
+                let place = steps.iter().position(is_its).unwrap_or(at);
+                steps[place].details.push(detail);
+            }
+        }
         self.story.over |= self.timeline.head() > self.story.id.saturating_add(REACH);
         self.story
     }
+}
+
+/// Returns true if a step of this kind says the same as a detail.
+fn tells(kind: Kind, detail: &StepKind) -> bool {
+    matches!(
+        (kind, detail),
+        (Kind::Synced, StepKind::Synced { .. })
+            | (Kind::Dropped, StepKind::Dropped { .. })
+            | (Kind::Compared, StepKind::Decided { .. })
+            | (Kind::Put | Kind::Deleted, StepKind::Stored { .. })
+            | (Kind::Notified, StepKind::Notified { .. })
+            | (Kind::Granted, StepKind::Granted { .. })
+            | (Kind::Revoked, StepKind::Revoked { .. })
+    )
 }
 
 /// The decisions of servers in a stretch of the recording, each with its moment.

@@ -76,9 +76,9 @@ fn value(value: &[u8]) -> String {
     }
 }
 
-/// The end of a lease's ID, in hex.
+/// The start and the end of a lease's ID, in hex. The start says which member chose the ID, and the end counts its requests.
 pub fn lease(id: i64) -> String {
-    format!("…{:02x}", id & 0xff)
+    format!("{:02x}…{:02x}", id as u64 >> 56, id & 0xff)
 }
 
 const KEY_MAX: usize = 96;

@@ -66,7 +66,7 @@ words! {
         compacted_at(revision: i64): "compacted at {revision}";
         pages: "Pages";
         pages_used(used: u64, free: u64): "{used} in use, {free} free";
-        stored: "Also";
+        stored: "Metadata";
         applied_up_to(index: u64): "applied up to entry {index}";
         lease_rows(n: usize): { 1 => "{n} lease", _ => "{n} leases" };
     }

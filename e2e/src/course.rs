@@ -42,7 +42,7 @@ pub const MISFITS: &str = r#"(() => {
         if (inner.width && (inner.left < outer.left - 1 || inner.right > outer.right + 1 || inner.bottom > outer.bottom + 3))
             found.push('beyond its button: ' + says(e));
     }
-    const rows = ['header.top', '.lesson > header', '.lesson nav', '.transport', '.panes', '.inspect-tabs', '.shelves'];
+    const rows = ['header.top', '.lesson > header', '.lesson nav', '.transport', '.panes', '.crumbs', '.shelves'];
     for (const row of rows.map(name => document.querySelector(name)).filter(Boolean)) {
         const boxes = [...row.children].filter(seen).map(e => [e, e.getBoundingClientRect()]);
         for (const [at, [one, a]] of boxes.entries())

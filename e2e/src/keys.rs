@@ -41,7 +41,7 @@ fn code(key: &str) -> (u32, &str) {
         return (code, text);
     }
     match key.as_bytes() {
-        [letter] if letter.is_ascii_lowercase() => (letter.to_ascii_uppercase().into(), key),
+        [letter] if letter.is_ascii_alphanumeric() => (letter.to_ascii_uppercase().into(), key),
         _ => panic!("add the code of {key:?} to {}", file!()),
     }
 }

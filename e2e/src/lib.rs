@@ -15,6 +15,7 @@ pub mod driver;
 pub mod engine;
 pub mod keys;
 pub mod lab;
+pub mod level;
 pub mod pseudo;
 pub mod site;
 pub mod story;

@@ -1,6 +1,11 @@
 //! A newcomer's story that runs in every engine, and the clicks for it.
 
-use crate::{Browser, browser::Answer, lab::run};
+use crate::{
+    Browser,
+    browser::Answer,
+    lab::run,
+    level::{last_step, up},
+};
 use thirtyfour::{By, Key};
 
 /// Clicks the button with this text.
@@ -33,7 +38,7 @@ pub async fn reach(browser: &Browser, says: &str, key: &str) -> Answer {
     panic!("{says} is not reached; {} is", browser.eval(here).await?)
 }
 
-/// Opens a pane: `terminal`, `lanes` or `inside`. On a phone it covers the cluster.
+/// Opens a pane: `terminal` or `lanes`. On a phone it covers the cluster.
 pub async fn pane(browser: &Browser, name: &str) -> Answer {
     press_switch(browser, &format!("#switch-{name}[aria-pressed=false]")).await
 }
@@ -81,8 +86,8 @@ pub async fn type_line(browser: &Browser, line: &str) -> Answer {
     prompt.send_keys(Key::Enter + "").await
 }
 
-/// The text of the Path tab about a write.
-pub const FATE: &str = "document.querySelector('.inspector .fate')?.innerText";
+/// What the open story says about the fate of its write.
+pub const FATE: &str = "document.querySelector('.story .fate')?.innerText";
 
 /// Write, crash the leader, write again. What happened to my write, and may I repeat it?
 pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
@@ -94,15 +99,18 @@ pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
     run(browser, "run 100ms").await?;
     pane(browser, "terminal").await?;
     click_in(browser, ".terminal", "why?").await?;
+    last_step(browser).await?;
     browser.until(&format!("{FATE}?.includes('You may send it again')")).await?;
     browser.shot(&format!("story-lost-{picture}")).await?;
     // after the client has given up, the link and the explanation are still there
+    up(browser).await?;
     run(browser, "run 6s").await?;
     pane(browser, "terminal").await?;
     click(browser, "What became of it?").await?;
+    last_step(browser).await?;
     browser.until(&format!("{FATE}?.includes('It will never be written')")).await?;
     // so the write can be repeated
-    cluster(browser).await?;
+    up(browser).await?;
     type_line(browser, "put color blue").await?;
     run(browser, "run 1s").await?;
     let last = "[...document.querySelectorAll('.terminal .line.output')].at(-1)?.textContent";

@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     course::{MISFITS, written},
     lab::READY,
+    level::{PARTS, TOOLS, member, show, why},
     story::click,
 };
 use serde_json::{Value, json};
@@ -112,7 +113,7 @@ async fn another_page_shows_a_step() -> Answer {
         browser.until("said.step === 3").await?;
         browser.shot(&format!("embed-{width}x{height}")).await?;
         browser.driver.enter_frame(0).await?;
-        for what in [".lesson nav .primary", ".transport .play", ".canvas", ".lesson h2"] {
+        for what in [".lesson nav .primary", ".transport .play", ".middle", ".lesson h2"] {
             let seen = format!(
                 "(it => it.width > 40 && it.height > 15 && it.top >= 0 && it.bottom <= innerHeight && it.right <= innerWidth)
                     (document.querySelector('{what}').getBoundingClientRect())"
@@ -144,8 +145,12 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
     }
     let mut found: Vec<Value> = Vec::new();
     let press = "(e => e && e.click())";
-    for tab in 0..12 {
-        browser.eval(&format!("{press}(document.querySelector('#inspect-tab-{tab}'))")).await?;
+    for name in PARTS.into_iter().chain(TOOLS).chain(["why", "member"]) {
+        match name {
+            "why" => why(&browser).await?,
+            "member" => member(&browser, 2).await?,
+            name => show(&browser, name).await?,
+        }
         found.extend(browser.eval(SENTENCES).await?.as_array().cloned().unwrap_or_default());
     }
     for dialog in ["header.top .pill", ".checks", "header.top .menu.right li button"] {

@@ -4,6 +4,7 @@
 use e2e::{
     browser::{Answer, Browser},
     lab::{led, run},
+    level::show,
 };
 use serde_json::Value;
 use std::{
@@ -127,16 +128,13 @@ async fn a_real_etcd_goes_on_with_a_disk_from_here_and_the_page_opens_what_it_wr
     run(&browser, "run until leader").await?;
     let there = browser.eval("window.lab.run('get --prefix \"\"').text").await?;
     assert_eq!(there, here["text"], "it has what the real one wrote");
-    let pane = "document.querySelector('.inspect-place')";
-    for (tab, shown) in [
-        ("Pages", "querySelectorAll('.page-map .page').length > 3"),
-        ("WAL", "querySelectorAll('.ribbon button').length > 3"),
-        ("Storage", "innerText.includes('color')"),
+    let pane = "document.querySelector('.middle > .inspector')";
+    for (part, shown) in [
+        ("database", "querySelectorAll('.page-map .page').length > 3"),
+        ("wal", "querySelectorAll('.ribbon button').length > 3"),
+        ("key-index", "innerText.includes('color')"),
     ] {
-        let button = format!(
-            "[...{pane}.querySelectorAll('[role=tab]')].find(it => it.innerText === '{tab}')"
-        );
-        browser.eval(&format!("{button}.click()")).await?;
+        show(&browser, part).await?;
         browser.until(&format!("{pane}.{shown}")).await?;
     }
     browser.assert_quiet().await

@@ -100,15 +100,15 @@ async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
 async fn open_panes_are_remembered_and_shared() -> Answer {
     let (site, browser) = led(3, 7).await?;
     run(&browser, "put a 1").await?;
-    for name in ["lanes", "inside"] {
+    for name in ["terminal", "lanes"] {
         pane(&browser, name).await?;
     }
     let open =
         "[...document.querySelectorAll('.switches [aria-pressed=true]')].map(it => it.id).join()";
-    let both = "switch-lanes,switch-inside";
+    let both = "switch-terminal,switch-lanes";
     assert_eq!(browser.eval(open).await?, both);
     browser.eval("document.querySelector('.share').click()").await?;
-    browser.until("location.hash.includes('&panes=lanes.inside')").await?;
+    browser.until("location.hash.includes('&panes=terminal.lanes')").await?;
     let link = browser.eval("location.href").await?;
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
@@ -116,7 +116,7 @@ async fn open_panes_are_remembered_and_shared() -> Answer {
     let other = Browser::start().await?;
     other.open(link.as_str().unwrap_or_default()).await?;
     other.until(&format!("{open} === '{both}'")).await?;
-    other.press("i").await?;
+    other.press("t").await?;
     other.until(&format!("{open} === 'switch-lanes'")).await
 }
 
@@ -192,7 +192,7 @@ async fn no_dialog_menu_or_notice_covers_a_control() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_cursor_is_in_the_field_of_a_question() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    browser.eval("document.querySelector('.door:last-child').click()").await?;
+    choose(&browser, "Got an error?").await?;
     browser.until("!!document.activeElement?.matches('dialog .seek')").await?;
     browser.driver.active_element().await?.send_keys("what is a term").await?;
     browser.until("document.querySelectorAll('dialog .catalogue button').length > 0").await?;

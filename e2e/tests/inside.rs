@@ -1,25 +1,14 @@
-//! The inside of a member and the work of clients, in a real browser: the map of a path, jobs, metrics, and a lock that two
+//! The inside of a member and the work of clients, in a real browser: the story of a write, jobs, metrics, and a lock that two
 //! clients hold.
-//! and a lock that is held twice.
 
 use e2e::{
     Browser,
     browser::Answer,
     lab::{led, run},
+    level::{last_step, show, tap},
 };
 use serde_json::Value;
 use thirtyfour::{By, Key};
-
-// the positions of the tabs
-const WAL: usize = 2;
-const PAGES: usize = 3;
-const PATH: usize = 7;
-const CLIENTS: usize = 10;
-const METRICS: usize = 11;
-
-async fn tab(browser: &Browser, at: usize) -> Answer {
-    browser.eval(&format!("document.querySelector('#inspect-tab-{at}').click()")).await.map(drop)
-}
 
 async fn type_line(browser: &Browser, line: &str) -> Answer {
     let input = browser.driver.find(By::Css(".prompt input")).await?;
@@ -36,16 +25,16 @@ async fn moment(browser: &Browser) -> Answer<Value> {
 async fn a_write_is_followed_on_the_map_of_the_member() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put greeting hello").await?;
-    tab(&browser, PATH).await?;
-    browser.until("document.querySelectorAll('.path-map .stop').length > 8").await?;
-    // the request has passed every module that it needs; a click on a number goes to that moment
-    browser.until("document.querySelectorAll('.path-map .module.lit').length > 5").await?;
-    browser.shots("path-map").await?;
+    tap(&browser, ".see-inside").await?;
+    browser.until("document.querySelectorAll('.story-steps li').length > 8").await?;
+    // the request has passed every part that it needs; a click on a step goes to that moment
+    last_step(&browser).await?;
+    let ways = "document.querySelectorAll('.member-map .way').length";
+    browser.until(&format!("{ways} > 5")).await?;
+    browser.shots("write-story").await?;
     let last = moment(&browser).await?;
-    let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
-    browser.eval(&format!("document.querySelector('.path-map .stop').{click}")).await?;
-    browser.until(&format!("window.lab.state().moment < {last}")).await?;
-    browser.until("document.querySelectorAll('.path-map .module.lit').length < 4").await?;
+    tap(&browser, ".story-steps button").await?;
+    browser.until(&format!("window.lab.state().moment < {last} && {ways} < 4")).await?;
     browser.assert_quiet().await
 }
 
@@ -58,7 +47,7 @@ async fn segments_are_looked_at_and_power_fails_before_a_sync() -> Answer {
     run(&browser, "run until leader").await?;
     run(&browser, "load 20/s put --for=4s").await?;
     run(&browser, "run 5s").await?;
-    tab(&browser, WAL).await?;
+    show(&browser, "wal").await?;
     browser.until("document.querySelectorAll('.segments .released').length > 1").await?;
     browser.until("document.querySelectorAll('.ribbon .room').length === 2").await?;
     browser.shots("wal-segments").await?;
@@ -83,7 +72,7 @@ async fn segments_are_looked_at_and_power_fails_before_a_sync() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    tab(&browser, CLIENTS).await?;
+    show(&browser, "clients").await?;
     browser.eval("document.querySelector('.give summary').click()").await?;
     browser.until("document.querySelector('.give .line').innerText.startsWith('c2: load')").await?;
     browser.eval("document.querySelector('.give .primary').click()").await?;
@@ -97,7 +86,7 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     browser.until("!!document.querySelector('.clients .careful')").await?;
     browser.shots("clients").await?;
     run(&browser, "run 3s").await?;
-    tab(&browser, METRICS).await?;
+    show(&browser, "metrics").await?;
     browser.until("document.querySelectorAll('.plot canvas').length === 8").await?;
     let drawn = "(() => { const all = [...document.querySelectorAll('.plot canvas')]; \
          return all.every(one => one.getContext('2d').getImageData(0, 0, one.width, one.height) \
@@ -127,7 +116,7 @@ async fn a_lock_is_held_twice_and_a_fence_keeps_the_work() -> Answer {
         // the first client is paused for longer than its lease, the second works meanwhile, and then both believe that they have
         // the lock
         run(&browser, "run 100ms; pause c1; run 6s").await?;
-        tab(&browser, CLIENTS).await?;
+        show(&browser, "clients").await?;
         browser.until("document.querySelectorAll('.jobs li').length === 2").await?;
         type_line(&browser, "resume c1; run 300ms").await?;
         browser.until("!document.querySelector('.clients .careful')").await?;
@@ -141,7 +130,7 @@ async fn a_lock_is_held_twice_and_a_fence_keeps_the_work() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_pages_of_a_database_change_while_it_is_written() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    tab(&browser, PAGES).await?;
+    show(&browser, "database").await?;
     run(&browser, "run 1s").await?;
     browser.until("!!document.querySelector('.panel-body .safe')").await?;
     let pages = "document.querySelectorAll('.page-map .page').length";

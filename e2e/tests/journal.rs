@@ -1,6 +1,7 @@
 //! The journal has the lines that an operator would find in the logs of a cluster whose leader has a slow disk.
 
 use e2e::lab::{led, run};
+use e2e::level::show;
 use e2e::{Browser, browser::Answer};
 use serde_json::Value;
 
@@ -28,7 +29,7 @@ async fn the_journal_of_a_slow_disk_tells_what_happened_in_order() -> Answer {
     run(&browser, &format!("get a --endpoints=n{other}")).await?;
     run(&browser, "run 2s").await?;
 
-    click(&browser, "#inspect-tab-9").await?;
+    show(&browser, "journal").await?;
     click(&browser, ".journal-tools button").await?; // of all members
     let level = "(() => { const level = document.querySelector('#journal-level'); \
         level.value = 'warn'; \

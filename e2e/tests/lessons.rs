@@ -111,7 +111,7 @@ async fn the_way_on_is_always_in_sight() -> Answer {
             )
         };
         for step in 1..=4 {
-            for what in [".lesson nav .primary", ".transport .play", ".canvas"] {
+            for what in [".lesson nav .primary", ".transport .play", ".middle"] {
                 let found = browser.eval(&seen(what)).await?;
                 assert_eq!(found, true, "{what} at {viewport:?}, step {step} of {}", titles[0]);
             }

@@ -12,6 +12,7 @@ mod journal;
 mod kept;
 mod lanes;
 mod lessons;
+mod levels;
 mod members;
 mod opened;
 mod own_logs;

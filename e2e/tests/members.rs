@@ -1,7 +1,7 @@
 //! Membership, linearizable reads, and rules, changed with the buttons that visitors click.
 
 use e2e::lab::{led, run};
-use e2e::story::{cluster, pane};
+use e2e::level::{act, tap, up, why};
 use e2e::{Browser, Viewport, browser::Answer};
 use serde_json::Value;
 
@@ -29,8 +29,14 @@ async fn id(browser: &Browser, machine: u64) -> Answer<String> {
 
 /// Runs an action of a member, by its command.
 async fn action(browser: &Browser, member: u64, command: &str) -> Answer {
-    click(browser, &format!(".member [role=button][aria-label^='n{member},']")).await?;
-    click(browser, &format!(".actions button[title='{command}']")).await?;
+    // a member that hasn't started has nothing inside, so the cluster offers its actions
+    if command.starts_with("start") {
+        click(browser, &format!(".member [role=button][aria-label^='n{member},']")).await?;
+        click(browser, &format!(".actions button[title='{command}']")).await?;
+    } else {
+        act(browser, member, command).await?;
+        up(browser).await?;
+    }
     let said = "[...document.querySelectorAll('.line.echo .said')].map(line => line.innerText)";
     browser.until(&format!("{said}.includes('{command}')")).await
 }
@@ -59,14 +65,10 @@ async fn leader(browser: &Browser) -> Answer<u64> {
     Ok(browser.eval(leader).await?.as_u64().unwrap_or_default())
 }
 
-/// Runs axe on a desktop and on a phone, with the cluster or the details of a member in view.
-async fn no_barriers(browser: &Browser, state: &str, inside: bool) -> Answer {
+/// Runs axe on a desktop and on a phone.
+async fn no_barriers(browser: &Browser, state: &str) -> Answer {
     for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
         browser.viewport(viewport).await?;
-        match inside {
-            true => pane(browser, "inside").await?,
-            false => cluster(browser).await?,
-        }
         browser.assert_no_barriers(&format!("{state}, {viewport:?}")).await?;
     }
     browser.shots(state).await?;
@@ -84,7 +86,7 @@ async fn a_learner_is_added_catches_up_and_is_promoted() -> Answer {
     run(&browser, "run 500ms").await?;
     browser.until("!!document.querySelector('.member.awaited.learner')").await?;
     assert_eq!(member(&browser, 4).await?["standing"], "awaited");
-    no_barriers(&browser, "learner-awaited", false).await?;
+    no_barriers(&browser, "learner-awaited").await?;
     action(&browser, 4, "start n4").await?;
     run(&browser, "run 3s").await?;
     browser.until("!!document.querySelector('.member.learner:not(.awaited)')").await?;
@@ -129,7 +131,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     run(&browser, &format!("isolate n{leader}")).await?;
     type_line(&browser, &format!("get greeting --endpoints=n{leader}")).await?;
     run(&browser, "run 60ms").await?;
-    click(&browser, "#inspect-tab-8").await?;
+    why(&browser).await?;
     browser.until("!!document.querySelector('.ask .answer')").await?;
     let answer = text(&browser, ".ask").await?;
     for reason in ["still waiting for “get greeting", "1 of 5, 3 needed", "can't reach a quorum"]
@@ -137,16 +139,23 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
         assert!(answer.contains(reason), "{reason}: {answer}");
     }
     assert_eq!(answer.matches("cut off").count(), 4, "{answer}");
-    no_barriers(&browser, "read-waits", true).await?;
-    click(&browser, "#inspect-tab-7").await?;
-    browser.until("document.querySelectorAll('.path li').length >= 3").await?;
-    let steps = text(&browser, ".path").await?;
-    assert!(steps.contains("whether it still leads") && steps.contains("is lost"), "{steps}");
+    no_barriers(&browser, "read-waits").await?;
+    tap(&browser, ".why-place > button").await?;
+    e2e::story::click_in(&browser, ".terminal", "why?").await?;
+    browser.until("document.querySelectorAll('.story-steps li').length >= 3").await?;
     // each step jumps to its moment and highlights its messages there
-    let noted = "[...document.querySelectorAll('.path button')].find(b => b.innerText.includes('still leads'))";
+    let noted = "[...document.querySelectorAll('.story-steps button')].find(b => b.innerText.includes('Heartbeats'))";
     browser.eval(&format!("{noted}.click()")).await?;
-    browser.until("document.querySelectorAll('.packet.followed').length === 4").await?;
-    no_barriers(&browser, "read-path", true).await?;
+    browser
+        .until("document.querySelector('.told h1').innerText.includes('still the leader')")
+        .await?;
+    tap(&browser, "#switch-lanes").await?;
+    browser.until("document.querySelectorAll('.chart .line.followed').length >= 4").await?;
+    tap(&browser, "#switch-lanes").await?;
+    tap(&browser, ".story .forward").await?;
+    tap(&browser, ".story .why").await?;
+    browser.until("document.querySelector('.story-why').innerText.includes('is lost')").await?;
+    no_barriers(&browser, "read-path").await?;
     browser.assert_quiet().await
 }
 
@@ -158,7 +167,7 @@ async fn a_rule_that_is_off_is_named_and_what_it_breaks_is_proven() -> Answer {
     menu(&browser, "Safety rules").await?;
     click(&browser, ".rule-list [title='rule check-quorum off']").await?;
     browser.until("!!document.querySelector('.rule-list [aria-checked=false]')").await?;
-    no_barriers(&browser, "rules", false).await?;
+    no_barriers(&browser, "rules").await?;
     click(&browser, ".dialog header button").await?;
     assert!(text(&browser, ".rules-off").await?.contains("CheckQuorum"));
     let leader = leader(&browser).await?;
@@ -170,7 +179,7 @@ async fn a_rule_that_is_off_is_named_and_what_it_breaks_is_proven() -> Answer {
     browser.until("!!document.querySelector('.check-list .bad pre')").await?;
     let proof = text(&browser, ".check-list .bad").await?;
     assert!(proof.contains(&format!("n{leader}")), "{proof}");
-    no_barriers(&browser, "violation", false).await?;
+    no_barriers(&browser, "violation").await?;
     click(&browser, ".dialog header button").await?;
     // a shared link also says that a rule is off
     click(&browser, ".share").await?;

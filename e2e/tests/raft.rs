@@ -1,7 +1,7 @@
 //! Raft's state on the page: the logs of all members side by side, and the configuration while it changes.
 
 use e2e::lab::{led, run};
-use e2e::story::pane;
+use e2e::level::show;
 use e2e::{Browser, Site, Viewport, browser::Answer};
 use serde_json::Value;
 
@@ -37,15 +37,13 @@ async fn text(browser: &Browser, selector: &str) -> Answer<String> {
 async fn no_barriers(browser: &Browser, state: &str) -> Answer {
     for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
         browser.viewport(viewport).await?;
-        pane(browser, "inside").await?;
         browser.assert_no_barriers(&format!("{state}, {viewport:?}")).await?;
     }
     shots(browser, state).await
 }
 
-/// Takes screenshots. On a phone they show the details.
+/// Takes screenshots.
 async fn shots(browser: &Browser, name: &str) -> Answer {
-    pane(browser, "inside").await?;
     browser.shots(name).await?;
     browser.viewport(Viewport::DESKTOP).await
 }
@@ -54,7 +52,7 @@ async fn shots(browser: &Browser, name: &str) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_log_matrix_shows_the_entries_of_all_members() -> Answer {
     let (_site, browser) = settled(3, 41).await?;
-    click(&browser, "#inspect-tab-1").await?;
+    show(&browser, "log").await?;
     browser.until("document.querySelectorAll('.matrix tbody tr').length === 3").await?;
     let before = browser.eval("document.querySelectorAll('.cell.committed').length").await?;
     for line in ["put colour blue", "put colour red", "del colour", "run 500ms"] {
@@ -86,7 +84,7 @@ async fn the_log_matrix_shows_the_entries_of_all_members() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn arrow_keys_go_from_cell_to_cell_and_time_stands_still() -> Answer {
     let (_site, browser) = settled(3, 42).await?;
-    click(&browser, "#inspect-tab-1").await?;
+    show(&browser, "log").await?;
     let moment = browser.eval("window.lab.state().moment").await?;
     browser.until("document.querySelectorAll('.matrix [tabindex=\"0\"]').length === 1").await?;
     browser.eval("document.querySelector('.matrix [tabindex=\"0\"]').focus()").await?;
@@ -122,7 +120,7 @@ async fn logs_that_differ_are_seen_and_a_long_log_follows_its_end() -> Answer {
     run(&browser, "run 4s").await?;
     run(&browser, &format!("put side large --endpoints=n{a}")).await?;
     run(&browser, "run 500ms").await?;
-    click(&browser, "#inspect-tab-1").await?;
+    show(&browser, "log").await?;
     browser.until("document.querySelectorAll('.matrix tbody tr').length === 5").await?;
     let terms = browser.eval(TERMS).await?;
     let row = |id: u64| terms[id as usize - 1].as_str().unwrap_or_default().to_string();
@@ -159,11 +157,10 @@ async fn a_cut_off_leader_shows_who_is_silent_and_then_asks_for_pre_votes() -> A
     let (_site, browser) = settled(5, 44).await?;
     let leader = leader(&browser).await?;
     run(&browser, "put colour blue").await?;
-    click(&browser, "#inspect-tab-0").await?;
+    show(&browser, "raft").await?;
     browser.until("document.querySelectorAll('.progress .chip.replicate').length === 4").await?;
     shots(&browser, "raft-leader").await?;
     run(&browser, &format!("isolate n{leader}")).await?;
-    click(&browser, &format!(".member [role=button][aria-label^='n{leader},']")).await?;
     let mut asks = false;
     for _ in 0..40 {
         run(&browser, "run 100ms").await?;
@@ -190,7 +187,7 @@ async fn a_joint_configuration_is_seen_while_it_lasts() -> Answer {
     let change = format!("propose-conf-change n{leader} l{learns} r{goes} --transition=explicit");
     run(&browser, &change).await?;
     run(&browser, "run 1s").await?;
-    click(&browser, "#inspect-tab-0").await?;
+    show(&browser, "raft").await?;
     browser.until("document.querySelectorAll('.group.joint .halves .half').length === 2").await?;
     let [incoming, outgoing] =
         [text(&browser, ".half:first-child").await?, text(&browser, ".half:last-child").await?];
@@ -227,7 +224,7 @@ async fn a_learner_catches_up_and_is_promoted() -> Answer {
     ] {
         run(&browser, line).await?;
     }
-    click(&browser, "#inspect-tab-0").await?;
+    show(&browser, "raft").await?;
     let row = ".progress tbody tr:nth-child(4)";
     browser.until("document.querySelectorAll('.progress tbody tr').length === 4").await?;
     let waits = text(&browser, row).await?;
@@ -240,13 +237,13 @@ async fn a_learner_catches_up_and_is_promoted() -> Answer {
     run(&browser, "run 3s").await?;
     browser.until(&format!("!!document.querySelector('{row} .chip.replicate')")).await?;
     shots(&browser, "raft-learner").await?;
-    click(&browser, "#inspect-tab-1").await?;
+    show(&browser, "log").await?;
     browser.until("document.querySelectorAll('.matrix tbody tr').length === 4").await?;
     let terms = browser.eval(TERMS).await?;
     assert_eq!(terms[3], terms[0], "it has caught up");
     run(&browser, &promote).await?;
     run(&browser, "run 1s").await?;
-    click(&browser, "#inspect-tab-0").await?;
+    show(&browser, "raft").await?;
     browser.until("document.querySelector('.group')?.innerText.includes('quorum 3 of 4')").await?;
     assert!(!text(&browser, row).await?.contains("learner"));
     browser.assert_quiet().await

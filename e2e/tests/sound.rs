@@ -4,6 +4,7 @@
 use e2e::{
     browser::{Answer, Viewport},
     lab::{led, open_link, run},
+    level::{member, up},
     story::{choose, pane},
 };
 use serde_json::json;
@@ -101,7 +102,7 @@ async fn menus_and_panes_stay_within_a_narrow_window() -> Answer {
     for (width, height) in [(390, 844), (360, 640), (320, 568), (320, 180)] {
         browser.viewport(Viewport { width, height, mobile: false }).await?;
         browser.until("document.documentElement.scrollWidth <= innerWidth").await?;
-        for menu in 0..3 {
+        for menu in 0..4 {
             let open = |open: bool| {
                 format!(
                     "document.querySelectorAll('header.top .menu')[{menu}].toggleAttribute('open', {open})"
@@ -111,7 +112,7 @@ async fn menus_and_panes_stay_within_a_narrow_window() -> Answer {
             assert_eq!(browser.eval(outside).await?, json!([]), "menu {menu} at {width}x{height}");
             browser.eval(&open(false)).await?;
         }
-        for pane in 0..3 {
+        for pane in 0..2 {
             browser
                 .eval(&format!("document.querySelectorAll('.switches button')[{pane}].click()"))
                 .await?;
@@ -255,15 +256,14 @@ async fn nothing_that_comes_up_moves_the_cluster() -> Answer {
     };
     for viewport in Viewport::ALL {
         browser.viewport(viewport).await?;
-        if viewport != Viewport::PHONE {
-            // otherwise a click on a member would open this pane
-            pane(&browser, "inside").await?;
-        }
         browser.eval("new Promise(done => setTimeout(() => done(true), 300))").await?;
         let before = browser.eval(places).await?;
-        browser.eval(&click(".member .halo")).await?;
+        member(&browser, 1).await?;
+        up(&browser).await?;
+        browser.until(&format!("{places} === {before}")).await?;
+        browser.eval(&click(".stage .link")).await?;
         browser.until("!!document.querySelector('.actions')").await?;
-        assert_eq!(browser.eval(places).await?, before, "a member is selected, {viewport:?}");
+        assert_eq!(browser.eval(places).await?, before, "a link is selected, {viewport:?}");
         browser.eval(&click(".actions .icon")).await?;
         run(&browser, "partition n1 n2 | n3 n4 n5").await?;
         browser.until("document.querySelectorAll('.sheet').length === 2").await?;

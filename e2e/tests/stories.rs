@@ -4,6 +4,7 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
+    level::{act, last_step, up},
     story::{FATE, click, cluster, lost_write, pane, reach, type_line},
 };
 use thirtyfour::{By, Key};
@@ -40,6 +41,12 @@ async fn the_same_by_keyboard() -> Answer {
     run(&browser, "run 300ms").await?;
     browser.until("!!document.querySelector('.terminal .pending')").await?;
     reach(&browser, "why?", "Shift+Tab").await?;
+    browser.until("!!document.querySelector('.story')").await?;
+    let steps = browser.eval("+document.querySelector('.story').dataset.steps").await?;
+    browser.eval("document.activeElement.blur()").await?;
+    for _ in 1..steps.as_u64().unwrap_or_default() {
+        browser.press("ArrowRight").await?;
+    }
     browser.until(&format!("{FATE}?.includes('You may')")).await?;
     browser.assert_quiet().await
 }
@@ -86,10 +93,8 @@ async fn what_was_lost_by_keyboard() -> Answer {
         "run until conflict-found".into(),
     ];
     typed(&browser, &lines.each_ref().map(String::as_str)).await?;
-    // from the prompt to the tabs of the details, then to Why
-    pane(&browser, "inside").await?;
-    reach(&browser, "Raft", "Tab").await?;
-    reach(&browser, "Why", "ArrowRight").await?;
+    // from the prompt back to the headline's link
+    reach(&browser, "why?", "Shift+Tab").await?;
     let card = "document.querySelector('.decision')?.innerText";
     browser.until(&format!("{card}?.includes('put color red')")).await?;
     browser.until(&format!("{card}?.includes('c1: context deadline exceeded')")).await?;
@@ -145,6 +150,7 @@ async fn what_was_lost_when_the_network_was_healed() -> Answer {
         browser.until(mark).await?;
         pane(&browser, "terminal").await?;
         click(&browser, "What became of it?").await?;
+        last_step(&browser).await?;
         browser.until(&format!("{FATE}?.includes('no log has it')")).await?;
         browser.shot(&format!("story-healed-{}", viewport.width)).await?;
         browser.assert_quiet().await?;
@@ -163,13 +169,9 @@ async fn who_was_disturbed_when_one_came_back_without_asking_first() -> Answer {
         run(&browser, "rule pre-vote off").await?;
         let (leader, other) = two(&browser).await?;
         cluster(&browser).await?;
-        let member = format!("document.querySelectorAll('.member .halo')[{}]", other - 1);
-        browser
-            .eval(&format!("{member}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
-            .await?;
-        click(&browser, "Isolate").await?;
+        act(&browser, other, &format!("isolate n{other}")).await?;
         run(&browser, "run 5s").await?;
-        click(&browser, "Reconnect the network").await?;
+        act(&browser, other, "heal").await?;
         // time stops at the moment when the promise is broken
         browser.eval("window.lab.run('run 5s')").await?;
         let broken = browser.driver.find(By::Css("button.checks.bad")).await?;
@@ -206,10 +208,12 @@ async fn a_click_leaves_the_keyboard_where_it_was_and_a_double_click_is_one() ->
         browser.eval("[...document.querySelectorAll('.echo .said')].some(said => said.innerText.startsWith('restart'))").await?;
     assert_eq!(restarts, false, "the button has become another one meanwhile");
     // the isolated member can be reconnected where it was isolated
-    browser.eval("document.querySelector('.member .halo').dispatchEvent(new MouseEvent('click', {bubbles: true}))").await?;
-    click(&browser, "Isolate").await?;
-    click(&browser, "Reconnect the network").await?;
-    browser.until("!document.querySelector('.link.cut')").await?;
+    act(&browser, 1, "isolate n1").await?;
+    up(&browser).await?;
+    browser.until("!!document.querySelector('.link.cut, .sheet')").await?;
+    act(&browser, 1, "heal").await?;
+    up(&browser).await?;
+    browser.until("!document.querySelector('.link.cut, .sheet')").await?;
     browser.assert_quiet().await
 }
 

@@ -1,26 +1,17 @@
 //! What visitors see and use: cluster map, details, timeline, keyboard. Screenshots of every state go to `target/shots`.
 
 use e2e::lab::{led, run};
-use e2e::story::{choose, pane};
+use e2e::level::{self, PARTS, TOOLS, act, show, why};
+use e2e::story::choose;
 use e2e::{Browser, Scheme, Viewport, browser::Answer};
 use serde_json::{Value, json};
 use std::time::Duration;
-
-const TABS: [&str; 17] = [
-    "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
-    "clients", "metrics", "alerts", "users", "versions", "odds", "history",
-];
 
 async fn click(browser: &Browser, selector: &str) -> Answer {
     let selector = Value::from(selector);
     let click = "dispatchEvent(new MouseEvent('click', { bubbles: true }))";
     browser.until(&format!("!!document.querySelector({selector})")).await?;
     browser.eval(&format!("document.querySelector({selector}).{click}")).await.map(drop)
-}
-
-async fn tab(browser: &Browser, name: &str) -> Answer {
-    let at = TABS.iter().position(|tab| *tab == name).expect("a tab's name");
-    click(browser, &format!("#inspect-tab-{at}")).await
 }
 
 /// Returns the text of the first element that matches the selector.
@@ -51,25 +42,14 @@ async fn go_back_until(browser: &Browser, what: &str) -> Answer {
     panic!("at no decision: {what}")
 }
 
-/// Returns the selector of a member's button, by the start of its name.
-fn member(id: u64) -> String {
-    format!(".member [role=button][aria-label^='n{id},']")
-}
-
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_click_selects_a_member_and_each_deed_is_a_command() -> Answer {
+async fn a_click_opens_a_member_and_each_deed_is_a_command() -> Answer {
     let (_site, browser) = led(3, 31).await?;
-    click(&browser, &member(2)).await?;
-    browser
-        .until(&format!(
-            "document.querySelector({})?.getAttribute('aria-pressed') === 'true'",
-            Value::from(member(2))
-        ))
-        .await?;
-    assert!(text(&browser, ".member-head h2").await?.contains("n2"));
-    browser.shots("member-selected").await?;
-    click(&browser, ".actions button[title='crash n2']").await?;
+    level::member(&browser, 2).await?;
+    assert_eq!(text(&browser, ".crumbs [aria-current]").await?, "n2");
+    browser.shots("member-opened").await?;
+    act(&browser, 2, "crash n2").await?;
     browser.until("document.querySelector('.line.echo .said')?.innerText === 'crash n2'").await?;
     let alive = browser.eval("window.lab.state().members.find(m => m.id === 2).alive").await?;
     assert_eq!(alive, false);
@@ -83,7 +63,7 @@ async fn why_names_rule_log_line_and_a_cause_that_the_visitor_knows() -> Answer 
     // before that, its member knows no leader, and the put would have to wait for one
     run(&browser, "run 500ms").await?;
     run(&browser, "put greeting hello").await?;
-    tab(&browser, "why").await?;
+    why(&browser).await?;
     // one of the last decisions has the visitor's action as its cause, and one has a log line of etcd
     let (action, line) = (
         "document.querySelector('.causes .origin')?.innerText.includes('put greeting hello')",
@@ -102,7 +82,7 @@ async fn why_names_rule_log_line_and_a_cause_that_the_visitor_knows() -> Answer 
 async fn wal_shows_records_and_the_bytes_of_one() -> Answer {
     let (_site, browser) = led(3, 33).await?;
     run(&browser, "put greeting hello").await?;
-    tab(&browser, "wal").await?;
+    show(&browser, "wal").await?;
     browser.until("document.querySelectorAll('.ribbon button').length > 4").await?;
     let last = "[...document.querySelectorAll('.ribbon button')].filter(b => b.innerText.startsWith('e')).at(-1)";
     browser.eval(&format!("{last}.click()")).await?;
@@ -118,7 +98,7 @@ async fn storage_shows_a_key_with_its_revisions() -> Answer {
     for line in ["put colour blue", "put size 7", "put colour red", "del size", "run 300ms"] {
         run(&browser, line).await?;
     }
-    tab(&browser, "storage").await?;
+    show(&browser, "key-index").await?;
     browser.until("document.querySelectorAll('.mark.put').length === 3").await?;
     assert_eq!(browser.eval("document.querySelectorAll('.mark.tombstone').length").await?, 1);
     let shown = text(&browser, ".inspector").await?;
@@ -165,9 +145,9 @@ async fn members_are_reached_and_chosen_by_the_keyboard() -> Answer {
     }
     assert!(reached, "n1 is not on the way of the Tab key");
     browser.press("Enter").await?;
-    browser.until("!!document.querySelector('.actions')").await?;
+    browser.until("document.querySelector('.at-member .crumbs b')?.innerText === 'n1'").await?;
     browser.press("Escape").await?;
-    browser.until("!document.querySelector('.actions')").await
+    browser.until(&format!("{at}.startsWith('n1,')")).await
 }
 
 #[tokio::test]
@@ -200,49 +180,24 @@ async fn no_serious_barrier_in_any_state() -> Answer {
     run(&browser, "run 2s").await?;
     barriers(&browser, "after a partition").await?;
     browser.shots("partition").await?;
-    click(&browser, &member(1)).await?;
+    level::member(&browser, 1).await?;
     run(&browser, "crash n1").await?;
     barriers(&browser, "after a crash").await
 }
 
-/// Runs axe in every tab of the details, on a desktop and on a phone.
+/// Runs axe in every close-up and tool, and in Why beside the cluster, on a desktop and on a phone.
 async fn barriers(browser: &Browser, state: &str) -> Answer {
-    for name in TABS {
-        tab(browser, name).await?;
-        for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
+    for name in PARTS.into_iter().chain(TOOLS).chain(["why"]) {
+        match name {
+            "why" => why(browser).await?,
+            name => show(browser, name).await?,
+        }
+        for viewport in [Viewport::PHONE, Viewport::DESKTOP] {
             browser.viewport(viewport).await?;
-            pane(browser, "inside").await?;
             browser.assert_no_barriers(&format!("{state}, {name}, {viewport:?}")).await?;
         }
-        browser.viewport(Viewport::DESKTOP).await?;
     }
-    Ok(())
-}
-
-/// Returns the selected tab if it has the focus and names the panel.
-const FOCUSED_TAB: &str = "(() => { const tab = document.activeElement; \
-    return tab.getAttribute('aria-selected') === 'true' \
-        && document.querySelector('#inspect-panel').getAttribute('aria-labelledby') === tab.id \
-        && tab.id; })()";
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_tab_is_reached_by_the_arrow_keys() -> Answer {
-    let (_site, browser) = led(3, 40).await?;
-    let start = moment(&browser).await?;
-    tab(&browser, "raft").await?;
-    browser.eval("document.querySelector('#inspect-tab-0').focus()").await?;
-    let last = TABS.len() - 1;
-    for at in (1..TABS.len()).chain([0]) {
-        browser.press("ArrowRight").await?;
-        browser.until(&format!("{FOCUSED_TAB} === 'inspect-tab-{at}'")).await?;
-    }
-    for (name, at) in [("ArrowLeft", last), ("Home", 0), ("End", last), ("ArrowRight", 0)] {
-        browser.press(name).await?;
-        browser.until(&format!("{FOCUSED_TAB} === 'inspect-tab-{at}'")).await?;
-    }
-    assert_eq!(moment(&browser).await?, start, "the arrows went to no other moment");
-    Ok(())
+    click(browser, ".why-place > button").await
 }
 
 #[tokio::test]
@@ -250,7 +205,7 @@ async fn every_tab_is_reached_by_the_arrow_keys() -> Answer {
 async fn the_wal_is_there_as_etcd_dump_logs_prints_it() -> Answer {
     let (_site, browser) = led(3, 41).await?;
     run(&browser, "put greeting hello").await?;
-    tab(&browser, "wal").await?;
+    show(&browser, "wal").await?;
     // the newest entry is the write, and its ID is among its fields
     let last = "[...document.querySelectorAll('.ribbon button')].filter(b => b.innerText.startsWith('e')).at(-1)";
     browser.until(&format!("!!{last}")).await?;
@@ -280,7 +235,7 @@ async fn the_wal_is_there_as_etcd_dump_logs_prints_it() -> Answer {
     browser.cdp("Browser.grantPermissions", grant).await?;
     browser.eval("document.querySelector('#wal-copy').click()").await?;
     browser.until("!!document.querySelector('.notice')").await?;
-    let member = text(&browser, ".member-head h2").await?;
+    let member = text(&browser, ".member-head b").await?;
     let printed = browser.eval(&format!("window.lab.run('wal {member} --dump').text")).await?;
     let copied = browser.eval("navigator.clipboard.readText()").await?;
     let lines = |text: &Value| text.as_str().unwrap_or_default().trim_end().to_string();
@@ -293,7 +248,7 @@ const OVERLAPS: &str = "(() => {
     const box = element => element.getBoundingClientRect();
     const cards = [...document.querySelectorAll('.client rect')];
     const buttons = [...document.querySelectorAll('.actions button')].filter(b => b.checkVisibility());
-    const place = b => box(b.closest('.stage, .inspect-place'));
+    const place = b => box(b.closest('.stage'));
     const out = buttons.filter(b => box(b).right > place(b).right || box(b).bottom > place(b).bottom + 1);
     const over = buttons.flatMap(b => cards.filter(c => box(b).left < box(c).right && box(c).left < box(b).right
         && box(b).top < box(c).bottom && box(c).top < box(b).bottom).map(c => [b, c]));
@@ -344,9 +299,9 @@ async fn no_button_lies_over_a_client_and_a_cut_answer_can_be_read() -> Answer {
         assert!(card[0].as_str().is_some_and(|name| name.contains("deadline exceeded")), "{told}");
         assert_eq!(card[0], card[1]);
     }
-    // the actions for the selected member appear beside the same buttons
+    // the actions for the selected client appear beside the same buttons
     browser.viewport(Viewport::DESKTOP).await?;
-    click(&browser, &member(1)).await?;
+    click(&browser, ".client rect").await?;
     browser.until("!!document.querySelector('.actions')").await?;
     let laid = laid_out(&browser).await?;
     assert_eq!(laid["found"], json!([]));
@@ -374,7 +329,7 @@ async fn the_page_says_which_etcd_it_is_and_what_tcp_would_do() -> Answer {
     click(&browser, ".link.cut").await?;
     browser.until("document.querySelector('.actions .what')?.innerText.includes('TCP')").await?;
     browser.shots("cut-one-way").await?;
-    tab(&browser, "why").await?;
+    why(&browser).await?;
     click(&browser, ".packet[data-packet]").await?;
     click(&browser, ".actions button[title^='drop']").await?;
     browser

@@ -4,6 +4,7 @@ use e2e::{
     Browser,
     browser::Answer,
     lab::{led, run},
+    level::{member, show},
     story::pane,
 };
 use thirtyfour::{By, Key};
@@ -13,15 +14,6 @@ async fn type_line(browser: &Browser, line: &str) -> Answer {
     input.send_keys(line).await?;
     input.send_keys(Key::Enter + "").await
 }
-
-async fn tab(browser: &Browser, at: usize) -> Answer {
-    browser.eval(&format!("document.querySelector('#inspect-tab-{at}').click()")).await.map(drop)
-}
-
-// the positions of the tabs
-const STORAGE: usize = 4;
-const WATCH: usize = 5;
-const LEASES: usize = 6;
 
 /// Returns the output below the first command that contains `command`.
 fn under(command: &str) -> String {
@@ -98,19 +90,18 @@ async fn a_watch_has_a_terminal_of_its_own_beside_the_first() -> Answer {
 async fn watchers_leases_and_the_compaction_are_seen_inside_the_member() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
-    let member = browser.eval("document.querySelector('.member-head h2').innerText").await?;
-    let member = member.as_str().unwrap_or("n1").to_string();
+    member(&browser, 2).await?;
     for line in ["put k 1", "put k 2", "del k", "put k 3", "lease grant 30", "run 1s"] {
         run(&browser, line).await?;
     }
-    run(&browser, &format!("watch k --endpoints={member}")).await?;
-    tab(&browser, WATCH).await?;
+    run(&browser, "watch k --endpoints=n2").await?;
+    show(&browser, "watchers").await?;
     browser.until("document.querySelectorAll('.watch-axis .synced').length === 1").await?;
     browser.shots("watch").await?;
-    tab(&browser, LEASES).await?;
+    show(&browser, "leases").await?;
     browser.until("document.querySelectorAll('.leases tbody tr').length === 1").await?;
     browser.shots("leases").await?;
-    tab(&browser, STORAGE).await?;
+    show(&browser, "key-index").await?;
     browser.until("document.querySelectorAll('.lattice .mark').length === 4").await?;
     for (revision, marks) in [(2, 4), (3, 3), (4, 2), (5, 1)] {
         run(&browser, &format!("compaction {revision}")).await?;

@@ -4,6 +4,7 @@ use e2e::{
     Browser,
     browser::Answer,
     lab::{READY, led, run},
+    level::{show, why},
     story::{click, type_line},
 };
 use serde_json::json;
@@ -24,7 +25,7 @@ async fn press(browser: &Browser, selector: &str) -> Answer {
     browser.eval(&format!("document.querySelector({}).click()", json!(selector))).await.map(drop)
 }
 
-const ANSWER: &str = ".first-line";
+const ANSWER: &str = ".say h1";
 const WRITE: &str = "request c2 put color red";
 
 /// Plays a story, asks when its outcome was decided, and returns the curve.
@@ -175,7 +176,7 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
     )
     .await?;
     run(&browser, "get a --endpoints=n3 --consistency=s").await?;
-    press(&browser, "#inspect-tab-16").await?;
+    show(&browser, "history").await?;
     says(&browser, ".verdict", "Not linearizable").await?;
     browser.assert_no_barriers("a history").await?;
     run(&browser, "cluster 3; run until leader; load 20/s mix --keys=1 --clients=3 --for=1s")
@@ -190,11 +191,10 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn why_and_the_journal_set_breakpoints_that_stop_the_clock() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    press(&browser, "#switch-inside[aria-pressed=false]").await?;
     run(&browser, "crash n1; run until became-leader").await?;
-    press(&browser, "#inspect-tab-8").await?;
+    why(&browser).await?;
     press(&browser, ".stop-at[title^='breakpoint happened became-leader']").await?;
-    press(&browser, "#inspect-tab-9").await?;
+    show(&browser, "journal").await?;
     browser
         .driver
         .find(thirtyfour::By::Id("journal-text"))

@@ -11,6 +11,7 @@
 //! - texts that the engine doesn't yet return as values: its own errors, the proofs of violations, and its help.
 
 use e2e::lab::{READY, run};
+use e2e::level::{PARTS, TOOLS, member, show, up, why};
 use e2e::{Browser, Site, browser::Answer, pseudo};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -60,11 +61,6 @@ const PLAIN_WORDS: &str = r#"(() => {
     return found;
 })()"#;
 
-const TABS: [&str; 17] = [
-    "Raft", "Logs", "WAL", "Pages", "Storage", "Watch", "Leases", "Path", "Why", "Journal",
-    "Clients", "Metrics", "Alerts", "Users", "Versions", "Odds", "History",
-];
-
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn every_word_of_the_page_is_declared() -> Answer {
@@ -85,6 +81,7 @@ async fn every_word_of_the_page_is_declared() -> Answer {
         }
         plain.everywhere(state).await?;
     }
+    plain.story().await?;
     // in the past, where an action begins a branch
     browser.eval("window.lab.seek(40)").await?;
     plain.press(".prompt .run").await?;
@@ -154,19 +151,23 @@ struct Plain<'a> {
 }
 
 impl Plain<'_> {
-    /// Looks at every tab and everything that opens in it, at both forms of the cluster map and the lanes, at selections, and at
+    /// Looks at every level and everything that opens in it, at both forms of the cluster map and the lanes, at selections, and at
     /// every dialog.
     async fn everywhere(&mut self, state: &str) -> Answer {
         self.press("#switch-lanes[aria-pressed=false]").await?;
         let open = "document.querySelectorAll('details').forEach(menu => menu.open = true)";
         self.browser.eval(open).await?;
         self.look(state).await?;
-        for (at, tab) in TABS.iter().enumerate() {
-            self.press(&format!("#inspect-tab-{at}")).await?;
-            self.look(&format!("{state}, {tab}")).await?;
+        for name in PARTS.into_iter().chain(TOOLS).chain(["why"]) {
+            match name {
+                "why" => why(self.browser).await?,
+                name => show(self.browser, name).await?,
+            }
+            self.browser.eval(open).await?;
+            self.look(&format!("{state}, {name}")).await?;
             for inside in INSIDE {
                 self.press(inside).await?;
-                self.look(&format!("{state}, {tab}, {inside}")).await?;
+                self.look(&format!("{state}, {name}, {inside}")).await?;
             }
         }
         for _ in 0..DECISIONS {
@@ -174,7 +175,13 @@ impl Plain<'_> {
             self.look(&format!("{state}, a decision before")).await?;
         }
         self.browser.eval("window.lab.seek(window.lab.state().head)").await?;
-        for chosen in [".member .halo", ".client rect", ".link.cut", ".packet[data-packet]"] {
+        self.press(".why-place > button").await?;
+        member(self.browser, 2).await?;
+        self.browser.eval(open).await?;
+        self.look(&format!("{state}, a member")).await?;
+        up(self.browser).await?;
+        for chosen in [".member.awaited .halo", ".client rect", ".link.cut", ".packet[data-packet]"]
+        {
             self.press(chosen).await?;
             self.look(&format!("{state}, {chosen}")).await?;
         }
@@ -191,6 +198,21 @@ impl Plain<'_> {
             self.press(".dialog header button").await?;
         }
         Ok(())
+    }
+
+    /// Looks at every step of a write's story, and at its reason.
+    async fn story(&mut self) -> Answer {
+        run(self.browser, "cluster 3 --seed 7; run until leader; run 1s").await?;
+        member(self.browser, 2).await?;
+        self.press("[data-story]").await?;
+        let steps = self.browser.eval("+document.querySelector('.story').dataset.steps").await?;
+        for step in 1..=steps.as_u64().unwrap_or_default() {
+            for button in [".story .why", ".story .why", ".story .forward"] {
+                self.look(&format!("step {step} of a story")).await?;
+                self.press(button).await?;
+            }
+        }
+        up(self.browser).await
     }
 
     /// Clicks an element if it's there, and waits until the page is drawn.
@@ -219,18 +241,18 @@ impl Plain<'_> {
 const HELP: &str = "header.top .menu.right li button";
 const TABLE: &str = "header.top .menu.right ul:nth-child(2) li:last-child button";
 /// The menu item that opens the dialog of rules. It's the last one in the second menu.
-const RULES: &str = "details.menu:nth-of-type(2) li:last-child button";
+const RULES: &str = "header.top details.menu:nth-of-type(2) li:last-child button";
 
 /// Elements inside a panel to click: the switch to its other form and back, the first record, field, entry and question, and the
 /// switches between a log and its text.
 const INSIDE: [&str; 9] = [
     ".journal-tools button",
     ".part-head button",
-    "#inspect-panel button.link",
-    "#inspect-panel button.field",
+    ".panel-body button.link",
+    ".panel-body button.field",
     ".part-head button",
-    "#inspect-panel [id^=cell-]",
-    "#inspect-panel .chip",
+    ".panel-body [id^=cell-]",
+    ".panel-body .chip",
     "#wal-dump",
     "#wal-dump",
 ];

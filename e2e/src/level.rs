@@ -1,0 +1,89 @@
+//! Goes from level to level with the controls that a visitor uses. It finds them by their places, so it works in every language.
+
+use crate::{Browser, browser::Answer, story::cluster};
+use serde_json::Value;
+
+/// The close-ups, by their names in addresses, in the order of their menu.
+pub const PARTS: [&str; 7] = ["raft", "log", "wal", "database", "key-index", "watchers", "leases"];
+/// The same for the tools.
+pub const TOOLS: [&str; 8] =
+    ["clients", "journal", "metrics", "alerts", "history", "odds", "users", "versions"];
+
+/// Clicks an element, which may be part of a picture or of a closed menu, and waits until the page is drawn.
+pub async fn tap(browser: &Browser, selector: &str) -> Answer {
+    let element = format!("document.querySelector({})", Value::from(selector));
+    browser.until(&format!("!!{element}")).await?;
+    let click = format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
+    let frames = "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))";
+    browser.eval(&format!("{click}, {frames}")).await.map(drop)
+}
+
+async fn there_is(browser: &Browser, selector: &str) -> Answer<bool> {
+    let found = format!("!!document.querySelector({})", Value::from(selector));
+    Ok(browser.eval(&found).await? == true)
+}
+
+/// Goes up to the cluster, by the breadcrumb.
+pub async fn up(browser: &Browser) -> Answer {
+    cluster(browser).await?;
+    if there_is(browser, ".off-cluster").await? {
+        tap(browser, ".crumbs ol button").await?;
+    }
+    browser.until("!!document.querySelector('.at-cluster')").await
+}
+
+/// Opens a member's map, by a click on it in the cluster.
+pub async fn member(browser: &Browser, id: u64) -> Answer {
+    up(browser).await?;
+    tap(browser, &format!(".stage .member[data-member=n{id}] .halo")).await?;
+    browser.until("!!document.querySelector('.at-member .member-map')").await
+}
+
+/// Opens a tool, or a close-up of the open member. If no member is open, that's the leader.
+pub async fn show(browser: &Browser, name: &str) -> Answer {
+    let line = |names: &[&str]| {
+        let at = names.iter().position(|one| *one == name)?;
+        Some(format!("li:nth-child({}) button", at + 1))
+    };
+    let line = match (line(&PARTS), line(&TOOLS)) {
+        (Some(line), _) => {
+            if !there_is(browser, ".crumbs .menu").await? {
+                let leader = "window.lab.state().members.find(m => m.role === 'leader')?.id";
+                member(browser, browser.eval(leader).await?.as_u64().unwrap_or(1)).await?;
+            }
+            format!(".crumbs .menu ul:nth-child(2) {line}")
+        }
+        (_, Some(line)) => format!("header.top .menu:nth-of-type(3) {line}"),
+        (None, None) => panic!("{name} is neither a part nor a tool"),
+    };
+    tap(browser, &line).await?;
+    let line = Value::from(line);
+    browser.until(&format!("document.querySelector({line}).ariaPressed === 'true'")).await?;
+    browser.until("!!document.querySelector('.middle > .inspector .panel-body')").await
+}
+
+/// Opens Why beside the cluster. The headline's link may go to an earlier moment, so this returns to the present one.
+pub async fn why(browser: &Browser) -> Answer {
+    up(browser).await?;
+    let moment = browser.eval("window.lab.state().moment").await?;
+    tap(browser, ".say .more .link").await?;
+    browser.eval(&format!("window.lab.seek({moment})")).await?;
+    browser.until("!!document.querySelector('.why-place .panel-body')").await
+}
+
+/// Opens a member and runs a line of its Actions menu, by the line's command.
+pub async fn act(browser: &Browser, id: u64, command: &str) -> Answer {
+    member(browser, id).await?;
+    let line = format!(
+        "[...document.querySelectorAll('.crumbs .menu code')].find(it => it.textContent === {})",
+        Value::from(command)
+    );
+    browser.until(&format!("!!{line}")).await?;
+    browser.eval(&format!("{line}.closest('button').click()")).await.map(drop)
+}
+
+/// Goes to the last step of the open story.
+pub async fn last_step(browser: &Browser) -> Answer {
+    tap(browser, ".story-steps li:last-child button").await?;
+    browser.until("(it => it.step === it.steps)(document.querySelector('.story').dataset)").await
+}

@@ -83,7 +83,7 @@ pub enum Reason {
 /// timeline, oldest first. A violation up to the moment `excused` isn't reported again.
 pub fn headline(frame: &Frame, marks: &[Mark], excused: MomentId) -> (Headline, Option<Reason>) {
     if frame.moment < frame.head {
-        return (Headline::Past { later: frame.head - frame.moment }, None);
+        return (Headline::Past { later: frame.head - frame.moment }, Some(Reason::Now));
     }
     let seen = &marks[..marks.partition_point(|mark| mark.moment <= frame.moment)];
     let last = seen.last();

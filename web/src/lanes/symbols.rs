@@ -76,7 +76,7 @@ pub(super) fn mark(message: Class, (x, y): (f64, f64)) -> String {
         Class::Vote | Class::PreVote => "m0 -4l4 7h-8z",
         Class::VoteAnswer | Class::PreVoteAnswer => "m0 4l4 -7h-8z",
         Class::ReadIndex | Class::ReadIndexAnswer => {
-            "m0 -4.5l1.3 3.2l3.2 1.3l-3.2 1.3l-1.3 3.2l-1.3 -3.2l-3.2 -1.3l3.2 -1.3z"
+            "m0 -5.5l1.4 3.6l3.9 .2l-3 2.4l1 3.8l-3.3 -2.1l-3.3 2.1l1 -3.8l-3 -2.4l3.9 -.2z"
         }
         Class::Snapshot => "m-3 -4.5h6l3 4.5l-3 4.5h-6l-3 -4.5z",
         Class::Proposal | Class::Other => "m-3 0h6",

@@ -42,9 +42,6 @@ pub struct StageProps {
     /// Explains timers, heartbeats and logs in the corners of the picture.
     #[prop_or_default]
     pub notes: bool,
-    /// The actions for the selected member are shown elsewhere.
-    #[prop_or_default]
-    pub bare: bool,
     /// Shows the ticks that are left until each election timer runs out.
     #[prop_or_default]
     pub counts: bool,
@@ -69,7 +66,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let StageProps { words, frame, selection, as_table, on, .. } = props;
     let able = frame.groups.is_empty() && frame.leader().is_some();
     // the actions for a selection could cover the button
-    let write = frame.write.filter(|_| props.bare || *selection == Selection::Nothing);
+    let write = frame.write.filter(|_| *selection == Selection::Nothing);
     html! {
         <section class="stage" aria-label={words.stage.title}>
             <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
@@ -84,7 +81,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     }
                 }
             </div>
-            if !props.bare { { offer(*words, frame, *selection, on) } }
+            { offer(*words, frame, *selection, on) }
         </section>
     }
 }

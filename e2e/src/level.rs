@@ -87,3 +87,14 @@ pub async fn last_step(browser: &Browser) -> Answer {
     tap(browser, ".story-steps li:last-child button").await?;
     browser.until("(it => it.step === it.steps)(document.querySelector('.story').dataset)").await
 }
+
+/// Presses Tab until the focus is on this element, then Enter.
+pub async fn enter(browser: &Browser, selector: &str) -> Answer {
+    for _ in 0..100 {
+        if browser.eval(&format!("document.activeElement.matches('{selector}')")).await? == true {
+            return browser.press("Enter").await;
+        }
+        browser.press("Tab").await?;
+    }
+    panic!("the Tab key doesn't reach {selector}")
+}

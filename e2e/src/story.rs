@@ -89,6 +89,13 @@ pub async fn type_line(browser: &Browser, line: &str) -> Answer {
 /// What the open story says about the fate of its write.
 pub const FATE: &str = "document.querySelector('.story .fate')?.innerText";
 
+/// Goes to the end of the open story and of the timeline, and waits until the write's fate has these words.
+pub async fn fate(browser: &Browser, says: &str) -> Answer {
+    last_step(browser).await?;
+    browser.driver.find(By::Css(".scrubber input")).await?.send_keys(Key::End + "").await?;
+    browser.until(&format!("{FATE}?.includes('{says}')")).await
+}
+
 /// Write, crash the leader, write again. What happened to my write, and may I repeat it?
 pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
     cluster(browser).await?;
@@ -99,16 +106,14 @@ pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
     run(browser, "run 100ms").await?;
     pane(browser, "terminal").await?;
     click_in(browser, ".terminal", "why?").await?;
-    last_step(browser).await?;
-    browser.until(&format!("{FATE}?.includes('You may send it again')")).await?;
+    fate(browser, "You may send it again").await?;
     browser.shot(&format!("story-lost-{picture}")).await?;
     // after the client has given up, the link and the explanation are still there
     up(browser).await?;
     run(browser, "run 6s").await?;
     pane(browser, "terminal").await?;
     click(browser, "What became of it?").await?;
-    last_step(browser).await?;
-    browser.until(&format!("{FATE}?.includes('It will never be written')")).await?;
+    fate(browser, "It will never be written").await?;
     // so the write can be repeated
     up(browser).await?;
     type_line(browser, "put color blue").await?;

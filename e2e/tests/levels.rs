@@ -4,7 +4,7 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{READY, led, run},
-    level::{PARTS, TOOLS, member, show, tap, up},
+    level::{PARTS, TOOLS, enter, member, show, tap, up},
 };
 use serde_json::{Value, json};
 use std::fs;
@@ -110,17 +110,6 @@ async fn the_links_of_earlier_releases_open() -> Answer {
         }
     }
     browser.assert_quiet().await
-}
-
-/// Presses Tab until the focus is on this element, then Enter.
-async fn enter(browser: &Browser, selector: &str) -> Answer {
-    for _ in 0..100 {
-        if browser.eval(&format!("document.activeElement.matches('{selector}')")).await? == true {
-            return browser.press("Enter").await;
-        }
-        browser.press("Tab").await?;
-    }
-    panic!("the Tab key doesn't reach {selector}")
 }
 
 #[tokio::test]

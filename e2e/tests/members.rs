@@ -143,15 +143,14 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     tap(&browser, ".why-place > button").await?;
     e2e::story::click_in(&browser, ".terminal", "why?").await?;
     browser.until("document.querySelectorAll('.story-steps li').length >= 3").await?;
-    // each step jumps to its moment and highlights its messages there
+    // each step jumps to its moment and lights its place on the map
     let noted = "[...document.querySelectorAll('.story-steps button')].find(b => b.innerText.includes('Heartbeats'))";
     browser.eval(&format!("{noted}.click()")).await?;
     browser
         .until("document.querySelector('.told h1').innerText.includes('still the leader')")
         .await?;
-    tap(&browser, "#switch-lanes").await?;
-    browser.until("document.querySelectorAll('.chart .line.followed').length >= 4").await?;
-    tap(&browser, "#switch-lanes").await?;
+    let past = "(it => it.moment < it.head)(window.lab.state())";
+    browser.until(&format!("{past} && !!document.querySelector('.member-map .glow')")).await?;
     tap(&browser, ".story .forward").await?;
     tap(&browser, ".story .why").await?;
     browser.until("document.querySelector('.story-why').innerText.includes('is lost')").await?;

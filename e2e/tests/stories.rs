@@ -4,8 +4,8 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
-    level::{act, last_step, up},
-    story::{FATE, click, cluster, lost_write, pane, reach, type_line},
+    level::{act, enter, up},
+    story::{FATE, click, cluster, fate, lost_write, pane, reach, type_line},
 };
 use thirtyfour::{By, Key};
 
@@ -42,11 +42,9 @@ async fn the_same_by_keyboard() -> Answer {
     browser.until("!!document.querySelector('.terminal .pending')").await?;
     reach(&browser, "why?", "Shift+Tab").await?;
     browser.until("!!document.querySelector('.story')").await?;
-    let steps = browser.eval("+document.querySelector('.story').dataset.steps").await?;
-    browser.eval("document.activeElement.blur()").await?;
-    for _ in 1..steps.as_u64().unwrap_or_default() {
-        browser.press("ArrowRight").await?;
-    }
+    // the end of the timeline is the end of the story
+    enter(&browser, ".scrubber input").await?;
+    browser.press("End").await?;
     browser.until(&format!("{FATE}?.includes('You may')")).await?;
     browser.assert_quiet().await
 }
@@ -150,8 +148,7 @@ async fn what_was_lost_when_the_network_was_healed() -> Answer {
         browser.until(mark).await?;
         pane(&browser, "terminal").await?;
         click(&browser, "What became of it?").await?;
-        last_step(&browser).await?;
-        browser.until(&format!("{FATE}?.includes('no log has it')")).await?;
+        fate(&browser, "no log has it").await?;
         browser.shot(&format!("story-healed-{}", viewport.width)).await?;
         browser.assert_quiet().await?;
     }

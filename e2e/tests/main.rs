@@ -12,6 +12,7 @@ mod journal;
 mod kept;
 mod lanes;
 mod lessons;
+mod levels;
 mod member;
 mod members;
 mod opened;

@@ -348,7 +348,7 @@ fn shown(text: &str) -> Result<(String, Option<crate::base::MachineId>), Wrong> 
     let panel = words.next().unwrap_or_default();
     if !PANELS.contains(&panel) && !VIEWS.contains(&panel) {
         return Err((
-            text!("there's no panel called {}", panel),
+            text!("there's no view called {}", panel),
             text!("write {}", [&PANELS[..], &VIEWS].concat().join(", ")),
         ));
     }

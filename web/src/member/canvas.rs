@@ -220,7 +220,7 @@ pub fn text_width(text: &str, class: &str) -> i32 {
         () if class.contains("bold") => 112,
         () => 100,
     };
-    (tenths.sum::<i32>() * percent + 999) / 1000
+    (tenths.sum::<u32>() * percent).div_ceil(1000) as i32
 }
 
 /// Shortens a key or value at its end until it fits.

@@ -90,6 +90,7 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
     let (words, text, story) = (look.words, &look.words.story, &open.story);
     let say = |msg: StoryMsg| send(on, Msg::Story(msg));
     let (steps, done) = (&story.steps, open.done);
+    let is_free = look.lessons.open.is_none() && look.tour.is_none();
     let is_at_end = done == steps.len() && story.over;
     let step = steps[..done].last();
     let own = open.own.filter(|_| lab.is_aside()).map(|own| match own {
@@ -110,13 +111,13 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
             }
             <div class="row">
                 <button class="back" disabled={done < 2} onclick={say(StoryMsg::Back)}>{ text.back }</button>
-                <button class="primary forward" onclick={say(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
+                <button class={classes!("forward", is_free.then_some("primary"))} onclick={say(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
                     { if is_at_end { text.again } else { text.next } }
                 </button>
                 <button class="link why" disabled={step.is_none()} aria-expanded={look.inside.shows_why.to_string()}
                     onclick={say(StoryMsg::Why)}>{ text.why }</button>
                 { for step.map(|step| source(lab, open, step)) }
-                if look.lessons.open.is_none() && look.tour.is_none() {
+                if is_free {
                     { icon::button(text.end, icon::cross(), say(StoryMsg::Close)) }
                 }
             </div>

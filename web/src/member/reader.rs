@@ -19,11 +19,13 @@ use std::rc::Rc;
 /// Keeps what takes time to read again.
 #[derive(Default)]
 pub struct Reader {
-    /// The plan of a story, and what it was made for: the recording, the story's first and last moment, and the room.
-    plan: Option<((u32, MomentId, MomentId, Capacity), Rc<Plan>)>,
+    plan: Option<(PlanKey, Rc<Plan>)>,
     /// The disk of a member that is down, and what it was read for: the recording, the member, and the last action or start.
     stopped: Option<((u32, MachineId, MomentId), Rc<Stopped>)>,
 }
+
+/// What a story's plan was made for: the recording, the story and its last moment, and the room.
+type PlanKey = (u32, MomentId, MomentId, Capacity);
 
 impl Reader {
     /// Returns the map at the playhead. A story comes with the number of its steps that have happened.
@@ -86,7 +88,7 @@ impl Reader {
         let timeline = lab.timeline();
         let [first, last] =
             [story.steps.first(), story.steps.last()].map(|it| it.map_or(1, |it| it.moment));
-        let key = (lab.record_id, first, last.max(timeline.cursor()), capacity);
+        let key = (lab.record_id, story.id, last.max(timeline.cursor()), capacity);
         if let Some((_, plan)) = self.plan.as_ref().filter(|(known, _)| *known == key) {
             return plan.clone();
         }

@@ -219,7 +219,9 @@ fn generations(canvas: &mut Canvas, scene: &Scene, key: &KeyRow, y: i32) {
             continue;
         };
         let reach = |at: usize| if key.cells[at].changes > 1 { 24 } else { 13 };
-        let open = if cell.since.is_some() { half.cell() / 2 } else { reach(at) };
+        // a generation that is alive reaches into the free columns, as far as its name needs
+        let spare = (half.end - 2 - half.x(at)).min(if first == at { 66 } else { half.cell() / 2 });
+        let open = if cell.since.is_some() { spare } else { reach(at) };
         canvas.boxed(
             Rect::between(half.x(first) - reach(first), half.x(at) + open, y, 21),
             10,

@@ -49,9 +49,7 @@ pub(super) fn tell(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
     notified(teller, moment, &decisions);
     let Some(written) = batch_written(teller, moment, index) else { return };
     let text = match teller.has(Kind::Revoked) {
-        true => text!(
-            "The lease's row is deleted in the same transaction. A batch that deletes a row is written at once."
-        ),
+        true => text!("The lease's row is deleted too, so this batch doesn't wait for its 100 ms."),
         false if teller.has(Kind::Deleted) => {
             text!("A tombstone is a row too. The old values stay until a compaction removes them.")
         }
@@ -219,7 +217,7 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
     let Some((finished, deleted)) = finished else { return true };
     let words = [
         text!("Rows are deleted"),
-        text!("Their rows are deleted: {} in all.", deleted),
+        text!("The old rows are deleted: {} in all.", deleted),
         text!(
             "A row stays only if the key index still knows its revision. The log and the WAL aren't touched."
         ),

@@ -32,7 +32,7 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
         text!("Memory is gone"),
         text!("Only the disk is left."),
         text!(
-            "The WAL has every entry up to {}, because each one was synced before it counted.",
+            "The WAL has every entry up to {}, because the member syncs an entry before it confirms it.",
             before.stable_index()
         ),
     ];

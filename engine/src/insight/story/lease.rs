@@ -64,7 +64,7 @@ fn countdown(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
     teller.story.focus.keys = lease.keys.iter().take(KEYS).cloned().collect();
     let words = [
         text!("The lease runs down"),
-        text!("The leader counts the lease down."),
+        text!("The lease's time is running out."),
         text!(
             "A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."
         ),

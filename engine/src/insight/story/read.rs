@@ -108,7 +108,7 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                 text!("A majority still follows {}", leader),
                 text!("A majority still follows {}.", leader),
                 text!(
-                    "That's {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.",
+                    "They are {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.",
                     name_list(acks),
                     index
                 ),

@@ -40,7 +40,7 @@ pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
         text!("Entry {} will go into a new segment.", next.index),
         text!(
             "The file was allocated in advance. Its name is its number and its first index, in hex: {}.",
-            format!("`{:x}-{:x}.wal`", next.seq, next.index)
+            format!("`0…{:02x}-0…{:02x}.wal`", next.seq, next.index)
         ),
     ];
     teller.step(moment, Kind::NextSegment, words);

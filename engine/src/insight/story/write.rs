@@ -62,7 +62,7 @@ fn of_entry(teller: &mut Teller<'_>, step: &PathStep) {
                 text!("{} learns of the commit", me),
                 text!("{} learns that entry {} is committed.", me, index),
                 text!(
-                    "A follower always hears of it one message later. Only now may it apply the entry."
+                    "Only the leader counts the copies, so a follower has to be told. Only now may it apply the entry."
                 ),
             ];
             teller.step(moment, Kind::Learned, words);
@@ -237,7 +237,9 @@ fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
     let words = [
         text!("{} leads now", leader),
         text!("{} is elected for term {}.", leader, term),
-        text!("A new leader keeps its own log. Any entry that differs from it will be replaced."),
+        text!(
+            "A new leader keeps its own log. Where another member's log differs, the leader's entries replace it."
+        ),
     ];
     teller.step(moment, Kind::Elected, words);
     let dropped = find!(teller.since(moment), Trace::Raft(raft::Trace::Log(Log::ConflictFound { index: at, .. })) if at <= index => ());

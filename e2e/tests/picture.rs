@@ -3,11 +3,12 @@
 use base64::{Engine, engine::general_purpose::STANDARD};
 use e2e::{
     Browser, Scheme, Site, Viewport,
-    browser::Answer,
     lab::{lead, run},
 };
 use serde_json::json;
 use std::{fs::File, io::Cursor};
+
+type Answer<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 const WINDOW: Viewport = Viewport { width: 1280, height: 760, mobile: false };
 /// The frames of each step: how far its animations have come, and how long the frame stays, both in milliseconds.

@@ -60,6 +60,7 @@ struct PartProps {
 #[component]
 fn PartView(PartProps { words, part, areas, shapes, geometry, on }: &PartProps) -> Html {
     let open = Msg::Show(Level::Part(*part));
+    let id = format!("map-{}", part.name());
     let onclick = crate::ui::send(on, open.clone());
     let onkeydown = {
         let on = on.clone();
@@ -78,9 +79,9 @@ fn PartView(PartProps { words, part, areas, shapes, geometry, on }: &PartProps) 
         }
     });
     html! {
-        <g data-part={part.name()} role="link" tabindex="0" {onclick} {onkeydown}>
+        <g data-part={part.name()} role="link" tabindex="0" aria-describedby={id.clone()} {onclick} {onkeydown}>
             <title>{ words.map.open(words.inspect.tab(part.tab())) }</title>
-            { for areas }
+            <g {id}>{ for areas }</g>
         </g>
     }
 }

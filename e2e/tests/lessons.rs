@@ -102,7 +102,7 @@ async fn the_way_on_is_always_in_sight() -> Answer {
         let titles = titles(&browser).await?;
         browser.eval("document.querySelector('.catalogue button').click()").await?;
         browser.until("!!document.querySelector('.lesson')").await?;
-        let next = "JSON.stringify(document.querySelector('.lesson nav .primary').getBoundingClientRect())";
+        let next = "Object.values(document.querySelector('.lesson nav .primary').getBoundingClientRect().toJSON()).map(Math.round)";
         let place = browser.eval(next).await?;
         let seen = |what: &str| {
             format!(

@@ -14,7 +14,7 @@ use std::{fs, io::Write, path::Path};
 /// support for a second language 15 KB, without its texts; search, small clusters within a text, short links, QR codes, frames
 /// and saved pictures 47 KB together. Users, the quota, alarms, the gateway, alerts, and the readers of
 /// real logs and directories took 115 KB; three more releases with their etcdctl and log lines, and the rehearsal of an upgrade,
-/// 65 KB; branches, comparisons, odds and histories 60 KB. The shell for runbooks is a module of its own, loaded on demand.
+/// 65 KB; branches, comparisons, odds and histories 60 KB; a member's map, its stories and the links into etcd's source 70 KB. The shell for runbooks is a module of its own, loaded on demand.
 ///
 /// Some changes made the page smaller. Removing the names of functions, `opt-level = "s"` for the engine, and the browser's own
 /// gzip saved 260 KB. Loading the panels' words with the first panel saved 25 KB, and sorted lists in place of maps with few

@@ -106,7 +106,7 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
             } else {
                 <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(words, open, at, on)) }</Steps>
             }
-            if !lab.timeline().in_the_past() {
+            if is_at_end || !lab.timeline().in_the_past() {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
             }
             <div class="row">

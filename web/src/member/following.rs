@@ -206,7 +206,10 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
     if !is_known {
         let old = look.inside.story.take();
         let (own, resumes, done) = old.map_or((None, false, 0), |it| (it.own, it.resumes, it.done));
+        // a lesson's step that names a member isn't about an earlier request to another one
+        let named = look.step_view.and_then(|(_, member)| member);
         let story = wanted.and_then(|id| Story::at(timeline, id));
+        let story = story.filter(|story| named.is_none_or(|named| named == story.member));
         look.inside.story = story.map(|story| Following { story, done, own, seen, resumes });
         if let Some(open) = look.inside.story.as_ref().filter(|it| !it.story.steps.is_empty()) {
             look.member = Some(open.story.member);

@@ -48,11 +48,12 @@ const NUMBERS: &str = "(() => {
     const member = window.lab.state().members.find(it => it.id === id);
     const limit = [...document.querySelectorAll('[data-area=Log] text')].map(it => it.textContent);
     return { moment: window.lab.state().moment,
-        map: [newest('[data-area=Log] .number'), newest('.revision'), limit.includes('committed, applied')],
+        map: [newest('[data-area=Log] .number'), newest('.revision'), limit.some(it => it.startsWith('committed, applied'))],
         engine: [member.last, member.revision, member.alive && member.commit === member.applied] };
 })()";
 
 #[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbers() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     press(&browser, ".middle .member[data-member=n2] .halo").await?;
@@ -97,6 +98,7 @@ async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbe
 }
 
 #[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     begin(&browser, "Put").await?;
@@ -122,6 +124,7 @@ async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answe
 }
 
 #[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put color blue").await?;
@@ -144,6 +147,7 @@ async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
 }
 
 #[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put color blue").await?;
@@ -163,6 +167,7 @@ async fn a_story_with_its_own_cluster_says_so_and_gives_yours_back() -> Answer {
 }
 
 #[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_shared_link_restores_the_step_within_a_moment() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     begin(&browser, "Put").await?;

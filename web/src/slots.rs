@@ -92,8 +92,8 @@ impl Slots {
         }
         if look.level == Level::Member {
             seldom(|| {
-                parts.headline = member::headline(lab, look, frame);
                 parts.stage = member::stage(lab, look, frame, &self.on);
+                parts.headline = member::headline(look, frame);
                 parts.column = member::column(lab, look, &self.on);
             });
         }

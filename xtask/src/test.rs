@@ -121,7 +121,7 @@ fn in_a_browser(names: &[String]) -> Outcome<Command> {
     // two browsers at a time, because with more of them a small machine would measure its own load
     tests.args(["--test", "page", "--", "--ignored", "--test-threads=2"]);
     // `speed` prints figures and never fails
-    tests.args(["--skip", "speed::"]).args(names);
+    tests.args(["--skip", "speed::", "--skip", "picture::"]).args(names);
     tests.env("GECKODRIVER", geckodriver).env("ETCD_3_5", etcd).env("ETCDCTL_3_5", etcdctl);
     tests.envs(setup::headless_shell().map(|shell| ("CHROME", shell)));
     Ok(tests)

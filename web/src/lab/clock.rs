@@ -247,6 +247,10 @@ impl Lab {
 const FRAME_MS: f64 = 40.0;
 /// The lowest replay speed. A replay of no time at all still needs a speed above zero.
 const SLOWEST: f64 = 0.001;
+/// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.
+const AHEAD_MS: [u64; 6] = [150, 150, 200, 500, 2000, 3000];
+/// The most moments in one such stretch.
+const AHEAD_MOMENTS: MomentId = 10_000;
 
 #[cfg(test)]
 mod tests {
@@ -283,7 +287,3 @@ mod tests {
         assert_eq!((lab.timeline().cursor(), lab.playback.playing), (end, false));
     }
 }
-/// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.
-const AHEAD_MS: [u64; 6] = [150, 150, 200, 500, 2000, 3000];
-/// The most moments in one such stretch.
-const AHEAD_MOMENTS: MomentId = 10_000;

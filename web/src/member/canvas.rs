@@ -255,7 +255,7 @@ fn shorten(text: &str, room: i32, first: fn(usize) -> usize) -> String {
 pub fn count(number: i64) -> String {
     match number {
         ..10_000 => format!("+{number}"),
-        ..1_000_000 => format!("+{}k", number / 1000),
+        10_000..1_000_000 => format!("+{}k", number / 1000),
         _ => format!("+{}M", number / 1_000_000),
     }
 }

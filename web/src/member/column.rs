@@ -26,19 +26,20 @@ use engine::{
 use yew::prelude::*;
 
 /// The headline and the sentence below it.
-pub fn headline(lab: &Lab, look: &Look, frame: &Frame) -> Html {
+pub fn headline(look: &Look, frame: &Frame) -> Html {
     let (words, text) = (look.words, &look.words.story);
     let Some(member) = look.shown(frame).map(|view| view.id) else { return Html::default() };
-    let server = lab.timeline().world().machine(member).and_then(|machine| machine.server.as_ref());
+    // the headline names the revision that the map shows
+    let Some(revision) = look.inside.drawn.borrow().as_ref().map(|it| it.picture.revision) else {
+        return Html::default();
+    };
     let open = look.inside.story.as_ref();
     let step = open.and_then(|open| open.story.steps[..open.done].last());
-    let (title, more) = match (step, server) {
+    let (title, more) = match (step, revision) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => (words.engine(&step.headline), words.engine(&step.text)),
-        (None, Some(server)) => {
-            (text.holds(member, server.store().revision()), text.holds_more.into())
-        }
-        (None, None) => (text.down(member), text.down_more.into()),
+        (None, 0) => (text.down(member), text.down_more.into()),
+        (None, _) => (text.holds(member, revision), text.holds_more.into()),
     };
     // a live member changes too often to be read aloud
     html! {
@@ -59,19 +60,27 @@ fn sentence(text: &str) -> Html {
 
 /// The column below the prompt.
 pub fn column(lab: &Lab, look: &Look, on: &Callback<Msg>) -> Html {
-    let on_story = on.reform(Msg::Story);
     match &look.inside.story {
         Some(open) => story(lab, look, open, on),
-        None if look.lessons.open.is_none() && look.tour.is_none() => menu(look.words, &on_story),
+        None if look.lessons.open.is_none() && look.tour.is_none() => {
+            html! { <Menu words={look.words} {on} /> }
+        }
         None => Html::default(),
     }
 }
 
-fn menu(words: Words, on: &Callback<StoryMsg>) -> Html {
+#[derive(Properties, PartialEq)]
+struct MenuProps {
+    words: Words,
+    on: Callback<Msg>,
+}
+
+#[component]
+fn Menu(MenuProps { words, on }: &MenuProps) -> Html {
     let text = &words.story;
     let button = |idea: &ideas::Idea| {
         html! {
-            <button class="quiet" data-story={format!("{idea:?}")} onclick={send(on, StoryMsg::Begin(*idea))}>
+            <button class="quiet" data-story={format!("{idea:?}")} onclick={send(on, Msg::Story(StoryMsg::Begin(*idea)))}>
                 { text.idea(*idea) }
             </button>
         }
@@ -237,6 +246,6 @@ pub fn suggestion(lab: &Lab, look: &Look) -> String {
         }
         (Some(Request::Put(_)), _) => format!("get {key}"),
         (Some(Request::Range(_)), Some(found)) if found.version > 1 => format!("del {key}"),
-        _ => format!("put {key} {}", ideas::value(revision)),
+        _ => format!("put {key} {}", ideas::value(timeline.acts().len() as i64)),
     }
 }

@@ -36,6 +36,7 @@ pub struct Inside {
     pub story: Option<Following>,
     pub shows_why: bool,
     pub reader: RefCell<Reader>,
+    pub drawn: RefCell<Option<super::Drawn>>,
     /// The story plays by itself.
     timer: Option<Timeout>,
 }

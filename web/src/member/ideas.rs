@@ -244,9 +244,9 @@ pub fn key(timeline: &Timeline) -> String {
     key.map_or("color".into(), |key| String::from_utf8_lossy(key).into())
 }
 
-/// A value that differs from those of the last few revisions.
-pub fn value(revision: i64) -> &'static str {
-    ["green", "lime", "red", "gold", "pink", "teal", "gray"][revision.rem_euclid(7) as usize]
+/// A value that differs from those for the last few numbers.
+pub fn value(number: i64) -> &'static str {
+    ["green", "lime", "red", "gold", "pink", "teal", "gray"][number.rem_euclid(7) as usize]
 }
 
 /// Some stories need luck with the timers. They're tried after each of these delays, in milliseconds.

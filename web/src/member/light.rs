@@ -189,7 +189,7 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
     let [ask, axis, log, lease, batch, disk] =
         [Y::Requests, Y::Axis, Y::Log, Y::Lease, Y::Batch, Y::Disk].map(|row| geometry.y(row));
     let (start, end, store) = (geometry.log.start, geometry.log.end, geometry.store);
-    let mine = |area| canvas.find(area, Tag::Mine);
+    let (mine, all) = (|area| canvas.find(area, Tag::Mine), |area| canvas.find(area, Tag::Plain));
     Some(match way {
         Way::In => vec![(0, ask), (start - 3, ask)],
         Way::Out => vec![(start, ask), (3, ask)],
@@ -237,12 +237,8 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
         }
         Way::Scan | Way::CatchUp | Way::Heartbeats => return None,
         Way::Rebuild => {
-            let (rows, keys) =
-                (canvas.find(Area::Rows, Tag::Plain)?, canvas.find(Area::Keys, Tag::Plain)?);
-            vec![
-                (rows.left + store.cell() / 2, rows.top),
-                (rows.left + store.cell() / 2, keys.bottom + 5),
-            ]
+            let x = all(Area::Rows)?.left + store.cell() / 2;
+            vec![(x, disk - 27), (x, all(Area::Keys)?.bottom + 5)]
         }
         Way::ToLease if request < entry => {
             vec![(entry, log + 21), (entry, lease), (request + 5, lease)]
@@ -250,7 +246,7 @@ fn line(canvas: &Canvas, scene: &Scene, points: &Points, way: Way) -> Option<Lin
         Way::ToLease => vec![(entry, log + 21), (entry, lease - 12)],
         Way::Renew => vec![(request, ask), (lane, ask), (lane, lease), (request + 5, lease)],
         Way::Transfer => {
-            let file = canvas.find(Area::Snapshot, Tag::Plain)?;
+            let file = all(Area::Snapshot)?;
             vec![(end, leader?), (lane, leader?), (lane, file.y()), (file.right + 5, file.y())]
         }
     })

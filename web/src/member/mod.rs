@@ -16,9 +16,12 @@ pub mod scene;
 mod store_half;
 mod svg;
 
-use crate::{lab::Lab, look::Look, msg::Msg, present::frame::Frame};
+use crate::{dom, lab::Lab, look::Look, msg::Msg, present::frame::Frame, text::Words};
 pub use column::{column, headline, suggestion};
+use engine::{base::MachineId, sim::MomentId};
 use geometry::Geometry;
+use scene::Picture;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The map, in the room that the stage has.
@@ -28,34 +31,72 @@ pub fn stage(lab: &Lab, look: &Look, frame: &Frame, on: &Callback<Msg>) -> Html 
     let room = (look.stage.0.saturating_sub(MARGIN), look.stage.1.saturating_sub(MARGIN));
     let (geometry, inside) = (Geometry::new(room), &look.inside);
     let story = inside.story.as_ref().map(|it| (&it.story, it.done));
-    let picture = inside.reader.borrow_mut().picture(lab, member.id, story, geometry);
-    // where the view goes if the map doesn't fit: to the half and the height of the lit place
-    let lit = picture.light.places.first().map(|place| {
-        let left = if place.x() > geometry.middle() { geometry.width } else { 0 };
-        (left, place.y() - look.stage.1 as i32 / 2)
-    });
-    let map = svg::map(look.words, &picture, look.words.map.name(member.id), on);
-    html! { <Window {lit}>{ map }</Window> }
+    let (cursor, now) = (lab.timeline().cursor(), dom::clock_ms());
+    let mut drawn = inside.drawn.borrow_mut();
+    let rests = |it: &Drawn| {
+        let (passed, is_same) = (now - it.at, (it.member, it.stage) == (member.id, look.stage));
+        let is_busy = f64::from(cursor.saturating_sub(it.moment)) > passed * BUSY_MOMENTS;
+        is_same && is_busy && passed < BUSY_REST_MS && lab.playback.playing && story.is_none()
+    };
+    let Drawn { picture, .. } = match drawn.take().filter(rests) {
+        Some(resting) => drawn.insert(resting),
+        None => {
+            let picture =
+                Rc::new(inside.reader.borrow_mut().picture(lab, member.id, story, geometry));
+            drawn.insert(Drawn {
+                picture,
+                member: member.id,
+                stage: look.stage,
+                moment: cursor,
+                at: now,
+            })
+        }
+    };
+    html! {
+        <Window words={look.words} picture={picture.clone()} member={member.id} height={look.stage.1} {on} />
+    }
+}
+
+/// The picture that is shown, and what it was drawn for.
+pub struct Drawn {
+    picture: Rc<Picture>,
+    member: MachineId,
+    stage: (u32, u32),
+    moment: MomentId,
+    /// By the real clock, in milliseconds.
+    at: f64,
 }
 
 #[derive(Properties, PartialEq)]
 struct WindowProps {
-    lit: Option<(i32, i32)>,
-    children: Html,
+    words: Words,
+    picture: Rc<Picture>,
+    member: MachineId,
+    height: u32,
+    on: Callback<Msg>,
 }
 
-/// Shows as much of the map as fits, and follows the step.
+/// Shows as much of the map as fits. If that isn't all of it, the view goes to the half and the height of the lit place.
 #[component]
-fn Window(WindowProps { lit, children }: &WindowProps) -> Html {
-    let place = use_node_ref();
+fn Window(WindowProps { words, picture, member, height, on }: &WindowProps) -> Html {
+    let (place, geometry) = (use_node_ref(), picture.geometry);
+    let lit = picture.light.places.first().map(|place| {
+        let left = if place.x() > geometry.middle() { geometry.width } else { 0 };
+        (left, place.y() - *height as i32 / 2)
+    });
     let scrolled = place.clone();
-    use_effect_with(*lit, move |lit| {
+    use_effect_with(lit, move |lit| {
         if let Some((window, (left, top))) = scrolled.cast::<web_sys::Element>().zip(*lit) {
             window.scroll_to_with_x_and_y(left.into(), top.into());
         }
     });
-    html! { <div class="member-place" data-pans="" ref={place}>{ children.clone() }</div> }
+    let map = svg::map(*words, picture, words.map.name(*member), on);
+    html! { <div class="member-place" data-pans="" ref={place}>{ map }</div> }
 }
 
+/// With more moments than this in a real millisecond, the numbers on the map change faster than anyone can read. A picture then
+/// stays for `BUSY_REST_MS`, which leaves the time to the cluster.
+const BUSY_MOMENTS: f64 = 0.3;
+const BUSY_REST_MS: f64 = 600.0;
 /// The pixels that stay free to the right of the map and below it.
 const MARGIN: u32 = 12;

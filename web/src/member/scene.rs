@@ -35,6 +35,8 @@ pub struct Scene<'a> {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Picture {
     pub geometry: Geometry,
+    /// The store's revision, or 0 if the member isn't running.
+    pub revision: i64,
     pub shapes: Vec<Shape>,
     /// The areas that the story hasn't reached.
     pub faded: Vec<Area>,
@@ -51,7 +53,7 @@ impl Scene<'_> {
         let areas = Area::OF.iter().flat_map(|(_, areas)| areas.iter().copied());
         let faded =
             areas.filter(|area| self.step().is_some() && !self.has_reached(*area)).collect();
-        Picture { geometry, shapes: canvas.shapes, faded, light }
+        Picture { geometry, revision: self.contents.revision, shapes: canvas.shapes, faded, light }
     }
 
     /// The member's outline, with its name and the names of the halves and the bands.

@@ -16,7 +16,7 @@ use yew::{prelude::*, virtual_dom::VTag};
 
 /// The whole map. `name` is what screen readers call it.
 pub(super) fn map(words: Words, picture: &Picture, name: String, on: &Callback<Msg>) -> Html {
-    let Picture { geometry, shapes, faded, light } = picture;
+    let Picture { geometry, shapes, faded, light, .. } = picture;
     let of = |areas: &[Area]| {
         shapes.iter().filter(|it| areas.contains(&it.area)).cloned().collect::<Vec<_>>()
     };

@@ -127,25 +127,37 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             ];
             teller.step(moment, Kind::Trusted, words);
         }
-        StepKind::Known { index, applied, .. } => {
-            teller.story.focus.index = Some(index);
-            let title = text!("The read index is {}", index);
-            let (kind, headline, text) = match applied < index {
-                true => (
-                    Kind::Behind,
-                    text!("The read index is {}, but {} has only applied {}.", index, me, applied),
-                    text!(
-                        "Its store may lack a write that a client already got an OK for. So your read waits."
-                    ),
-                ),
-                false => (
-                    Kind::IndexKnown,
-                    text!("The read index is {}, and {} has applied it.", index, me),
-                    text!("So its store has every write that was confirmed before you asked."),
-                ),
-            };
-            teller.step(moment, kind, [title, headline, text]);
-        }
+        StepKind::Known { index, applied, .. } => known(teller, moment, index, applied),
+        _ => in_other_modes(teller, step),
+    }
+}
+
+/// Adds the step in which the member learns the read index.
+fn known(teller: &mut Teller<'_>, moment: MomentId, index: Index, applied: Index) {
+    let me = teller.story.member;
+    teller.story.focus.index = Some(index);
+    let title = text!("The read index is {}", index);
+    let (kind, headline, text) = match applied < index {
+        true => (
+            Kind::Behind,
+            text!("The read index is {}, but {} has only applied {}.", index, me, applied),
+            text!(
+                "Its store may lack a write that a client already got an OK for. So your read waits."
+            ),
+        ),
+        false => (
+            Kind::IndexKnown,
+            text!("The read index is {}, and {} has applied it.", index, me),
+            text!("So its store has every write that was confirmed before you asked."),
+        ),
+    };
+    teller.step(moment, kind, [title, headline, text]);
+}
+
+/// Adds a step of a read that goes through the log, or to the leader.
+fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
+    let (me, moment) = (teller.story.member, step.moment);
+    match step.what {
         StepKind::Appended { leader, index } => {
             teller.story.focus.index = Some(index);
             let words = [

@@ -24,7 +24,7 @@ pub struct KeyRow {
 /// What happened to a key in one column.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct KeyCell {
-    /// Its puts and tombstones, counted up to [`COUNTED`].
+    /// Its puts and tombstones, counted up to `COUNTED`.
     pub changes: usize,
     /// The revision that began the generation, if the key exists at the end of the column.
     pub since: Option<i64>,
@@ -209,6 +209,6 @@ fn first_event(store: &Store, watched: &Watched, first: Revision, last: Revision
 }
 
 /// Changes and rows in one column are counted up to this number.
-pub const COUNTED: usize = 999;
+const COUNTED: usize = 999;
 /// The rows of a fold in which a watcher's event is looked for.
 const SEARCHED: usize = 16;

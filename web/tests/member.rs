@@ -112,6 +112,18 @@ fn check_story(lab: &mut Lab, story: &Story, stage: (u32, u32)) -> usize {
     story.steps.len()
 }
 
+/// Checks that each step lights something that is on the map, and not just its empty part. Only a lease that's gone is lit so.
+fn check_lit(lab: &mut Lab, story: &Story) {
+    let mut reader = Reader::default();
+    for (at, step) in story.steps.iter().enumerate() {
+        lab.seek(step.moment);
+        let picture =
+            reader.picture(lab, story.member, Some((story, at + 1)), Geometry::new(STAGES[0]));
+        let part = picture.geometry.bounds(staging(step.kind).lit[0].0);
+        assert_eq!(picture.light.places == [part], step.kind == Kind::Revoked, "{:?}", step.kind);
+    }
+}
+
 #[test]
 fn every_story_of_the_menu_plays_in_every_release() {
     let chinese = chinese();
@@ -130,6 +142,7 @@ fn every_story_of_the_menu_plays_in_every_release() {
             );
             assert!(story.over && story.steps.len() > 2, "{idea:?}: {story:#?}");
             STAGES.into_iter().for_each(|stage| _ = check_story(&mut lab, &story, stage));
+            check_lit(&mut lab, &story);
             seen.extend(story.steps.iter().map(|step| step.kind));
             // the terminal prints the same steps
             let printed = lab.run_to_end(&format!("path {}", story.id)).to_string();

@@ -195,13 +195,12 @@ pub struct Snapshot {
 }
 
 pub(super) fn snapshot(machine: &Machine) -> Option<Snapshot> {
-    let files =
-        machine.disk.paths(snap::DIR).filter(|path| machine.disk.durable(path) > 0).filter_map(
-            |path| {
-                let name = &path[snap::DIR.len()..];
-                let own = snap::parse_name(name).map(|(_, index)| (index, false));
-                own.or(snap::parse_db_name(name).map(|index| (index, true)))
-            },
-        );
+    let files = machine.disk.paths(snap::DIR).filter_map(|path| {
+        let name = &path[snap::DIR.len()..];
+        // a snapshot that is still being written doesn't count yet
+        let own = snap::parse_name(name).filter(|_| machine.disk.durable(path) > 0);
+        let own = own.map(|(_, index)| (index, false));
+        own.or(snap::parse_db_name(name).map(|index| (index, true)))
+    });
     files.max().map(|(index, is_database)| Snapshot { index, is_database })
 }

@@ -142,7 +142,7 @@ async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
     browser.until("document.querySelector('.story-steps')?.textContent.includes('blue')").await?;
     go(&browser, 1).await?;
     browser
-        .until(&format!("document.querySelector('.told h1').textContent.startsWith('{asks}')"))
+        .until(&format!("document.querySelector('.told h1')?.textContent.startsWith('{asks}')"))
         .await
 }
 
@@ -180,5 +180,5 @@ async fn a_shared_link_restores_the_step_within_a_moment() -> Answer {
     browser.open("about:blank").await?;
     browser.open(link.as_str().unwrap_or_default()).await?;
     browser.until(&format!("{READY} && {STEP} === 6")).await?;
-    browser.until(&format!("document.querySelector('.told h1').textContent === {headline}")).await
+    browser.until(&format!("document.querySelector('.told h1')?.textContent === {headline}")).await
 }

@@ -147,7 +147,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     let noted = "[...document.querySelectorAll('.story-steps button')].find(b => b.innerText.includes('Heartbeats'))";
     browser.eval(&format!("{noted}.click()")).await?;
     browser
-        .until("document.querySelector('.told h1').innerText.includes('still the leader')")
+        .until("document.querySelector('.told h1')?.innerText.includes('still the leader')")
         .await?;
     let past = "(it => it.moment < it.head)(window.lab.state())";
     browser.until(&format!("{past} && !!document.querySelector('.member-map .glow')")).await?;

@@ -23,7 +23,7 @@ pub struct MatrixView {
     pub last: Index,
     /// The entries before `from` are hidden because the logs don't differ there.
     pub is_folded: bool,
-    /// The member that the inspector shows.
+    /// The member that is open.
     pub member: MachineId,
     /// The leader whose Progress the rows show; `NOWHERE` if there's no leader.
     pub leader: MachineId,
@@ -108,7 +108,7 @@ const NEWEST: u64 = 8;
 const TOLD: u64 = 6;
 
 impl MatrixView {
-    /// Builds the matrix of all logs. `member` is the one that the inspector shows.
+    /// Builds the matrix of all logs. `member` is the one that is open.
     pub fn new(world: &World, member: MachineId, options: &Options) -> MatrixView {
         let logs: Vec<(MachineId, Log)> = world.machines().map(|m| (m.id, Log::new(m))).collect();
         let known = || logs.iter().filter(|(_, log)| !matches!(log, Log::Unread));

@@ -1,4 +1,4 @@
-//! A member's database file as the inspector shows it: its pages, which of the two trees is the
+//! A member's database file as its close-up shows it: its pages, which of the two trees is the
 //! current one, and which changes still have to be written.
 
 use super::{entry, inspect::Options};

@@ -1,4 +1,4 @@
-//! One member's Raft state as the inspector shows it: everything in Raft's `Status`, how far its
+//! One member's Raft state as its close-up shows it: everything in Raft's `Status`, how far its
 //! log is saved, committed and applied, and what the member waits for. The voters and their answers
 //! are in `group`.
 

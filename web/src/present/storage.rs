@@ -1,4 +1,4 @@
-//! A member's key-value store as the inspector shows it: keys × revisions, the tree that finds a key's
+//! A member's key-value store as its close-up shows it: keys × revisions, the tree that finds a key's
 //! revisions, and the store as it was at one revision.
 
 use super::watch::{WatchView, WatcherRow};

@@ -1,4 +1,4 @@
-//! A member's write-ahead log as the inspector shows it: its records to scale, which of them are
+//! A member's write-ahead log as its close-up shows it: its records to scale, which of them are
 //! safe on disk, and the bytes of one of them.
 
 use super::{entry::EntryContent, inspect::Options, start::StartView, wal_index::WalIndex};

@@ -36,8 +36,7 @@ fn all(folder: &Path) -> Result<usize, String> {
     let text = |path: &str| {
         fs::read_to_string(sources.join(path)).map_err(|error| format!("{path}: {error}"))
     };
-    let chinese =
-        text("web/src/text/zh.txt")? + "=== phrases\n" + &text("web/src/text/zh-phrases.txt")?;
+    let chinese = web::text::chinese();
     let mut count = 0;
     for (short, code) in LANGUAGES {
         let words = match short {

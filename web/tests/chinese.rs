@@ -12,12 +12,6 @@ use engine::{
 use std::{collections::BTreeSet, fs, path::Path};
 use web::text::Words;
 
-const WORDS: &str = concat!(
-    include_str!("../src/text/zh.txt"),
-    "=== phrases\n",
-    include_str!("../src/text/zh-phrases.txt")
-);
-
 #[test]
 fn every_phrase_has_a_translation_with_the_same_gaps() {
     let mut phrases = BTreeSet::new();
@@ -29,7 +23,7 @@ fn every_phrase_has_a_translation_with_the_same_gaps() {
     let roles = [Role::Follower, Role::PreCandidate, Role::Candidate, Role::Leader].map(role);
     phrases.extend(help::entries().map(|e| e.text).chain(usages).chain(roles).map(String::from));
 
-    let lines = include_str!("../src/text/zh-phrases.txt").lines();
+    let lines = include_str!("../src/text/zh/phrases.txt").lines();
     let entries = lines.clone().zip(lines.skip(1));
     let mut wrong = Vec::new();
     for (phrase, chinese) in entries.filter_map(|(at, next)| Some((at, next.strip_prefix("= ")?))) {
@@ -47,7 +41,7 @@ fn every_phrase_has_a_translation_with_the_same_gaps() {
     }
     let has_words = |phrase: &&String| phrase.matches(char::is_alphabetic).count() > 1;
     wrong.extend(phrases.iter().filter(has_words).map(|phrase| format!("missing: {phrase}")));
-    assert!(wrong.is_empty(), "correct web/src/text/zh-phrases.txt:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "correct web/src/text/zh/phrases.txt:\n{}", wrong.join("\n"));
 }
 
 /// Finds the phrases of all `text!` and `texts!` in a folder, apart from comments and tests.
@@ -84,7 +78,7 @@ const A_SENTENCE: usize = 4;
 
 #[test]
 fn the_engine_speaks_chinese() {
-    let words = Words::parse("zh-Hans", WORDS).expect("the words are whole");
+    let words = Words::parse("zh-Hans", &web::text::chinese()).expect("the words are whole");
     let mut timeline = Timeline::new(Scenario::new(3, 7));
     let (mut english, mut said) = (Vec::new(), 0);
     for line in include_str!("provoke.txt").lines() {

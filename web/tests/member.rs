@@ -27,8 +27,7 @@ fn lab(scenario: Scenario) -> Lab {
 }
 
 fn chinese() -> Words {
-    let text = include_str!("../src/text/zh.txt").to_string() + "=== phrases\n";
-    Words::parse("zh", &(text + include_str!("../src/text/zh-phrases.txt"))).expect("it's complete")
+    Words::parse("zh", &web::text::chinese()).expect("it's complete")
 }
 
 fn ideas() -> impl Iterator<Item = Idea> {

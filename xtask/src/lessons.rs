@@ -42,7 +42,12 @@ fn words(release: bool) -> Outcome<Vec<(String, String)>> {
         let path = folder.join(name);
         fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))
     };
-    let text = read("zh.txt")? + "=== phrases\n" + &read("zh-phrases.txt")?;
+    // the groups come in the order of their list, whose lines read `page: page::PageWords,`
+    let list = read("en/mod.rs")?;
+    let groups = list.lines().filter(|line| line.ends_with("Words,"));
+    let groups = groups.filter_map(|line| Some(line.split_once(':')?.0.trim()));
+    let texts = groups.chain(["rules"]).map(|group| read(&format!("zh/{group}.txt")));
+    let text = texts.collect::<Outcome<String>>()? + "=== phrases\n" + &read("zh/phrases.txt")?;
     let mut words = vec![("zh".into(), text)];
     if release {
         let printed = example("words")?.output().map_err(|e| format!("the English words: {e}"))?;

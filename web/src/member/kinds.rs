@@ -107,7 +107,7 @@ stagings! {
     Released: Segments.Mine, , Locks, SnapshotTaken, Release;
     Purged: Segments.Mine, , Segments, Purged, Purge;
     LogCut: Log.Other, , Log, RaftLogCompacted, LogCut;
-    Needed: Peers.Other, , , SnapshotSent, SnapshotNeeded;
+    Needed: Peers.Other Log.Mine, , , SnapshotSent, SnapshotNeeded;
     Sent: Snapshot.Plain, Transfer, , SnapshotSending, SnapshotSend;
     Installed: Rows.Plain Keys.Plain, Rebuild, , SnapshotApplied, SnapshotApply;
 

@@ -179,6 +179,7 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
             if is_mine { ("you", "number index on") } else { ("plain", "number index") };
         canvas.plate(bead, 4, class, &number, ink);
     }
+    missing(canvas, scene);
     // the member's own copy, or its own answer, counts too
     if scene.acks().contains(&scene.plan.member) {
         canvas.tag = Tag::Name;
@@ -191,6 +192,18 @@ fn log(canvas: &mut Canvas, scene: &Scene) {
         limit(canvas, scene, contents.applied, (y, 25), label, text.applied);
         limit(canvas, scene, contents.committed, (y, 25), label + 14, text.committed);
     }
+}
+
+/// Draws the gap where the entry belongs that the member is waiting for, unless that's in a fold with entries that it has.
+fn missing(canvas: &mut Canvas, scene: &Scene) {
+    let (half, last) = (canvas.geometry.log, scene.contents.log.1 as i64);
+    let Some(index) = scene.missing() else { return };
+    let Some(at) = scene.plan.entries.iter().position(|it| it.has(index) && it.from > last) else {
+        return;
+    };
+    (canvas.tag, canvas.term) = (Tag::Mine, "");
+    let rect = Rect::around(half.x(at), canvas.y(Y::Log), half.cell(), 42);
+    canvas.plate(rect, 3, "gone", &tail(&format!("{index}?"), half.cell()), "number bold yours");
 }
 
 /// Draws the line after an entry, and names it. If the entry is in a fold, the line is before the fold, and the name has the number.
@@ -333,7 +346,8 @@ fn segments(canvas: &mut Canvas, scene: &Scene) {
             Some(_) => canvas.plate(rect, 3, "fold", &count(within.count() as i64 + 1), "number"),
             None if file.to < oldest.seq as i64 => {
                 canvas.boxed(rect, 3, "gone");
-                canvas.add(Rect::around(rect.x(), y, 12, 12), Form::Cross, "cross");
+                canvas.add(Rect::around(rect.x(), y - 7, 9, 9), Form::Cross, "cross");
+                canvas.text(rect.x(), y + 8, Anchor::Middle, text.deleted, "note");
             }
             None => {}
         }
@@ -348,12 +362,12 @@ fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, la
     let (from, to) =
         (segment.index.max(1) as i64, last.map_or(scene.written(), |last| last as i64));
     let room = rect.width() - 4;
-    let entries = if from > to { "–".into() } else { span(from, to, room) };
+    let entries = if from > to { text.empty.into() } else { span(from, to, room) };
     let named = text.entries(&entries);
     let (entries, class) = if from <= to && text_width(&named, "") <= room {
         (named, "")
     } else {
-        (entries, "number")
+        (entries, if from > to { "note" } else { "number" })
     };
     canvas.text(rect.x(), rect.top + 11, Anchor::Middle, &entries, class);
     let bar = Rect::between(rect.left + 6, rect.right - 6, rect.bottom - 10, 6);

@@ -119,6 +119,13 @@ impl Scene<'_> {
         self.plan.focus.index.map(|index| index as i64)
     }
 
+    /// The entry that the member is waiting for, if the step is about that.
+    pub fn missing(&self) -> Option<i64> {
+        let index = self.index().filter(|_| self.is_at(Kind::Behind) || self.is_at(Kind::Needed));
+        let index = index? + i64::from(self.is_at(Kind::Needed));
+        (index > self.contents.log.1 as i64).then_some(index)
+    }
+
     pub fn acks(&self) -> &[MachineId] {
         self.step().map_or(&[], |step| &step.acks)
     }
@@ -162,7 +169,9 @@ impl Scene<'_> {
         for kind in self.steps[..self.done].iter().map(|step| step.kind) {
             if matches!(kind, Kind::Answered | Kind::Renewed) {
                 state = Some(text.answered);
-            } else if matches!(kind, Kind::GaveUp | Kind::Refused) {
+            } else if kind == Kind::GaveUp {
+                state = Some(text.no_answer);
+            } else if kind == Kind::Refused {
                 state = Some(text.failed);
             } else if kind != Kind::Countdown {
                 state = state.or(Some(text.waiting));

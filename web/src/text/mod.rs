@@ -96,11 +96,17 @@ impl Words {
     }
 }
 
+/// Returns the text that the page loads for Chinese.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn chinese() -> String {
+    [Groups::ZH, PHRASES, include_str!("zh/phrases.txt")].concat()
+}
+
 /// The line between the words and the phrases of a language. `cargo xtask hook` writes it.
 const PHRASES: &str = "=== phrases\n";
 
 // if Chinese lacks a word, the compiler stops here and its message names the word
-const _: () = other::complete(include_str!("zh.txt"), Groups::SHAPES, include_str!("en/rules.txt"));
+const _: () = other::complete(Groups::ZH, Groups::SHAPES, include_str!("en/rules.txt"));
 
 /// A point or span of virtual time, short enough for a button: `840 µs`, `12.5 ms`, `3.207 s`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -188,7 +194,7 @@ impl Default for Words {
 
 #[cfg(test)]
 mod tests {
-    use super::{PHRASES, Words, other, span};
+    use super::{Words, other, span};
     use engine::base::Time;
 
     #[test]
@@ -206,7 +212,7 @@ mod tests {
             gaps.dedup();
             gaps
         };
-        let chinese = Words::parse("zh-Hans", &format!("{}{PHRASES}", include_str!("zh.txt")));
+        let chinese = Words::parse("zh-Hans", &super::chinese());
         let chinese = other::written(chinese.expect("it is complete"));
         let english = other::written(Words::EN);
         for (one, other) in english.lines().zip(chinese.lines()) {

@@ -1,4 +1,4 @@
-//! Another language: a text with a line for every word that English declares, in the same order.
+//! Another language: a text with a line for every word that English declares, in the same order. Each group has a file in `zh/`.
 //!
 //! ```text
 //! # page
@@ -148,6 +148,12 @@ macro_rules! groups {
             pub const SHAPES: &[$crate::text::words::Shape] = &[$( <$Words>::SHAPE ),*];
             /// The names of the groups.
             pub const NAMES: &[&str] = &[$( stringify!($name) ),*];
+
+            /// The Chinese of all groups, then of the rules. The page itself never uses this, but loads the same text.
+            pub const ZH: &str = concat!(
+                $( include_str!(concat!("../zh/", stringify!($name), ".txt")), )*
+                include_str!("../zh/rules.txt")
+            );
 
             /// Returns the texts of each group.
             pub fn all(&self) -> Vec<Vec<&'static str>> {

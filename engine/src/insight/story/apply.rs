@@ -8,7 +8,7 @@ use crate::{
     base::{Bytes, Index, Peer, Text, ToText},
     mvcc,
     server::{
-        Trace,
+        Compare, Request, Trace,
         trace::{Apply, Database, Watch},
     },
     sim::MomentId,
@@ -91,7 +91,7 @@ pub(super) fn store(
     for what in decisions {
         match what {
             Trace::Apply(Apply::TxnDecided { failed, compares }) if *compares > 0 => {
-                compared(teller, moment, failed.is_none());
+                compared(teller, moment, failed.as_deref().map(|(compare, _)| compare));
             }
             Trace::Mvcc(mvcc::Trace::KeyPut { key, revision, version, .. }) => {
                 changes.push(Change { key, revision: revision.main, version: Some(*version) });
@@ -131,15 +131,22 @@ pub(super) fn store(
     true
 }
 
-fn compared(teller: &mut Teller<'_>, moment: MomentId, holds: bool) {
-    let headline = match holds {
+fn compared(teller: &mut Teller<'_>, moment: MomentId, failed: Option<&Compare>) {
+    let first = pick!(&teller.story.focus.request, Some(Request::Txn(txn)) => txn.compare.first());
+    let shown = |compare: &Compare| format!("`{compare}`");
+    let title = match (failed.map(shown), first.flatten().map(shown)) {
+        (Some(compare), _) if compare.len() <= COMPARE => text!("{} is false", compare),
+        (None, Some(compare)) if compare.len() <= COMPARE => text!("{} is true", compare),
+        _ => text!("The comparisons"),
+    };
+    let headline = match failed.is_none() {
         true => text!("The comparisons are true, so the first branch runs."),
         false => text!("A comparison is false, so the second branch runs."),
     };
     let text = text!(
         "Every member decides that by itself, when it applies the entry. Nothing can come in between."
     );
-    teller.step(moment, Kind::Compared, [text!("The comparisons"), headline, text]);
+    teller.step(moment, Kind::Compared, [title, headline, text]);
 }
 
 /// Returns the words for what the key index and the batch get.
@@ -238,3 +245,6 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
     }
     true
 }
+
+/// The longest comparison that fits into a title.
+const COMPARE: usize = 32;

@@ -127,6 +127,8 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
             ];
             teller.step(moment, Kind::Trusted, words);
         }
+        // the leader reads for this member, whose own store doesn't matter
+        StepKind::Known { .. } if teller.has(Kind::PassedOn) => {}
         StepKind::Known { index, applied, .. } => known(teller, moment, index, applied),
         _ => in_other_modes(teller, step),
     }
@@ -169,6 +171,7 @@ fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
             ];
             let kind = if leader == me { Kind::Appended } else { Kind::PassedToLeader };
             teller.step(moment, kind, words);
+            write::on_disk(teller, moment, index);
         }
         StepKind::Committed { leader, index, ref has } => {
             write::committed(teller, moment, (leader, index), has);

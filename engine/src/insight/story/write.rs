@@ -150,7 +150,7 @@ fn answered(teller: &mut Teller<'_>, moment: MomentId) {
 }
 
 /// Adds the steps in which the member writes the entry to its WAL.
-fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
+pub(super) fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
     let me = teller.story.member;
     let saved = find!(teller.since(appended),
         Trace::Wal(wal::Trace::Saved { first, last, .. }) if (first..=last).contains(&index) => ());

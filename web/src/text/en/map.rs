@@ -23,6 +23,7 @@ words! {
         waiting: "waiting";
         answered: "answered";
         failed: "failed";
+        no_answer: "no answer";
         index: "Index";
         log: "Raft log";
         term(term: u64): "term {term}";
@@ -44,6 +45,8 @@ words! {
         segments: "Segments";
         entries(span: &str): "entries {span}";
         released: "released";
+        deleted: "deleted";
+        empty: "empty";
         snapshot: "Snapshot";
         up_to(index: u64): "up to entry {index}";
         database_at(index: u64): "database at {index}";

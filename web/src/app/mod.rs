@@ -12,6 +12,7 @@ use crate::{
     files, js, kept,
     lab::{self, Lab},
     lanes::{Lanes, LanesLook, Scene},
+    language,
     lesson::{self, LessonMsg},
     level::{Level, Tool},
     look::Look,
@@ -65,6 +66,8 @@ pub struct App {
     frame: Rc<Frame>,
     /// The frame of the cluster's picture. It stands still while that's hidden, so nothing is drawn.
     drawn: Rc<Frame>,
+    /// When the page was last drawn, by the real clock.
+    drawn_at: f64,
     /// The space-time diagram, or `None` while it's hidden.
     scene: Option<Rc<Scene>>,
     layout: Rc<Layout>,
@@ -94,6 +97,8 @@ pub struct App {
     focus: Option<String>,
     /// The words of the panels were already requested for what is open.
     asks_for_words: bool,
+    /// They were requested ahead of time.
+    has_prefetched: bool,
 }
 
 impl Component for App {
@@ -112,6 +117,7 @@ impl Component for App {
         let mut app = App {
             drawn: frame.clone(),
             frame,
+            drawn_at: 0.0,
             scene: None,
             lab,
             look: Look::new(words),
@@ -137,6 +143,7 @@ impl Component for App {
             linked: None,
             focus: None,
             asks_for_words: false,
+            has_prefetched: false,
             on,
         };
         browser::speak(words);
@@ -162,6 +169,9 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<App>, msg: Msg) -> bool {
+        if msg == Msg::Wake && self.advances_unseen() {
+            return false;
+        }
         if let Msg::Worker(msg) = msg {
             return self.workers.handle(msg, &mut self.lab.borrow_mut(), &self.on);
         }
@@ -196,8 +206,12 @@ impl Component for App {
         // load the words once each time that something opens; visitors who are offline see a notice and can try again
         let needs = !self.look.words.is_whole()
             && (self.twin.is_some() || self.look.shows_panels(self.lab.borrow().selection));
-        if needs && !std::mem::replace(&mut self.asks_for_words, needs) {
+        // a visitor who has done something will soon open a member, and shouldn't wait then
+        let may_need = !self.look.words.is_whole() && self.lab.borrow().has_actions();
+        if needs && !self.asks_for_words {
             browser::load_all_words(&self.on);
+        } else if may_need && !std::mem::replace(&mut self.has_prefetched, true) {
+            wasm_bindgen_futures::spawn_local(async { _ = language::whole_english().await });
         }
         self.asks_for_words = needs;
         true
@@ -258,17 +272,32 @@ impl Component for App {
 }
 
 impl App {
-    /// Advances virtual time to now, and sets the timer for the next event.
+    /// Advances virtual time to now, and redraws.
     fn wake(&mut self) {
         if self.continue_opening() {
             return;
         }
+        self.advance();
+        self.redraw();
+    }
+
+    /// Advances virtual time if the page was drawn just now. Returns true if it can wait for the next wake: because the cluster
+    /// is behind, or because that comes soon and no packets have to move. A busy cluster then gets the time.
+    fn advances_unseen(&mut self) -> bool {
+        let soon = if self.look.level == Level::Cluster { 0.0 } else { lab::FRAME_MS };
+        self.opening.is_none()
+            && dom::clock_ms() - self.drawn_at < UNSEEN_MS
+            && self.advance().is_some_and(|ms| ms <= soon)
+    }
+
+    /// Advances virtual time, and sets the timer for the next event. Returns the milliseconds until then.
+    fn advance(&mut self) -> Option<f64> {
         let start = dom::clock_ms();
         let busy = || dom::clock_ms() - start > BUSY_MS;
         let next = self.lab.borrow_mut().wake(start, busy);
         self.timer = None;
         next.into_iter().for_each(|ms| self.wake_in(ms.min(MOST_MS) as u32));
-        self.redraw();
+        next
     }
 
     /// Hides confirmations after a while. Errors stay.
@@ -289,6 +318,7 @@ impl App {
     }
 
     fn redraw(&mut self) {
+        self.drawn_at = dom::clock_ms();
         self.show_linked();
         tour::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         lesson::look_around(&self.lab.borrow(), &mut self.look);
@@ -388,7 +418,9 @@ impl App {
 }
 
 /// How long the page may compute without a pause for the browser.
-const BUSY_MS: f64 = 9.0;
+const BUSY_MS: f64 = 6.0;
+/// The longest time between two pictures of a busy cluster.
+const UNSEEN_MS: f64 = 160.0;
 /// The longest sleep, so that the time shown doesn't stand still.
 const MOST_MS: f64 = 1000.0;
 /// How long a confirmation is shown.

@@ -12,7 +12,7 @@ use engine::{base::Time, insight::story::Story, script, sim::MomentId};
 
 impl Lab {
     /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
-    /// call this again, or `None` while paused. `busy` returns true when it's time to stop early.
+    /// call this again, or `None` while paused. `busy` returns true when it's time to stop early, and the number is then 0.
     pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
         if !self.playback.playing {
             return None;
@@ -31,7 +31,7 @@ impl Lab {
             }
             if self.timeline.cursor().is_multiple_of(8) && busy() {
                 late = true;
-                self.playback.jump();
+                self.playback.owe(room_ms, self.timeline.now(), OWED_MS);
                 break;
             }
         }
@@ -46,8 +46,7 @@ impl Lab {
             return None;
         }
         let due = self.timeline.next_at().unwrap_or_default();
-        let wait = if late { 0.0 } else { self.playback.until(room_ms, due) };
-        Some(wait.max(FRAME_MS))
+        Some(if late { 0.0 } else { self.playback.until(room_ms, due).max(FRAME_MS) })
     }
 
     /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last
@@ -244,7 +243,9 @@ impl Lab {
 }
 
 /// The shortest time between two frames.
-const FRAME_MS: f64 = 40.0;
+pub const FRAME_MS: f64 = 40.0;
+/// After a delay, such as a slow frame, time catches up by at most this many real milliseconds.
+const OWED_MS: f64 = 200.0;
 /// The lowest replay speed. A replay of no time at all still needs a speed above zero.
 const SLOWEST: f64 = 0.001;
 /// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.

@@ -30,6 +30,7 @@ use crate::{
     },
     text::Words,
 };
+pub use clock::FRAME_MS;
 use engine::{
     base::{MachineId, Time},
     insight::{path::begun_at, spans::Spans},

@@ -69,6 +69,13 @@ impl Playback {
         self.anchor = None;
     }
 
+    /// The computer hasn't kept up. Of what it's behind, only `most_ms` real milliseconds are made up for.
+    pub fn owe(&mut self, room_ms: f64, now: Time, most_ms: f64) {
+        if self.until(room_ms, now) < -most_ms {
+            self.anchor = Some((room_ms - most_ms, now));
+        }
+    }
+
     /// Returns the virtual time that should be reached by now. After a long gap, such as a tab in the background, time continues
     /// from where it was.
     pub fn target(&mut self, room_ms: f64, now: Time) -> Time {
@@ -111,6 +118,17 @@ mod tests {
         assert_eq!(playback.target(50.0, start), start);
         assert_eq!(playback.target(250.0, start), start + Time::from_ms(10));
         assert!((playback.until(250.0, start + Time::from_ms(20)) - 200.0).abs() < 1e-6);
+    }
+
+    #[test]
+    fn a_slow_computer_makes_up_for_a_little_and_forgets_the_rest() {
+        let mut playback = Playback::new(true);
+        let start = Time::from_ms(1000);
+        playback.target(0.0, start);
+        playback.owe(20.0, start, 40.0);
+        assert_eq!(playback.target(20.0, start), start + Time::from_ms(1));
+        playback.owe(1000.0, start, 40.0);
+        assert_eq!(playback.target(1000.0, start), start + Time::from_ms(2));
     }
 
     #[test]

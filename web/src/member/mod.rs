@@ -97,6 +97,6 @@ fn Window(WindowProps { words, picture, member, height, on }: &WindowProps) -> H
 /// With more moments than this in a real millisecond, the numbers on the map change faster than anyone can read. A picture then
 /// stays for `BUSY_REST_MS`, which leaves the time to the cluster.
 const BUSY_MOMENTS: f64 = 0.3;
-const BUSY_REST_MS: f64 = 600.0;
+const BUSY_REST_MS: f64 = 1000.0;
 /// The pixels that stay free to the right of the map and below it.
 const MARGIN: u32 = 12;

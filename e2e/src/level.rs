@@ -59,7 +59,7 @@ pub async fn show(browser: &Browser, name: &str) -> Answer {
     tap(browser, &line).await?;
     let line = Value::from(line);
     browser.until(&format!("document.querySelector({line}).ariaPressed === 'true'")).await?;
-    browser.until("!!document.querySelector('.middle > .inspector .panel-body')").await
+    browser.until("!!document.querySelector('.middle > .inspector .panel-body, .close-up')").await
 }
 
 /// Opens Why beside the cluster. The headline's link may go to an earlier moment, so this returns to the present one.

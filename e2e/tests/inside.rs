@@ -48,11 +48,11 @@ async fn segments_are_looked_at_and_power_fails_before_a_sync() -> Answer {
     run(&browser, "load 20/s put --for=4s").await?;
     run(&browser, "run 5s").await?;
     show(&browser, "wal").await?;
-    browser.until("document.querySelectorAll('.segments .released').length > 1").await?;
-    browser.until("document.querySelectorAll('.ribbon .room').length === 2").await?;
+    browser.until("document.querySelectorAll('.part-picture .released').length > 1").await?;
     browser.shots("wal-segments").await?;
-    browser.eval("document.querySelector('.segments button').click()").await?;
-    browser.until("document.querySelectorAll('.ribbon .room').length === 0").await?;
+    // only the newest segment has records that aren't on the disk yet
+    tap(&browser, ".part-picture [role=button]").await?;
+    browser.until("!document.querySelector('.part-picture .pending')").await?;
     let item = "[...document.querySelectorAll('.menu li button')]\
                 .find(b => b.textContent.includes('Disks and power'))";
     browser.eval(&format!("{item}.click()")).await?;
@@ -123,39 +123,5 @@ async fn a_lock_is_held_twice_and_a_fence_keeps_the_work() -> Answer {
         assert_eq!(browser.eval(broken).await?, lost, "with the fence {fence}");
         browser.shots(if fence { "lock-fenced" } else { "lock-lost" }).await?;
     }
-    browser.assert_quiet().await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_pages_of_a_database_change_while_it_is_written() -> Answer {
-    let (_site, browser) = led(3, 7).await?;
-    show(&browser, "database").await?;
-    run(&browser, "run 1s").await?;
-    browser.until("!!document.querySelector('.panel-body .safe')").await?;
-    let pages = "document.querySelectorAll('.page-map .page').length";
-    let before = browser.eval(pages).await?;
-    for round in 0..6 {
-        run(&browser, &format!("put color{round} {}", "v".repeat(900))).await?;
-    }
-    // applied changes that aren't in any page yet
-    browser
-        .until("/Not in the file yet/.test(document.querySelector('.panel-body').innerText)")
-        .await?;
-    run(&browser, "run until batch-committing").await?;
-    browser.until("document.querySelectorAll('.page.new').length > 1").await?;
-    browser.shots("pages-writing").await?;
-    run(&browser, "run until meta-writing").await?;
-    run(&browser, "run 1s").await?;
-    browser.until("!!document.querySelector('.panel-body .safe')").await?;
-    browser.until(&format!("{pages} > {before}")).await?;
-    // a click opens a page, which links to the next one
-    browser.eval("document.querySelector('.page.pg-leaf').click()").await?;
-    browser.until("document.querySelectorAll('.opened .hex-row').length > 8").await?;
-    browser.shots("pages").await?;
-    // the process is gone, but its database is still there
-    run(&browser, "crash n1").await?;
-    run(&browser, "crash n2").await?;
-    browser.until("document.querySelectorAll('.page-map .page').length > 0").await?;
     browser.assert_quiet().await
 }

@@ -1,6 +1,7 @@
 //! The page in real browsers. All tests are in one program. `cargo xtask test page NAME` builds the page and runs the tests with
 //! that text in their name. `cargo xtask bench page` runs those of `speed`, which print figures and never fail.
 
+mod closeups;
 mod cluster;
 mod course;
 mod engines;
@@ -20,7 +21,6 @@ mod own_logs;
 mod packets;
 mod page;
 mod picture;
-mod raft;
 mod runbooks;
 mod sound;
 mod speed;

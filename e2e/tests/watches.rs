@@ -4,7 +4,6 @@ use e2e::{
     Browser,
     browser::Answer,
     lab::{led, run},
-    level::{member, show},
     story::pane,
 };
 use thirtyfour::{By, Key};
@@ -82,34 +81,5 @@ async fn a_watch_has_a_terminal_of_its_own_beside_the_first() -> Answer {
     browser.eval("document.querySelector('.terminal header button').click()").await?;
     browser.until("document.querySelectorAll('.terminals .terminal').length === 1").await?;
     browser.until("document.activeElement === document.querySelector('.prompt input')").await?;
-    browser.assert_quiet().await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn watchers_leases_and_the_compaction_are_seen_inside_the_member() -> Answer {
-    let (_site, browser) = led(3, 7).await?;
-    pane(&browser, "terminal").await?;
-    member(&browser, 2).await?;
-    for line in ["put k 1", "put k 2", "del k", "put k 3", "lease grant 30", "run 1s"] {
-        run(&browser, line).await?;
-    }
-    run(&browser, "watch k --endpoints=n2").await?;
-    show(&browser, "watchers").await?;
-    browser.until("document.querySelectorAll('.watch-axis .synced').length === 1").await?;
-    browser.shots("watch").await?;
-    show(&browser, "leases").await?;
-    browser.until("document.querySelectorAll('.leases tbody tr').length === 1").await?;
-    browser.shots("leases").await?;
-    show(&browser, "key-index").await?;
-    browser.until("document.querySelectorAll('.lattice .mark').length === 4").await?;
-    for (revision, marks) in [(2, 4), (3, 3), (4, 2), (5, 1)] {
-        run(&browser, &format!("compaction {revision}")).await?;
-        run(&browser, "run 200ms").await?;
-        let left = format!("document.querySelectorAll('.lattice .mark').length === {marks}");
-        browser.until(&left).await?;
-        browser.until("!!document.querySelector('.lattice .compacted line')").await?;
-    }
-    browser.shots("compacted").await?;
     browser.assert_quiet().await
 }

@@ -60,7 +60,7 @@ fn all(folder: &Path) -> Result<usize, String> {
         count += lessons.len() + 2;
     }
     let styles: Result<Vec<String>, String> =
-        ["tokens", "base", "stage", "lattice", "lanes", "print"]
+        ["tokens", "base", "stage", "marks", "lanes", "print"]
             .into_iter()
             .map(|name| text(&format!("static/{name}.css")))
             .collect();

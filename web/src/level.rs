@@ -13,9 +13,9 @@ pub enum Level {
     Tool(Tool),
 }
 
-/// Declares an enum whose variants each have a name in addresses and a panel.
+/// Declares an enum whose variants each have a name in addresses.
 macro_rules! views {
-    ($(#[$doc:meta])* $enum:ident: $($variant:ident $name:literal $tab:ident,)*) => {
+    ($(#[$doc:meta])* $enum:ident: $($variant:ident $name:literal,)*) => {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum $enum { $($variant),* }
@@ -28,11 +28,6 @@ macro_rules! views {
                 match self { $($enum::$variant => $name),* }
             }
 
-            /// The panel that draws it.
-            pub fn tab(self) -> Tab {
-                match self { $($enum::$variant => Tab::$tab),* }
-            }
-
             fn named(name: &str) -> Option<$enum> {
                 $enum::ALL.iter().copied().find(|it| it.name() == name)
             }
@@ -43,26 +38,26 @@ macro_rules! views {
 views! {
     /// A part of a member that has a close-up.
     Part:
-    Raft "raft" Raft,
-    Log "log" Logs,
-    Wal "wal" Wal,
-    Database "database" Pages,
-    KeyIndex "key-index" Storage,
-    Watchers "watchers" Watch,
-    Leases "leases" Leases,
+    Raft "raft",
+    Log "log",
+    Wal "wal",
+    Database "database",
+    KeyIndex "key-index",
+    Watchers "watchers",
+    Leases "leases",
 }
 
 views! {
     /// A line of the Tools menu.
     Tool:
-    Clients "clients" Clients,
-    Journal "journal" Journal,
-    Metrics "metrics" Metrics,
-    Alerts "alerts" Alerts,
-    History "history" History,
-    Odds "odds" Odds,
-    Users "users" Users,
-    Versions "versions" Versions,
+    Clients "clients",
+    Journal "journal",
+    Metrics "metrics",
+    Alerts "alerts",
+    History "history",
+    Odds "odds",
+    Users "users",
+    Versions "versions",
 }
 
 /// The terms of the glossary that each part shows, in the order of [`Part::ALL`].
@@ -82,6 +77,22 @@ impl Part {
     pub fn about(term: &str) -> Option<Part> {
         let at = TERMS.iter().position(|terms| terms.split(' ').any(|one| one == term))?;
         Some(Part::ALL[at])
+    }
+}
+
+impl Tool {
+    /// The panel that draws it.
+    pub fn tab(self) -> Tab {
+        match self {
+            Tool::Clients => Tab::Clients,
+            Tool::Journal => Tab::Journal,
+            Tool::Metrics => Tab::Metrics,
+            Tool::Alerts => Tab::Alerts,
+            Tool::History => Tab::History,
+            Tool::Odds => Tab::Odds,
+            Tool::Users => Tab::Users,
+            Tool::Versions => Tab::Versions,
+        }
     }
 }
 
@@ -107,8 +118,7 @@ impl Level {
     /// The panel that fills the stage, if one does.
     pub fn tab(self) -> Option<Tab> {
         match self {
-            Level::Cluster | Level::Member => None,
-            Level::Part(part) => Some(part.tab()),
+            Level::Cluster | Level::Member | Level::Part(_) => None,
             Level::Tool(tool) => Some(tool.tab()),
         }
     }
@@ -183,9 +193,13 @@ mod tests {
     #[test]
     fn every_name_in_a_lesson_opens_its_view() {
         for name in PANELS.into_iter().filter(|name| !["why", "path"].contains(name)) {
-            let tab = Level::named(name).and_then(Level::tab).expect(name);
-            assert!(name.eq_ignore_ascii_case(&format!("{tab:?}")), "{name}");
+            assert!(Level::named(name).is_some(), "{name}");
         }
+        let old = ["logs", "pages", "storage", "watch"].map(|name| Level::named(name).expect(name));
+        assert_eq!(
+            old,
+            [Part::Log, Part::Database, Part::KeyIndex, Part::Watchers].map(Level::Part)
+        );
         assert!(VIEWS.into_iter().all(|name| Level::named(name).is_some()));
         assert!(Part::ALL.iter().all(|it| [&PANELS[..], &VIEWS].concat().contains(&it.name())));
     }

@@ -34,6 +34,7 @@ pub const VERSION: &str = match option_env!("ETCDSCOPE_BUILD") {
 pub mod address;
 pub mod app;
 mod browser;
+pub mod closeup;
 mod disks;
 pub mod dom;
 mod embed;

@@ -149,6 +149,7 @@ impl Look {
     /// Puts a level on the stage. Back at the cluster, a lesson keeps the way to its step's view.
     pub fn show(&mut self, level: Level) {
         self.level = level;
+        (self.options.choice, self.options.tables) = Default::default();
         self.panes.uncover();
         if level == Level::Cluster {
             self.member = self.step_view.and_then(|(_, member)| member);

@@ -1,9 +1,10 @@
 //! Creates the terminals and the parts of the open level from the lab's values.
 
 use crate::{
+    closeup,
     inspect::{About, Inspector, Panel, Seen, Tab},
     lab::Lab,
-    level::{Level, Tool},
+    level::{Level, Part, Tool},
     look::Look,
     member,
     msg::Msg,
@@ -30,6 +31,8 @@ pub struct LevelParts {
     /// The column below the prompt.
     pub column: Html,
     pub why: Html,
+    /// What the prompt suggests.
+    pub command: Option<String>,
     /// The answer of each tool, while their menu is open.
     pub tools: Vec<Html>,
 }
@@ -90,6 +93,9 @@ impl Slots {
         if look.level.tab().is_some() || look.shows_why || look.shows_tools {
             parts = seldom(|| self.panels(lab, look, frame)).unwrap_or_default();
         }
+        if let Level::Part(part) = look.level {
+            seldom(|| self.close_up(part, lab, look, frame, &mut parts));
+        }
         if look.level == Level::Member {
             seldom(|| {
                 parts.stage = member::stage(lab, look, frame, &self.on);
@@ -100,7 +106,29 @@ impl Slots {
         parts
     }
 
-    /// The close-up or the tool, Why, and the answers in the Tools menu.
+    /// A close-up: its picture or its tables, its answer, and its numbers.
+    fn close_up(&self, part: Part, lab: &Lab, look: &Look, frame: &Frame, parts: &mut LevelParts) {
+        let (timeline, options) = (lab.timeline(), &look.options);
+        let machine = look.shown(frame).and_then(|member| timeline.world().machine(member.id));
+        let Some(machine) = machine.filter(|_| look.words.is_whole()) else { return };
+        let source =
+            closeup::Source { words: look.words, timeline, machine, choice: &options.choice };
+        let ((size, percent), index) = (closeup::room(look.stage), &mut self.read(lab).wal);
+        let sheet = source.draw(part, size, index);
+        let details = options.tables.then(|| source.details(part, index));
+        let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
+        parts.stage = closeup::stage(
+            (&sheet, percent),
+            (part, machine.id),
+            details,
+            (options, is_guided),
+            &self.on,
+        );
+        (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
+        parts.command = sheet.command;
+    }
+
+    /// The tool, Why, and the answers in the Tools menu.
     fn panels(&self, lab: &Lab, look: &Look, frame: &Frame) -> Option<LevelParts> {
         let (words, member) = (lab.words, look.shown(frame)?);
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());

@@ -4,6 +4,9 @@
 mod render;
 
 mod chinese;
+mod closeups;
+mod closeups_answers;
+mod closeups_raft;
 mod incident;
 mod lab;
 mod lanes;
@@ -14,11 +17,6 @@ mod panels_alerts;
 mod panels_clients;
 mod panels_journal;
 mod panels_live;
-mod panels_logs;
-mod panels_pages;
-mod panels_raft;
 mod panels_users;
-mod panels_wal;
-mod panels_watch;
 mod rules;
 mod shell;

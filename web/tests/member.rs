@@ -287,7 +287,7 @@ fn folds_count_all_the_rows_of_a_large_store() {
 }
 
 /// Returns a command for a random run: a request with a key that may be long, or a fault.
-fn random_line(rng: &mut Rng, members: u64) -> String {
+pub fn random_line(rng: &mut Rng, members: u64) -> String {
     let keys = [
         "a",
         "color",

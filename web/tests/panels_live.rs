@@ -2,9 +2,8 @@
 
 use crate::render::{header, inspector, led, preview, run};
 use engine::{
-    base::{MachineId, Time},
+    base::MachineId,
     insight::journal::Setting,
-    script::dump::dump,
     sim::{Scenario, What, trace},
     timeline::Timeline,
 };
@@ -12,15 +11,7 @@ use std::rc::Rc;
 use web::{
     explain,
     inspect::{Panel, Tab},
-    present::{
-        entry::EntryContent,
-        inspect::Options,
-        raft::{RaftView, Reached},
-        storage::{KEYS, REVISIONS, StorageView},
-        wal::{FieldValue, RecordKind, WalView},
-        wal_index::WalIndex,
-        why::WhyView,
-    },
+    present::{inspect::Options, why::WhyView},
     text::Words,
 };
 
@@ -70,133 +61,6 @@ fn eventful() -> (Timeline, MachineId) {
     );
     let leader = timeline.world().leader().expect("a healed cluster has a leader");
     (timeline, leader)
-}
-
-#[test]
-fn a_leaders_view_is_what_its_process_believes() {
-    let (timeline, leader) = eventful();
-    let machine = timeline.world().machine(leader).expect("the leader");
-    let view = RaftView::new(timeline.world(), machine, None).expect("it runs");
-    assert_eq!(view.lead.machine, Some(leader));
-    assert_eq!(view.leading.as_ref().map(|leading| leading.peers.len()), Some(5));
-    let yellow = EntryContent::Command("put color yellow".into());
-    assert!(view.log.iter().any(|entry| entry.content == yellow), "{view:?}");
-    assert!(view.log.windows(2).all(|pair| pair[0].index + 1 == pair[1].index));
-    assert_eq!(view.reached(view.commit), Reached::Applied);
-    let html = inspector(header(leader), Tab::Raft, Panel::Raft(Rc::new(view)), Options::default());
-    preview("live-raft", &html);
-}
-
-#[test]
-fn the_wal_view_has_every_byte_of_the_segment() {
-    let (timeline, leader) = eventful();
-    let machine = timeline.world().machine(leader).expect("the leader");
-    let options = Options { record: Some(8), ..Options::default() };
-    let mut index = WalIndex::default();
-    let view = WalView::new(machine, &timeline.world().names(), &options, &mut index);
-    let newest = view.records.last().expect("records");
-    assert_eq!(newest.offset + newest.len, view.segment.written);
-    assert!(
-        view.records.iter().all(|record| record.kind() != RecordKind::Damaged && record.crc_ok())
-    );
-    let open = view.open.clone().expect("record 8");
-    let covered = |at: usize| open.fields.iter().any(|field| field.bytes.contains(&at));
-    assert!((0..open.bytes.len()).all(covered), "the fields cover the record: {open:?}");
-    let options_from_start = Options { wal_to: Some(0), ..Options::default() };
-    let whole = WalView::new(machine, &timeline.world().names(), &options_from_start, &mut index);
-    assert_eq!((whole.first, whole.records[0].kind()), (0, RecordKind::Crc));
-    let html = inspector(header(leader), Tab::Wal, Panel::Wal(Rc::new(view)), options);
-    preview("live-wal", &html);
-}
-
-#[test]
-fn an_entry_has_its_requests_id_among_its_fields_and_in_the_dump() {
-    let (timeline, leader) = eventful();
-    let machine = timeline.world().machine(leader).expect("the leader");
-    let (names, mut index) = (timeline.world().names(), WalIndex::default());
-    let mut seen = [0, 0];
-    for number in 0.. {
-        let options = Options { record: Some(number), wal_dump: true, ..Options::default() };
-        let view = WalView::new(machine, &names, &options, &mut index);
-        let Some(open) = view.open else { break };
-        let of = |name| open.fields.iter().find(|field| field.name == name);
-        let (Some(field), older) = (of("header.ID").or(of("ID")), of("ID").is_some()) else {
-            continue;
-        };
-        let FieldValue::Plain(id) = &field.value else { panic!("{field:?}") };
-        let bytes = &open.bytes[field.bytes.clone()];
-        let low_first = bytes[1..].iter().rev();
-        let decoded = low_first.fold(0_u64, |sum, byte| sum << 7 | u64::from(byte & 0x7f));
-        assert_eq!((bytes[0], decoded.to_string()), (8, id.clone()));
-        let dumped = dump(machine).contains(&format!("header:<ID:{id} >"));
-        assert_eq!(dumped, !older, "the older form is dumped without its id");
-        seen[usize::from(older)] += 1;
-    }
-    assert!(seen.iter().all(|seen| *seen > 3), "{seen:?}");
-}
-
-#[test]
-fn the_wal_panel_has_the_text_of_etcd_dump_logs() {
-    let (timeline, leader) = eventful();
-    let machine = timeline.world().machine(leader).expect("the leader");
-    let options = Options { wal_dump: true, ..Options::default() };
-    let view = WalView::new(machine, &timeline.world().names(), &options, &mut WalIndex::default());
-    let text = view.dump.clone().expect("it is asked for");
-    let whole = dump(machine);
-    assert!(text.starts_with("term\t     index\ttype\tdata\n"), "{text}");
-    assert!(text.contains(r#"put:<key:"color" value:"yellow" >"#), "{text}");
-    assert!(text.lines().all(|line| whole.contains(line)), "it is what the terminal prints");
-    let html = inspector(header(leader), Tab::Wal, Panel::Wal(Rc::new(view)), options);
-    assert!(html.contains("class=\"dump scroll\""), "{html}");
-    assert!(html.contains("id=\"wal-copy\"") && !html.contains("class=\"ribbon"), "{html}");
-    preview("live-wal-dump", &html);
-}
-
-#[test]
-fn the_storage_view_reads_the_past() {
-    let (timeline, leader) = eventful();
-    let machine = timeline.world().machine(leader).expect("the leader");
-    let store = machine.server.as_ref().expect("it runs").store();
-    let options = Options { read_at: Some(3), ..Options::default() };
-    let view = StorageView::new(store, &options);
-    assert_eq!(view.keys.len(), 3);
-    let color = &view.keys[0].generations[0];
-    let values: Vec<&str> = color.writes.iter().map(|write| write.value.as_str()).collect();
-    assert_eq!(values, ["red", "blue", "yellow"], "green was never committed");
-    assert_eq!(color.writes.last().map(|write| write.version), Some(3));
-    assert_eq!(view.keys[1].generations.len(), 2, "lock/a lived twice");
-    let found: Vec<&str> = view.found.iter().map(|kv| kv.value.as_str()).collect();
-    assert_eq!(found, ["red", "n1"]);
-    let html = inspector(header(leader), Tab::Storage, Panel::Storage(Rc::new(view)), options);
-    preview("live-storage", &html);
-}
-
-#[test]
-fn of_many_keys_those_that_change_are_shown() {
-    let mut timeline = Timeline::new(Scenario::new(1, 1));
-    timeline.advance(Time::from_ms(3000));
-    for n in 0..300 {
-        run(&mut timeline, &format!("put registry/pods/default/web-{n} {{\"n\":{n}}}"));
-    }
-    let server = timeline.world().machine(MachineId(1)).and_then(|machine| machine.server.as_ref());
-    let store = server.expect("it runs").store();
-    let view = StorageView::new(store, &Options { read_at: Some(301), ..Options::default() });
-    assert_eq!(
-        (view.keys_total, view.keys_listed, view.keys.len()),
-        (300, REVISIONS as usize, KEYS)
-    );
-    assert_eq!((view.from, view.to), (290, 301));
-    assert_eq!(view.found_total, 300);
-    assert!(view.tree.as_ref().is_some_and(|root| !root.children.is_empty()));
-    let past = StorageView::new(store, &Options { revision_to: Some(3), ..Options::default() });
-    assert_eq!((past.from, past.to), (1, 12), "a full window even at the start");
-    let html = inspector(
-        header(MachineId(1)),
-        Tab::Storage,
-        Panel::Storage(Rc::new(view)),
-        Options::default(),
-    );
-    preview("live-storage-many", &html);
 }
 
 #[test]

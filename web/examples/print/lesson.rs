@@ -11,13 +11,14 @@ use engine::{
 };
 use std::rc::Rc;
 use web::{
-    inspect::{PanelProps, lattice::Lattice},
+    closeup::{self, Source, sheet::Sheet},
     lanes::svg,
+    level::Level,
     present::{
         cluster,
-        inspect::Options,
+        inspect::Choice,
         lanes::{Asks, LanesView, Window},
-        storage::StorageView,
+        wal_index::WalIndex,
     },
     stage::{
         StageProps,
@@ -31,6 +32,7 @@ use yew::prelude::*;
 /// The size of the cluster's picture, and the width of the message diagram, in pixels.
 const STAGE: (u32, u32) = (560, 400);
 const LANES: f64 = 620.0;
+const CLOSE_UP: (i32, i32) = (620, 380);
 /// The time span of the message diagram, in milliseconds.
 const SHOWN_MS: u64 = 400;
 
@@ -105,7 +107,7 @@ fn figures(page: &mut Page, words: Words, lesson: &Lesson, at: usize) {
     page.add("<div class=\"figures\">");
     page.add(&transcript(words, &mut timeline, &lesson.steps[at].lab));
     page.add(&stage(words, &timeline));
-    page.add(&lattice(words, &timeline, &lesson.steps[at]));
+    page.add(&close_up(words, &timeline, &lesson.steps[at]));
     page.add(&lanes(words, &timeline, since));
     page.add("</div>");
 }
@@ -140,21 +142,26 @@ fn stage(words: Words, timeline: &Timeline) -> String {
     format!("<figure class=\"stage\">{}</figure>", drawn::<Picture>(props))
 }
 
-/// Draws keys and revisions if the step shows them.
-fn lattice(words: Words, timeline: &Timeline, step: &Step) -> String {
-    let member = match &step.show {
-        Some((panel, Some(member))) if ["storage", "key-index"].contains(&panel.as_str()) => {
-            timeline.world().machine(*member)
-        }
-        _ => None,
-    };
-    let Some(server) = member.and_then(|machine| machine.server.as_ref()) else {
+/// Draws the close-up that the step shows, if it does.
+fn close_up(words: Words, timeline: &Timeline, step: &Step) -> String {
+    let Some((name, member)) = &step.show else { return String::new() };
+    let machine = member.or(timeline.world().leader()).and_then(|id| timeline.world().machine(id));
+    let (Some(Level::Part(part)), Some(machine)) = (Level::named(name), machine) else {
         return String::new();
     };
-    let options = Options::default();
-    let view = Rc::new(StorageView::of_server(server, &options));
-    let props = PanelProps { words, view, options, go: Callback::noop(), on: Callback::noop() };
-    format!("<figure>{}</figure>", drawn::<Lattice>(props))
+    let source = Source { words, timeline, machine, choice: &Choice::default() };
+    let sheet = source.draw(part, CLOSE_UP, &mut WalIndex::default());
+    format!("<figure>{}</figure>", drawn::<CloseUp>(CloseUpProps { sheet }))
+}
+
+#[derive(Properties, PartialEq)]
+struct CloseUpProps {
+    sheet: Sheet,
+}
+
+#[component]
+fn CloseUp(props: &CloseUpProps) -> Html {
+    closeup::picture(&props.sheet, 100, &Callback::noop())
 }
 
 /// Renders a component of the page.
@@ -228,7 +235,7 @@ fn answer(words: Words, lesson: &Lesson, at: usize, predict: &Predict, number: u
         escape(&text.question(number)),
         choices.collect::<String>(),
         stage(words, &timeline),
-        lattice(words, &timeline, &lesson.steps[at]),
+        close_up(words, &timeline, &lesson.steps[at]),
         lanes(words, &timeline, since),
     )
 }

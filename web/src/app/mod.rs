@@ -260,8 +260,8 @@ impl Component for App {
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
         let inside =
             || (self.look.level == Level::Member).then(|| member::suggestion(&lab, &self.look));
-        let terminal = self.slots.terminal(&lab, advised.or_else(inside));
         let level = self.slots.level(&lab, &self.look, &self.frame);
+        let terminal = self.slots.terminal(&lab, advised.or_else(inside).or(level.command.clone()));
         let LanesLook { size, table, .. } = self.look.lanes;
         let lanes = html! {
             <Lanes words={self.look.words} scene={self.scene.clone()} {size} {table}

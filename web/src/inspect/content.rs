@@ -7,10 +7,9 @@ use crate::{
     },
     text::Words,
 };
-use yew::prelude::*;
 
 /// An entry in one line.
-pub(super) fn entry(words: Words, content: &EntryContent) -> String {
+pub(crate) fn entry(words: Words, content: &EntryContent) -> String {
     let text = &words.raft;
     match content {
         EntryContent::Empty => text.no_op.to_string(),
@@ -32,24 +31,26 @@ pub(super) fn entry(words: Words, content: &EntryContent) -> String {
     }
 }
 
-/// An entry in one line, as HTML.
-pub(super) fn entry_code(words: Words, content: &EntryContent) -> Html {
-    let own = matches!(content, EntryContent::Command(_) | EntryContent::Unreadable(_));
-    html! { <code translate={own.then_some("no")}>{ entry(words, content) }</code> }
+/// Explains what an entry is for, because clients didn't ask for most of the first ones.
+pub(crate) fn purpose(
+    words: Words,
+    content: &EntryContent,
+    revision: Option<i64>,
+) -> Option<String> {
+    let text = &words.raft;
+    match content {
+        EntryContent::Command(_) | EntryContent::Unreadable(_) => revision.map(|it| text.made(it)),
+        EntryContent::Empty => Some(text.empty_why.into()),
+        EntryContent::Publish(_) => Some(text.publish_why.into()),
+        EntryContent::Version(_) => Some(text.version_why.into()),
+        EntryContent::Change { .. } | EntryContent::LeaveJoint => Some(text.change_why.into()),
+    }
 }
 
 /// A record in one line.
-pub(super) fn record(words: Words, content: &RecordContent) -> String {
+pub(crate) fn record(words: Words, content: &RecordContent) -> String {
     let (own, held) = parts(content);
     held.map_or(own.clone(), |held| own + &entry(words, held))
-}
-
-/// A record in one line, as HTML.
-pub(super) fn record_code(words: Words, content: &RecordContent) -> Html {
-    let (own, held) = parts(content);
-    html! {
-        <><code translate="no">{ own }</code>{ held.map(|held| entry_code(words, held)) }</>
-    }
 }
 
 /// Returns a record's fields under the names that the file format uses, and the entry in the record.
@@ -58,7 +59,7 @@ fn parts(content: &RecordContent) -> (String, Option<&EntryContent>) {
         RecordContent::Metadata(m) => {
             format!("node_id {:x}, cluster_id {:x}", m.node_id, m.cluster_id)
         }
-        RecordContent::Entry { index, term, content } => {
+        RecordContent::Entry { index, term, content, .. } => {
             return (format!("index {index}, term {term}: "), Some(content));
         }
         RecordContent::State(s) => format!("term {}, vote {}, commit {}", s.term, s.vote, s.commit),

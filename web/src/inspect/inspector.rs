@@ -15,11 +15,7 @@ use crate::{
         send,
     },
 };
-use engine::{
-    base::Index,
-    script::{Clause, Command, WhatIf},
-};
-use std::ops::RangeInclusive;
+use engine::script::{Clause, Command, WhatIf};
 use yew::prelude::*;
 
 /// The inspector's properties.
@@ -141,22 +137,4 @@ pub(super) fn window(
     };
     let (older, newer) = (step(words.inspect.older, older), step(words.inspect.newer, newer));
     pager(label, older, newer)
-}
-
-/// Buttons that move a window over a log with a known first and last index. `to` returns the options that make an index the last
-/// one shown; `None` means the newest.
-pub(super) fn log_window(
-    words: Words,
-    shown: RangeInclusive<Index>,
-    log: RangeInclusive<Index>,
-    to: impl Fn(Option<Index>) -> Options,
-    go: &Callback<Options>,
-) -> Html {
-    let ((from, until), (first, last)) = (shown.into_inner(), log.into_inner());
-    let older = (from > first).then(|| to(Some((from - 1).max(first))));
-    let newer = (until < last).then(|| {
-        let next = until + (until + 1 - from);
-        to((next < last).then_some(next))
-    });
-    window(words, words.raft.window(from, until, first, last), older, newer, go)
 }

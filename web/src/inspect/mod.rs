@@ -1,4 +1,4 @@
-//! The panels: the close-ups of a member's parts, the tools, and why things happened.
+//! The panels: the tools, and why things happened.
 //!
 //! This file lists the panels. Each panel has a file of its own, with its answer in one line and its picture. A panel is drawn from
 //! a value and reports only where the visitor wants to go. The values of larger panels are in `present`.
@@ -6,35 +6,21 @@
 mod alerts;
 mod ask;
 mod clients;
-mod content;
+pub(crate) mod content;
 mod curve;
-mod entries;
-mod group;
-mod hex;
 mod history;
 mod inspector;
 pub(crate) mod journal;
-pub mod lattice;
-mod leases;
-mod matrix;
 mod metrics;
 mod metrics_chart;
 mod odds;
-mod pages;
-mod peers;
-mod raft;
-mod start;
-mod storage;
-mod tree;
 mod users;
 pub mod versions;
-mod wal;
-mod watch;
 mod why;
 
 pub(crate) use ask::answer;
 pub use inspector::{Inspector, InspectorProps};
-use inspector::{breakpoint_button, command_button, form, heading, log_window, window};
+use inspector::{breakpoint_button, command_button, form, heading, window};
 pub(crate) use why::card;
 
 use crate::{
@@ -46,19 +32,11 @@ use crate::{
         history::HistoryView,
         inspect::{Options, Read},
         journal::JournalView,
-        leases::LeasesView,
-        matrix::MatrixView,
         metrics::MetricsView,
         odds::OddsView,
-        pages::PagesView,
-        raft::RaftView,
         seldom,
-        start::StartView,
-        storage::StorageView,
         users::UsersView,
         versions::VersionsView,
-        wal::WalView,
-        watch::WatchView,
         why::{WhyView, around, explained},
     },
     text::Words,
@@ -78,13 +56,6 @@ use yew::prelude::*;
 /// The panels. [`crate::level`] says where each one is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tab {
-    Raft,
-    Logs,
-    Wal,
-    Pages,
-    Storage,
-    Watch,
-    Leases,
     Why,
     Journal,
     Clients,
@@ -99,14 +70,6 @@ pub enum Tab {
 /// What the chosen tab shows.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Panel {
-    Raft(Rc<RaftView>),
-    Logs(Rc<MatrixView>),
-    Wal(Rc<WalView>),
-    /// None if there's no complete database.
-    Pages(Option<Rc<PagesView>>),
-    Storage(Rc<StorageView>),
-    Watch(Rc<WatchView>),
-    Leases(Rc<LeasesView>),
     Journal(Rc<JournalView>),
     Why(Rc<WhyView>),
     Clients(Rc<ClientsView>),
@@ -135,28 +98,6 @@ impl Panel {
         let machine = world.machine(member)?;
         let server = machine.server.as_ref();
         Some(match tab {
-            Tab::Raft => RaftView::at(timeline, machine, options.log_to)
-                .map_or(Panel::Down, |view| Panel::Raft(Rc::new(view))),
-            Tab::Logs => seldom(|| Panel::Logs(Rc::new(MatrixView::new(world, member, options)))),
-            Tab::Wal => seldom(|| {
-                let start = StartView::new(timeline, machine);
-                let view = WalView::new(machine, &world.names(), options, &mut read.wal);
-                Panel::Wal(Rc::new(WalView { start, ..view }))
-            }),
-            Tab::Pages => seldom(|| {
-                Panel::Pages(
-                    PagesView::new(machine, world.scenario().upkeep.quota, options).map(Rc::new),
-                )
-            }),
-            Tab::Storage => server.map_or(Panel::Down, |server| {
-                seldom(|| Panel::Storage(Rc::new(StorageView::of_server(server, options))))
-            }),
-            Tab::Watch => server.map_or(Panel::Down, |server| {
-                seldom(|| Panel::Watch(Rc::new(WatchView::new(server))))
-            }),
-            Tab::Leases => server.map_or(Panel::Down, |server| {
-                seldom(|| Panel::Leases(Rc::new(LeasesView::new(world, machine, server))))
-            }),
             Tab::Journal => seldom(|| {
                 let (options, index) = (&options.journal, &mut read.journal);
                 Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
@@ -190,14 +131,6 @@ impl Panel {
     fn draw(&self, props: &InspectorProps) -> Html {
         let words = props.words;
         match self {
-            Panel::Raft(view) => draw::<raft::RaftPanel, _>(view, props),
-            Panel::Logs(view) => draw::<matrix::MatrixPanel, _>(view, props),
-            Panel::Wal(view) => draw::<wal::WalPanel, _>(view, props),
-            Panel::Pages(Some(view)) => draw::<pages::PagesPanel, _>(view, props),
-            Panel::Pages(None) => html! { <p class="empty">{ words.pages.none }</p> },
-            Panel::Storage(view) => draw::<storage::StoragePanel, _>(view, props),
-            Panel::Watch(view) => draw::<watch::WatchPanel, _>(view, props),
-            Panel::Leases(view) => draw::<leases::LeasesPanel, _>(view, props),
             Panel::Why(view) => draw::<why::WhyPanel, _>(view, props),
             Panel::Journal(view) => draw::<journal::JournalPanel, _>(view, props),
             Panel::Clients(view) => draw::<clients::ClientsPanel, _>(view, props),
@@ -303,13 +236,6 @@ impl Seen<'_> {
             None => Answer { about: About::Member, ..Answer::urgent(text.down) },
         };
         Some(match tab {
-            Tab::Raft => of_memory(|seen, _| raft::answer(seen)),
-            Tab::Logs => matrix::answer(self),
-            Tab::Wal => server.map(|_| wal::answer(self))?,
-            Tab::Pages => pages::answer(self, server?),
-            Tab::Storage => of_memory(storage::answer),
-            Tab::Watch => of_memory(watch::answer),
-            Tab::Leases => of_memory(leases::answer),
             Tab::Why => why::answer(self),
             Tab::Journal => Answer::calm(text.log_lines),
             Tab::Clients => clients::answer(self),
@@ -355,10 +281,6 @@ mod tests {
     #[test]
     fn each_panel_has_an_answer() {
         for (lines, tab, text) in [
-            ("put a 1", Tab::Raft, "leads; 4 members follow"),
-            ("run 1s", Tab::Logs, "all logs are the same"),
-            ("run 1s", Tab::Wal, "a crash now wouldn’t lose an entry"),
-            ("put a 1", Tab::Storage, "1 key at revision 2"),
             ("put a 1", Tab::Clients, "no client is waiting"),
             ("put a 1", Tab::Alerts, "nothing would have called you"),
             ("crash n1; run 5s", Tab::Alerts, "an alert may fire soon: n1 is down"),
@@ -378,18 +300,5 @@ mod tests {
             assert_eq!(after(lines, tab).text, text);
         }
         assert!(matches!(after("put a 1", Tab::Why).about, About::Moment(_)));
-    }
-
-    #[test]
-    fn an_entry_that_only_the_leader_has_is_uncommitted() {
-        let lines = "crash n1; crash n2; crash n3; put a 1 --command-timeout=100ms";
-        assert_eq!(after(lines, Tab::Logs).text, "1 entry isn’t committed yet");
-    }
-
-    #[test]
-    fn a_member_that_missed_entries_is_named() {
-        let lines = "isolate n1; run until leader; run 3s; put a 1; put a 2; put a 3; run 1s";
-        let answer = after(lines, Tab::Logs);
-        assert!(answer.is_urgent, "{}", answer.text);
     }
 }

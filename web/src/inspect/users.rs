@@ -4,7 +4,7 @@ use super::{Answer, PanelProps, Seen, command_button, window};
 use crate::{
     present::{
         inspect::Options,
-        storage::KEYS,
+        users::KEYS,
         users::{AccessRow, UsersView},
     },
     text::Words,

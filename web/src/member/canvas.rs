@@ -50,8 +50,10 @@ pub enum Tag {
 }
 
 /// Collects shapes. `area`, `tag` and `term` apply to those that are added next.
-pub struct Canvas {
-    pub geometry: Geometry,
+#[derive(Clone, PartialEq)]
+pub struct Canvas<G = Geometry> {
+    /// The map's measures. A close-up has none.
+    pub geometry: G,
     pub shapes: Vec<Shape>,
     pub area: Area,
     pub tag: Tag,
@@ -59,10 +61,6 @@ pub struct Canvas {
 }
 
 impl Canvas {
-    pub fn new(geometry: Geometry) -> Canvas {
-        Canvas { geometry, shapes: Vec::new(), area: Area::Frame, tag: Tag::Name, term: "" }
-    }
-
     pub fn y(&self, row: Y) -> i32 {
         self.geometry.y(row)
     }
@@ -84,6 +82,19 @@ impl Canvas {
             self.text(half.gutter, y + 9, Anchor::Start, more, "note");
         }
         self.tag = Tag::Plain;
+    }
+
+    /// A hairline under the columns of a half.
+    pub fn rail(&mut self, half: Half, y: i32) {
+        let tag = std::mem::replace(&mut self.tag, Tag::Name);
+        self.add(Rect::between(half.start, half.end, y, 0), Form::Line, "rail");
+        self.tag = tag;
+    }
+}
+
+impl<G> Canvas<G> {
+    pub fn new(geometry: G) -> Canvas<G> {
+        Canvas { geometry, shapes: Vec::new(), area: Area::Frame, tag: Tag::Name, term: "" }
     }
 
     /// Tags the next shapes as followed, or as plain.
@@ -112,13 +123,6 @@ impl Canvas {
 
     pub fn dot(&mut self, x: i32, y: i32, class: &'static str) {
         self.boxed(Rect::around(x, y, 12, 12), 6, class);
-    }
-
-    /// A hairline under the columns of a half.
-    pub fn rail(&mut self, half: Half, y: i32) {
-        let tag = std::mem::replace(&mut self.tag, Tag::Name);
-        self.add(Rect::between(half.start, half.end, y, 0), Form::Line, "rail");
-        self.tag = tag;
     }
 
     /// Adds a text with its middle at `y`, and returns its place.
@@ -156,6 +160,15 @@ impl Canvas {
         self.text(rect.x(), rect.y(), Anchor::Middle, text, ink);
     }
 
+    /// A bar that is filled to `part` of `whole`.
+    pub fn gauge(&mut self, bar: Rect, part: u64, whole: u64) {
+        let filled = (bar.width() as u64 * part.min(whole)).div_ceil(whole.max(1)) as i32;
+        self.boxed(bar, 2, "plain");
+        if filled > 0 {
+            self.boxed(Rect { right: bar.left + filled, ..bar }, 2, "ink");
+        }
+    }
+
     /// The cell of an entry or a row. On the disk, its number is its first line.
     pub fn cell(
         &mut self,
@@ -169,7 +182,13 @@ impl Canvas {
         let (x, room) = (rect.x(), rect.width() - 1);
         let y = if number.is_some() { rect.y() + 8 } else { rect.y() };
         if let Some(number) = number {
-            self.text(x, rect.top + 11, Anchor::Middle, &tail(number, room), "number note");
+            self.text(
+                x,
+                rect.top + 11,
+                Anchor::Middle,
+                &tail(number, room),
+                if is_filled { "number on" } else { "number note" },
+            );
         }
         let Some(Label { top, bottom }) = label else { return };
         let top_y = if bottom.as_deref() == Some("") { y } else { y - 8 };

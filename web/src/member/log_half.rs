@@ -260,7 +260,7 @@ fn leases(canvas: &mut Canvas, scene: &Scene) {
         );
         let bar = Rect::between(id.right + 6, time.left - 6, y, 8);
         if let Some(tenths) = lease.left.filter(|_| bar.width() >= 24) {
-            gauge(canvas, bar, tenths as u64, lease.ttl as u64 * 10);
+            canvas.gauge(bar, tenths as u64, lease.ttl as u64 * 10);
         }
         if leases.len() == 1 && lease.keys.is_empty() {
             canvas.text(left, y + 19, Anchor::Start, text.no_keys, "note");
@@ -269,15 +269,6 @@ fn leases(canvas: &mut Canvas, scene: &Scene) {
             let keys = head(&lease.keys.join(", "), right - name.right - 5);
             canvas.text(name.right + 5, y + 19, Anchor::Start, &keys, "data");
         }
-    }
-}
-
-/// A bar that is filled to `part` of `whole`.
-pub(super) fn gauge(canvas: &mut Canvas, bar: Rect, part: u64, whole: u64) {
-    let filled = (bar.width() as u64 * part.min(whole)).div_ceil(whole.max(1)) as i32;
-    canvas.boxed(bar, 2, "plain");
-    if filled > 0 {
-        canvas.boxed(Rect { right: bar.left + filled, ..bar }, 2, "ink");
     }
 }
 
@@ -373,8 +364,8 @@ fn segment(canvas: &mut Canvas, scene: &Scene, rect: Rect, segment: &Segment, la
     let bar = Rect::between(rect.left + 6, rect.right - 6, rect.bottom - 10, 6);
     match is_released && text_width(text.released, "note") <= room {
         true => _ = canvas.text(rect.x(), bar.y(), Anchor::Middle, text.released, "note"),
-        false if last.is_some() || scene.is_at(Kind::Cut) => gauge(canvas, bar, 1, 1),
-        false => gauge(canvas, bar, segment.bytes, contents.segment_bytes),
+        false if last.is_some() || scene.is_at(Kind::Cut) => canvas.gauge(bar, 1, 1),
+        false => canvas.gauge(bar, segment.bytes, contents.segment_bytes),
     }
 }
 

@@ -14,7 +14,7 @@ mod log_half;
 pub mod reader;
 pub mod scene;
 mod store_half;
-mod svg;
+pub(crate) mod svg;
 
 use crate::{dom, lab::Lab, look::Look, msg::Msg, present::frame::Frame, text::Words};
 pub use column::{column, headline, suggestion};

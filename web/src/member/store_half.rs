@@ -3,7 +3,6 @@
 use super::{
     canvas::{Anchor, Canvas, Form, Tag, count, middle, span, tail, text_width},
     geometry::{Area, Rect, Y},
-    log_half::gauge,
     scene::Scene,
 };
 use crate::present::member::{KeyRow, Rows, axis::Column};
@@ -103,7 +102,7 @@ fn watchers(canvas: &mut Canvas, scene: &Scene) {
             "halo",
         );
         let bar = Rect::between((label.left - 106).max(half.start + 8), label.left - 6, top, 8);
-        gauge(canvas, bar, contents.buffered as u64, QUEUE_MAX as u64);
+        canvas.gauge(bar, contents.buffered as u64, QUEUE_MAX as u64);
     }
 }
 
@@ -336,7 +335,7 @@ fn pages(canvas: &mut Canvas, scene: &Scene) {
             canvas.boxed(rect, 2, if page < all - free { "plain" } else { "gone" });
         }
     } else {
-        gauge(canvas, Rect::between(left, left + room, y - 9, 10), all - free, all);
+        canvas.gauge(Rect::between(left, left + room, y - 9, 10), all - free, all);
     }
     canvas.text(left, y + 10, Anchor::Start, &text.pages_used(all - free, free), "note");
 }

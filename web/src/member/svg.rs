@@ -30,7 +30,7 @@ pub(super) fn map(words: Words, picture: &Picture, name: String, on: &Callback<M
     });
     let (width, height) = (geometry.width.to_string(), geometry.height.to_string());
     html! {
-        <svg class="member-map" role="group" aria-label={name} viewBox={format!("0 0 {width} {height}")}
+        <svg class="member-map drawing" role="group" aria-label={name} viewBox={format!("0 0 {width} {height}")}
             {width} {height}>
             <g>{ for sheets.iter().map(shape) }</g>
             <g class="trail">{ for light.trail.iter().map(way) }</g>
@@ -80,7 +80,7 @@ fn PartView(PartProps { words, part, areas, shapes, geometry, on }: &PartProps) 
     });
     html! {
         <g data-part={part.name()} role="link" tabindex="0" aria-describedby={id.clone()} {onclick} {onkeydown}>
-            <title>{ words.map.open(words.inspect.tab(part.tab())) }</title>
+            <title>{ words.map.open(words.inspect.part(*part)) }</title>
             <g {id}>{ for areas }</g>
         </g>
     }
@@ -93,7 +93,7 @@ fn element(name: &'static str, class: String, attributes: &[(&'static str, i32)]
     tag
 }
 
-fn rect(rect: Rect, radius: i32, class: String) -> Html {
+pub(crate) fn rect(rect: Rect, radius: i32, class: String) -> Html {
     let size = [("width", rect.width()), ("height", rect.height())];
     element("rect", class, &[("x", rect.left), ("y", rect.top), size[0], size[1], ("rx", radius)])
         .into()
@@ -116,7 +116,7 @@ fn text(x: i32, y: i32, class: String, text: &str) -> Html {
     tag.into()
 }
 
-fn shape(shape: &Shape) -> Html {
+pub(crate) fn shape(shape: &Shape) -> Html {
     let (place, class) = (shape.rect, format!("{} {}", shape.class, shape.term));
     let Rect { left, top, right, bottom } = place;
     match &shape.form {
@@ -136,7 +136,7 @@ fn shape(shape: &Shape) -> Html {
 }
 
 /// A line with round corners and an arrowhead. All its parts are level or upright.
-fn way(line: &Line) -> Html {
+pub(crate) fn way(line: &Line) -> Html {
     let [(x, y), .., (end_x, end_y)] = line[..] else { return Html::default() };
     let towards = |from: (i32, i32), to: (i32, i32), most: i32| {
         let by = |distance: i32| (distance / 2).clamp(-most, most);

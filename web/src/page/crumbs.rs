@@ -44,6 +44,7 @@ pub(super) fn crumbs(view: &View, on: &Callback<Msg>) -> Html {
             <ol>
                 { crumb(Level::Cluster, all) }
                 if last.has_member() { { crumb(Level::Member, member.to_string()) } }
+                if let Level::Part(part) = last { { crumb(last, words.inspect.part(part).into()) } }
                 if let Some(tab) = last.tab() { { crumb(last, words.inspect.tab(tab).into()) } }
             </ol>
             if level.has_member() { { menus(view, member, on) } }
@@ -63,7 +64,7 @@ fn menus(view: &View, member: MachineId, on: &Callback<Msg>) -> Html {
     let members = view.frame.members.iter().filter(|it| it.standing != Standing::Awaited);
     let parts = Part::ALL.iter().map(|part| Item {
         chosen: view.look.level == Level::Part(*part),
-        ..item(on, text.tab(part.tab()), Msg::Show(Level::Part(*part)))
+        ..item(on, text.part(*part), Msg::Show(Level::Part(*part)))
     });
     let places = vec![Group::new(members.map(to_member).collect()), Group::new(parts.collect())];
     let actions = offer(words, &view.frame, Selection::Member(member)).into_iter();
@@ -83,7 +84,7 @@ pub(super) fn parts(view: &View, on: &Callback<Msg>) -> Html {
         let level = Level::Part(*part);
         html! {
             <button data-part={part.name()} aria-pressed={(view.look.level == level).to_string()}
-                onclick={send(on, Msg::Show(level))}>{ text.tab(part.tab()) }</button>
+                onclick={send(on, Msg::Show(level))}>{ text.part(*part) }</button>
         }
     });
     html! { <nav class="part-map" aria-label={text.parts}>{ for parts }</nav> }

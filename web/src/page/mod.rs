@@ -49,7 +49,7 @@ pub fn draw(
     on: &Callback<Msg>,
 ) -> Html {
     let words = view.words;
-    let LevelParts { headline, stage: picture, column: below, why, tools } = level;
+    let LevelParts { headline, stage: picture, column: below, why, tools, .. } = level;
     let in_lesson = view.look.lessons.open.is_some();
     let at_goal =
         view.look.lessons.open.as_ref().is_some_and(|reading| reading.step().goal.is_some());
@@ -119,6 +119,7 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
             } else if !in_lesson && look.level == Level::Cluster {
                 { next::next(view, on) }
             } else if !in_lesson && matches!(look.level, Level::Part(_)) {
+                { below }
                 { seldom(|| crumbs::parts(view, on)) }
             }
         </div>

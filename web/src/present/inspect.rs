@@ -14,28 +14,8 @@ use engine::{
 /// default, the panels follow the newest state.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Options {
-    /// The last log index shown; None for the newest.
-    pub log_to: Option<u64>,
-    /// The last index of the log matrix; None for the newest.
-    pub logs_to: Option<u64>,
-    /// The entry that is selected in the log matrix: member and index.
-    pub entry: Option<(MachineId, u64)>,
-    /// The number of the WAL segment that is shown; None for the newest.
-    pub segment: Option<u64>,
-    /// The number of the open WAL record in its segment.
-    pub record: Option<usize>,
-    /// The number of the last record shown; None for the newest.
-    pub wal_to: Option<usize>,
-    /// Show the log's entries as `etcd-dump-logs` prints them, instead of its records.
-    pub wal_dump: bool,
-    /// The database page that is open, and the first page that is shown.
-    pub page: Option<u64>,
-    pub pages_from: u64,
-    /// The last revision shown; None for the newest.
-    pub revision_to: Option<i64>,
-    /// The revision at which the store is read; None for the newest.
-    pub read_at: Option<i64>,
-    /// How many keys are left out before the first one shown.
+    pub choice: Choice,
+    /// How many keys Users leaves out before the first one shown.
     pub keys_before: usize,
     /// The moment at which the followed request or event began; None for the newest request.
     pub followed: Option<u32>,
@@ -53,6 +33,17 @@ pub struct Options {
     pub history_key: Option<Bytes>,
     /// Show tables instead of pictures.
     pub tables: bool,
+}
+
+/// What the visitor has chosen in the open close-up. Without a choice, it follows what's newest.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Choice {
+    /// A key, or a bucket.
+    pub key: Option<Bytes>,
+    /// A revision, an index, a record or a page.
+    pub at: Option<i64>,
+    /// The record's segment.
+    pub of: Option<u64>,
 }
 
 /// What was read for the last picture. It's kept only to avoid reading it again.

@@ -97,7 +97,7 @@ fn text(bytes: &[u8]) -> String {
 }
 
 /// Returns whether a machine belongs to the cluster.
-pub(super) fn standing(world: &World, machine: &Machine) -> Standing {
+pub(crate) fn standing(world: &World, machine: &Machine) -> Standing {
     match world.cluster().is_some_and(|cluster| cluster.is_removed(machine.member())) {
         true => Standing::Removed,
         false => Standing::Member,

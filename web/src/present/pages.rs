@@ -1,47 +1,44 @@
 //! A member's database file as its close-up shows it: its pages, which of the two trees is the
 //! current one, and which changes still have to be written.
 
-use super::{entry, inspect::Options};
+use super::{entry, inspect::Choice};
 use engine::{
     backend::{Backend, Bucket, schema},
-    base::{Index, wire::Fields},
-    bolt::{Db, ItemContent, PageKind, metas},
+    base::{Index, small::SmallSet, wire::Fields},
+    bolt::{Db, ItemContent, PageItem, PageKind, PageView, metas},
     mvcc::{KeyValue, Revision},
-    server::{EtcdServer, Quota},
+    server::EtcdServer,
     sim::Machine,
     snap,
 };
 
-/// The Pages panel.
-#[derive(Clone, Default, PartialEq, Debug)]
-pub struct PagesView {
-    /// The number of pages in the file, and the first page that is shown.
-    pub total: u64,
-    pub first: u64,
-    pub cells: Vec<Cell>,
+/// A database file, and the changes that are waiting for it.
+pub struct Database {
+    pub pages: Vec<PageView>,
+    /// The pages that the last commit wrote.
+    pub copied: SmallSet<u64>,
     /// The size of the file, and how much of it is in use, in bytes.
     pub size: u64,
     pub in_use: u64,
-    /// The most bytes that the file may have, if there's a limit.
-    pub quota: Option<u64>,
     pub metas: Vec<Meta>,
     pub state: CrashState,
-    /// The changes that aren't in the file yet, newest first. If there are many, only the newest are listed.
+    /// The last changes that aren't in the file yet, oldest first, and the number of all.
     pub batch: Vec<Row>,
     pub pending: usize,
-    pub open: Option<OpenPage>,
+    /// The way down the tree: the buckets, then the pages of the chosen one.
+    pub levels: Vec<Level>,
+    /// The offset and the first bytes of the last page on that way.
+    pub bytes: (u64, Vec<u8>),
 }
 
-/// One page.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Cell {
-    pub id: u64,
-    pub kind: PageKind,
-    /// The bucket's name. Empty for the root page, which holds the names of all buckets.
-    pub bucket: String,
-    pub count: u16,
-    /// The page belongs to the transaction that is being written.
-    pub is_new: bool,
+/// What one page holds: buckets, links to other pages, or rows.
+#[derive(Default)]
+pub struct Level {
+    /// None for a bucket that's small enough to be stored beside its name.
+    pub page: Option<u64>,
+    pub rows: Vec<Row>,
+    /// The row that the way goes through.
+    pub chosen: Option<usize>,
 }
 
 /// One of the two meta pages.
@@ -90,73 +87,131 @@ pub struct Row {
     pub page: Option<u64>,
 }
 
-/// One page in full.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct OpenPage {
-    pub cell: Cell,
-    pub rows: Vec<Row>,
-    /// How many rows aren't shown.
-    pub more: usize,
-    /// Buckets on this page that have no rows.
-    pub empty: Vec<String>,
-    /// The first bytes of the page.
-    pub bytes: Vec<u8>,
-}
-
-/// Pages shown at once.
-pub const PAGES: u64 = 96;
-/// Rows of a page, and of the batch, that are shown.
-const ROWS: usize = 24;
+/// Rows of the batch that are read.
+const ROWS: usize = 1000;
 /// Bytes of a page that are shown.
 const BYTES: usize = 512;
 /// Characters of a key or value that are shown.
 const TEXT: usize = 40;
 
-impl PagesView {
-    /// Reads the database on a machine's disk, whether or not its process is running. Returns None
-    /// if there's no complete database.
-    pub fn new(machine: &Machine, quota: Quota, options: &Options) -> Option<PagesView> {
-        let server = machine.server.as_ref();
+impl Database {
+    /// Reads the database of a machine, whether or not its process is running. Returns None if there's no complete database.
+    pub fn read(machine: &Machine, choice: &Choice) -> Option<Database> {
+        let (server, disk) = (machine.server.as_ref(), &machine.disk);
         let found;
         let backend = match server {
             Some(server) => server.store().backend(),
             None => {
-                let disk = &machine.disk;
-                let file = disk.read_range(snap::DB, 0, disk.written(snap::DB));
-                found = Backend::open(&file).ok()?;
+                found =
+                    Backend::open(&disk.read_range(snap::DB, 0, disk.written(snap::DB))).ok()?;
                 &found
             }
         };
-        let db = backend.file()?;
-        let cells = cells(db, server);
-        let total = cells.len() as u64;
-        let first = options.pages_from.min(total.saturating_sub(1)) / PAGES * PAGES;
-        let (size, in_use) = backend.sizes();
-        let batch: Vec<Row> = backend
-            .batch()
-            .skip(backend.pending().saturating_sub(ROWS))
-            .map(|change| {
-                let value = change.value.as_deref();
-                row(change.bucket.name().as_bytes(), &change.key, value)
-            })
-            .collect();
-        Some(PagesView {
-            total,
-            first,
+        let (db, (size, in_use)) = (backend.file()?, backend.sizes());
+        let pages = db.map();
+        let root = root(db, &pages)?;
+        let levels = levels(db, &pages, root, choice);
+        let last = levels.iter().rev().find_map(|level| level.page).unwrap_or(root);
+        let bytes = db.page(last).map_or(Vec::new(), |page| page[..page.len().min(BYTES)].to_vec());
+        let batch = backend.batch().skip(backend.pending().saturating_sub(ROWS));
+        Some(Database {
+            copied: copied(db, &pages, root),
+            pages,
             size,
             in_use,
-            quota: quota.bytes(),
             metas: meta_pages(machine),
             state: match server {
                 Some(server) => CrashState::read(server),
                 None => CrashState::Down { consistent: schema::consistent_index(backend).0 },
             },
-            batch: batch.into_iter().rev().collect(),
+            batch: batch
+                .map(|it| row(it.bucket.name().as_bytes(), &it.key, it.value.as_deref()))
+                .collect(),
             pending: backend.pending(),
-            open: options.page.and_then(|id| open(db, cells.get(id as usize)?)),
-            cells: cells.into_iter().skip(first as usize).take(PAGES as usize).collect(),
+            levels,
+            bytes: (last * db.page_size(), bytes),
         })
     }
+}
+
+/// Returns the pages that a page links to.
+fn children(db: &Db, page: u64) -> Vec<u64> {
+    let link = |item: PageItem| match item.content {
+        ItemContent::Page(page) | ItemContent::Bucket(page) => Some(page),
+        ItemContent::Value(_) | ItemContent::Inline(_) => None,
+    };
+    db.items(page).into_iter().filter_map(link).collect()
+}
+
+/// Returns the root of the newest tree, which the meta pages on the disk may not know yet.
+fn root(db: &Db, pages: &[PageView]) -> Option<u64> {
+    let is_of_buckets = |it: &PageView| {
+        it.bucket.is_empty() && matches!(it.kind, PageKind::Branch | PageKind::Leaf)
+    };
+    let all: Vec<u64> = (0..).zip(pages).filter(|it| is_of_buckets(it.1)).map(|it| it.0).collect();
+    let below: Vec<u64> = all.iter().flat_map(|page| children(db, *page)).collect();
+    all.into_iter().find(|page| !below.contains(page))
+}
+
+/// Returns the pages that the last commit wrote: those of the tree that no replaced page links to.
+fn copied(db: &Db, pages: &[PageView], root: u64) -> SmallSet<u64> {
+    let (replaced, mut kept, mut copied) =
+        (db.freelist().pending_pages(), SmallSet::new(), SmallSet::new());
+    kept.extend(replaced.iter().flat_map(|page| children(db, *page)));
+    let mut next = if replaced.is_empty() { Vec::new() } else { vec![root] };
+    while let Some(page) = next.pop() {
+        let more =
+            pages.iter().skip(page as usize + 1).take_while(|it| it.kind == PageKind::Overflow);
+        copied.extend(page..=page + more.count() as u64);
+        next.extend(children(db, page).into_iter().filter(|child| !kept.contains(child)));
+    }
+    copied
+}
+
+/// Returns the way from the root to the chosen page of the chosen bucket, or else to the newest keys.
+fn levels(db: &Db, pages: &[PageView], root: u64, choice: &Choice) -> Vec<Level> {
+    let is_branch =
+        |page: u64| pages.get(page as usize).is_some_and(|it| it.kind == PageKind::Branch);
+    let (mut buckets, mut next) = (Vec::new(), vec![root]);
+    while let Some(page) = next.pop() {
+        match is_branch(page) {
+            true => next.extend(children(db, page).into_iter().rev()),
+            false => buckets.extend(db.items(page)),
+        }
+    }
+    let name = choice.key.as_deref().unwrap_or(Bucket::Key.name().as_bytes());
+    let chosen = buckets.iter().position(|it| *it.key == *name);
+    let page_of = |item: &PageItem| {
+        if let ItemContent::Bucket(page) = item.content { Some(page) } else { None }
+    };
+    let rows = buckets.iter().map(|it| Row {
+        bucket: entry::text(&it.key, TEXT),
+        page: page_of(it),
+        ..Row::default()
+    });
+    let mut levels = vec![Level { page: Some(root), rows: rows.collect(), chosen }];
+    let Some(bucket) = chosen.map(|at| &buckets[at]) else { return levels };
+    if let ItemContent::Inline(inside) = &bucket.content {
+        let rows = inside.iter().map(|(key, value)| row(name, key, Some(value)));
+        levels.push(Level { rows: rows.collect(), ..Level::default() });
+    }
+    // a page is found by its first key, as every row is
+    let wanted = choice.at.and_then(|page| Some(db.items(page as u64).first()?.key.clone()));
+    let mut next = page_of(bucket);
+    while let Some(page) = next {
+        let items = db.items(page);
+        let before = items.partition_point(|it| wanted.as_ref().is_none_or(|key| it.key <= *key));
+        let rows = items.iter().map(|it| match &it.content {
+            ItemContent::Page(page) => Row { page: Some(*page), ..row(name, &it.key, None) },
+            ItemContent::Value(value) => row(name, &it.key, Some(value)),
+            ItemContent::Bucket(_) | ItemContent::Inline(_) => row(name, &it.key, None),
+        });
+        let (rows, chosen): (Vec<Row>, _) =
+            (rows.collect(), is_branch(page).then_some(before.saturating_sub(1)));
+        next = chosen.and_then(|at| rows.get(at)?.page);
+        levels.push(Level { page: Some(page), rows, chosen });
+    }
+    levels
 }
 
 impl CrashState {
@@ -171,25 +226,6 @@ impl CrashState {
             None => CrashState::Behind { from, to },
         }
     }
-}
-
-fn cells(db: &Db, server: Option<&EtcdServer>) -> Vec<Cell> {
-    let writing = server.and_then(|server| server.commits().current());
-    let is_new = |id: u64| {
-        let at = id * db.page_size();
-        writing.is_some_and(|commit| {
-            let pages = &commit.written.pages;
-            pages.binary_search_by_key(&at, |(offset, _)| *offset).is_ok()
-        })
-    };
-    let cell = |(id, page): (u64, engine::bolt::PageView)| Cell {
-        id,
-        kind: page.kind,
-        bucket: entry::text(&page.bucket, TEXT),
-        count: page.count,
-        is_new: is_new(id),
-    };
-    (0..).zip(db.map()).map(cell).collect()
 }
 
 /// Returns the two meta pages as they are on disk.
@@ -213,32 +249,6 @@ fn meta_pages(machine: &Machine) -> Vec<Meta> {
 
 /// The size of two pages, in bytes.
 const HEAD: u64 = 8192;
-
-fn open(db: &Db, cell: &Cell) -> Option<OpenPage> {
-    let bytes = db.page(cell.id)?;
-    let is_tree = matches!(cell.kind, PageKind::Branch | PageKind::Leaf | PageKind::Pending);
-    let items = if is_tree { db.items(cell.id) } else { Vec::new() };
-    let (mut rows, mut empty) = (Vec::new(), Vec::new());
-    for item in &items {
-        let (key, of) = (&item.key, cell.bucket.as_bytes());
-        match &item.content {
-            ItemContent::Value(value) => rows.push(row(of, key, Some(value))),
-            ItemContent::Page(page) => rows.push(Row { page: Some(*page), ..row(of, key, None) }),
-            ItemContent::Bucket(root) => {
-                let bucket = entry::text(key, TEXT);
-                rows.push(Row { bucket, page: Some(*root), ..Row::default() });
-            }
-            ItemContent::Inline(inside) if inside.is_empty() => empty.push(entry::text(key, TEXT)),
-            ItemContent::Inline(inside) => {
-                rows.extend(inside.iter().map(|(name, value)| row(key, name, Some(value))));
-            }
-        }
-    }
-    let more = rows.len().saturating_sub(ROWS);
-    rows.truncate(ROWS);
-    let bytes = bytes[..bytes.len().min(BYTES)].to_vec();
-    Some(OpenPage { cell: cell.clone(), rows, more, empty, bytes })
-}
 
 /// Formats a row so that people can read it: a revision and the key that it wrote, a number, or the
 /// ID of a lease.

@@ -1,6 +1,6 @@
 //! The Users panel as values: a row for each key and each range of a permission, in the order of Storage, and a column for each user.
 
-use super::{entry, inspect::Options, storage::KEYS};
+use super::{entry, inspect::Options};
 use engine::{
     base::order,
     server::{Access, EtcdServer},
@@ -95,3 +95,6 @@ const USERS: usize = 12;
 const RANGES: usize = 24;
 /// How many characters of a name or a key are shown.
 const TEXT: usize = 32;
+
+/// Keys shown at once.
+pub const KEYS: usize = 12;

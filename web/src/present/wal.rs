@@ -1,11 +1,10 @@
-//! A member's write-ahead log as its close-up shows it: its records to scale, which of them are
+//! A member's write-ahead log as its close-up shows it: its records, which of them are
 //! safe on disk, and the bytes of one of them.
 
-use super::{entry::EntryContent, inspect::Options, start::StartView, wal_index::WalIndex};
+use super::{entry::EntryContent, member::Label, wal_index::WalIndex};
 use engine::{
-    base::{Index, MachineId, Names, Term, wire},
+    base::{Index, Names, Term, wire},
     raft::{Entry, HardState, describe},
-    script::dump,
     server::EntryData,
     sim::{Disk, Machine},
     wal::{self, Decoded, FieldSpan, Metadata, RecordType, RecordView},
@@ -23,30 +22,6 @@ pub enum RecordKind {
     Snapshot,
     /// Bytes that aren't a valid record, or a type that etcd doesn't have.
     Damaged,
-}
-
-/// The WAL panel.
-#[derive(Clone, Default, PartialEq, Debug)]
-pub struct WalView {
-    pub member: MachineId,
-    /// All segments, the oldest first.
-    pub segments: Vec<SegmentView>,
-    /// The segment that is shown.
-    pub segment: SegmentView,
-    /// Files that are prepared for future segments.
-    pub ahead: Vec<String>,
-    /// How the member's process started. If it isn't running, how it started last.
-    pub start: Option<StartView>,
-    /// An fsync is in progress.
-    pub syncing: bool,
-    /// How many records the segment has, and the number of the first one in `records`.
-    pub total: usize,
-    pub first: usize,
-    pub records: Vec<Record>,
-    /// The entries in `records` as `etcd-dump-logs` prints them, if the visitor asked for that.
-    pub dump: Option<String>,
-    /// The record that is open, with its bytes.
-    pub open: Option<OpenRecord>,
 }
 
 /// One file of the log.
@@ -86,6 +61,7 @@ pub enum RecordContent {
         index: Index,
         term: Term,
         content: EntryContent,
+        label: Label,
     },
     State(HardState),
     Crc(u32),
@@ -133,57 +109,45 @@ pub enum FieldValue {
     Entry(EntryContent),
 }
 
-/// Records shown at once.
-pub const RECORDS: usize = 40;
+/// Reads the records of one segment from a machine's disk, whether or not its process is running.
+pub struct Segment<'a> {
+    pub view: &'a SegmentView,
+    /// The number of its records.
+    pub total: usize,
+    disk: &'a Disk,
+    path: String,
+    index: &'a WalIndex,
+}
 
-impl WalView {
-    /// Reads a segment from a machine's disk, whether or not its process is running. The caller
-    /// keeps `index` from one picture to the next, so that only new and visible records are read.
-    pub fn new(
-        machine: &Machine,
-        names: &Names,
-        options: &Options,
-        index: &mut WalIndex,
-    ) -> WalView {
-        let segments = SegmentView::all(machine);
-        let chosen = segments.iter().find(|segment| options.segment == Some(segment.seq));
-        let Some(segment) = chosen.or(segments.last()).cloned() else {
-            return WalView::default();
-        };
-        let (disk, path) = (&machine.disk, &wal::segment::path(segment.seq, segment.index));
-        let ahead = disk.paths(wal::DIR).filter(|path| path.ends_with(".tmp"));
-        let total = index.update(disk, path);
-        let end = options.wal_to.map_or(total, |to| to + 1).max(RECORDS).min(total);
-        let first = end.saturating_sub(RECORDS);
-        let shown: Vec<RecordView> = index.records(disk, path, first).take(end - first).collect();
-        WalView {
-            member: machine.id,
-            ahead: ahead.map(|path| path[wal::DIR.len()..].to_string()).collect(),
-            segment,
-            segments,
-            start: None,
-            syncing: machine.server.as_ref().is_some_and(|server| server.in_fsync().is_some()),
-            total,
-            first,
-            records: shown.iter().map(|view| Record::new(view, names)).collect(),
-            dump: options.wal_dump.then(|| dump::list(shown)),
-            open: options.record.and_then(|number| open((disk, path), names, index, number)),
-        }
+impl<'a> Segment<'a> {
+    /// Opens the segment with this number, or else the newest. The caller keeps `index`, so that only new records are read.
+    pub fn read(
+        machine: &'a Machine,
+        all: &'a [SegmentView],
+        seq: Option<u64>,
+        index: &'a mut WalIndex,
+    ) -> Option<Segment<'a>> {
+        let view = all.iter().find(|it| Some(it.seq) == seq).or(all.last())?;
+        let (disk, path) = (&machine.disk, wal::segment::path(view.seq, view.index));
+        Some(Segment { view, total: index.update(disk, &path), disk, path, index })
     }
 
-    /// Returns the position in `records` of the first record that a crash now would lose, even if only in part.
-    pub fn first_lost(&self) -> Option<usize> {
-        self.records.iter().position(|record| record.offset + record.len > self.segment.durable)
+    pub fn views(&self, numbers: Range<usize>) -> Vec<RecordView> {
+        self.index.records(self.disk, &self.path, numbers.start).take(numbers.len()).collect()
     }
 
-    /// Returns true if the newest records of the newest segment are shown.
-    pub fn is_at_end(&self) -> bool {
-        self.segments.last() == Some(&self.segment) && self.first + self.records.len() == self.total
+    pub fn record(&self, number: usize, names: &Names) -> Option<Record> {
+        self.views(number..number + 1).first().map(|view| Record::new(view, names))
+    }
+
+    pub fn open(&self, number: usize, names: &Names) -> Option<OpenRecord> {
+        open((self.disk, &self.path), names, self.index, number)
     }
 }
 
 impl SegmentView {
-    fn all(machine: &Machine) -> Vec<SegmentView> {
+    /// Returns all segments, the oldest first.
+    pub fn all(machine: &Machine) -> Vec<SegmentView> {
         let disk = &machine.disk;
         let held = machine.server.as_ref().map_or(&[][..], |server| server.wal().segments());
         let named = disk.paths(wal::DIR).filter_map(|path| {
@@ -204,13 +168,14 @@ impl SegmentView {
 }
 
 impl Record {
-    fn new(view: &RecordView, names: &Names) -> Record {
+    pub fn new(view: &RecordView, names: &Names) -> Record {
         let content = match &view.decoded {
             Ok(Decoded::Metadata(metadata)) => RecordContent::Metadata(*metadata),
             Ok(Decoded::Entry(entry)) => RecordContent::Entry {
                 index: entry.index,
                 term: entry.term,
                 content: EntryContent::new(names, entry),
+                label: Label::of_entry(names, entry),
             },
             Ok(Decoded::State(state)) => RecordContent::State(*state),
             Ok(Decoded::Crc(crc)) => RecordContent::Crc(*crc),
@@ -232,11 +197,6 @@ impl Record {
             RecordContent::Snapshot { .. } => RecordKind::Snapshot,
             RecordContent::Unknown(_) | RecordContent::Damaged(_) => RecordKind::Damaged,
         }
-    }
-
-    /// Returns true if the record's checksum continues the chain.
-    pub fn crc_ok(&self) -> bool {
-        !matches!(self.content, RecordContent::Damaged(_))
     }
 }
 

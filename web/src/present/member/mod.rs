@@ -5,7 +5,7 @@
 
 pub mod axis;
 mod contents;
-mod label;
+pub mod label;
 mod log;
 mod plan;
 mod store;

@@ -1,6 +1,6 @@
 //! The ways between the levels, and the frame around the panels.
 
-use crate::{inspect::Tab, words};
+use crate::{inspect::Tab, level::Part, words};
 
 words! {
     /// The ways between the levels, and the frame around the panels.
@@ -17,13 +17,6 @@ words! {
         down: "This member isn’t running. Its memory is gone, but everything it had synced is still on its \
             disk. Look at its WAL and its database. When you restart it, it reads its state back from there.";
         tab(Tab): {
-            Raft => "Raft",
-            Logs => "Raft log",
-            Wal => "WAL",
-            Pages => "Database",
-            Storage => "Key index",
-            Watch => "Watchers",
-            Leases => "Leases",
             Why => "Why",
             Journal => "Journal",
             Clients => "Clients",
@@ -42,5 +35,14 @@ words! {
         newer: "newer";
         /// Between the members of a list.
         comma: ", ";
+        part(Part): {
+            Raft => "Raft",
+            Log => "Raft log",
+            Wal => "WAL",
+            Database => "Database",
+            KeyIndex => "Key index",
+            Watchers => "Watchers",
+            Leases => "Leases",
+        };
     }
 }

@@ -4,6 +4,7 @@ mod alerts;
 mod answers;
 mod ask;
 mod clients;
+mod closeup;
 mod disks;
 mod files;
 mod headline;
@@ -54,6 +55,7 @@ crate::groups! {
         print: print::PrintWords,
         disks: disks::DisksWords,
         files: files::FilesWords,
+        closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
         logs: logs::LogsWords,
         wal: wal::WalWords,

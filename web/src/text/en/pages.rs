@@ -8,16 +8,13 @@ words! {
     /// The Pages panel.
     pub struct PagesWords {
         none: "There’s no intact database on this disk.";
-        title: "Database, page by page";
         pages(pages: u64): "{pages} pages of 4 KiB";
         in_use: "in use";
         file: "file";
         quota: "quota";
-        quota_size(size: &str): "{size}, not to scale";
         quota_hint: "The quota counts the size of the file, not the part in use. A compaction frees pages, but \
             only a defragmentation makes the file smaller. Beyond the quota, etcd raises the NOSPACE \
             alarm and refuses every put, while deletes still work.";
-        window(from: u64, to: u64, total: u64): "pages {from}–{to} of {total}";
         kinds(PageKind): {
             Meta => "meta",
             Freelist => "free list",
@@ -37,12 +34,6 @@ words! {
             Pending => "part of the previous tree",
             Free => "the next transaction can use it",
         };
-        new: "new, in the transaction that’s being written";
-        page(id: u64, kind: &str): "Page {id}, {kind}";
-        of_bucket(bucket: &str): "of bucket {bucket}";
-        of_root: "with the names of the buckets";
-        items(count: u16): "{count} entries";
-        meta(page: usize, txid: u64, root: u64): "meta {page} · transaction {txid} · root: page {root}";
         meta_state(MetaState): {
             Counts => "this tree is the database",
             Writing => "being written, and next to be the database",
@@ -61,10 +52,6 @@ words! {
             until that file replaces this one. A crash now would leave this one.";
         down(next: Index): "The process is down. When it starts, it finds this tree and continues in the log \
             at entry {next}.";
-        batch: "The batch";
-        batch_empty: "Nothing is waiting. Changes are collected for up to 100 ms and then written as one transaction.";
-        batch_waits(pending: usize): "Not in the file yet: {pending}. Reads can already see them.";
-        batch_more(more: usize): "and {more} before them";
         deleted: "deleted";
         bucket: "bucket";
         row: "row";
@@ -73,11 +60,8 @@ words! {
         count: "entries";
         number: "no.";
         state: "state";
-        open_hint: "Choose a page to see what’s on it.";
         leads_to(page: u64): "page {page}";
-        without_rows(buckets: &str): "Buckets without rows: {buckets}";
-        more_rows(more: usize): "and {more} more rows";
         bytes: "The first bytes of the page";
-        nothing_on: "Nothing on it is in use.";
+        meta(page: usize, txid: u64, root: u64, state: &str): "Meta page {page}, transaction {txid}, root at page {root}: {state}.";
     }
 }

@@ -1,12 +1,10 @@
-//! The Raft panel in states that a quiet cluster doesn't have: a joint configuration, a learner, a snapshot in flight, a full
+//! The second view of Raft in states that a quiet cluster doesn't have: a joint configuration, a learner, a snapshot in flight, a full
 //! window, pending reads, a leader transfer.
-//! `PANELS_PREVIEW` works as in `panels.rs`.
 
-use crate::render::{has, inspector, preview};
+use crate::{closeups::printed, render::has};
 use engine::base::message::decode;
 use engine::{
-    base::{Bytes, MachineId, Name, Names, NodeId, Rng},
-    raft::ProgressState,
+    base::{Bytes, MachineId, Names, NodeId, Rng},
     raft::{
         ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, ConfState, Config,
         EntryType, HardState, MemoryStorage, Message, MessageType, RawNode, Snapshot,
@@ -14,13 +12,7 @@ use engine::{
     },
 };
 use std::rc::Rc;
-use web::{
-    inspect::{Panel, Tab},
-    present::{
-        inspect::{Header, Options},
-        raft::RaftView,
-    },
-};
+use web::{closeup::raft_details, text::Words};
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {
@@ -73,9 +65,9 @@ impl Group {
         assert_eq!(self.node(id).raft.role, engine::raft::Role::Leader);
     }
 
-    fn view(&self, id: NodeId) -> RaftView {
+    fn view(&self, id: NodeId) -> String {
         let names: Names = MachineId::first(9).map(|machine| (machine.0, machine)).collect();
-        RaftView::of_raft(&self.nodes[id as usize - 1].raft, &names, None)
+        printed(&raft_details(Words::EN, &self.nodes[id as usize - 1].raft, &names))
     }
 }
 
@@ -116,21 +108,6 @@ fn changes(changes: &[(ConfChangeType, NodeId)], transition: ConfChangeTransitio
     ConfChangeV2 { transition, changes: changes.collect(), context: Bytes::new() }
 }
 
-fn numbers(names: &[Name]) -> Vec<u64> {
-    names.iter().map(|name| name.id).collect()
-}
-
-fn html(view: RaftView) -> String {
-    let header = Header {
-        id: view.id.machine.expect("it is on one"),
-        member: view.id.id,
-        role: view.role,
-        term: view.term,
-    };
-    let panel = Panel::Raft(Rc::new(view));
-    inspector(header, Tab::Raft, panel, Options::default())
-}
-
 /// Makes a group of four with the voters 1 2 3, on the way to 1 2 4, in which 3 becomes a learner.
 fn joint(cut: &[NodeId], transition: ConfChangeTransition) -> Group {
     let mut group = Group::new(4, voters(&[1, 2, 3]), |_| {});
@@ -146,43 +123,30 @@ fn joint(cut: &[NodeId], transition: ConfChangeTransition) -> Group {
 #[test]
 fn a_joint_configuration_shows_both_halves_with_their_quorums() {
     let mut group = joint(&[], ConfChangeTransition::JointExplicit);
-    let view = group.view(1);
-    assert!(view.group.is_joint() && !view.group.auto_leave);
-    assert_eq!(numbers(&view.group.halves[0].voters), [1, 2, 4]);
-    assert_eq!(numbers(&view.group.halves[1].voters), [1, 2, 3]);
-    assert_eq!(numbers(&view.group.learners_next), [3]);
-    assert_eq!(view.group.halves[0].agreed, Some(view.last));
-    let page = html(view);
-    has(&page, &["incoming voters", "outgoing voters", "+ n4", "− n3", "quorum 2 of 3"]);
-    has(&page, &["learners next", "until an empty change is proposed"]);
-    preview("raft-joint", &page);
+    let page = group.view(1);
+    has(
+        &page,
+        &["incoming voters, quorum 2 of 3, agreed up to 12: n1, n2, n4", "learners next: n3"],
+    );
+    has(
+        &page,
+        &[
+            "outgoing voters, quorum 2 of 3, agreed up to 12: n1, n2, n3",
+            "until an empty change is proposed",
+        ],
+    );
 
     let leave = changes(&[], ConfChangeTransition::Auto);
     group.node(1).propose_conf_change_v2(&leave).unwrap();
     group.settle();
-    let view = group.view(1);
-    assert!(!view.group.is_joint());
-    assert_eq!((numbers(&view.group.learners), view.group.halves.len()), (vec![3], 1));
-    let page = html(view);
-    assert!(!page.contains("incoming voters"), "{page}");
-    has(
-        &page,
-        &[
-            "leave the joint configuration",
-            "joint, until told to leave: add n4",
-            "<li class=\"open\">n3",
-        ],
-    );
+    let page = group.view(1);
+    assert!(page.contains("learners: n3") && !page.contains("incoming voters"), "{page}");
 }
 
 #[test]
 fn a_joint_configuration_that_is_left_by_itself_says_so() {
     let group = joint(&[], ConfChangeTransition::JointImplicit);
-    // the group has already left the joint configuration, but the change itself is still in the log
-    assert!(!group.view(1).group.is_joint());
-    has(&html(group.view(1)), &["joint, left automatically: add n4, add learner n3"]);
-    let group = joint(&[2, 3, 4], ConfChangeTransition::JointImplicit);
-    has(&html(group.view(1)), &["<dd>12, not applied</dd>"]);
+    assert!(!group.view(1).contains("outgoing"), "it has already left");
     // a member that hasn't received the end of the change still counts both halves
     let conf_state = ConfState {
         voters: vec![1, 2, 4],
@@ -191,7 +155,7 @@ fn a_joint_configuration_that_is_left_by_itself_says_so() {
         ..ConfState::default()
     };
     let group = Group::new(4, conf_state, |config| config.pre_vote = true);
-    let page = html(group.view(2));
+    let page = group.view(2);
     has(&page, &["The leader leaves the joint configuration automatically"]);
     assert!(!page.contains("agreed up to"), "a follower does not know what others have");
 }
@@ -212,21 +176,14 @@ fn votes_are_counted_in_each_half() {
         let term = group.node(1).raft.term;
         let no = Message { msg_type, to: 1, from: 3, term, reject: true, ..Message::default() };
         group.node(1).step(no).unwrap();
-        let view = group.view(1);
-        let tally = view.tally.clone().expect("it campaigns");
-        assert_eq!(tally.pre, pre);
-        assert_eq!((numbers(&tally.halves[0].yes), tally.halves[0].quorum), (vec![1, 4], 2));
-        assert_eq!(
-            (numbers(&tally.halves[1].no), numbers(&tally.halves[1].open)),
-            (vec![3], vec![2])
-        );
-        let page = html(view);
         has(
-            &page,
-            &["</svg> n4", "</svg> n3", "… n2", "1 granted, 2 needed", "2 granted, 2 needed"],
+            &group.view(1),
+            &[
+                if pre { "Pre-votes" } else { "Votes" },
+                "incoming voters, 2 must say yes. So far: n1, n4\n",
+                "outgoing voters, 2 must say yes. So far: n1\n",
+            ],
         );
-        has(&page, &[if pre { "Pre-votes: " } else { "Votes" }]);
-        preview("raft-joint-votes", &page);
     }
 }
 
@@ -260,23 +217,12 @@ fn progress_says_why_nothing_is_sent() {
         group.node(1).propose(Bytes::from(*b"y")).unwrap();
         group.settle();
     }
-    let view = group.view(1);
-    let leading = view.leading.clone().expect("it leads");
-    let [_, two, three, four] = leading.peers.as_slice() else { panic!("{leading:?}") };
-    assert_eq!((two.sending, two.full, two.paused), (ProgressState::Replicate, true, true));
-    assert_eq!(two.inflight, [view.commit + 1, view.commit + 2, view.commit + 3]);
-    assert_eq!((three.sending, three.snapshot), (ProgressState::Snapshot, applied));
-    assert!(four.learner);
-    assert_eq!((view.first, view.snapshot.index), (applied, applied));
-    assert_eq!(leading.uncommitted, 5);
-    let page = html(view);
+    let page = group.view(1);
     has(
         &page,
-        &["3/3", "full", "waits because the window is full", "Snapshot", "n4", "learner", "5 B"],
+        &["n2 | Replicate | 15 | 19 | 3/3 | waits because the window is full", "learners: n4"],
     );
-    has(&page, &[&format!("waits for the snapshot at {applied}")]);
-    has(&page, &[&format!("up to {} compacted", applied - 1), &format!("Snapshot at {applied}")]);
-    preview("raft-progress", &page);
+    has(&page, &["n3 | Snapshot", &format!("waits for the snapshot at {applied}")]);
 }
 
 #[test]
@@ -290,23 +236,15 @@ fn reads_show_who_has_answered_and_which_are_held() {
         Message { msg_type, to: 1, from, entries, ..Message::default() }
     };
     group.node(1).step(read(2, b"\x0a\x01")).unwrap();
-    let leading = group.view(1).leading.expect("it leads");
-    assert_eq!((leading.reads[0].round.clone(), leading.reads[0].from.id), (None, 2));
-    has(&html(group.view(1)), &["A read of n2 is held", "0a01", "<dd>none</dd>"]);
+    has(&group.view(1), &["A read of n2 is held"]);
 
     group.no_appends = false;
     group.node(1).tick();
     group.settle();
-    assert!(group.view(1).leading.expect("it leads").reads.is_empty());
+    assert!(!group.view(1).contains("is held"));
     group.cut = vec![2, 3];
     group.node(1).read_index(Bytes::from(*b"\xff\x02")).unwrap();
-    let reads = group.view(1).leading.expect("it leads").reads;
-    let (index, number, counts) = reads[0].round.clone().expect("it is asked for");
-    assert_eq!((index, number), (11, 2));
-    assert_eq!((numbers(&counts[0].yes), numbers(&counts[0].open)), (vec![1], vec![2, 3]));
-    let page = html(group.view(1));
-    has(&page, &["Read 2 of n1 at index 11", "ff02", "1 granted, 2 needed"]);
-    preview("raft-reads", &page);
+    has(&group.view(1), &["Read 2 of n1 at index 11", "2 must say yes. So far: n1\n"]);
 }
 
 #[test]
@@ -318,18 +256,9 @@ fn a_hand_over_says_what_it_waits_for() {
     group.settle();
     group.node(1).transfer_leader(2).unwrap();
     group.node(1).tick();
-    has(&html(group.view(1)), &["moving to n2. 1 of 10 ticks", "The log of n2 is at 11 of 12"]);
+    has(&group.view(1), &["moving to n2. 1 of 10 ticks", "The log of n2 is at 11 of 12"]);
     group.node(1).raft.lead_transferee = 3;
-    has(&html(group.view(1)), &["n3 has the whole log"]);
-}
-
-#[test]
-fn timers_are_told_in_ticks() {
-    let mut group = Group::new(1, voters(&[1]), |_| {});
-    group.node(1).set_randomized_election_timeout(17);
-    has(&html(group.view(1)), &["0/17 ticks", "A tick is 100 ms", "is 17 ticks"]);
-    group.lead(1);
-    has(&html(group.view(1)), &["0/10 ticks", "0/1 ticks", "The latest random election timeout"]);
+    has(&group.view(1), &["n3 has the whole log"]);
 }
 
 #[test]
@@ -340,8 +269,5 @@ fn a_snapshot_that_is_being_saved_is_told() {
     let (msg_type, term) = (MessageType::Snap, 2);
     let message = Message { msg_type, to: 2, from: 1, term, snapshot, ..Message::default() };
     group.node(2).step(message).unwrap();
-    let view = group.view(2);
-    assert_eq!((view.restoring, view.first, view.stable), (30, 31, 10));
-    let page = html(view);
-    has(&page, &["A snapshot at 30 has arrived", "The log is empty", "Snapshot at 10, term 1"]);
+    has(&group.view(2), &["A snapshot at 30 has arrived"]);
 }

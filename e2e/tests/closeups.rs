@@ -1,0 +1,103 @@
+//! The close-ups in a real browser: what a visitor can choose in them, by pointer and by keyboard.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    lab::{led, run},
+    level::{PARTS, show, tap},
+};
+use serde_json::json;
+
+async fn says(browser: &Browser, selector: &str, text: &str) -> Answer {
+    browser
+        .until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')"))
+        .await
+}
+
+fn revision(number: u32) -> String {
+    format!("document.querySelector('[aria-label=\"Read at revision {number}\"]')")
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn read_at_is_dragged_and_moved_by_arrows_and_sends_no_request() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put color blue; put color red; del color; put color gold; run 200ms").await?;
+    show(&browser, "key-index").await?;
+    says(&browser, ".say h1", "At revision 5, color was gold.").await?;
+    let moment = browser.eval("window.lab.state().moment").await?;
+    for (kind, at) in
+        [("mousePressed", 5), ("mouseMoved", 4), ("mouseMoved", 3), ("mouseReleased", 3)]
+    {
+        let place =
+            format!("(it => [it.x + 20, it.y + 20])({}.getBoundingClientRect())", revision(at));
+        let place = browser.eval(&place).await?;
+        let event =
+            json!({ "type": kind, "x": place[0], "y": place[1], "button": "left", "buttons": 1 });
+        browser.cdp("Input.dispatchMouseEvent", event).await?;
+    }
+    says(&browser, ".say h1", "At revision 3, color was red.").await?;
+    browser
+        .until("document.querySelector('.prompt input').placeholder.includes('get color --rev=3')")
+        .await?;
+    browser.eval(&format!("{}.focus()", revision(3))).await?;
+    browser.press("ArrowRight").await?;
+    says(&browser, ".say h1", "At revision 4, color didn’t exist.").await?;
+    assert_eq!(browser.eval("window.lab.state().moment").await?, moment);
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn each_close_up_begins_as_a_picture_and_has_a_table_and_no_barriers() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put color blue; lock job; c2: watch color; run 300ms").await?;
+    for part in PARTS {
+        show(&browser, part).await?;
+        browser
+            .until(&format!("!!document.querySelector('[data-close-up={part}] .part-picture')"))
+            .await?;
+        browser.assert_no_barriers(part).await?;
+        tap(&browser, "#close-up-form").await?;
+        browser.until("!!document.querySelector('.close-up .details table')").await?;
+        browser.assert_no_barriers(&format!("{part} as a table")).await?;
+    }
+    browser.viewport(Viewport::PHONE).await?;
+    browser.assert_no_barriers("on a phone").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_click_opens_an_entry_a_record_and_a_bucket() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put color blue; run 300ms").await?;
+    for (part, name, text) in [
+        ("log", "entry 4", "a new leader’s first entry"),
+        ("wal", "Record 1", "cluster_id"),
+        ("database", "lease", "empty"),
+    ] {
+        show(&browser, part).await?;
+        let shown =
+            format!("document.querySelector('.part-picture').textContent.split('{text}').length");
+        let before = browser.eval(&shown).await?;
+        tap(&browser, &format!(".part-picture [aria-label='{name}']")).await?;
+        browser.until(&format!("{shown} > {before}")).await?;
+    }
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_leader_that_is_cut_off_asks_for_pre_votes() -> Answer {
+    let (_site, browser) = led(5, 44).await?;
+    show(&browser, "raft").await?;
+    says(&browser, ".say h1", "is the leader").await?;
+    let leader =
+        browser.eval("window.lab.state().members.find(m => m.role === 'leader').id").await?;
+    browser.press(&leader.to_string()).await?;
+    run(&browser, "isolate leader; run 6s").await?;
+    says(&browser, ".say h1", "asks whether it could win").await?;
+    says(&browser, ".part-picture", "1 granted, 3 needed").await?;
+    browser.assert_quiet().await
+}

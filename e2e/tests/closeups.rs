@@ -101,3 +101,32 @@ async fn a_leader_that_is_cut_off_asks_for_pre_votes() -> Answer {
     says(&browser, ".part-picture", "1 granted, 3 needed").await?;
     browser.assert_quiet().await
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_wal_is_there_as_etcd_dump_logs_prints_it() -> Answer {
+    let (_site, browser) = led(1, 41).await?;
+    run(&browser, "put greeting hello").await?;
+    show(&browser, "wal").await?;
+    tap(&browser, "#close-up-form").await?;
+    let id =
+        "[...document.querySelectorAll('.details td')].find(it => it.textContent === 'header.ID')";
+    let id = browser.eval(&format!("{id}.parentElement.lastChild.textContent")).await?;
+    says(
+        &browser,
+        ".details",
+        &format!("header:<ID:{} > put:<key:", id.as_str().expect("a number")),
+    )
+    .await?;
+    // the copied text is the output of `wal --dump`
+    let grant = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
+    browser.cdp("Browser.grantPermissions", grant).await?;
+    tap(&browser, "#wal-copy").await?;
+    browser.until("!!document.querySelector('.notice')").await?;
+    let printed = browser.eval("window.lab.run('wal n1 --dump').text.trimEnd()").await?;
+    assert_eq!(
+        browser.eval("navigator.clipboard.readText().then(it => it.trimEnd())").await?,
+        printed
+    );
+    browser.assert_quiet().await
+}

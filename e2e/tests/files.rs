@@ -128,11 +128,11 @@ async fn a_real_etcd_goes_on_with_a_disk_from_here_and_the_page_opens_what_it_wr
     run(&browser, "run until leader").await?;
     let there = browser.eval("window.lab.run('get --prefix \"\"').text").await?;
     assert_eq!(there, here["text"], "it has what the real one wrote");
-    let pane = "document.querySelector('.middle > .inspector')";
+    let pane = "document.querySelector('.part-picture')";
     for (part, shown) in [
-        ("database", "querySelectorAll('.page-map .page').length > 3"),
-        ("wal", "querySelectorAll('.ribbon button').length > 3"),
-        ("key-index", "innerText.includes('color')"),
+        ("database", "textContent.includes('pages of 4 KiB')"),
+        ("wal", "querySelectorAll('[aria-label^=Record]').length > 3"),
+        ("key-index", "textContent.includes('color')"),
     ] {
         show(&browser, part).await?;
         browser.until(&format!("{pane}.{shown}")).await?;

@@ -95,7 +95,8 @@ impl Source<'_> {
             details.push(Title(text.start(&start.at.to_string())));
             details.extend(start.steps.iter().map(|step| Line(start_step(words, step))));
         }
-        if let Some(open) = self.choice.at.and_then(|at| segment.open(at as usize, names)) {
+        let at = wal::chosen(&segment, self.choice, names);
+        if let Some(open) = segment.open(at, names) {
             let rows =
                 open.fields.iter().map(|it| cells![it.name, it.bytes.start, wal::value(words, it)]);
             let [before, after] = [open.crc_before, open.crc].map(|crc| format!("{crc:08x}"));
@@ -110,8 +111,7 @@ impl Source<'_> {
                 Printed(hex(open.offset, &open.bytes)),
             ]);
         }
-        let end =
-            self.choice.at.map_or(segment.total, |at| segment.total.min(at as usize + ROWS / 2));
+        let end = segment.total.min(at + ROWS / 2);
         let shown = segment.views(end.saturating_sub(ROWS)..end);
         let rows = shown.iter().rev().map(|view| {
             let record = crate::present::wal::Record::new(view, names);

@@ -171,9 +171,9 @@ fn row(
         let index = (column.to as Index).min(log.last());
         let Some(class) = mark(log, index).filter(|_| column.has(index as i64)) else { continue };
         let entry = log.entry(index).filter(|_| !column.is_fold());
-        // an entry that the row above has too only shows its term, unless it's the chosen one
+        // an entry that the row above has too only shows its term, if it comes before the chosen one
         let is_repeated = above.last().is_some_and(|(_, above)| above.entry(index) == entry);
-        let is_told = column.has(at) || !is_repeated;
+        let is_told = column.to >= at || !is_repeated;
         let class = match class {
             "old" if column.is_fold() => "fold",
             "old" if column.has(at) => "full",

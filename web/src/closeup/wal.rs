@@ -20,6 +20,7 @@ use crate::{
     },
     text::{Words, size},
 };
+use engine::base::Names;
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let (words, machine, names) = (source.words, source.machine, source.timeline.world().names());
@@ -42,11 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
         Some(entries) => sheet.say(text.could_lose(entries), text.could_lose_more),
         None => sheet.say(text.wal_stays(machine.id), text.wal_more),
     }
-    // at first, the newest entry is more telling than the hard state after it
-    let is_entry =
-        |n: &usize| segment.record(*n, &names).is_some_and(|it| it.kind() != RecordKind::State);
-    let newest = (0..=last).rev().take(3).find(is_entry).unwrap_or(last);
-    let at = source.choice.at.map_or(newest, |at| (at as usize).min(last));
+    let at = chosen(&segment, source.choice, &names);
     let of = Some(segment.view.seq);
     let choose = |at: usize| Choice { at: Some(at as i64), of, key: None };
     sheet.steps = Some([choose(at.saturating_sub(1)), choose(at + 1)]);
@@ -99,6 +96,15 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
         sheet.text(x, y + 26, Anchor::Start, &name, "number note");
         sheet.text(x, y + 40, Anchor::Start, &value, "data bold");
     }
+}
+
+/// Returns the number of the chosen record. At first, the newest entry is more telling than the hard state after it.
+pub(super) fn chosen(segment: &Segment, choice: &Choice, names: &Names) -> usize {
+    let last = segment.total.saturating_sub(1);
+    let is_telling =
+        |n: &usize| segment.record(*n, names).is_some_and(|it| it.kind() != RecordKind::State);
+    let newest = || (0..=last).rev().take(3).find(is_telling).unwrap_or(last);
+    choice.at.map_or_else(newest, |at| (at as usize).min(last))
 }
 
 /// Draws the segments as files, and returns the place of the chosen one.

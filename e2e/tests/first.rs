@@ -200,3 +200,40 @@ async fn the_cursor_is_in_the_field_of_a_question() -> Answer {
     browser.press("Escape").await?;
     browser.until("!document.querySelector('dialog')").await
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn why_begins_with_the_rule_and_neither_rewinds_nor_pauses() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    run(&browser, "put a 1; run 1s").await?;
+    browser.eval("window.lab.play()").await?;
+    let before = browser.eval("window.lab.state().moment").await?.as_u64();
+    browser.eval("document.querySelector('.say .more .link').click()").await?;
+    let begins = "Your write is safe.\\s+A write is committed once";
+    browser
+        .until(&format!(
+            "/^{begins}/.test(document.querySelector('.why-place .panel-body')?.innerText)"
+        ))
+        .await?;
+    assert_eq!(browser.eval("window.lab.state().playing").await?, true);
+    assert!(browser.eval("window.lab.state().moment").await?.as_u64() >= before);
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_rule_that_a_lesson_breaks_has_no_tick() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    browser.eval("location.hash = '#lesson=21-raft-in-2013.1'").await?;
+    browser.until("!!document.querySelector('.in-lesson')").await?;
+    run(&browser, "campaign n3; run 200ms").await?;
+    let holding = "+document.querySelector('.checks').textContent.match(/\\d+/)?.[0]";
+    browser.until(&format!("{holding} < 13")).await?;
+    browser.eval("document.querySelector('.checks').click()").await?;
+    browser
+        .until(&format!("document.querySelectorAll('.check-list .good').length === {holding}"))
+        .await?;
+    browser
+        .until("document.querySelector('.check-list .bad').innerText.includes('election safety')")
+        .await
+}

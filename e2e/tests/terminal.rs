@@ -23,21 +23,17 @@ async fn lines(browser: &Browser) -> Answer<Vec<String>> {
     Ok(lines.filter_map(|line| line.as_str().map(str::to_string)).collect())
 }
 
-/// Starts three commands while time stands still, so none of them can be answered yet.
+/// Starts three commands that get no answer, and pauses. Typed during the pause, each would wait for the one before it.
 async fn three_under_way() -> Answer<(Site, Browser)> {
     let (site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
-    for line in ["pause", "run 1s", "crash n2", "crash n3"] {
-        let run = match line {
-            "pause" => "window.lab.pause()".to_string(),
-            line => format!("window.lab.run('{line}')"),
-        };
-        browser.eval(&run).await?;
-    }
+    browser.eval("window.lab.run('run 1s; crash n2; crash n3')").await?;
+    browser.eval("document.querySelector('.speeds li button').click(); window.lab.play()").await?;
     type_line(&browser, "put a 1 --command-timeout=900ms").await?;
     type_line(&browser, "get b --command-timeout=4s").await?;
     type_line(&browser, "get c --command-timeout=300ms").await?;
     browser.until("document.querySelectorAll('.terminal .pending').length === 3").await?;
+    browser.eval("window.lab.pause()").await?;
     Ok((site, browser))
 }
 
@@ -125,5 +121,21 @@ async fn a_load_goes_on_while_others_type_and_ends_with_what_it_took() -> Answer
     let all = lines(&browser).await?;
     let load = all.iter().position(|line| line.contains("$ load")).expect("it was typed");
     assert!(all[load + 1].contains("100 answered latency p50"), "{all:#?}");
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_question_gets_an_answer_in_its_language_below_the_error() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    for (question, title) in [("what is a WAL?", "write-ahead log"), ("谁是领导者", "领导者")]
+    {
+        type_line(&browser, question).await?;
+        let last = "[...document.querySelectorAll('.terminal .found')].pop()";
+        browser.until(&format!("{last}?.innerText.startsWith('{title}')")).await?;
+        let error =
+            browser.eval(&format!("{last}.previousElementSibling.innerText")).await?.to_string();
+        assert!(error.contains("unknown command") && error.contains("exit 1"), "{error}");
+    }
     browser.assert_quiet().await
 }

@@ -125,7 +125,7 @@ fn the_first_difference_is_the_decision_that_the_rule_makes() {
         without.contains("only in this run: n1:") && without.contains("stepped down"),
         "{without}"
     );
-    assert_eq!(compare("--lock-fencing=false"), "the two runs are alike so far");
+    assert!(compare("--lock-fencing=false").starts_with("no difference up to "));
     assert!(compare("--latency=200ms..300ms").starts_with("first difference"));
     assert!(MILESTONES.iter().all(|name| What::VARIANTS.contains(name)));
 }

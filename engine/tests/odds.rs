@@ -152,7 +152,7 @@ fn in_lesson_24_red_is_lost_when_the_switch_burns() {
     let study = study(&timeline, "decided key color = red");
     let report = study.report(&timeline).to_string();
     assert!(
-        report.contains("to 0%\nthat's your command isolate n3") && study.contrary().is_some(),
+        report.contains("to 0%\nthat's the command isolate n3") && study.contrary().is_some(),
         "{report}"
     );
 }

@@ -8,9 +8,10 @@ use crate::{
     level::Level,
     member::following::StoryMsg,
     present::{
+        headline::Headline,
         inspect::Options,
         notice::{Notice, Refusal},
-        scrollback::{Block, TerminalId},
+        scrollback::{Block, Found, TerminalId},
     },
     reading::Progress,
     stage::geometry::Room,
@@ -63,6 +64,8 @@ pub enum Msg {
     Run(Command),
     /// A line typed at the prompt of a terminal.
     Type(TerminalId, String),
+    /// The lessons have an answer to the line that begins this block.
+    Found(Block, Found),
     /// Clear a terminal.
     Clear(TerminalId),
     /// Open another terminal next to the others.
@@ -86,6 +89,8 @@ pub enum Msg {
     Show(Level),
     /// Open or close the explanation of the current moment.
     Why(bool),
+    /// Explain a headline, which was shown as this sentence. The playhead and the clock stay as they are.
+    Because(String, Headline),
     /// The Tools menu was opened or closed.
     Tools(bool),
     /// Change what the visitor has chosen within a close-up or a tool.
@@ -209,6 +214,7 @@ impl Msg {
             Msg::Prompt | Msg::CancelStudy | Msg::Worker(_) => Then::Redraw,
             Msg::Select(_) | Msg::Show(_) | Msg::InspectAt(_) | Msg::Pane(_) => Then::Redraw,
             Msg::Follow(_) | Msg::Story(_) => Then::Keep,
+            Msg::Because(..) | Msg::Found(..) => Then::Redraw,
             Msg::Why(_) | Msg::Tools(_) | Msg::ResizeStage(..) => Then::Redraw,
             Msg::AsTable | Msg::Lanes(_) | Msg::Theme(_) | Msg::Dialog(_) => Then::Redraw,
             Msg::Language(_) | Msg::Speak(_) | Msg::Present => Then::Redraw,

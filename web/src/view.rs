@@ -8,7 +8,7 @@ use crate::{
     present::{
         branches::{BranchesView, TwinView},
         frame::Frame,
-        headline::{Headline, Reason},
+        headline::Claim,
         versions::VersionsView,
     },
     stage::geometry::Layout,
@@ -29,8 +29,10 @@ pub struct View<'a> {
     pub selection: Selection,
     pub playback: Playback,
     pub marks: Rc<Vec<Mark>>,
-    /// The violated invariants.
+    /// The violations that raise an alarm. Those that a lesson expects don't.
     pub violations: Vec<Violation>,
+    /// The first violation of each rule that is broken, expected or not.
+    pub broken: Vec<Violation>,
     /// The link to the current state, while the dialog with the QR code is open.
     pub link: Option<String>,
     pub width: Width,
@@ -46,8 +48,8 @@ pub struct View<'a> {
     pub twin: Option<(Rc<TwinView>, Rc<Layout>)>,
     /// The clause of each breakpoint.
     pub breakpoints: Vec<String>,
-    /// The sentence above the cluster, and where its reason can be found.
-    pub headline: (Headline, Option<Reason>),
+    /// The sentence above the cluster.
+    pub claim: Claim,
     /// Nothing has been done to this cluster yet.
     pub fresh: bool,
     /// The releases and the next step, during the rehearsal of an upgrade.

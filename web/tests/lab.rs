@@ -71,6 +71,7 @@ fn led() -> Lab {
 fn each_answer_stands_under_its_own_command() {
     let mut lab = led();
     let before = lab.scrollback.lines().last().map(|line| line.id);
+    lab.play();
     lab.type_line(FIRST, "crash n2");
     lab.type_line(FIRST, "crash n3");
     lab.type_line(FIRST, "put a 1 --command-timeout=900ms");
@@ -107,6 +108,7 @@ fn said_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
 fn a_request_comes_after_what_was_typed_before_it_and_a_deed_does_not() {
     let mut lab = led();
     let before = lab.scrollback.lines().last().map(|line| line.id);
+    lab.play();
     lab.type_line(FIRST, "put a 1; put a 2; put a 3");
     lab.type_line(FIRST, "get a");
     lab.type_line(FIRST, "latency 10ms");
@@ -119,6 +121,85 @@ fn a_request_comes_after_what_was_typed_before_it_and_a_deed_does_not() {
     let commands: Vec<&str> =
         said.iter().map(String::as_str).filter(|line| !["OK", ""].contains(line)).collect();
     assert_eq!(commands, ["put a 1", "latency 10ms", "put a 2", "put a 3", "get a", "a\n3"]);
+}
+
+#[test]
+fn commands_typed_while_paused_run_in_the_order_typed() {
+    for seed in 0..10 {
+        let mut lab = led();
+        lab.run_to_end(&format!("cluster 5 --seed={seed}; run until leader; run 1s"));
+        let lines = ["watch a", "put a 1", "del a", "put a 2", "put a 3", "get a", "crash n1"];
+        let (began, before) = (lab.timeline().now(), lab.scrollback.lines().last().map(|it| it.id));
+        lines.into_iter().for_each(|line| lab.type_line(FIRST, line));
+        assert_eq!(lab.timeline().now(), began, "the clock is paused");
+        lab.type_line(FIRST, "run 1ms");
+        let said = said_after(&lab, before);
+        let commands: Vec<_> = said.iter().filter(|line| lines.contains(&line.as_str())).collect();
+        assert_eq!(commands, lines);
+        assert!(
+            said[1].starts_with("PUT\na\n1\nDELETE") && said.contains(&"a\n3".into()),
+            "{said:?}"
+        );
+    }
+}
+
+#[test]
+fn a_run_after_a_request_needs_no_running_clock() {
+    let mut lab = led();
+    let (began, before) = (lab.timeline().now(), lab.scrollback.lines().last().map(|it| it.id));
+    lab.type_line(FIRST, "put color blue; run 200ms");
+    assert_eq!(said_after(&lab, before), ["put color blue", "OK", "run 200ms"]);
+    assert!(!lab.playback.playing && lab.timeline().now().since(began) > Time::from_ms(200));
+}
+
+#[test]
+fn undo_goes_back_one_command_at_a_time() {
+    let mut lab = led();
+    assert!(!lab.run_to_end("undo").ok, "nothing was done yet");
+    lab.run_to_end("crash n1; run 1s; crash n2; run 1s");
+    let down = |lab: &Lab| lab.frame().members.iter().filter(|view| view.is_down()).count();
+    for left in [1, 0] {
+        lab.type_line(FIRST, "undo");
+        assert_eq!(down(&lab), left);
+    }
+    lab.type_line(FIRST, "crash n3; run 5s");
+    assert_eq!((down(&lab), lab.timeline().acts().len()), (1, 1));
+}
+
+#[test]
+fn questions_and_unknown_words_are_looked_up_and_keep_their_error() {
+    for (line, is_asked) in [
+        ("what is a WAL?", true),
+        ("what's a quorum", true),
+        ("why is n3 the leader?", true),
+        ("谁是领导者", true),
+        ("leader", true),
+        ("set a 1", false),
+        ("crash n77", false),
+    ] {
+        let mut lab = led();
+        lab.type_line(FIRST, line);
+        assert_eq!(lab.questions.len(), usize::from(is_asked), "{line}");
+        assert!(!lab.run_to_end(line).ok, "{line}");
+    }
+    assert_eq!(led().run_to_end("what is a WAL?").exit(), 1);
+}
+
+#[test]
+fn help_me_is_help() {
+    let mut lab = led();
+    let before = lab.scrollback.lines().last().map(|line| line.id);
+    lab.type_line(FIRST, "help me");
+    assert!(said_after(&lab, before)[1].contains("How to type commands"));
+}
+
+#[test]
+fn a_crash_in_one_of_two_runs_is_a_difference_at_once() {
+    let mut lab = led();
+    lab.run_to_end("put a 1; run 1s");
+    lab.seek(lab.timeline().head() - 20);
+    let said = lab.run_to_end("crash n2; compare 1").to_string();
+    assert!(said.contains("first difference") && said.contains("only in this run: n2"), "{said}");
 }
 
 #[test]
@@ -175,7 +256,7 @@ fn running_to_an_answer_ends_as_it_began() {
         lab.type_line(FIRST, "crash n2");
         lab.type_line(FIRST, "crash n3");
         lab.type_line(FIRST, "put a 1 --command-timeout=4s");
-        lab.type_line(FIRST, "put b 1 --command-timeout=4500ms");
+        lab.type_line(1, "put b 1 --command-timeout=4500ms");
         let (began, owed) = (lab.timeline().now(), lab.owed());
         assert_eq!(owed[0].left, Some(("4.0 s".into(), None)));
         if playing {

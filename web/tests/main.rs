@@ -4,6 +4,8 @@
 mod render;
 
 mod chinese;
+mod claims;
+mod claims_oracle;
 mod incident;
 mod lab;
 mod lanes;

@@ -87,7 +87,7 @@ fn why_shows_rule_values_log_line_and_causes() {
             "rel=\"noreferrer\"",
             "n4 receives MsgVote from n2.",
             "6.420311 s · moment 1284",
-            "You: campaign n2",
+            "Command: campaign n2",
             "&gt;",
         ],
     );

@@ -51,7 +51,10 @@ fn an_alarm_is_in_the_panel_the_headline_and_the_picture() {
     has(&html, &["NOSPACE", "The alarm is raised for n", "alarm disarm", "go to the moment"]);
     preview("alerts-full", &html);
     let full = frame(&timeline);
-    assert_eq!(headline(&full, &[], 0).0, Headline::Alarm(AlarmType::NoSpace));
+    assert_eq!(
+        headline(&timeline, &full, (&[], &Default::default()), 0).headline,
+        Headline::Alarm(AlarmType::NoSpace)
+    );
     assert!(full.members.iter().any(|view| spoken(Words::EN, view).ends_with("NOSPACE alarm")));
     timeline.seek(before);
     assert!(frame(&timeline).alarms.is_empty() && !panel(&timeline).contains("NOSPACE"));

@@ -245,7 +245,7 @@ fn a_chain_of_causes_ends_at_a_deed_or_at_the_start() {
         assert!(!happened.contains('{'), "{happened}");
         let Some(first) = view.causes.last() else { continue };
         assert!(first.origin && view.causes.iter().filter(|cause| cause.origin).count() == 1);
-        match WORDS.happened(&first.happened).starts_with("You: ") {
+        match WORDS.happened(&first.happened).starts_with("Command: ") {
             true => actions += 1,
             false => starts += 1,
         }
@@ -268,7 +268,7 @@ fn why_a_put_was_committed_leads_back_to_the_command() {
     timeline.seek(id as u32);
     let view = WhyView::new(&timeline, id as u32, leader);
     let origin = view.causes.last().expect("a cause");
-    assert_eq!(WORDS.happened(&origin.happened), "You: put color red", "{view:#?}");
+    assert_eq!(WORDS.happened(&origin.happened), "Command: put color red", "{view:#?}");
     let html = inspector(header(leader), Tab::Why, Panel::Why(Rc::new(view)), Options::default());
     preview("live-why", &html);
 }

@@ -16,6 +16,8 @@ pub struct Dropped {
     pub entry: Entry,
     /// The client that asked for the entry, if there was one.
     pub client: Option<ClientId>,
+    /// That client's request.
+    pub request: Option<RequestId>,
     pub told: ClientOutcome,
 }
 
@@ -51,7 +53,8 @@ pub fn dropped(
             Some(Ok(_)) => ClientOutcome::Done,
             Some(Err(error)) => ClientOutcome::Failed(error.clone()),
         };
-        Dropped { entry, client: asked.map(|(client, _)| client), told }
+        let (client, request) = asked.unzip();
+        Dropped { entry, client, request, told }
     });
     (dropped.collect(), all.count())
 }

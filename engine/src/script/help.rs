@@ -63,7 +63,8 @@ pub fn overview() -> Text {
         "How to type commands",
         "Quotes and comments work as in bash: '…', \"…\", $'\\x02', \\ and #. Put ; or a new line between commands.",
         "Write c2: before a command to run it as client c2.",
-        "You can shorten an etcdctl command if no other command starts the same way."
+        "You can shorten an etcdctl command if no other command starts the same way.",
+        "In the page, undo goes back to before the last command. You can also ask a question: what is a WAL?"
     ];
     groups.chain([syntax]).map(|lines| Text::join(lines, "\n  ") + "\n").collect()
 }

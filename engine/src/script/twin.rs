@@ -97,14 +97,27 @@ impl Twin {
                 difference::first([main, timeline], self.same_until..=end.since(SLACK));
             self.same_until = end.since(SLACK);
         }
+        if self.difference.is_none() && matches!(self.other, Other::Branch(_)) {
+            // a command isn't a matter of timing, so it counts at once
+            let runs = [main, &*timeline];
+            let is_command = |first: &Difference| {
+                runs[first.side].acts().iter().any(|act| act.moment == first.moment)
+            };
+            self.difference = difference::first(runs, self.same_until..=end).filter(is_command);
+        }
         timeline.seek_time(main.now());
         timeline.advance(main.now());
+    }
+
+    /// The time up to which the runs were compared.
+    pub fn compared_until(&self) -> Time {
+        self.same_until
     }
 
     /// Says what the first difference is.
     pub(super) fn report(&self) -> Text {
         match &self.difference {
-            None => text!("the two runs are alike so far"),
+            None => text!("no difference up to {}", self.same_until),
             Some(Difference { side: 0, at, trace, .. }) => {
                 text!("first difference, at {}, only in this run: {}", at, by_member(trace))
             }

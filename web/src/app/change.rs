@@ -8,15 +8,17 @@ use crate::{
         self, Lab,
         playback::{DEFAULT_SPEED, REAL_TIME},
     },
-    lesson::{self, LessonMsg},
+    lesson::{self, LessonMsg, Lessons},
     level::Level,
     look::Look,
     member::following,
-    msg::{Dialog, Msg, Selection},
+    msg::{Dialog, Msg, Pane, Selection},
     panes::Width,
     present::{
         frame::Standing,
         notice::{Notice, Noticed, Source},
+        scrollback::LineKind,
+        why::Because,
     },
     tour,
 };
@@ -26,6 +28,7 @@ use engine::{
     script::{Command, with_ids},
 };
 use gloo_timers::callback::Timeout;
+use std::rc::Rc;
 
 impl App {
     pub(super) fn change(&mut self, msg: Msg) {
@@ -45,13 +48,21 @@ impl App {
                 | Msg::Escape
                 | Msg::Follow(_)
                 | Msg::Why(_)
+                | Msg::Because(..)
                 | Msg::Explain(_)
         );
+        let (record, moves) = (lab.borrow().record_id, moves_on(&msg));
         if matches!(msg, Msg::Show(_) | Msg::Escape) && from.has_member() {
             self.look.member = member; // the next level is about the same member
         }
         let msg = following::take(msg, &mut lab.borrow_mut(), &mut self.look, &self.on);
         msg.into_iter().for_each(|msg| self.handle(msg, &mut lab.borrow_mut()));
+        if moves || !self.look.shows_why || lab.borrow().record_id != record {
+            self.look.options.because = None;
+        }
+        for (block, question) in std::mem::take(&mut lab.borrow_mut().questions) {
+            Lessons::look_up(self.look.words, block, question, &self.on);
+        }
         if !had_twin && lab.borrow().session.twin.is_some() {
             self.look.show(Level::Cluster); // only this level has room for both runs
         }
@@ -81,7 +92,16 @@ impl App {
             Msg::Speed(speed) => lab.set_speed(speed),
             Msg::PauseWhen(when) => lab.playback.pause_when = when,
             Msg::Run(command) => lab.run(command),
-            Msg::Type(terminal, line) => lab.type_line(terminal, &line),
+            Msg::Type(terminal, line) => {
+                if lab::is_help(&line) {
+                    self.look.panes.show(Pane::Terminal); // the list is too long for the room below the prompt
+                }
+                lab.type_line(terminal, &line);
+            }
+            Msg::Found(block, found) if lab.scrollback.has(block) => {
+                lab.scrollback.answer(block, LineKind::Found(found), "", None);
+            }
+            Msg::Found(..) => {}
             Msg::Clear(terminal) => lab.scrollback.clear(terminal),
             Msg::OpenTerminal => lab.open_terminal(),
             Msg::CloseTerminal(terminal) => lab.close_terminal(terminal),
@@ -118,6 +138,11 @@ impl App {
             Msg::Follow(moment) => following::follow(moment, lab, &mut self.look, &self.on),
             Msg::Show(level) => self.look.show(level),
             Msg::Why(true) => self.look.explain(),
+            Msg::Because(sentence, headline) => {
+                let because = Because::new(lab.timeline(), &lab.marks(), sentence, &headline);
+                self.look.options.because = Some(Rc::new(because));
+                self.look.explain();
+            }
             Msg::Why(false) => self.look.shows_why = false,
             Msg::Tools(is_open) => self.look.shows_tools = is_open,
             Msg::InspectAt(options) => self.look.options = options,
@@ -177,6 +202,22 @@ impl App {
             Msg::Fragment => self.load_fragment(lab),
         }
     }
+}
+
+/// Returns true if Why is about the playhead after this message, and no longer about a headline.
+fn moves_on(msg: &Msg) -> bool {
+    matches!(
+        msg,
+        Msg::Seek(_)
+            | Msg::SeekTime(_)
+            | Msg::Back
+            | Msg::Forward
+            | Msg::Explain(_)
+            | Msg::Why(_)
+            | Msg::Tour(_)
+            | Msg::Lesson(_)
+            | Msg::Speak(_)
+    )
 }
 
 /// Returns the selector of the element that gets the focus after the visitor went to another level, or opened or closed Why.

@@ -23,7 +23,6 @@ use crate::{
     present::{
         branches::{BranchesView, TwinView},
         frame::Frame,
-        headline::headline,
         notice::{Notice, Source},
         path,
     },
@@ -402,6 +401,7 @@ impl App {
             playback: lab.playback.or_playing(look.inside.is_playing()),
             marks: lab.marks(),
             violations: seen.cloned().collect(),
+            broken: lab.broken(),
             link: (look.dialog == Some(Dialog::Qr)).then(|| self.link(lab)).flatten(),
             width: Width::now(),
             offered: lab.runs.offered,
@@ -410,7 +410,7 @@ impl App {
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
             twin: self.twin.clone().map(|twin| (twin, self.twin_layout.clone())),
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
-            headline: headline(&self.frame, &lab.marks(), excused),
+            claim: lab.claim(&self.frame, excused),
             fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(lab, look),
         }

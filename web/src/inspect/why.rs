@@ -1,4 +1,4 @@
-//! The Why panel: what happened, by which rule, with which values and through which causes. It also shows what the cluster is
+//! The Why panel: the rule first, then what happened, with which values and through which causes. It also shows what the cluster is
 //! still waiting for.
 
 use super::{About, Answer, PanelProps, Seen, breakpoint_button, content};
@@ -13,14 +13,14 @@ use crate::{
         entry::{self, EntryContent},
         inspect::Options,
         news::News,
-        why::{Cause, WhyView},
+        why::{Because, Cause, Principle, WhyView},
     },
     text::{Exact, Words},
     ui::{icon, send},
 };
 use engine::base::{NONE, NOWHERE, Names, NodeId};
+use engine::insight::dropped::ClientOutcome;
 use engine::insight::journal::{Level, LogLine};
-use engine::insight::{Question, dropped::ClientOutcome};
 use engine::sim::Peer;
 use yew::prelude::*;
 
@@ -36,39 +36,61 @@ pub(super) fn answer(seen: &Seen) -> Answer {
 
 #[component]
 pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
-    let PanelProps { words, view, on, .. } = props;
-    let words = *words;
-    let text = &words.why;
-    // something that's missing now is more urgent than past events
-    let is_urgent = matches!(
-        view.questions.first(),
-        Some(
-            Question::Leader
-                | Question::Quorum { .. }
-                | Question::Follows { .. }
-                | Question::Entry { .. }
-                | Question::Read { .. }
-        )
-    );
-    let ask = || super::ask::panel(props);
-    let stop_at =
-        |it: &Decision| breakpoint_button(words.what_if.stop_again, Some(it.again.clone()), on);
+    let PanelProps { words, view, options, on, .. } = props;
+    let (words, because) = (*words, options.because.as_deref());
+    let asked = because.and_then(|it| it.asked.as_ref());
+    let event = because.map_or(Some(view), |it| it.event.as_ref());
     html! {
         <>
-            if is_urgent { { ask() } }
+            { because.map(|it| reason(words, it)) }
+            { event.map(|view| moment(words, view, on)) }
+            { steps(words, view, props) }
+            if asked.is_none() || asked != view.asked.as_ref() { { super::ask::panel(props) } }
+        </>
+    }
+}
+
+/// The headline that the visitor asked about, its rule, and what was missing then.
+fn reason(words: Words, because: &Because) -> Html {
+    let text = &words.why;
+    let rule = because.rule.map(|rule| match rule {
+        Principle::Majority => text.majority,
+        Principle::Joint => text.joint,
+        Principle::Election => text.election,
+        Principle::Write => text.write,
+        Principle::Read => text.read,
+        Principle::Stale => text.stale,
+        Principle::Waits => text.waits,
+        Principle::Broken(property) => words.page.property(property).1,
+    });
+    html! {
+        <div class="because">
+            <h3>{ because.sentence.clone() }</h3>
+            if let Some(rule) = rule { <p class="rule">{ rule }</p> }
+            if let Some((question, found)) = &because.asked {
+                <section class="ask"><h3>{ words.question(question) }</h3>{ super::answer(words, found) }</section>
+            }
+        </div>
+    }
+}
+
+/// One moment: the rule that decided most, what happened and why, and the other decisions.
+fn moment(words: Words, view: &WhyView, on: &Callback<Msg>) -> Html {
+    let mut cards = view.decisions.iter().map(|it| {
+        let stop = breakpoint_button(words.what_if.stop_again, Some(it.again.clone()), on);
+        card(words, &view.names, it, stop)
+    });
+    let first = cards.next();
+    html! {
+        <>
+            { first }
             <p class="happened">
-                <span class="when">
-                    { text.when(Exact(view.at), view.moment) }
-                </span>
+                <span class="when">{ words.why.when(Exact(view.at), view.moment) }</span>
                 { words.happened(&view.happened) }
             </p>
+            if view.decisions.is_empty() { <p class="remark">{ words.why.no_decision }</p> }
             { causes(words, &view.causes, on) }
-            { steps(words, view, props) }
-            if view.decisions.is_empty() {
-                <p class="remark">{ text.no_decision }</p>
-            }
-            { for view.decisions.iter().map(|decision| card(words, &view.names, decision, stop_at(decision))) }
-            if !is_urgent { { ask() } }
+            { for cards }
         </>
     }
 }

@@ -127,6 +127,14 @@ impl Lab {
         self.passed(before);
     }
 
+    /// Lets one moment pass. Returns false if there is none, or if time has to stop there.
+    pub(super) fn step_or_stop(&mut self) -> bool {
+        let before = self.timeline.cursor();
+        let goes_on = self.timeline.step_until(Time(u64::MAX)).is_some() && !self.should_pause();
+        self.passed(before);
+        goes_on
+    }
+
     /// Returns the story that began at a moment. If it isn't over, time first runs until it is, or for some seconds.
     pub fn run_story(&mut self, began: MomentId) -> Option<Story> {
         let mut story = Story::at(&self.timeline, began)?;

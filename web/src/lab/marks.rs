@@ -1,6 +1,9 @@
 //! Notable moments: the ticks on the timeline, and the news that the page reports.
 
-use crate::{present::news::News, timeline::Mark};
+use crate::{
+    present::{headline::Recalled, news::News},
+    timeline::Mark,
+};
 use engine::{
     raft::{self, trace::Log, trace::Role},
     script, server,
@@ -15,6 +18,7 @@ pub struct Marks {
     found: Rc<Vec<Mark>>,
     /// Moments below this one have been examined.
     seen: MomentId,
+    pub recalled: Recalled,
 }
 
 impl Marks {
@@ -35,6 +39,7 @@ impl Marks {
         if id < self.seen {
             Rc::make_mut(&mut self.found).retain(|mark| mark.moment < id);
             self.seen = id;
+            self.recalled.take();
         }
     }
 

@@ -24,6 +24,7 @@ use crate::{
     present::{
         cluster,
         frame::Frame,
+        headline::{Claim, headline},
         lanes::{self, LanesView},
         news::News,
         scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
@@ -33,6 +34,7 @@ use crate::{
 pub use clock::FRAME_MS;
 use engine::{
     base::{MachineId, Time},
+    check::{Property, Violation},
     insight::{path::begun_at, spans::Spans},
     script::{
         self, Command, Session, WhatIf, hint,
@@ -47,6 +49,7 @@ use runs::{Run, Runs};
 use start::before_first_election;
 pub use start::newest;
 use std::rc::Rc;
+pub use typed::is_help;
 use typed::{PendingCommand, Typed, UnderWay};
 
 /// The page's state.
@@ -73,6 +76,8 @@ pub struct Lab {
     pub record_id: u32,
     /// For `export n1`: the member whose disk is saved as a file, and whether the file is for an older server.
     pub exported: Option<(MachineId, bool)>,
+    /// Typed lines that may be questions, with their blocks. The page looks them up in the lessons.
+    pub questions: Vec<(Block, String)>,
     /// The earlier runs that can be restored.
     pub runs: Runs,
     /// The cluster belongs to a lesson; the visitor didn't start it.
@@ -122,6 +127,7 @@ impl Lab {
             study_block: None,
             record_id: 0,
             exported: None,
+            questions: Vec::new(),
             runs: Runs::default(),
             lent: false,
             in_lesson: false,
@@ -262,17 +268,17 @@ impl Lab {
     pub fn type_line(&mut self, terminal: TerminalId, text: &str) {
         let text = match text.trim() {
             "clear" => return self.scrollback.clear(terminal),
-            "?" => "help",
+            line if is_help(line) => "help",
             _ => text,
         };
         let mut commands = self.split(terminal, text);
-        if self.queue(&mut commands) {
-            return;
-        }
         if commands.lines.is_empty() && !text.trim().is_empty() {
             let _ = self.echo(terminal, text.trim(), true);
         }
-        self.run_typed(commands);
+        if !self.queue(&mut commands) {
+            self.run_typed(commands);
+        }
+        self.pass_to_run();
     }
 
     /// Runs the commands of a text one after the other and lets virtual time pass until their answers are there. This is for
@@ -292,11 +298,12 @@ impl Lab {
     }
 
     fn run_line_to_end(&mut self, line: &str) -> Output {
-        let parsed = match script::parse_in(self.timeline.world(), line) {
+        let parsed = match self.parse(line) {
             Err(mistake) => return self.refuse(&mistake),
             Ok(parsed) => parsed,
         };
         let block = self.echo(FIRST, line, true);
+        self.note_undo(line, block);
         let output = self.run_command_to_end(parsed, block);
         self.print(&output, block);
         output
@@ -327,6 +334,7 @@ impl Lab {
             Some(job) => self.echo_expanded(job, &line),
             None => (self.echo(then.terminal, &line, typed), line),
         };
+        self.note_undo(&line, block);
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
             let playing = !typed || self.playback.playing;
@@ -415,6 +423,19 @@ impl Lab {
     /// The picture at the playhead.
     pub fn frame(&self) -> Frame {
         cluster::frame(&self.timeline)
+    }
+
+    /// The sentence above the cluster. A violation up to the moment `excused` isn't reported again.
+    pub fn claim(&self, frame: &Frame, excused: MomentId) -> Claim {
+        headline(&self.timeline, frame, (&self.marks(), &self.marks.recalled), excused)
+    }
+
+    /// Returns the first violation of each rule that is broken at the playhead.
+    pub fn broken(&self) -> Vec<Violation> {
+        let all = self.timeline.violations().iter();
+        let past = all.take_while(|violation| violation.moment <= self.timeline.cursor());
+        let first = |rule: &Property| past.clone().find(|it| it.property == *rule).cloned();
+        Property::ALL.iter().filter_map(first).collect()
     }
 
     /// The space-time diagram of a window.

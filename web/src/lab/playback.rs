@@ -64,6 +64,15 @@ impl Playback {
         }
     }
 
+    /// Returns the speed at which time passes now. During a replay or a rush, that's not the chosen one.
+    pub fn actual(&self) -> Speed {
+        match self.rate() {
+            f64::INFINITY => Speed::Max,
+            rate if rate < 0.67 => Speed::Slower((1.0 / rate + 0.5) as u32),
+            rate => Speed::Times((rate + 0.5) as u32),
+        }
+    }
+
     /// Forgets how the two times relate, after virtual time jumped or its speed changed.
     pub fn jump(&mut self) {
         self.anchor = None;
@@ -129,6 +138,15 @@ mod tests {
         assert_eq!(playback.target(20.0, start), start + Time::from_ms(1));
         playback.owe(1000.0, start, 40.0);
         assert_eq!(playback.target(1000.0, start), start + Time::from_ms(2));
+    }
+
+    #[test]
+    fn the_speed_that_is_named_is_the_one_at_which_time_passes() {
+        for (speed, named) in SPEEDS.into_iter().enumerate() {
+            assert_eq!(Playback { speed, ..Playback::new(true) }.actual(), named);
+        }
+        let replay = Playback { replay: Some((9, 15.0 / 4.0)), ..Playback::new(true) };
+        assert_eq!(replay.actual(), Speed::Times(4));
     }
 
     #[test]

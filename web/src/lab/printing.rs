@@ -3,6 +3,7 @@
 
 use super::{Lab, typed::UnderWay};
 use crate::present::{
+    headline::USUAL,
     news::News,
     scrollback::{Block, FIRST, LINES_MAX, LineKind, Owed, TERMINALS_MAX, TerminalId},
 };
@@ -24,6 +25,11 @@ impl Lab {
         let block = self.echo(terminal, &mistake.line, true);
         self.scrollback.mark(block, mistake.span.clone());
         let instead = mistake.instead();
+        // a mistyped command has its correction, but a single word may also be a term
+        let is_word = instead.is_none() || !mistake.line.trim().contains(' ');
+        if mistake.message.starts_with("unknown command") && is_word || is_question(&mistake.line) {
+            self.questions.push((block, mistake.line.clone()));
+        }
         let mut mistake = mistake.clone();
         if instead.is_some() {
             // the remedy becomes a button
@@ -251,13 +257,18 @@ impl Lab {
     }
 }
 
+/// Returns true if a line that is no command looks like a question.
+fn is_question(line: &str) -> bool {
+    let line = line.trim().to_ascii_lowercase();
+    let asks =
+        ["why ", "what", "how ", "who", "when ", "where"].iter().any(|it| line.starts_with(it));
+    asks || line.ends_with(['?', '？'])
+}
+
 /// The command that does what Ctrl+C does.
 fn end_of(UnderWay { waiting, .. }: &UnderWay) -> Command {
     Command::Act(Action::Cancel { client: waiting.client, command: Some(waiting.command) })
 }
-
-/// A request across three distant cities takes less than this if all is well.
-const USUAL: Time = Time::from_ms(400);
 
 /// A request with a longer deadline effectively waits until it's cancelled.
 const FOR_EVER: Time = Time::from_ms(3_600_000);

@@ -1,10 +1,16 @@
 //! Commands that were typed or pasted together. As in a shell, each one starts when the previous one is over. Requests to etcd
 //! that are typed in the same terminal in the meantime wait behind them. Actions on the cluster don't wait, because they may be
-//! needed to fix what the others wait for.
+//! needed to fix what the others wait for. While the clock is paused, no answer comes that could be waited for, so there the
+//! order of typing alone decides.
 
 use super::{Lab, shell::Job};
-use crate::present::scrollback::{Block, TerminalId};
-use engine::script::{self, Command, ParseError, run::Waiting};
+use crate::present::scrollback::{Block, LineKind, TerminalId};
+use engine::{
+    script::{self, Command, ParseError, print, run::Waiting},
+    sim::Action,
+    text,
+    timeline::Act,
+};
 use shell::wanted::without_prompt;
 use std::collections::VecDeque;
 
@@ -52,7 +58,44 @@ pub(super) struct UnderWay {
     pub live: Option<(u64, usize)>,
 }
 
+/// Returns true if a line asks for the list of all commands. etcdctl would take `help me` for `help member`.
+pub fn is_help(line: &str) -> bool {
+    ["help", "?", "？", "help me", "帮助"].contains(&line.trim())
+}
+
+const UNDO: &str = "undo";
+
+/// Returns true if a command does nothing but let time pass.
+fn is_run(command: &Command) -> bool {
+    matches!(command, Command::Run(_) | Command::RunUntil { .. })
+}
+
 impl Lab {
+    /// Parses a line. `undo` goes to the moment before the last action.
+    pub(super) fn parse(&self, line: &str) -> Result<Option<Command>, ParseError> {
+        if line.trim() != UNDO {
+            return script::parse_in(self.timeline.world(), line);
+        }
+        let before = self.last_act().map(|act| Some(Command::SeekMoment(act.moment - 1)));
+        before.ok_or_else(|| {
+            ParseError::new(line, 0..line.len(), text!("there's nothing to undo"), "")
+        })
+    }
+
+    fn last_act(&self) -> Option<&Act> {
+        self.timeline.acts().iter().rfind(|act| act.moment <= self.timeline.cursor())
+    }
+
+    /// Says what a line is about to undo, if it's `undo`.
+    pub(super) fn note_undo(&mut self, line: &str, block: Block) {
+        let Some(act) = self.last_act().filter(|_| line.trim() == UNDO) else { return };
+        let note = text!(
+            "# back to before `{}`; another command replaces it, and Play repeats it",
+            print::action(&act.action)
+        );
+        self.scrollback.answer(block, LineKind::Output, note, None);
+    }
+
     /// Splits text that was typed or pasted into commands. A text that needs the shell stays in one piece.
     pub(super) fn split(&self, terminal: TerminalId, text: &str) -> Typed {
         // people copy the prompt along with examples from a manual
@@ -65,21 +108,50 @@ impl Lab {
         Typed { terminal, lines, job: None }
     }
 
-    /// Appends requests to the last commands in the same terminal that haven't started yet. Returns false if there are none, or
-    /// if not all new commands are requests.
+    /// Appends commands to the last ones in the same terminal that they have to wait for. Returns false if they may start now.
     pub(super) fn queue(&mut self, commands: &mut Typed) -> bool {
-        let is_request = |line: &Result<String, ParseError>| {
-            let parsed = line.as_ref().map(|line| script::parse_in(self.timeline.world(), line));
-            matches!(parsed, Ok(Ok(Some(Command::Call { .. } | Command::Load { .. }))))
-                || line.as_ref().is_ok_and(|line| self.needs_shell(commands.terminal, line))
+        let (is_paused, timeline) = (!self.playback.playing, &self.timeline);
+        let ahead = self.waiting.iter().rposition(|UnderWay { waiting, then, .. }| {
+            let is_busy = is_paused
+                && !(waiting.keeps_running && script::jobs::is_standing(timeline, waiting));
+            then.terminal == commands.terminal && (!then.is_empty() || is_busy)
+        });
+        let Some(ahead) = ahead else { return false };
+        // a fault right after a single request still meets it on its way
+        let is_strict = is_paused && !self.waiting[ahead].then.is_empty();
+        let waits = |line: &Result<String, ParseError>| {
+            let Ok(line) = line else { return false };
+            self.needs_shell(commands.terminal, line)
+                || self.parse(line).ok().flatten().is_some_and(|command| {
+                    let is_cancel = matches!(command, Command::Act(Action::Cancel { .. }));
+                    matches!(command, Command::Call { .. } | Command::Load { .. })
+                        || is_strict && (command.is_action() && !is_cancel || is_run(&command))
+                })
         };
-        let all = !commands.lines.is_empty() && commands.lines.iter().all(is_request);
-        let before = self.waiting.iter_mut().map(|under_way| &mut under_way.then);
-        let before = before.filter(|then| then.terminal == commands.terminal && !then.is_empty());
-        let then = before.last().filter(|_| all);
-        let waits = then.is_some();
-        then.into_iter().for_each(|then| then.lines.append(&mut commands.lines));
+        let waits = match is_paused {
+            true => commands.lines.front().is_some_and(waits),
+            false => !commands.lines.is_empty() && commands.lines.iter().all(waits),
+        };
+        if waits {
+            self.waiting[ahead].then.lines.append(&mut commands.lines);
+        }
         waits
+    }
+
+    /// While the clock is paused, lets time pass for the commands in front of a `run`, as a lesson does.
+    pub(super) fn pass_to_run(&mut self) {
+        let is_due = |lab: &Lab| {
+            let mut lines = lab.waiting.iter().flat_map(|it| it.then.lines.iter().flatten());
+            lines.any(|line| {
+                line.starts_with("run")
+                    && lab.parse(line).ok().flatten().is_some_and(|it| is_run(&it))
+            })
+        };
+        for _ in 0..MOMENTS_AHEAD {
+            if self.playback.playing || !is_due(self) || !self.step_or_stop() {
+                break;
+            }
+        }
     }
 
     /// Runs typed commands until one has to wait for its answer.
@@ -88,7 +160,7 @@ impl Lab {
         while let Some(line) = self.next_line(&mut commands) {
             let parsed = match line {
                 Ok(line) => {
-                    let parsed = script::parse_in(self.timeline.world(), &line);
+                    let parsed = self.parse(&line);
                     parsed.map(|command| (line, command))
                 }
                 Err(mistake) => Err(mistake),
@@ -128,3 +200,6 @@ impl Lab {
         }
     }
 }
+
+/// The most moments that pass in front of a `run`. A command may wait for ever.
+const MOMENTS_AHEAD: u32 = 20_000;

@@ -3,10 +3,18 @@
 //! An exact name counts most, then a known message within the text, then a part of a name, then single words. A rare word counts
 //! more than one that occurs everywhere, and the words that only form questions don't count.
 
+use super::{Lessons, load};
+use crate::{
+    loaded,
+    msg::Msg,
+    present::scrollback::{Block, Found},
+    text::Words,
+};
 use engine::base::order::{gather, sort_by_key};
 use engine::base::small::SmallSet;
 use engine::lesson::{Lesson, Paragraph, Piece, Step};
 use std::{cmp::Reverse, rc::Rc};
+use yew::Callback;
 
 /// A lesson, or an entry of a collection, that matches.
 #[derive(Clone, PartialEq, Debug)]
@@ -81,6 +89,50 @@ pub fn search(all: &[Rc<Lesson>], text: &str) -> Results {
         places.iter().map(|place| (place.likeness(&sought), place)).collect();
     sort_by_key(&mut close, |(likeness, _)| Reverse(*likeness));
     Results::Close(close.iter().take(CLOSEST).map(|(_, place)| place.found(&asked)).collect())
+}
+
+impl Lessons {
+    /// Looks up a line that was typed at the prompt. An answer arrives as [`Msg::Found`], in Chinese if the question is.
+    pub fn look_up(words: Words, block: Block, question: String, on: &Callback<Msg>) {
+        let is_chinese = words.code().starts_with("zh")
+            || question.contains(|sign| ('一'..='鿿').contains(&sign));
+        let (name, on) = (if is_chinese { "lessons-zh" } else { "lessons-en" }, on.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            let all = load::lessons(&loaded::text(name, "md").await.unwrap_or_default());
+            if let Some(found) = answer(&all, &question) {
+                on.emit(Msg::Found(block, found));
+            }
+        });
+    }
+}
+
+/// Returns the one place whose name fits a question best. Nobody asked for a search, so only whole words count: all of the
+/// name's, or most of the question's.
+fn answer(all: &[Rc<Lesson>], question: &str) -> Option<Found> {
+    let mut asked =
+        words_of(&question.chars().take(WORDS).collect::<String>().to_ascii_lowercase());
+    asked.retain(|word| engine::client::value::node(word).is_err());
+    let fit = |name: &String| {
+        let named = words_of(name);
+        let is_asked = |known: &&String| {
+            asked.iter().any(|word| word == *known || word.strip_suffix('s') == Some(known))
+        };
+        let both = named.iter().filter(is_asked).count();
+        let is_whole = both > 0 && (both == named.len() || 2 * both > asked.len());
+        if is_whole { 1000 * both / (named.len() + asked.len() - both).max(1) } else { 0 }
+    };
+    let places: Vec<SearchText> = all.iter().flat_map(places).collect();
+    // of two that fit alike, the one with that title wins, then a term, then the first
+    let worth = |place: &SearchText| {
+        let (best, title) = (place.names.iter().map(fit).max(), place.names.last().map(fit));
+        (best, title, place.lesson.steps[place.step].term.is_some())
+    };
+    let place =
+        places.iter().rev().max_by_key(|place| worth(place)).filter(|it| worth(it).0 > Some(0))?;
+    let hit = place.found(&asked.iter().map(|word| (word, 1)).collect::<Vec<_>>());
+    let first = hit.lesson.steps[hit.step].text.first().filter(|_| hit.lesson.apart);
+    let (title, text) = (hit.title().into(), first.map_or(hit.sentence.clone(), plain));
+    Some(Found { lesson: hit.lesson, step: hit.step, title, text })
 }
 
 /// What a word is worth before it's divided by the number of places that have it, plus one.
@@ -172,13 +224,11 @@ fn alike(known: &str, sought: &str) -> bool {
 /// Returns the words to search for. Chinese has no spaces, so each pair of characters counts as a word.
 fn words_of(text: &str) -> SmallSet<String> {
     let mut words = SmallSet::new();
-    for word in text.split(|sign: char| !sign.is_alphanumeric()) {
-        let signs: Vec<char> = word.chars().collect();
-        match signs.iter().any(|sign| !sign.is_ascii()) {
-            true => words.extend(signs.windows(2).map(|pair| pair.iter().collect::<String>())),
-            false if signs.len() > 1 => _ = words.insert(word.to_string()),
-            false => {}
-        }
+    let latin = text.split(|sign: char| !sign.is_ascii_alphanumeric());
+    words.extend(latin.filter(|word| word.len() > 1).map(str::to_string));
+    for word in text.split(|sign: char| sign.is_ascii() || !sign.is_alphanumeric()) {
+        words
+            .extend(word.chars().zip(word.chars().skip(1)).map(|(a, b)| String::from_iter([a, b])));
     }
     words.retain(|word| !ASKING.split_whitespace().any(|asking| asking == word));
     words
@@ -280,6 +330,40 @@ mod tests {
             panic!("something fits")
         };
         assert_eq!(close[0].title(), "deadline exceeded");
+    }
+
+    /// Returns the title of the prompt's answer, from the lessons that come with the page.
+    fn answered(language: &str, question: &str) -> String {
+        let folder = format!("{}/../static/lessons/{language}", env!("CARGO_MANIFEST_DIR"));
+        let mut paths: Vec<_> =
+            std::fs::read_dir(folder).expect("the lessons").flatten().map(|it| it.path()).collect();
+        paths.sort();
+        let text = |path| std::fs::read_to_string(path).expect("a lesson");
+        let all: Vec<_> =
+            paths.iter().map(|path| Rc::new(read("any", &text(path)).expect("a lesson"))).collect();
+        answer(&all, question).map(|found| found.title).unwrap_or_default()
+    }
+
+    #[test]
+    fn the_prompt_answers_if_a_whole_word_matches() {
+        for (language, question, title) in [
+            ("en", "what is a WAL?", "write-ahead log (WAL)"),
+            ("en", "why is n3 the leader?", "leader"),
+            ("en", "what's a quorum", "quorum"),
+            ("en", "what are tombstones?", "tombstone"),
+            ("en", "How do I back up etcd?", "backup"),
+            ("en", "what is etcd?", "etcd"),
+            ("zh", "谁是领导者", "领导者（leader）"),
+            ("zh", "什么是WAL？", "预写日志（WAL）"),
+            ("zh", "quorum", "法定人数（quorum）"),
+            ("en", "quor", ""),
+            ("en", "frobnicate", ""),
+            ("en", "make me a sandwich", ""),
+            ("en", "what is it?", ""),
+            ("zh", "今天天气好吗", ""),
+        ] {
+            assert_eq!(answered(language, question), title, "{question}");
+        }
     }
 
     #[test]

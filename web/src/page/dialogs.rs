@@ -90,7 +90,7 @@ fn checks(view: &View, on: &Callback<Msg>) -> Html {
     let words = view.words;
     let rows = Property::ALL.iter().map(|property| {
         let (name, means) = words.page.property(*property);
-        let broken = view.violations.iter().find(|violation| violation.property == *property);
+        let broken = view.broken.iter().find(|violation| violation.property == *property);
         let proof = broken.map(|violation| {
             let moment = violation.moment;
             let at = words.page.checks_proof(moment);

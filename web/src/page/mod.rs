@@ -155,7 +155,7 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
     let frame = &view.frame;
     let down = frame.members.iter().filter(|view| MemberView::is_down(view));
     let awaited = frame.members.iter().any(|member| member.standing == Standing::Awaited);
-    let checks = (Property::ALL.len(), view.violations.len());
+    let checks = (Property::ALL.len() - view.broken.len(), view.violations.len());
     html! {
         <Header words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
             learners={frame.ids(true)} next={(frame.next, awaited)}

@@ -5,10 +5,11 @@ use crate::{
     level::{Level, Tool},
     msg::Msg,
     present::{
-        headline::{Headline, Reason, majority},
+        entry::short,
+        headline::{Claim, Headline, Sent},
         scrollback::FIRST,
     },
-    text::names,
+    text::{Span, Words, names},
     tour,
     ui::send,
     view::View,
@@ -17,110 +18,146 @@ use yew::prelude::*;
 
 /// Lets time pass until there is a leader. Until then, only timers run.
 const UNTIL_LEADER: &str = "run until leader";
+/// Longer commands are cut to this many characters.
+const COMMAND_MAX: usize = 40;
 
 /// The headline of the page. `own` is that of a member, a close-up or a tool.
 pub(super) fn say(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     if let Some(tour) = &view.look.tour {
         return tour::bar(view.words, tour, &view.frame, on);
     }
-    let (headline, reason) = &view.headline;
-    let (title, more) = sentences(view, headline);
+    let (text, level) = (&view.words.headline, view.look.level);
+    let (title, more) = sentences(view.words, &view.claim);
+    let links = way_on(view, &title, on);
+    // two runs share the stage, so the headline is about both, and yours comes second
+    let (title, more) = match view.twin.as_ref().filter(|_| level == Level::Cluster) {
+        Some((twin, _)) => {
+            let first = twin.difference.as_ref().map(|first| text.runs_differ(Span(first.at)));
+            (first.unwrap_or(text.two_runs.into()), text.your_run(&title))
+        }
+        None => (title, more),
+    };
     html! {
         <section class="say" tabindex="-1">
-            if view.look.level == Level::Cluster {
-                if view.fresh { <p class="where">{ view.words.headline.place }</p> }
+            if level == Level::Cluster {
+                if view.fresh { <p class="where">{ text.place }</p> }
                 <h1>{ title }</h1>
-                <p class="more">{ more }{ " " }{ way_on(view, headline, *reason, on) }</p>
-            } else if view.look.level == Level::Member {
-                { own }
+                <p class="more">{ more }{ " " }{ links }</p>
             } else {
                 { own }
-                // the cluster is out of sight, so this line keeps you up to date
-                <p class="more">{ title }{ " " }{ way_on(view, headline, *reason, on) }</p>
+                // the cluster is out of sight, so this line warns you
+                if matches!(level, Level::Tool(_)) && is_trouble(&view.claim.headline) {
+                    <p class="more">{ title }{ " " }{ links }</p>
+                }
             }
         </section>
     }
 }
 
+/// Returns true if the visitor should know this even while they look at something else.
+fn is_trouble(headline: &Headline) -> bool {
+    !matches!(
+        headline,
+        Headline::Past { .. }
+            | Headline::Joint
+            | Headline::Elected { .. }
+            | Headline::Sent { is_late: false, .. }
+            | Headline::Written { .. }
+            | Headline::Leads { .. }
+    )
+}
+
 /// The headline in words, and what it means.
-fn sentences(view: &View, headline: &Headline) -> (String, String) {
-    let (words, frame) = (view.words, &view.frame);
+fn sentences(words: Words, claim: &Claim) -> (String, String) {
     let text = &words.headline;
-    let voters = frame.ids(false).len();
-    let (all, quorum) = (text.number(voters), text.number(majority(frame)));
-    let first_all = text.first_number(voters);
-    match headline {
+    let (all, quorum) = (text.number(claim.voters), text.number(claim.majority()));
+    let first_all = text.first_number(claim.voters);
+    match &claim.headline {
         Headline::Past { later } => (text.past.into(), text.past_more(*later)),
         Headline::Violated(property) => {
             let (name, means) = words.page.property(*property);
             (text.violated.into(), text.violated_more(name, means))
         }
         Headline::Full { moments } => (text.full.into(), text.full_more(*moments)),
-        Headline::TooFew { running: 0 } => (text.all_down.into(), text.too_few_more(&quorum)),
+        Headline::Joint => (text.joint.into(), text.joint_more.into()),
         Headline::TooFew { running } => {
-            (text.too_few(&text.number(*running), &all), text.too_few_more(&quorum))
+            let title = match running {
+                0 => text.none_runs.into(),
+                1 => text.one_runs(&all),
+                _ => text.too_few(&text.number(*running), &all),
+            };
+            (title, text.too_few_more(&quorum))
         }
         Headline::NoMajority => (text.no_majority.into(), text.no_majority_more(&quorum, &all)),
-        Headline::AsksForVotes { member, leader_lost } => (
-            match leader_lost {
-                true => text.asks_again(*member),
-                false => text.asks(*member),
-            },
-            text.asks_more(&quorum, &all),
-        ),
-        Headline::NoLeader { is_first: true } => {
+        Headline::AsksForVotes { member } => (text.asks(*member), text.asks_more(&quorum, &all)),
+        Headline::NoLeader { is_first: true } if claim.voters > 1 => {
             (text.no_leader_yet(&first_all), text.no_leader_yet_more.into())
         }
-        Headline::NoLeader { is_first: false } => {
-            (text.leader_lost.into(), text.leader_lost_more.into())
-        }
-        Headline::Elected { leader, is_first } if voters > 1 => match is_first {
+        Headline::NoLeader { .. } => (text.no_leader.into(), text.no_leader_more.into()),
+        Headline::Stranded { leader, is_paused } => match is_paused {
+            true => (text.paused(*leader), text.stranded_more.into()),
+            false => (text.stranded(*leader), text.stranded_more.into()),
+        },
+        Headline::Elected { leader, is_first } if claim.voters > 1 => match is_first {
             true => (text.first_leader(&first_all), text.first_leader_more(*leader, &quorum, &all)),
-            false => (text.next_leader(*leader), text.next_leader_more(&quorum, &all)),
+            false => (text.next_leader(*leader), text.next_leader_more.into()),
         },
         Headline::Elected { .. } => (text.alone.into(), text.alone_more.into()),
-        Headline::Sent => (text.sent.into(), text.sent_more(&quorum, &all)),
-        Headline::Written { by } => (text.written.into(), text.written_more(&names(words, by))),
-        Headline::Dropped { member } => (text.dropped(*member), text.dropped_more.into()),
+        Headline::Sent { what, is_late } => {
+            let more = match what {
+                Sent::Write if *is_late => text.late_write_more.into(),
+                Sent::Write => text.write_more(&quorum, &all),
+                Sent::Read => text.read_more.into(),
+                Sent::Other => text.other_more.into(),
+            };
+            (if *is_late { text.sent(*what).1 } else { text.sent(*what).0 }.into(), more)
+        }
+        Headline::Written { by, .. } => match by.len() == claim.voters {
+            true => (text.written.into(), text.written_by_all.into()),
+            false => (text.written.into(), text.written_more(&names(words, by))),
+        },
+        Headline::Dropped { member, yours: None } => {
+            (text.dropped(*member), text.dropped_more.into())
+        }
+        Headline::Dropped { member, yours: Some(line) } => {
+            let line = line.split(" --").next().unwrap_or(line);
+            (text.dropped_yours(*member), text.dropped_yours_more(&short(line, COMMAND_MAX)))
+        }
         Headline::Stale { member, revision, newest } => {
             (text.stale(*member), text.stale_more(*revision, *newest))
         }
-        Headline::Split { able, unable } if able.is_empty() => {
-            (text.split.into(), text.split_nobody(&names(words, unable)))
+        Headline::Split { sides, most, rest, writes } => {
+            let more = text.split_more(*writes, &names(words, most), &names(words, rest));
+            (if *sides == 2 { text.cut_in_two } else { text.split }.into(), more)
         }
-        Headline::Split { able, unable } => {
-            (text.split.into(), text.split_more(&names(words, able), &names(words, unable)))
-        }
-        Headline::Down { members } => {
-            let left = text.first_number(voters.saturating_sub(members.len()));
-            let (names, more) = (names(words, members), text.down_more.into());
-            match members.len() {
-                1 => (text.one_down(&names, &left, &all), more),
-                _ => (text.many_down(&names, &left, &all), more),
-            }
+        Headline::Down { members, running } => {
+            let names = names(words, members);
+            let title =
+                if members.len() == 1 { text.one_down(&names) } else { text.many_down(&names) };
+            (title, text.down_more(&text.first_number(*running), &all))
         }
         Headline::Alarm(alarm) => (text.alarm(*alarm).0.into(), text.alarm(*alarm).1.into()),
         Headline::Leads { leader } => (text.leads(*leader), text.leads_more.into()),
     }
 }
 
-/// Links to the reason, and past the time in which only timers run.
-fn way_on(view: &View, headline: &Headline, reason: Option<Reason>, on: &Callback<Msg>) -> Html {
-    let (words, head) = (view.words, view.frame.head);
+/// Links to the reason for the sentence `title`, and past the time in which only timers run.
+fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
+    let (words, head, headline) = (view.words, view.frame.head, &view.claim.headline);
     let text = &words.headline;
     let button = |label: &'static str, title: Option<&'static str>, msg: Msg| {
         let onclick = send(on, msg);
         let verbatim = title.map(|_| "title");
         html! { <button class="link" {title} data-verbatim={verbatim} {onclick}>{ label }</button> }
     };
-    let why = reason.map(|reason| {
-        let msg = match reason {
-            Reason::Moment(moment) => Msg::Explain(moment),
-            Reason::Now => Msg::Why(true),
-            Reason::Alarm => Msg::Show(Level::Tool(Tool::Alerts)),
-        };
-        button(text.why, None, msg)
-    });
+    let (label, msg) = if let Headline::Past { .. } = headline {
+        (text.what_happened, Msg::Why(true))
+    } else if let Headline::Alarm(_) = headline {
+        (text.why, Msg::Show(Level::Tool(Tool::Alerts)))
+    } else {
+        (text.why, Msg::Because(title.into(), headline.clone()))
+    };
+    let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, None, msg));
     let skip = if let Headline::Past { .. } = headline {
         Some(button(words.page.to_now, None, Msg::Seek(head)))
     } else {

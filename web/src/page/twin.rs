@@ -46,7 +46,7 @@ pub(super) fn beside(
                 if let Some(first) = twin.difference.as_ref().filter(|_| words.is_whole()) {
                     { difference(words, first, on) }
                 } else {
-                    <p>{ text.alike }</p>
+                    <p>{ text.alike(Span(twin.compared_until)) }</p>
                 }
             </div>
         </>

@@ -104,6 +104,8 @@ pub struct TwinView {
     /// The names of your run and of the other one.
     pub names: [RunName; 2],
     pub difference: Option<Difference>,
+    /// The time up to which the runs were compared.
+    pub compared_until: Time,
 }
 
 impl TwinView {
@@ -118,6 +120,7 @@ impl TwinView {
             frame: Rc::new(cluster::frame(&twin.timeline)),
             names,
             difference: twin.difference.clone(),
+            compared_until: twin.compared_until(),
         }
     }
 }

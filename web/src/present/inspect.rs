@@ -45,6 +45,8 @@ pub struct Options {
     pub everybody: bool,
     /// The question that the visitor asks; None for the most pressing one.
     pub ask: Option<Question>,
+    /// The answer to the “why?” behind a headline, while Why shows it.
+    pub because: Option<std::rc::Rc<super::why::Because>>,
     /// How much time the metrics show.
     pub stretch: Stretch,
     /// The clause that's typed into the Odds panel.

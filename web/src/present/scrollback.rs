@@ -5,6 +5,7 @@ use super::news::News;
 use engine::{
     base::{MachineId, Text},
     client::Stream,
+    lesson::Lesson,
     script::hint::Hint,
 };
 use std::{ops::Range, rc::Rc};
@@ -29,7 +30,25 @@ pub enum LineKind {
     Hint(Hint),
     /// The command that the visitor probably meant. A click runs it.
     Instead,
+    /// What the lessons say about a question or an unknown word. The line has no text.
+    Found(Found),
 }
+
+/// An entry of the glossary, or a lesson, with the text that answers a question.
+#[derive(Clone, Debug)]
+pub struct Found {
+    pub lesson: Rc<Lesson>,
+    pub step: usize,
+    pub title: String,
+    pub text: String,
+}
+
+impl PartialEq for Found {
+    fn eq(&self, other: &Found) -> bool {
+        Rc::ptr_eq(&self.lesson, &other.lesson) && self.step == other.step
+    }
+}
+impl Eq for Found {}
 
 /// Identifies one of the terminals, which are side by side.
 pub type TerminalId = u32;

@@ -1,10 +1,11 @@
 //! One line of the scrollback, which is redrawn only when it changes.
 
 use crate::{
+    lesson::LessonMsg,
     msg::Msg,
-    present::scrollback::{Line, LineKind},
+    present::scrollback::{Found, Line, LineKind},
     text::Words,
-    ui::icon,
+    ui::{icon, send},
 };
 use engine::{base::Text, client::Stream, script::hint::Hint};
 use std::{ops::Range, rc::Rc};
@@ -18,12 +19,14 @@ pub(super) struct LineProps {
     pub asked: Option<u32>,
     /// The line was printed after the playhead's moment.
     pub later: bool,
+    /// The line's command is still running.
+    pub runs: bool,
     pub on: Callback<Msg>,
 }
 
 #[component]
 pub(super) fn LineRow(props: &LineProps) -> Html {
-    let LineProps { line, words, asked, later, on } = props;
+    let LineProps { line, words, asked, later, runs, on } = props;
     let seek = line.moment.map(|moment| {
         let onclick = on.reform(move |_| Msg::Seek(moment));
         let label = words.terminal.seek(moment);
@@ -42,7 +45,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
             }
         })
     };
-    let said = line_text(*words, line, seek, &way, on);
+    let said = line_text(*words, (line, *runs), seek, &way, on);
     match (line.dropped, later) {
         (true, _) => html! { <div class="dropped" title={words.terminal.dropped}>{ said }</div> },
         (false, true) => html! { <div class="later" title={words.terminal.later}>{ said }</div> },
@@ -62,10 +65,20 @@ fn instead(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
     }
 }
 
+/// What the lessons say, and a button that opens them there.
+fn answer(words: Words, Found { lesson, step, title, text }: &Found, on: &Callback<Msg>) -> Html {
+    let onclick = send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), *step)));
+    html! {
+        <div class="line note found">
+            <b>{ title }</b>{ text }{ " " }<button class="link" {onclick}>{ words.terminal.show_me }</button>
+        </div>
+    }
+}
+
 /// The line itself.
 fn line_text(
     words: Words,
-    line: &Line,
+    (line, runs): (&Line, bool),
     seek: Option<Html>,
     way: &dyn Fn(&'static str) -> Option<Html>,
     on: &Callback<Msg>,
@@ -73,14 +86,14 @@ fn line_text(
     let text = &*line.text;
     match &line.kind {
         LineKind::Command { mistake } => html! {
-            <div class="line command">
+            <div class={if runs { "line command running" } else { "line command" }}>
                 <span class="sign" aria-hidden="true">{ "$ " }</span>
                 <span class="said" translate="no">{ long(text).unwrap_or_else(|| marked(text, mistake.as_ref())) }</span>
                 { seek }{ way(words.terminal.path) }
             </div>
         },
         LineKind::Echo => html! {
-            <div class="line echo" title={words.terminal.echo}>
+            <div class={if runs { "line echo running" } else { "line echo" }} title={words.terminal.echo}>
                 <span class="sign">{ icon::play() }{ " " }</span>
                 <span class="said" translate="no">{ text }</span>
                 <span class="unseen">{ words.terminal.echo }</span>
@@ -97,6 +110,7 @@ fn line_text(
             <div class="line note">{ hinted(words, hint) }</div>
         },
         LineKind::Instead => instead(words, line, on),
+        LineKind::Found(found) => answer(words, found, on),
         LineKind::Printed { parts, exit } => {
             streams(words, parts, *exit, way(words.terminal.became))
         }
@@ -109,11 +123,14 @@ fn line_text(
 /// What etcdctl wrote, with a style for each stream. Its own log is folded. If it failed, the exit code follows, with a link to
 /// the reason.
 fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) -> Html {
+    let has_list = parts.iter().any(|(stream, _)| *stream == Stream::Lab);
     let rows = parts.iter().map(|(stream, text)| {
         let text = words.engine(text);
         let text = text.trim_end_matches('\n');
         match stream {
-            Stream::Out => html! { <div class="stdout">{ without_flags(words, text) }</div> },
+            Stream::Out => {
+                html! { <div class="stdout">{ without_flags(words, text, has_list) }</div> }
+            }
             Stream::Err => html! { <div class="stderr">{ without_usage(words, text) }</div> },
             Stream::Lab => html! { <div class="aside">{ printed(text) }</div> },
             Stream::Log => html! {
@@ -150,11 +167,15 @@ fn folded(title: &'static str, text: &str) -> Html {
     }
 }
 
-/// Folds the flags at the end of a command's usage. Every command has them, and most are about certificates.
-fn without_flags(words: Words, text: &str) -> Html {
+/// Folds the flags at the end of a command's usage. Every command has them, and most are about certificates. If the lab's own
+/// list of commands follows, etcdctl's whole manual is folded.
+fn without_flags(words: Words, text: &str, has_list: bool) -> Html {
     let is_root =
         text.lines().nth(1).is_some_and(|name| name.trim_start().starts_with("etcdctl - "));
     let title = if is_root { "\nOPTIONS:\n" } else { "\nGLOBAL OPTIONS:\n" };
+    if is_root && has_list {
+        return folded(words.terminal.manual, text);
+    }
     match text.split_once(title).filter(|_| text.starts_with("NAME:\n")) {
         Some((usage, flags)) => {
             html! { <>{ printed(usage) }{ folded(words.terminal.flags, flags) }</> }
@@ -164,7 +185,13 @@ fn without_flags(words: Words, text: &str) -> Html {
 }
 
 /// Folds the usage that etcdctl 3.7 and etcdutl print after an error, so that the error stays next to the lab's advice.
+/// The guesses after an unknown command are folded too, because the lab has a better one.
 fn without_usage(words: Words, text: &str) -> Html {
+    if let Some((error, rest)) =
+        text.split_once('\n').filter(|_| text.starts_with("Error: unknown command"))
+    {
+        return html! { <>{ printed(error) }{ folded(words.terminal.rest, rest.trim_start()) }</> };
+    }
     match text
         .find("\nUsage:\n")
         .filter(|_| text.starts_with("Error: "))

@@ -87,10 +87,11 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
         }
         let later = line.moment.zip(props.playhead).is_some_and(|(of, now)| of > now);
         let ends = lines.get(at + 1).is_none_or(|next| next.block != line.block);
+        let runs = pending.iter().any(|owed| owed.block == line.block);
         let owed = pending.iter().filter(|owed| ends && owed.block == line.block);
         html! {
             <key={line.id}>
-                <LineRow line={(*line).clone()} {words} {asked} {later} on={props.on.clone()} />
+                <LineRow line={(*line).clone()} {words} {asked} {later} {runs} on={props.on.clone()} />
                 { for owed.map(|owed| waiting(props, owed, asked)) }
             </>
         }

@@ -81,7 +81,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { span(props.now) }
             </span>
             <Scrubber words={*words} moment={*moment} head={*head} zoom={props.zoom} now={props.now}
-                marks={props.marks.clone()} {on} />
+                marks={props.marks.clone()} width={props.width} {on} />
             if let Some(way_out) = props.way_out.clone() {
                 <a class="way-out" href={way_out} target="_blank" rel="noopener">{ icon::logo() }<span>{ time.way_out }</span></a>
             } else {
@@ -149,7 +149,7 @@ fn speeds(props: &TransportProps) -> Html {
     ];
     html! {
         <div class="speeds">
-            <Menu label={name(&SPEEDS[props.playback.speed])} icon={icon::clock()} right={true} {groups} />
+            <Menu label={name(&props.playback.actual())} icon={icon::clock()} right={true} {groups} />
         </div>
     }
 }

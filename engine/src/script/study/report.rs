@@ -143,7 +143,7 @@ impl Study {
             return text!("the odds stay at {}% from moment {} on", first.percent(), first.moment);
         };
         let decision = self.turning_point(timeline).map(|it| match it {
-            TurningPoint::Action(line) => text!("that's your command {}", line),
+            TurningPoint::Action(line) => text!("that's the command {}", line),
             TurningPoint::Decision(trace) => by_member(&trace),
         });
         let said = text!(

@@ -1,6 +1,10 @@
 //! The headline above the cluster, and what to do next.
 
-use crate::words;
+use crate::{
+    present::headline::{Sent, Writes},
+    text::Span,
+    words,
+};
 use engine::{base::MachineId, server::AlarmType, sim::MomentId};
 
 words! {
@@ -23,6 +27,7 @@ words! {
         /// Between the last two names of a list.
         and: " and ";
         why: "why?";
+        what_happened: "what happened here?";
 
         /// While the clock is stopped.
         go_on: "start the clock";
@@ -36,43 +41,61 @@ words! {
         violated_more(name: &str, means: &str): "The rule “{name}” says: {means}";
         full: "The recording is full.";
         full_more(moments: MomentId): "It holds {moments} moments. Go back, or start a new cluster.";
-        all_down: "Every member is down.";
+        joint: "The membership is changing.";
+        joint_more: "For now, every decision needs a majority of the old members and of the new ones.";
+        none_runs: "No voting member is running.";
+        one_runs(all: &str): "Only one of {all} members is running.";
         too_few(running: &str, all: &str): "Only {running} of {all} members are running.";
-        too_few_more(quorum: &str): "It takes {quorum} to elect a leader or to write. Restart one:";
-        no_majority: "No side has a majority.";
+        too_few_more(quorum: &str): "It takes {quorum} to elect a leader or to write.";
+        no_majority: "No member reaches a majority.";
         no_majority_more(quorum: &str, all: &str):
             "It takes {quorum} of {all} connected members to elect a leader or to write.";
         asks(member: MachineId): "{member} asks for votes.";
-        asks_again(member: MachineId): "The leader is gone. {member} asks for votes.";
-        asks_more(quorum: &str, all: &str):
-            "Its election timer ran out first. To lead, it needs {quorum} of {all} votes.";
+        asks_more(quorum: &str, all: &str): "To lead, it needs {quorum} of {all} votes, counting its own.";
         no_leader_yet(all: &str): "{all} machines, and no leader yet.";
         no_leader_yet_more: "Each one waits for a random time. The first whose timer runs out asks the others for votes.";
-        leader_lost: "The leader is gone.";
-        leader_lost_more: "The others are still waiting for its heartbeat. When an election timer runs out, there’s a vote.";
+        no_leader: "There’s no leader now.";
+        no_leader_more: "When a member’s election timer runs out, it asks for votes.";
+        paused(leader: MachineId): "{leader}, the leader, is paused.";
+        stranded(leader: MachineId): "{leader} has lost its majority.";
+        stranded_more: "It still thinks that it leads, but it can’t commit a new write.";
         first_leader(all: &str): "{all} machines have just elected a leader.";
         first_leader_more(leader: MachineId, quorum: &str, all: &str):
             "{leader} now takes every write. A write counts once {quorum} of the {all} have it on disk.";
         next_leader(leader: MachineId): "{leader} is the new leader.";
-        next_leader_more(quorum: &str, all: &str): "At least {quorum} of {all} members voted for it.";
-        alone: "One machine, so it leads.";
+        next_leader_more: "A majority voted for it.";
+        alone: "One voter, so it leads.";
         alone_more: "A write counts as soon as its own disk has it. If the machine fails, nothing takes over.";
-        sent: "Your request is on its way.";
-        sent_more(quorum: &str, all: &str): "A write counts once {quorum} of {all} members have it on disk.";
+        /// At first, and once the answer is late.
+        sent(Sent): {
+            Write => ("Your write is on its way.", "Your write has no answer yet."),
+            Read => ("Your read is on its way.", "Your read has no answer yet."),
+            Other => ("Your request is on its way.", "Your request has no answer yet."),
+        };
+        write_more(quorum: &str, all: &str): "A write counts once {quorum} of {all} members have it on disk.";
+        late_write_more: "It may be slow, or it may be lost. A client can’t tell which.";
+        read_more: "Before a member answers, the leader checks that a majority still follows it.";
+        other_more: "Your client is waiting for a member’s answer.";
         written: "Your write is safe.";
-        written_more(members: &str): "{members} have it on disk. That’s a majority, so it survives if the others fail.";
+        written_more(members: &str): "{members} have it on disk. That’s a majority, so every future leader will have it.";
+        written_by_all: "Every voting member has it on disk, so every future leader will have it.";
         dropped(member: MachineId): "{member} dropped an entry.";
-        dropped_more: "The entry was never committed, and the new leader has another one in its place.";
-        stale(member: MachineId): "{member} returned old data.";
+        dropped_more: "It was never committed, and a newer leader put another entry at its index.";
+        dropped_yours(member: MachineId): "{member} dropped your write.";
+        dropped_yours_more(command: &str): "“{command}” was never committed, and a newer leader’s log replaced it.";
+        stale(member: MachineId): "{member} answered from an old copy.";
         stale_more(revision: i64, newest: i64):
-            "It answered from its own copy, at revision {revision}. The newest is {newest}.";
-        split: "The network is cut in two.";
-        split_more(able: &str, unable: &str):
-            "{able} are a majority, so they can write. {unable} can’t.";
-        split_nobody(unable: &str): "{unable} are split so that no side has a majority. No client can write.";
-        one_down(members: &str, left: &str, all: &str): "{members} is down. {left} of {all} carry on.";
-        many_down(members: &str, left: &str, all: &str): "{members} are down. {left} of {all} carry on.";
-        down_more: "Writes need a majority, not everyone.";
+            "Its store was at revision {revision}. When you asked, the newest was {newest}.";
+        cut_in_two: "The network is cut in two.";
+        split: "The network is cut into parts.";
+        split_more(Writes; most: &str, rest: &str): {
+            Now => "{most} are a majority with a leader, so they can write. {rest} can’t.",
+            AfterElection => "{most} are a majority, but they need a leader before they can write. {rest} can’t write.",
+            Perhaps => "{most} are a majority, and one of them leads. {rest} can’t write.",
+        };
+        one_down(member: &str): "{member} is down.";
+        many_down(members: &str): "{members} are down.";
+        down_more(running: &str, all: &str): "{running} of {all} members are running. Writes need a majority, not everyone.";
         alarm(AlarmType): {
             NoSpace => (
                 "The cluster is out of space.",
@@ -85,6 +108,10 @@ words! {
         };
         leads(leader: MachineId): "{leader} is the leader.";
         leads_more: "As long as its heartbeats arrive, no other member starts an election.";
+        /// While two runs are compared.
+        two_runs: "Two runs, side by side.";
+        runs_differ(at: Span): "The two runs first differ at {at}.";
+        your_run(headline: &str): "In your run: {headline}";
 
         or: "or";
         try_crash: "crash the leader";

@@ -28,9 +28,9 @@ words! {
             command, and you’ll see it in the terminal.";
         which_title: "Which etcd this is";
         which: [
-            "It’s etcd 3.5.16, rebuilt in Rust to run in a browser tab. You get the same answers, the same log \
-             lines and the same bytes on disk. Flags that only 3.6 has aren’t known here, and the answer says \
-             so. In Tools → Journal, the plain text has the format of 3.6’s --log-format=console.",
+            "It’s etcd, rebuilt in Rust to run in a browser tab: 3.5.16, 3.5.36, 3.6.17 or 3.7.4. The page starts with \
+             the newest, and the cluster command with 3.5.16 unless you add --version. A release knows only its own \
+             flags. The Journal’s plain text has the format of 3.6’s --log-format=console.",
             "Raft decides and logs like etcd-io/raft 3.7 in its own test transcripts. The Raft library in 3.5 \
              counts a member’s own vote and entries at once, before they’re on its disk. So it logs its own \
              vote first and no tally of one.",
@@ -43,7 +43,7 @@ words! {
             "A member takes a snapshot every 10 000 entries, like 3.6. In 3.5.16 it’s every 100 000 (cluster 3 \
              --snapshot-count=100000).",
             "A watch on a future revision never gets earlier events. In 3.5.16 it may, after a snapshot from the leader.",
-            "All members have the same version. There’s no TLS, so its flags have no effect.",
+            "Nothing is encrypted. A certificate is only valid or not, and the cert command changes that.",
             "The network is like one between three distant cities (14–22 ms one way). An fsync takes 6–10 ms, \
              and computing takes no time.",
             "Members are named after their machines: n1, n2, … etcdctl needs their IDs. Open a member, and the \

@@ -63,6 +63,11 @@ words! {
         usage: "how to use this command";
         /// Unfolds the options that every command has.
         flags: "options that every command has";
+        /// Unfold etcdctl's own help, and what it prints after the first line of an error.
+        manual: "etcdctl’s own manual";
+        rest: "the rest of the error";
+        /// Opens the lesson or the entry that answers a question.
+        show_me: "show me";
         did_you_mean: "Did you mean";
         ignored(words: &str): "“{words}” was ignored. Put a value with spaces in quotes.";
         curly_quotes: "Curly quotes are part of the value. Use straight ones: \"…\"";

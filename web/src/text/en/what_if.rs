@@ -30,10 +30,10 @@ words! {
         curve: "The odds from each moment on";
         columns: ["moment", "time", "odds"];
         stretched: "stretched near the jump";
-        your_command: "It was your command:";
+        your_command: "It was this command:";
         show_jump: "Compare with the other ending";
         end_comparison: "End the comparison";
-        alike: "The two runs are alike so far.";
+        alike(until: Span): "No difference up to {until}. Anything later may still happen in both runs.";
         first_difference(at: Span): "First difference, at {at}";
         only_in: ["It only happens in your run.", "It only happens in the other run."];
         operations(count: usize): {

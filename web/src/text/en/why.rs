@@ -27,6 +27,17 @@ words! {
         previous_of(member: MachineId): "{member}: previous decision";
         next_of(member: MachineId): "{member}: next";
         everybody: "all members";
+        /// The rules behind headlines.
+        majority: "To elect a leader or to commit a write, a majority of the voting members must run and reach each other. \
+            Any two majorities share a member, so two sides can never both decide.";
+        joint: "The old members and the new ones could each form a majority of their own. So while they change, both must agree.";
+        election: "A member that hears no leader for its election timeout asks for votes. It leads once a majority has voted for it.";
+        write: "A write is committed once a majority has it on disk. A new leader needs a majority’s votes, and no member \
+            votes for a log that’s behind its own. So a committed write stays.";
+        read: "A leader may have been replaced without noticing. So it asks a majority first, and the member answers once it \
+            has applied everything that was committed by then.";
+        stale: "A serializable read doesn’t ask the leader. The member answers from its own store, however far behind that is.";
+        waits: "A client waits until a member answers, or until its own timeout is over.";
     }
 }
 
@@ -45,7 +56,7 @@ words! {
             Chance => "by chance; TCP would send it again",
             Down => "no process is running there",
             OtherCluster => "the member there belongs to another cluster",
-            Dropped => "you dropped it; TCP would send it again"
+            Dropped => "a command dropped it; TCP would send it again"
         };
         unreachable(member: MachineId, peer: Name): "{member} notices that it can’t reach {peer}.";
         snapshot_arrived(member: MachineId, peer: Name): "{member} learns that its snapshot is safe at {peer}.";
@@ -58,7 +69,7 @@ words! {
         load(client: &str): "{client} sends its next request.";
         wake(client: &str): "{client} continues with its work.";
         retry(client: &str): "{client} sends its request again, to its next endpoint.";
-        act(command: &str): "You: {command}";
+        act(command: &str): "Command: {command}";
         request: "a request";
         reply: "an answer";
         push: "a message of a stream";

@@ -80,13 +80,10 @@ fn sentences(words: Words, claim: &Claim) -> (String, String) {
         }
         Headline::Full { moments } => (text.full.into(), text.full_more(*moments)),
         Headline::Joint => (text.joint.into(), text.joint_more.into()),
+        Headline::TooFew { running: 0 } => (text.none_runs.into(), text.too_few_more(&quorum)),
+        Headline::TooFew { running: 1 } => (text.one_runs(&all), text.too_few_more(&quorum)),
         Headline::TooFew { running } => {
-            let title = match running {
-                0 => text.none_runs.into(),
-                1 => text.one_runs(&all),
-                _ => text.too_few(&text.number(*running), &all),
-            };
-            (title, text.too_few_more(&quorum))
+            (text.too_few(&text.number(*running), &all), text.too_few_more(&quorum))
         }
         Headline::NoMajority => (text.no_majority.into(), text.no_majority_more(&quorum, &all)),
         Headline::AsksForVotes { member } => (text.asks(*member), text.asks_more(&quorum, &all)),
@@ -94,10 +91,10 @@ fn sentences(words: Words, claim: &Claim) -> (String, String) {
             (text.no_leader_yet(&first_all), text.no_leader_yet_more.into())
         }
         Headline::NoLeader { .. } => (text.no_leader.into(), text.no_leader_more.into()),
-        Headline::Stranded { leader, is_paused } => match is_paused {
-            true => (text.paused(*leader), text.stranded_more.into()),
-            false => (text.stranded(*leader), text.stranded_more.into()),
-        },
+        Headline::Stranded { leader, is_paused } => {
+            let title = if *is_paused { text.paused(*leader) } else { text.stranded(*leader) };
+            (title, text.stranded_more.into())
+        }
         Headline::Elected { leader, is_first } if claim.voters > 1 => match is_first {
             true => (text.first_leader(&first_all), text.first_leader_more(*leader, &quorum, &all)),
             false => (text.next_leader(*leader), text.next_leader_more.into()),
@@ -105,8 +102,8 @@ fn sentences(words: Words, claim: &Claim) -> (String, String) {
         Headline::Elected { .. } => (text.alone.into(), text.alone_more.into()),
         Headline::Sent { what, is_late } => {
             let more = match what {
-                Sent::Write if *is_late => text.late_write_more.into(),
-                Sent::Write => text.write_more(&quorum, &all),
+                Sent::Write if !is_late => text.write_more(&quorum, &all),
+                Sent::Write => text.late_write_more.into(),
                 Sent::Read => text.read_more.into(),
                 Sent::Other => text.other_more.into(),
             };

@@ -123,10 +123,7 @@ impl Because {
             ),
             Headline::Sent { what: Sent::Other, .. } => (Some(Principle::Waits), None, None),
             Headline::Written { index, .. } => {
-                let commits = |trace: &Trace| matches!(trace.raft(), Some(raft::Trace::Log(Log::CommitAdvanced { from, to, .. })) if from < index && index <= to);
-                let moment =
-                    timeline.moments().iter().rposition(|it| it.traces.iter().any(commits));
-                (Some(Principle::Write), moment.map(|id| id as MomentId), None)
+                (Some(Principle::Write), committed_at(timeline, *index), None)
             }
             Headline::Dropped { .. } => {
                 (None, last(&|it| matches!(it, News::Dropped { .. })), None)
@@ -137,6 +134,16 @@ impl Because {
         let asked = question.map(|question| (question.clone(), insight::answer(world, &question)));
         Because { sentence, rule, event, asked }
     }
+}
+
+/// Returns the moment at which a leader committed an entry.
+fn committed_at(timeline: &Timeline, index: Index) -> Option<MomentId> {
+    let commits = |trace: &Trace| {
+        matches!(trace.raft(), Some(raft::Trace::Log(Log::CommitAdvanced { from, to, .. }))
+            if *from < index && index <= *to)
+    };
+    let moment = timeline.moments().iter().rposition(|it| it.traces.iter().any(commits))?;
+    Some(moment as MomentId)
 }
 
 /// The Why panel.

@@ -68,7 +68,7 @@ fn reason(words: Words, because: &Because) -> Html {
             <h3>{ because.sentence.clone() }</h3>
             if let Some(rule) = rule { <p class="rule">{ rule }</p> }
             if let Some((question, found)) = &because.asked {
-                <section class="ask"><h3>{ words.question(question) }</h3>{ super::answer(words, found) }</section>
+                <section><h3>{ words.question(question) }</h3>{ super::answer(words, found) }</section>
             }
         </div>
     }

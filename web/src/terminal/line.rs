@@ -123,13 +123,16 @@ fn line_text(
 /// What etcdctl wrote, with a style for each stream. Its own log is folded. If it failed, the exit code follows, with a link to
 /// the reason.
 fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) -> Html {
-    let has_list = parts.iter().any(|(stream, _)| *stream == Stream::Lab);
+    // `help` prints etcdctl's manual, then the lab's list, which has etcdctl's commands too
+    let is_help = matches!(parts, [(Stream::Out, manual), (Stream::Lab, _)] if is_manual(manual));
     let rows = parts.iter().map(|(stream, text)| {
         let text = words.engine(text);
         let text = text.trim_end_matches('\n');
         match stream {
+            Stream::Out if is_help => folded(words.terminal.manual, text),
+            Stream::Lab if is_help => text.lines().map(listed).collect(),
             Stream::Out => {
-                html! { <div class="stdout">{ without_flags(words, text, has_list) }</div> }
+                html! { <div class="stdout">{ without_flags(words, text) }</div> }
             }
             Stream::Err => html! { <div class="stderr">{ without_usage(words, text) }</div> },
             Stream::Lab => html! { <div class="aside">{ printed(text) }</div> },
@@ -167,15 +170,22 @@ fn folded(title: &'static str, text: &str) -> Html {
     }
 }
 
-/// Folds the flags at the end of a command's usage. Every command has them, and most are about certificates. If the lab's own
-/// list of commands follows, etcdctl's whole manual is folded.
-fn without_flags(words: Words, text: &str, has_list: bool) -> Html {
-    let is_root =
-        text.lines().nth(1).is_some_and(|name| name.trim_start().starts_with("etcdctl - "));
-    let title = if is_root { "\nOPTIONS:\n" } else { "\nGLOBAL OPTIONS:\n" };
-    if is_root && has_list {
-        return folded(words.terminal.manual, text);
-    }
+/// Returns true for the usage of etcdctl as a whole.
+fn is_manual(text: &str) -> bool {
+    text.lines().nth(1).is_some_and(|name| name.trim_start().starts_with("etcdctl - "))
+}
+
+/// A line of the list of commands. Its columns would wrap badly in a narrow terminal.
+fn listed(line: &str) -> Html {
+    let row = line.strip_prefix("  ").map(|row| row.split_once("  ").unwrap_or(("", row)));
+    let (name, text) = row.unwrap_or((line, ""));
+    let class = if row.is_some() { "listed" } else { "listed group" };
+    html! { <p {class}><b>{ name }</b>{ " " }{ text.trim_start() }</p> }
+}
+
+/// Folds the flags at the end of a command's usage. Every command has them, and most are about certificates.
+fn without_flags(words: Words, text: &str) -> Html {
+    let title = if is_manual(text) { "\nOPTIONS:\n" } else { "\nGLOBAL OPTIONS:\n" };
     match text.split_once(title).filter(|_| text.starts_with("NAME:\n")) {
         Some((usage, flags)) => {
             html! { <>{ printed(usage) }{ folded(words.terminal.flags, flags) }</> }

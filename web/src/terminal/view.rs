@@ -129,7 +129,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
 /// Scrolls to the end. If the newest answer is longer than the terminal, it scrolls to that answer's beginning.
 fn show_newest(log: &web_sys::Element) {
     log.set_scroll_top(log.scroll_height());
-    let commands = log.query_selector_all(".command, .echo");
+    let commands = log.query_selector_all(".command, .echo, .found");
     let last = commands.ok().and_then(|found| found.item(found.length().checked_sub(1)?));
     let last = last.and_then(|last| last.dyn_into::<web_sys::Element>().ok());
     let top = |element: &web_sys::Element| element.get_bounding_client_rect().top();

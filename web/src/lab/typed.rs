@@ -1,7 +1,7 @@
 //! Commands that were typed or pasted together. As in a shell, each one starts when the previous one is over. Requests to etcd
 //! that are typed in the same terminal in the meantime wait behind them. Actions on the cluster don't wait, because they may be
-//! needed to fix what the others wait for. While the clock is paused, no answer comes that could be waited for, so there the
-//! order of typing alone decides.
+//! needed to fix what the others wait for. While the clock is paused, you can't wait for an answer before you type on, so a
+//! client's requests wait for each other, and everything else waits behind those.
 
 use super::{Lab, shell::Job};
 use crate::present::scrollback::{Block, LineKind, TerminalId};
@@ -111,9 +111,13 @@ impl Lab {
     /// Appends commands to the last ones in the same terminal that they have to wait for. Returns false if they may start now.
     pub(super) fn queue(&mut self, commands: &mut Typed) -> bool {
         let (is_paused, timeline) = (!self.playback.playing, &self.timeline);
+        // another client is another program, so it doesn't wait for this one's answer
+        let first = commands.lines.front().and_then(|line| self.parse(line.as_ref().ok()?).ok()?);
+        let client =
+            first.and_then(|it| it.actions().first()?.client()).unwrap_or(script::TERMINAL);
         let ahead = self.waiting.iter().rposition(|UnderWay { waiting, then, .. }| {
-            let is_busy = is_paused
-                && !(waiting.keeps_running && script::jobs::is_standing(timeline, waiting));
+            let is_free = waiting.keeps_running && script::jobs::is_standing(timeline, waiting);
+            let is_busy = is_paused && waiting.client == client && !is_free;
             then.terminal == commands.terminal && (!then.is_empty() || is_busy)
         });
         let Some(ahead) = ahead else { return false };

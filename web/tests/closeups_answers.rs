@@ -1,6 +1,7 @@
-//! The answers of the close-ups as claims about the engine. `claims.rs` checks them in its random runs.
+//! The answers of the close-ups as claims about the engine, checked in the random runs of `claims.rs`.
 
 use crate::{
+    claims::{RUNS, at_moments_of_run},
     closeups::sheet,
     render::{led, run_to_end},
 };
@@ -186,6 +187,51 @@ pub fn check_answers(timeline: &Timeline, machine: &Machine, read_at: i64) -> Ve
         numbers(&answer).0
     });
     answers.collect()
+}
+
+#[test]
+fn no_answer_is_false_in_500_random_runs_with_faults() {
+    let mut forms = std::collections::BTreeSet::new();
+    for number in 0..RUNS {
+        let mut rng = engine::base::Rng::stream(number, "answers", 0);
+        at_moments_of_run(number, |lab| {
+            let (timeline, world) = (lab.timeline(), lab.timeline().world());
+            let machine = world.machine(MachineId(1 + rng.below(world.members())));
+            if let Some(machine) = machine.filter(|_| rng.chance(200)) {
+                forms.extend(check_answers(timeline, machine, rng.below(8) as i64));
+            }
+        });
+    }
+    // the others have tests of their own, in `closeups.rs`
+    let kinds = "is the leader|follows|knows no leader|could win|asks for votes|logs differ|shorter|known to be|All logs|wouldn’t lose|\
+        could lose|still there|in the file yet|being written|are in use|was v|didn’t exist|can’t be read|no keys|no watchers|synced|\
+        catching up|no leases|ends in|has expired|no countdown|isn’t running";
+    let missing: Vec<_> =
+        kinds.split('|').filter(|kind| !forms.iter().any(|form| form.contains(kind))).collect();
+    assert_eq!(missing, [""; 0], "{forms:?}");
+}
+
+#[test]
+fn a_full_file_and_a_victim_are_reported() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    let lines = format!(
+        "c2: watch load/0 --endpoints={leader}; pause c2; load 500/s put --keys=1 --size=1000 --for=1s; run 1s"
+    );
+    run_to_end(&mut timeline, &lines);
+    let answers =
+        check_answers(&timeline, timeline.world().machine(leader).expect("the leader"), 2);
+    assert!(answers.contains(&"# watcher is a victim.".into()), "{answers:?}");
+
+    let mut scenario = Scenario::new(1, 7);
+    scenario.upkeep.quota = engine::server::Quota::Bytes(100_000);
+    let (mut timeline, leader) = led(scenario);
+    engine::script::run_line(
+        &mut timeline,
+        "load 100/s put --keys=1 --size=3500 --for=500ms; run 500ms",
+    );
+    let answers =
+        check_answers(&timeline, timeline.world().machine(leader).expect("the leader"), 2);
+    assert!(answers.iter().any(|it| it.ends_with("more than its quota.")), "{answers:?}");
 }
 
 #[test]

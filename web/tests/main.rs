@@ -4,6 +4,8 @@
 mod render;
 
 mod chinese;
+mod claims;
+mod claims_oracle;
 mod closeups;
 mod closeups_answers;
 mod closeups_raft;

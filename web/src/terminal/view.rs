@@ -87,10 +87,11 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
         }
         let later = line.moment.zip(props.playhead).is_some_and(|(of, now)| of > now);
         let ends = lines.get(at + 1).is_none_or(|next| next.block != line.block);
+        let runs = pending.iter().any(|owed| owed.block == line.block);
         let owed = pending.iter().filter(|owed| ends && owed.block == line.block);
         html! {
             <key={line.id}>
-                <LineRow line={(*line).clone()} {words} {asked} {later} on={props.on.clone()} />
+                <LineRow line={(*line).clone()} {words} {asked} {later} {runs} on={props.on.clone()} />
                 { for owed.map(|owed| waiting(props, owed, asked)) }
             </>
         }
@@ -128,7 +129,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
 /// Scrolls to the end. If the newest answer is longer than the terminal, it scrolls to that answer's beginning.
 fn show_newest(log: &web_sys::Element) {
     log.set_scroll_top(log.scroll_height());
-    let commands = log.query_selector_all(".command, .echo");
+    let commands = log.query_selector_all(".command, .echo, .found");
     let last = commands.ok().and_then(|found| found.item(found.length().checked_sub(1)?));
     let last = last.and_then(|last| last.dyn_into::<web_sys::Element>().ok());
     let top = |element: &web_sys::Element| element.get_bounding_client_rect().top();

@@ -223,7 +223,7 @@ fn a_full_file_and_a_victim_are_reported() {
     assert!(answers.contains(&"# watcher is a victim.".into()), "{answers:?}");
 
     let mut scenario = Scenario::new(1, 7);
-    scenario.upkeep.quota = engine::server::Quota::Bytes(100_000);
+    scenario.upkeep.quota = engine::server::Quota(100_000);
     let (mut timeline, leader) = led(scenario);
     engine::script::run_line(
         &mut timeline,

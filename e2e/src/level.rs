@@ -5,9 +5,18 @@ use serde_json::Value;
 
 /// The close-ups, by their names in addresses, in the order of their menu.
 pub const PARTS: [&str; 7] = ["raft", "log", "wal", "database", "key-index", "watchers", "leases"];
-/// The same for the tools.
+/// The lines of the Tools menu, each with its halves.
+pub const TOOL_MENU: [&[&str]; 6] = [
+    &["clients", "history"],
+    &["journal"],
+    &["metrics", "alerts"],
+    &["odds"],
+    &["users"],
+    &["versions"],
+];
+/// The tools and their halves, by their names in addresses.
 pub const TOOLS: [&str; 8] =
-    ["clients", "journal", "metrics", "alerts", "history", "odds", "users", "versions"];
+    ["clients", "history", "journal", "metrics", "alerts", "odds", "users", "versions"];
 
 /// Clicks an element, which may be part of a picture or of a closed menu, and waits until the page is drawn.
 pub async fn tap(browser: &Browser, selector: &str) -> Answer {
@@ -41,11 +50,9 @@ pub async fn member(browser: &Browser, id: u64) -> Answer {
 
 /// Opens a tool, or a close-up of the open member. If no member is open, that's the leader.
 pub async fn show(browser: &Browser, name: &str) -> Answer {
-    let line = |names: &[&str]| {
-        let at = names.iter().position(|one| *one == name)?;
-        Some(format!("li:nth-child({}) button", at + 1))
-    };
-    let line = match (line(&PARTS), line(&TOOLS)) {
+    let line = |at: usize| format!("li:nth-child({}) button", at + 1);
+    let tool = TOOL_MENU.iter().position(|halves| halves.contains(&name));
+    let line = match (PARTS.iter().position(|part| *part == name).map(line), tool.map(line)) {
         (Some(line), _) => {
             if !there_is(browser, ".crumbs .menu").await? {
                 let leader = "window.lab.state().members.find(m => m.role === 'leader')?.id";
@@ -59,6 +66,12 @@ pub async fn show(browser: &Browser, name: &str) -> Answer {
     tap(browser, &line).await?;
     let line = Value::from(line);
     browser.until(&format!("document.querySelector({line}).ariaPressed === 'true'")).await?;
+    if tool.is_some_and(|at| TOOL_MENU[at][0] != name) {
+        tap(browser, &format!("[data-tool={name}]")).await?;
+        browser
+            .until(&format!("document.querySelector('[data-tool={name}]').ariaPressed === 'true'"))
+            .await?;
+    }
     browser.until("!!document.querySelector('.middle > .inspector .panel-body')").await
 }
 

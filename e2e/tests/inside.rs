@@ -73,9 +73,7 @@ async fn segments_are_looked_at_and_power_fails_before_a_sync() -> Answer {
 async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     show(&browser, "clients").await?;
-    browser.eval("document.querySelector('.give summary').click()").await?;
-    browser.until("document.querySelector('.give .line').innerText.startsWith('c2: load')").await?;
-    browser.eval("document.querySelector('.give .primary').click()").await?;
+    browser.eval("document.querySelector('.give button').click()").await?;
     browser.until("document.querySelectorAll('.clients > li').length === 2").await?;
     run(&browser, "run 5s").await?;
     browser
@@ -87,11 +85,7 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     browser.shots("clients").await?;
     run(&browser, "run 3s").await?;
     show(&browser, "metrics").await?;
-    browser.until("document.querySelectorAll('.plot canvas').length === 8").await?;
-    let drawn = "(() => { const all = [...document.querySelectorAll('.plot canvas')]; \
-         return all.every(one => one.getContext('2d').getImageData(0, 0, one.width, one.height) \
-         .data.some(byte => byte > 0)); })()";
-    browser.until(drawn).await?;
+    browser.until("document.querySelectorAll('.plot .under[d^=M]').length === 8").await?;
     browser.shots("metrics").await?;
     let before = moment(&browser).await?;
     let place = browser.driver.find(By::Css(".plot")).await?;

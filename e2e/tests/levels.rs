@@ -4,7 +4,7 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{READY, led, run},
-    level::{PARTS, TOOLS, enter, member, show, tap, up},
+    level::{PARTS, TOOL_MENU, TOOLS, enter, member, show, tap, up},
 };
 use serde_json::{Value, json};
 use std::fs;
@@ -132,7 +132,7 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     }
     browser.press("Escape").await?;
     browser.until("document.activeElement.matches('.at-cluster [data-member=n2] .halo')").await?;
-    for (at, tool) in TOOLS.iter().enumerate() {
+    for (at, tool) in TOOL_MENU.map(|halves| halves[0]).iter().enumerate() {
         enter(&browser, "summary[title=Tools]").await?;
         browser.until("document.activeElement.matches('.menu[open] li button')").await?;
         for _ in 0..at {
@@ -243,4 +243,32 @@ async fn with_forced_colours_every_level_can_be_read() -> Answer {
         .await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn each_half_of_a_tool_has_an_address_and_opens_at_its_top() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "c2: lock job; run 300ms; c3: lock job; run 300ms").await?;
+    tap(&browser, "summary[title=Tools]").await?;
+    browser.until("document.querySelectorAll('.menu .unused').length === 2").await?;
+    let body = "document.querySelector('.middle .panel-body')";
+    for (half, says) in [
+        ("clients", "c2 holds the lock"),
+        ("history", "linearizable"),
+        ("metrics", "reports"),
+        ("alerts", "No alert"),
+    ] {
+        browser.eval(&format!("location.hash = '#tool={half}'")).await?;
+        browser
+            .until(&format!("document.querySelector('[data-tool={half}]')?.ariaPressed === 'true'"))
+            .await?;
+        browser
+            .until(&format!("document.querySelector('.say h1').innerText.includes('{says}')"))
+            .await?;
+        // a new element has no scroll position to carry over
+        assert_eq!(browser.eval(&format!("!!{body}.wasSeen")).await?, false, "{half}");
+        browser.eval(&format!("{body}.wasSeen = true")).await?;
+    }
+    browser.assert_quiet().await
 }

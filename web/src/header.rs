@@ -174,9 +174,9 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
 
 fn tools(props: &HeaderProps) -> Vec<Group> {
     let HeaderProps { words, level, on, .. } = props;
-    let tools = Tool::ALL.iter().map(|tool| Item {
-        chosen: *level == Level::Tool(*tool),
-        ..item(on, words.inspect.tab(tool.tab()), Msg::Show(Level::Tool(*tool)))
+    let tools = Tool::MENU.iter().zip(words.inspect.tools).map(|(halves, name)| Item {
+        chosen: halves.iter().any(|tool| *level == Level::Tool(*tool)),
+        ..item(on, *name, Msg::Show(Level::Tool(halves[0])))
     });
     let ask =
         Item { on: lesson::library(on, Dialog::Ask), ..item(on, words.page.ask, Msg::Refresh) };

@@ -53,7 +53,7 @@ views! {
 }
 
 views! {
-    /// A line of the Tools menu.
+    /// A tool, or one half of it.
     Tool:
     Clients "clients" Clients,
     Journal "journal" Journal,
@@ -63,6 +63,18 @@ views! {
     Odds "odds" Odds,
     Users "users" Users,
     Versions "versions" Versions,
+}
+
+impl Tool {
+    /// The lines of the Tools menu, each with its halves. A line opens its first half.
+    pub const MENU: [&[Tool]; 6] = [
+        &[Tool::Clients, Tool::History],
+        &[Tool::Journal],
+        &[Tool::Metrics, Tool::Alerts],
+        &[Tool::Odds],
+        &[Tool::Users],
+        &[Tool::Versions],
+    ];
 }
 
 /// The terms of the glossary that each part shows, in the order of [`Part::ALL`].

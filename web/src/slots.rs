@@ -104,16 +104,14 @@ impl Slots {
     fn panels(&self, lab: &Lab, look: &Look, frame: &Frame) -> Option<LevelParts> {
         let (words, member) = (lab.words, look.shown(frame)?);
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
-        let needs_alerts = look.shows_tools || look.level == Level::Tool(Tool::Alerts);
-        let alerts = needs_alerts.then(|| self.read(lab).monitor(timeline).alerts(timeline.now()));
-        let alerts = alerts.as_deref().unwrap_or_default();
+        drop(self.read(lab)); // forgets what was read from another recording
         let machine = timeline.world().machine(member.id)?;
-        let seen = Seen { words, timeline, frame, marks, alerts, member, machine, study };
+        let seen = Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
             let answer = seen.answer(tab);
             let event = answer.as_ref().and_then(|answer| match answer.about {
                 About::Moment(moment) => Some(moment),
-                About::Member | About::Cluster | About::Command => None,
+                About::Member | About::Cluster => None,
             });
             let (options, read) = (look.options.clone(), &mut *self.read(lab));
             let panel = Panel::new(timeline, member.id, tab, &options, (event, study), read);
@@ -138,9 +136,13 @@ impl Slots {
         if look.shows_why {
             parts.why = draw(Tab::Why, None, true);
         }
-        let notes = Tool::ALL.iter().filter(|_| look.shows_tools).map(|tool| {
-            let Some(answer) = seen.answer(tool.tab()) else { return Html::default() };
-            html! { <small class={classes!(answer.is_urgent.then_some("urgent"))}>{ answer.sentence(member.id) }</small> }
+        let notes = Tool::MENU.iter().filter(|_| look.shows_tools).map(|halves| {
+            if !seen.uses(halves[0]) {
+                return html! { <small class="unused">{ words.inspect.unused }</small> };
+            }
+            let mut answers: Vec<_> = halves.iter().filter_map(|it| seen.answer(it.tab())).collect();
+            answers.dedup();
+            answers.iter().map(|it| html! { <small class={it.is_urgent.then_some("urgent")}>{ it.sentence(member.id) }</small> }).collect()
         });
         parts.tools = notes.collect();
         Some(parts)

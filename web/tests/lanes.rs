@@ -12,10 +12,14 @@ use web::{
     lanes::{
         Lanes, LanesProps, Scene,
         detail::Detail,
-        picture::{Geometry, Shape, draw},
+        picture::{Geometry, Shape, breadth, draw},
         svg,
     },
-    present::lanes::{Asks, End, LINES_MAX, LanesView, Line, Window},
+    present::{
+        inspect::Options,
+        lanes::{Asks, End, LINES_MAX, LanesView, Line, Window},
+        path::path,
+    },
     text::Words,
 };
 
@@ -361,6 +365,50 @@ fn a_file_has_the_light_colours_of_the_page() {
     let paper = file.split_once(".paper { fill: ").expect("it has paper").1;
     assert!(paper.starts_with("#f5f2eb;"), "{}", &paper[..20]);
     assert!(!file.contains("light-dark") && !file.contains("currentcolor)"));
+}
+
+/// The words of a picture, with their left ends and baselines.
+fn words_on(view: &LanesView, width: f64, height: f64) -> Vec<(String, f64, f64)> {
+    let at = Geometry::new(width, height, view.lanes.len(), view.window);
+    let shapes = draw(view, &at, None, WORDS).layers.into_iter().flat_map(|layer| layer.shapes);
+    let word =
+        |shape| if let Shape::Text { text, x, y, .. } = shape { Some((text, x, y)) } else { None };
+    shapes.filter_map(word).collect()
+}
+
+#[test]
+fn a_read_has_labels_and_no_gap() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    let from = timeline.now();
+    act(&mut timeline, &format!("get a --endpoints=n{}", leader.0 % 3 + 1));
+    run(&mut timeline, 200);
+    let mut view = view(&timeline, from, timeline.now());
+    view.follow(&timeline, &path(&timeline, &Options::default()).expect("it's followed"));
+    let blue: Vec<&Line> =
+        view.lines.iter().filter(|it| view.followed.contains(&it.packet)).collect();
+    for line in blue.iter().filter(|line| matches!(line.from, Peer::Member(_))) {
+        assert!(blue.iter().any(|it| it.ended() == Some(line.cause)), "nothing leads to {line:?}");
+    }
+    let words = words_on(&view, 1000.0, 190.0);
+    for label in ["request", "ReadIndex", "heartbeat", "its answer", "the index", "answer"] {
+        assert!(words.iter().any(|word| word.0 == label), "{label}: {words:?}");
+    }
+}
+
+#[test]
+fn no_word_covers_another() {
+    let timeline = eventful();
+    for (width, height, ms) in [(390.0, 500.0, 600), (700.0, 100.0, 3000), (1000.0, 190.0, 60_000)]
+    {
+        let words =
+            words_on(&view(&timeline, timeline.now().since(MS(ms)), timeline.now()), width, height);
+        for (at, (text, x, y)) in words.iter().enumerate() {
+            let meets = |it: &&(String, f64, f64)| {
+                *x < it.1 + breadth(&it.0) && it.1 < x + breadth(text) && (y - it.2).abs() < 10.0
+            };
+            assert_eq!(words[..at].iter().find(meets), None, "{text}");
+        }
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The Clients panel and the Metrics panel on a real cluster. `PANELS_PREVIEW` works as in `panels.rs`.
 
-use crate::render::{header, inspector, led, preview, run_to_end};
+use crate::render::{has, header, inspector, led, preview, run, run_to_end};
 use engine::{base::Time, sim::Scenario, timeline::Timeline};
 use std::rc::Rc;
 use web::{
@@ -21,9 +21,9 @@ fn every_button_types_a_line_that_the_cluster_understands() {
     lab.pause();
     lab.type_line(FIRST, "run until leader; run 3s");
     let leader = lab.timeline().world().leader().expect("it was waited for");
-    let view = |lab: &Lab| ClientsView::new(lab.timeline().world());
+    let view = |lab: &Lab| ClientsView::new(lab.timeline());
     for work in Work::ALL {
-        lab.type_line(FIRST, &work.line(view(&lab).next, 10, 10));
+        lab.type_line(FIRST, &work.line(view(&lab).next));
     }
     lab.type_line(FIRST, "run 2500ms");
     let now = view(&lab);
@@ -52,6 +52,23 @@ fn every_button_types_a_line_that_the_cluster_understands() {
         lab.type_line(FIRST, &hinder.line(2, &members));
     }
     assert_eq!(state(&lab), (false, false, false));
+}
+
+#[test]
+fn a_lock_shows_its_holder_and_then_the_others_by_revision() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    let order = |timeline: &Timeline| -> Vec<_> {
+        let view = ClientsView::new(timeline);
+        view.queues[0].places.iter().map(|it| (it.client.expect("known"), it.revision)).collect()
+    };
+    run(&mut timeline, "c4: lock job\nrun 300ms\nc2: lock job\nrun 300ms\nc3: lock job\nrun 300ms");
+    assert_eq!(order(&timeline), [(4, 2), (2, 3), (3, 4)]);
+    let panel = Panel::Clients(Rc::new(ClientsView::new(&timeline)));
+    let html = inspector(header(leader), Tab::Clients, panel, Options::default());
+    has(&html, &["holds it", "after c4", "after c2", "data-tool=\"history\""]);
+    // a paused client still believes that it holds the lock, but its lease ends
+    run_to_end(&mut timeline, "pause c4; run 15s");
+    assert_eq!(order(&timeline), [(2, 3), (3, 4)]);
 }
 
 #[test]

@@ -4,19 +4,25 @@ use super::{Answer, PanelProps, Seen, command_button, inspector::begun};
 use crate::{
     msg::Msg,
     present::alerts::{AlarmRow, AlertsView, RuleRow},
-    text::Words,
+    text::{Span, Words},
     ui::send,
 };
-use engine::{insight::monitor::Alert, server::AlarmType, sim::MomentId};
+use engine::{
+    base::Time,
+    insight::monitor::{Alert, AlertRule},
+    server::AlarmType,
+    sim::MomentId,
+};
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {
-    let text = &seen.words.answers;
+    let text = &seen.words.alerts;
     if let Some((alarm, _)) = seen.frame.alarms.first() {
-        return Answer::urgent(text.alarm(alarm.name()));
+        return Answer::urgent(text.is_raised(alarm.name()));
     }
     let found = |alert: &Alert| seen.words.engine(&alert.finding);
-    match seen.alerts.first() {
+    let alerts = seen.read.borrow_mut().monitor(seen.timeline).alerts(seen.timeline.now());
+    match alerts.first() {
         None => Answer::calm(text.no_alerts),
         Some(alert) if alert.is_firing() => Answer::urgent(text.alert_firing(&found(alert))),
         Some(alert) if alert.fired_at.is_none() => Answer::calm(text.alert_pending(&found(alert))),
@@ -28,25 +34,40 @@ pub(super) fn answer(seen: &Seen) -> Answer {
 pub(super) fn AlertsPanel(props: &PanelProps<AlertsView>) -> Html {
     let PanelProps { words, view, on, .. } = props;
     let (words, text) = (*words, &words.alerts);
-    let quiet = view.quiet.iter().map(|rule| {
-        html! { <><dt><code translate="no">{ rule.name() }</code></dt><dd>{ text.rule(*rule).0 }</dd></> }
-    });
+    let rows = view.rules.iter().map(|row| lane(words, view, row.rule, &row.alerts));
+    let quiet = view.quiet.iter().map(|rule| lane(words, view, *rule, &[]));
     html! {
         <>
-            { for view.alarms.iter().map(|row| alarm(words, row, on)) }
-            { for view.rules.iter().map(|row| rule(words, row, on)) }
-            if view.alarms.is_empty() && view.rules.is_empty() {
-                <div class="empty">
-                    { text.empty }
-                    <p class="commands">{ for TRY.map(|line| command_button(line, on)) }</p>
-                </div>
-            }
-            <p class="remark">{ text.scaled }</p>
-            <details class="give quiet-rules">
-                <summary>{ text.quiet(view.quiet.len()) }</summary>
-                <dl>{ for quiet }</dl>
-            </details>
+            <ul class="rule-lanes">{ for rows.chain(quiet) }</ul>
+            <p class="ends">{ text.ends(Span(view.from), Span(view.now)) }</p>
+            <div class="advice">
+                { for view.alarms.iter().map(|row| alarm(words, row, on)) }
+                { for view.rules.iter().map(|row| rule(words, row, on)) }
+                if view.alarms.is_empty() && view.rules.is_empty() {
+                    <p class="commands">{ text.empty }{ for TRY.map(|line| command_button(line, on)) }</p>
+                }
+                <p class="remark">{ text.scaled }</p>
+            </div>
         </>
+    }
+}
+
+/// A rule over time: dashed while an alert is pending, and filled while it fires.
+fn lane(words: Words, view: &AlertsView, rule: AlertRule, alerts: &[Alert]) -> Html {
+    let place = |at: Time| at.since(view.from).us() * 100 / view.now.since(view.from).us().max(1);
+    let bars = alerts.iter().flat_map(|alert| {
+        let end = alert.ended_at.unwrap_or(view.now);
+        let fired =
+            alert.fired_at.map(|at| (if alert.is_firing() { "firing" } else { "over" }, at, end));
+        [("pending", alert.pending_since, alert.fired_at.unwrap_or(end))].into_iter().chain(fired)
+    });
+    let bars = bars.map(|(class, from, to)| {
+        html! { <i {class} style={format!("left: {}%; right: {}%", place(from), 100 - place(to))} /> }
+    });
+    html! {
+        <li class={alerts.is_empty().then_some("calm")} title={words.alerts.rule(rule).0}>
+            <span>{ words.alerts.name(rule) }</span><span class="track">{ for bars }</span>
+        </li>
     }
 }
 
@@ -78,7 +99,7 @@ fn rule(words: Words, row: &RuleRow, on: &Callback<Msg>) -> Html {
         let severity = if alert.finding.is_critical { text.critical } else { text.warning };
         html! {
             <p>
-                <b>{ begun(&words.engine(&alert.finding)) }</b><br />
+                <b>{ begun(&words.engine(&alert.finding)) }</b>{ " " }
                 <span class="aside">{ severity }{ " · " }{ words.engine(&alert.state()) }</span>
                 { go_to(words, alert.finding.moment, on) }
             </p>

@@ -4,17 +4,24 @@ use super::{Answer, PanelProps, Seen, command_button};
 use crate::{
     msg::Msg,
     present::{
-        history::{HistoryView, Row},
+        history::{HistoryView, Overall, Row},
         inspect::Options,
     },
     text::Words,
     ui::send,
 };
-use engine::history::brief;
+use engine::{history::brief, script::TERMINAL};
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {
-    Answer::calm(seen.words.what_if.operations(seen.timeline.operation_counts().0))
+    let text = &seen.words.clients;
+    match seen.read.borrow_mut().history.overall(seen.timeline) {
+        Overall::Unknown => Answer::calm(text.from_files),
+        Overall::Wrong(key) => Answer::urgent(text.no_order(&brief(&key))),
+        Overall::Ordered(_, 0) => Answer::calm(text.no_keys),
+        Overall::Ordered(ordered, all) if ordered == all => Answer::calm(text.ordered),
+        Overall::Ordered(ordered, all) => Answer::calm(text.partly_ordered(ordered, all)),
+    }
 }
 
 #[component]
@@ -34,11 +41,12 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
     let is_wrong = view.is_linearizable == Some(false);
     html! {
         <>
-            <p class="verdict">{ keys(props, &brief(key)) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b></p>
-            if view.hidden > 0 { <p class="remark">{ text.earlier(view.hidden) }</p> }
+            <p class="verdict bar-row">
+                { keys(props, &brief(key)) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b>
+                <span class="aside">{ (view.hidden > 0).then(|| text.earlier(view.hidden)) }</span>
+            </p>
             <ol class={classes!("history", is_wrong.then_some("wrong"))}>{ for view.rows.iter().map(|it| row(*words, it, on)) }</ol>
-            <p class="remark">{ remark }</p>
-            <p class="remark">{ text.left_out }</p>
+            <p class="remark">{ remark }{ " " }<span class="roomy">{ text.left_out }</span></p>
         </>
     }
 }
@@ -67,7 +75,7 @@ fn row(words: Words, row: &Row, on: &Callback<Msg>) -> Html {
         <li><button class="quiet" onclick={send(on, Msg::Follow(row.moment))}>
             <code translate="no">{ format!("c{} {}", row.client, words.engine(&row.kind)) }</code>
             <span class="track">
-                <i class={classes!("span", row.end.is_none().then_some("open"))} {style}></i>
+                <i class={classes!("span", row.end.is_none().then_some("open"), (row.client == TERMINAL).then_some("yours"))} {style}></i>
                 if let Some(at) = row.instant { <i class="instant" style={format!("left: {:.1}%", 100.0 * at)}></i> }
                 if row.end.is_none() { <span class="unseen">{ words.what_if.unanswered }</span> }
             </span>

@@ -2,6 +2,7 @@
 
 use super::{Panel, Tab};
 use crate::{
+    level::{Level, Tool},
     msg::Msg,
     present::{
         frame::Role,
@@ -46,15 +47,24 @@ pub struct InspectorProps {
 /// A panel in its frame.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
-    let InspectorProps { words, header, tab, panel, first_line, .. } = props;
+    let InspectorProps { words, header, tab, panel, first_line, on, .. } = props;
     let name = words.inspect.tab(*tab);
+    let halves = Tool::MENU.into_iter().find(|all| all.iter().any(|tool| tool.tab() == *tab));
+    let half = |tool: &Tool| {
+        html! {
+            <button data-tool={tool.name()} aria-pressed={(tool.tab() == *tab).to_string()}
+                onclick={send(on, Msg::Show(Level::Tool(*tool)))}>{ words.inspect.tab(tool.tab()) }</button>
+        }
+    };
+    let title = halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
     html! {
-        <section class={classes!("inspector", header.as_ref().map(|it| term_class(it.term)))}>
-            <header class="member-head">
-                <h2>{ name }</h2>
+        <section class={classes!("inspector", halves.map(|_| "tool"), header.as_ref().map(|it| term_class(it.term)))}>
+            <header key="head" class="member-head">
+                <h2>{ title.unwrap_or(Html::from(name)) }</h2>
                 { header.as_ref().map(|header| member(*words, header)) }
             </header>
-            <div class="panel-body" role="region" aria-label={name} tabindex="0">
+            // with a key, each panel gets an element of its own, which isn't scrolled yet
+            <div key={name} class="panel-body" role="region" aria-label={name} tabindex="0">
                 if let Some(line) = first_line { <p class="first-line">{ line }</p> }
                 { panel.as_ref().map(|panel| panel.draw(props)) }
             </div>

@@ -1,13 +1,15 @@
 //! The Journal panel: what a member would have logged, filtered by level and text. Each line is a button that goes to its moment.
 //! The lines found can be copied and saved.
 
-use super::{PanelProps, breakpoint_button};
+use super::{Answer, PanelProps, Seen, breakpoint_button};
 use crate::{
     msg::{Keep, Msg},
     present::{
+        entry::short,
         inspect::Options,
-        journal::{JournalLine, JournalOptions, JournalView},
+        journal::{JournalLine, JournalOptions, JournalView, worst},
     },
+    text::{Span, span},
     ui::{
         pager::{PagerButton, pager},
         send,
@@ -17,6 +19,19 @@ use engine::insight::journal::{Level, form::Form};
 use engine::script::Clause;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
+
+pub(super) fn answer(seen: &Seen) -> Answer {
+    let (text, member) = (&seen.words.journal, seen.member.id);
+    match worst(seen.timeline, seen.machine, &mut seen.read.borrow_mut().warnings) {
+        (Some(line), _) => Answer::urgent(text.logged(member, &short(&line.said.msg, QUOTED))),
+        _ if !seen.machine.is_up() => Answer::urgent(seen.words.answers.not_running(member)),
+        (None, Some(back)) => Answer::calm(text.calm(member, Span(back))),
+        (None, None) => Answer::calm(text.calm_since_start(member)),
+    }
+}
+
+/// How many characters of a line the answer quotes.
+const QUOTED: usize = 72;
 
 #[component]
 pub(super) fn JournalPanel(props: &PanelProps<JournalView>) -> Html {
@@ -80,24 +95,22 @@ fn line(at: usize, line: &JournalLine, (named, reached): (bool, bool), on: &Call
             <button class={classes!("entry", class)} translate="no" {onclick}
                 tabindex={if reached { "0" } else { "-1" }}
                 aria-current={line.is_now.then_some("true")}>
-                if named { <b>{ format!("{} ", line.member) }</b> }
+                <span class="stamp">
+                    <span>{ span(line.at) }</span>
+                    <span>if named { <b>{ format!("{} ", line.member) }</b> }<i>{ line.level.name() }</i></span>
+                </span>
                 { text(&line.text) }
             </button>
         </li>
     }
 }
 
-/// In lines in the console form, the message stands out.
+/// In the console form, the message comes first, and then where it's from and its fields.
 fn text(line: &str) -> Html {
-    let (before, fields) =
-        line.split_once("\t{").map_or((line, None), |(before, it)| (before, Some(it)));
-    let Some((place, message)) = before.rsplit_once('\t') else { return line.into() };
-    html! {
-        <>
-            <span class="aside">{ place }{ "\t" }</span>{ message }
-            if let Some(fields) = fields { <span class="aside">{ "\t{" }{ fields }</span> }
-        </>
-    }
+    let (before, fields) = line.split_at(line.find("\t{").unwrap_or(line.len()));
+    let mut columns = before.rsplit('\t');
+    let (message, caller) = (columns.next(), columns.next());
+    html! { <span><span class="message">{ message }</span>{ " " }<span class="aside">{ caller }{ fields }</span></span> }
 }
 
 /// The filters, the form, and the buttons to copy and save.

@@ -1,20 +1,46 @@
-//! The Metrics panel: a chart for each metric. A line through all charts marks the playhead, and another one the pointer.
+//! The Metrics tool: a small chart for each metric. A line through all charts marks the playhead, and another one the pointer.
 
-use super::{Answer, PanelProps, Seen, form, metrics_chart::Plot};
+use super::{Answer, PanelProps, Seen, alerts, form};
 use crate::{
+    msg::Msg,
     present::{
         inspect::Options,
         metrics::{Chart, Measure, MetricsView, Stretch},
     },
-    text::{Span, Words},
-    ui::{send, table::scrolling},
+    text::{Span, Words, span},
+    ui::{send, set, table::scrolling},
 };
+use engine::base::Time;
+use std::fmt::Write;
 use yew::prelude::*;
 
+/// An alert that is firing, or else the first number of the member that's worth a look.
 pub(super) fn answer(seen: &Seen) -> Answer {
-    let committed = seen.frame.members.iter().map(|view| view.commit).max();
-    Answer::calm(seen.words.answers.committed(committed.unwrap_or_default()))
+    let (text, member, alert) = (&seen.words.metrics, seen.member.id, alerts::answer(seen));
+    if alert.is_urgent {
+        return alert;
+    }
+    if !seen.machine.is_up() {
+        return Answer::urgent(seen.words.answers.not_running(member));
+    }
+    let view = MetricsView::new(seen.timeline, member, Stretch::TenSeconds);
+    let value = |measure: Measure| view.charts[measure as usize].at(view.look_at(view.now));
+    if value(Measure::Revision).is_none() {
+        return Answer::calm(text.restarted(member));
+    }
+    let now = |measure| value(measure).unwrap_or_default().round() as u64;
+    match [Measure::SlowWatchers, Measure::Behind, Measure::CommitLatency].map(now) {
+        [slow, ..] if slow > 0 => Answer::urgent(text.lagging(slow, member)),
+        [_, behind, _] if behind >= BEHIND => Answer::urgent(text.behind(behind, member)),
+        [.., ms] if ms >= SLOW_MS => Answer::urgent(text.slow(ms, member)),
+        _ => Answer::calm(text.calm(now(Measure::Puts), member)),
+    }
 }
+
+/// Fewer entries than this are applied within a moment.
+const BEHIND: u64 = 10;
+/// etcd's alert rules call a request slow from here on.
+const SLOW_MS: u64 = 150;
 
 #[component]
 pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
@@ -23,70 +49,78 @@ pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
     // the sample under the pointer; without one, the playhead's sample is shown
     let pointed = use_state(|| None::<usize>);
     let look = pointed.filter(|look| *look < view.looks.len()).or(view.look_at(view.now));
-    let stretches = Stretch::ALL.iter().map(|stretch| {
-        let next = Options { stretch: *stretch, ..options.clone() };
-        let pressed = options.stretch == *stretch;
-        let onclick = send(go, next);
-        html! { <button aria-pressed={pressed.to_string()} {onclick}>{ text.stretch(*stretch) }</button> }
+    let stretches = Stretch::ALL.map(|stretch| {
+        let onclick = send(go, Options { stretch, ..options.clone() });
+        html! { <button aria-pressed={(options.stretch == stretch).to_string()} {onclick}>{ text.stretch(stretch) }</button> }
     });
-    let on_point = {
-        let pointed = pointed.clone();
-        Callback::from(move |look| pointed.set(look))
-    };
-    let at = look.map(|look| view.looks[look].0);
+    let (state, shown) = (pointed.clone(), view.clone());
+    let onpointermove = Callback::from(move |event: PointerEvent| state.set(under(&shown, &event)));
+    let (on, shown) = (on.clone(), view.clone());
+    let onclick = Callback::from(move |event: MouseEvent| {
+        under(&shown, &event).into_iter().for_each(|look| on.emit(Msg::Seek(shown.looks[look].1)));
+    });
     html! {
         <>
-            <div class="part-head">
+            <div class="bar-row">
                 <div class="choices" role="group" aria-label={text.stretches}>{ for stretches }</div>
-                <span class="fill" />
+                <span class="aside">{ look.map(|look| text.at(Span(view.looks[look].0))) }</span>
                 { form(words, options, go) }
             </div>
-            if let Some(at) = at { <p class="remark">{ text.at(Span(at)) }</p> }
             if options.tables {
                 { table(words, view, look) }
             } else {
-                <div>{ for view.charts.iter().map(|chart| {
-                    let (view, look) = (view.clone(), look);
-                    html! {
-                        <figure class="metric" key={chart.measure as usize}>
-                            { caption(words, chart, look) }
-                            <Plot label={label(words, chart, look)} {view} chart={chart.clone()}
-                                {look} on_point={on_point.clone()} on={on.clone()} />
-                        </figure>
-                    }
-                }) }</div>
+                <div class="charts" {onpointermove} onpointerleave={set(&pointed, None)} {onclick}>
+                    { for view.charts.iter().map(|chart| figure(words, view, chart, look)) }
+                </div>
+                <p class="ends">{ text.ends(&span(view.from), &span(view.to)) }</p>
             }
         </>
     }
 }
 
-fn caption(words: Words, chart: &Chart, look: Option<usize>) -> Html {
-    let text = &words.metrics;
-    let (name, about) = text.measure(chart.measure);
+/// Returns the sample under the pointer, if that's on a chart.
+fn under(view: &MetricsView, event: &MouseEvent) -> Option<usize> {
+    let plot = event.target_dyn_into::<web_sys::Element>()?.closest(".plot").ok()??;
+    let rect = plot.get_bounding_client_rect();
+    let share = (f64::from(event.client_x()) - rect.left()) / rect.width();
+    view.look_at(view.from + Time((view.to.since(view.from).us() as f64 * share) as u64))
+}
+
+fn figure(words: Words, view: &MetricsView, chart: &Chart, look: Option<usize>) -> Html {
+    let ((name, about), top) = (words.metrics.measure(chart.measure), chart.top());
+    // each value covers the time since the previous sample, and a missing one leaves a gap
+    let (mut line, mut area, mut pen) = (String::new(), String::new(), 'M');
+    for (at, value) in chart.values.iter().enumerate() {
+        let [from, to] = [at.saturating_sub(1), at].map(|at| view.place(view.looks[at].0));
+        if let Some(y) = value.map(|value| 100.0 - 100.0 * value / top) {
+            let _ = write!(line, "{pen}{from:.1} {y:.1}H{to:.1}");
+            let _ = write!(area, "M{from:.1} 100V{y:.1}H{to:.1}V100z");
+        }
+        pen = if value.is_some() { 'L' } else { 'M' };
+    }
+    let upright = |at: Time| format!("M{:.1} 0V100", view.place(at));
     html! {
-        <figcaption title={about}>
-            <b>{ name }</b>
-            <span class="value">{ value(words, chart.measure, value_at(chart, look)) }</span>
+        <figure class="metric">
+            <figcaption title={about}><span>{ name }</span><b>{ value(words, chart.measure, chart.at(look)) }</b></figcaption>
+            <div class="plot">
+                <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+                    <path class="under" d={area} /><path d={line} />
+                    <path class="pointed" d={look.map(|look| upright(view.looks[look].0))} />
+                    <path d={upright(view.now)} />
+                </svg>
+                <span aria-hidden="true">{ format!("{top:.0}") }</span>
+            </div>
             { query(words, chart.measure) }
-        </figcaption>
+        </figure>
     }
 }
 
 /// The Prometheus query for this number, if etcd has such a metric.
 fn query(words: Words, measure: Measure) -> Html {
     match measure.query() {
-        Some(query) => html! { <code translate="no">{ query }</code> },
-        None => html! { <span class="aside">{ words.metrics.no_metric }</span> },
+        Some(query) => html! { <code class="query" translate="no">{ query }</code> },
+        None => html! { <span class="query">{ words.metrics.no_metric }</span> },
     }
-}
-
-fn label(words: Words, chart: &Chart, look: Option<usize>) -> String {
-    let (name, _) = words.metrics.measure(chart.measure);
-    format!("{name}: {}", value(words, chart.measure, value_at(chart, look)))
-}
-
-fn value_at(chart: &Chart, look: Option<usize>) -> Option<f64> {
-    chart.values.get(look?).copied().flatten()
 }
 
 /// A number with its unit.
@@ -111,7 +145,7 @@ fn table(words: Words, view: &MetricsView, look: Option<usize>) -> Html {
         html! {
             <tr>
                 <th scope="row" title={about}>{ name }<br />{ query(words, chart.measure) }</th>
-                { cell(value_at(chart, look)) }
+                { cell(chart.at(look)) }
                 { cell(least) }
                 { cell(most) }
             </tr>

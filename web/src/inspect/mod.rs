@@ -18,7 +18,6 @@ pub mod lattice;
 mod leases;
 mod matrix;
 mod metrics;
-mod metrics_chart;
 mod odds;
 mod pages;
 mod peers;
@@ -38,6 +37,7 @@ use inspector::{breakpoint_button, command_button, form, heading, log_window, wi
 pub(crate) use why::card;
 
 use crate::{
+    level::Tool,
     msg::Msg,
     present::{
         alerts::AlertsView,
@@ -66,13 +66,12 @@ use crate::{
 };
 use engine::{
     base::{MachineId, NOWHERE},
-    insight::monitor::Alert,
     script::study::Study,
     server::EtcdServer,
     sim::{Machine, MomentId},
     timeline::Timeline,
 };
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
 
 /// The panels. [`crate::level`] says where each one is shown.
@@ -161,7 +160,7 @@ impl Panel {
                 let (options, index) = (&options.journal, &mut read.journal);
                 Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
             }),
-            Tab::Clients => seldom(|| Panel::Clients(Rc::new(ClientsView::new(world)))),
+            Tab::Clients => seldom(|| Panel::Clients(Rc::new(ClientsView::new(timeline)))),
             Tab::Metrics => seldom(|| {
                 Panel::Metrics(Rc::new(MetricsView::new(timeline, member, options.stretch)))
             }),
@@ -253,8 +252,6 @@ pub enum About {
     /// The selected member. Its name comes before the answer.
     Member,
     Cluster,
-    /// The answer is a command line, which is the same in every language.
-    Command,
     /// What happened at this moment.
     Moment(MomentId),
 }
@@ -264,7 +261,6 @@ impl Answer {
     pub fn sentence(&self, member: MachineId) -> String {
         match self.about {
             About::Member => format!("{member} {}", self.text),
-            About::Command => self.text.clone(),
             About::Cluster | About::Moment(_) => inspector::begun(&self.text),
         }
     }
@@ -285,14 +281,20 @@ pub struct Seen<'a> {
     pub frame: &'a Frame,
     /// The marks on the timeline.
     pub marks: &'a [Mark],
-    /// The alerts at the playhead, the most pressing one first.
-    pub alerts: &'a [Alert],
+    /// What was read from the recording for earlier pictures.
+    pub read: &'a RefCell<Read>,
     pub member: &'a MemberView,
     pub machine: &'a Machine,
     pub study: Option<&'a Study>,
 }
 
 impl Seen<'_> {
+    /// Returns false for Users and Versions while they have nothing to show.
+    pub fn uses(&self, tool: Tool) -> bool {
+        (tool != Tool::Users || users::is_used(self))
+            && (tool != Tool::Versions || versions::is_used(self))
+    }
+
     /// Returns a panel's answer, or `None` if it has none now. The Tools menu shows many answers at once, so each must be cheap to
     /// find.
     pub fn answer(&self, tab: Tab) -> Option<Answer> {
@@ -311,11 +313,11 @@ impl Seen<'_> {
             Tab::Watch => of_memory(watch::answer),
             Tab::Leases => of_memory(leases::answer),
             Tab::Why => why::answer(self),
-            Tab::Journal => Answer::calm(text.log_lines),
+            Tab::Journal => journal::answer(self),
             Tab::Clients => clients::answer(self),
             Tab::Metrics => metrics::answer(self),
             Tab::Alerts => alerts::answer(self),
-            Tab::Users => of_memory(users::answer),
+            Tab::Users => users::answer(self),
             Tab::Versions => versions::answer(self),
             Tab::Odds => odds::answer(self),
             Tab::History => history::answer(self),
@@ -338,13 +340,13 @@ mod tests {
         let (frame, marks, timeline) = (lab.frame(), lab.marks(), lab.timeline());
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
-        let alerts = &Read::default().monitor(timeline).alerts(timeline.now());
+        let read = &RefCell::default();
         let seen = Seen {
             words: Words::EN,
             timeline,
             frame: &frame,
             marks: &marks,
-            alerts,
+            read,
             member,
             machine,
             study: None,
@@ -359,8 +361,8 @@ mod tests {
             ("run 1s", Tab::Logs, "all logs are the same"),
             ("run 1s", Tab::Wal, "a crash now wouldn’t lose an entry"),
             ("put a 1", Tab::Storage, "1 key at revision 2"),
-            ("put a 1", Tab::Clients, "no client is waiting"),
-            ("put a 1", Tab::Alerts, "nothing would have called you"),
+            ("put a 1", Tab::Clients, "no client is waiting for an answer"),
+            ("put a 1", Tab::Alerts, "no alert has fired"),
             ("crash n1; run 5s", Tab::Alerts, "an alert may fire soon: n1 is down"),
             ("crash n1; run 12s", Tab::Alerts, "an alert is firing: n1 is down"),
             (
@@ -372,7 +374,7 @@ mod tests {
             (
                 "user add root:a; auth enable; run 1s",
                 Tab::Users,
-                "authentication is on, with 1 user",
+                "authentication is on, so only users with a role can use keys",
             ),
         ] {
             assert_eq!(after(lines, tab).text, text);

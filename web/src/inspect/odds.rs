@@ -1,6 +1,6 @@
 //! The Odds panel: the answer of a study, and the questions that begin one.
 
-use super::{Answer, PanelProps, Seen, command_button, curve};
+use super::{Answer, PanelProps, Seen, curve};
 use crate::{
     lab::link::to_fragment,
     msg::Msg,
@@ -42,15 +42,15 @@ pub(super) fn OddsPanel(props: &PanelProps<OddsView>) -> Html {
     let PanelProps { words, view, on, .. } = props;
     let text = &words.what_if;
     let examples = text.examples.iter().zip(EXAMPLES).map(|(question, line)| {
-        html! { <p class="commands"><span>{ *question }</span>{ command_button(line, on) }</p> }
+        html! { <button onclick={send(on, Msg::Type(FIRST, line.into()))}>{ *question }<code translate="no">{ line }</code></button> }
     });
     html! {
         <>
-            <div>{ for view.study.as_ref().map(|it| study(props, it)) }</div>
-            { form(props) }
+            if let Some(it) = &view.study { { study(props, it) } } else { <p class="remark">{ text.idea }</p> }
             <details class="more-questions" open={view.study.is_none()}>
                 <summary>{ text.more }</summary>
-                { for examples }
+                <div class="questions">{ for examples }</div>
+                { form(props) }
             </details>
         </>
     }
@@ -88,9 +88,6 @@ fn form(props: &PanelProps<OddsView>) -> Html {
 fn study(props: &PanelProps<OddsView>, study: &StudyView) -> Html {
     let (words, on) = (props.words, &props.on);
     let text = &words.what_if;
-    let label = |bar: &Bar| {
-        bar.took.map_or(text.not_in_time.into(), |(from, to)| text.between(&span(from), &span(to)))
-    };
     html! {
         <section class="study">
             <p><code translate="no">{ &study.line }</code></p>
@@ -102,9 +99,9 @@ fn study(props: &PanelProps<OddsView>, study: &StudyView) -> Html {
             }
             { match &study.finding {
                 Finding::Share { moment, seeds: [held, others], .. } => {
-                    bars(words, *moment, vec![(text.that_way.into(), held), (text.other_way.into(), others)], on)
+                    bars(words, *moment, vec![column(text.that_way, held), column(text.other_way, others)], on)
                 }
-                Finding::Histogram { moment, bars: all, .. } => bars(words, *moment, all.iter().map(|it| (label(it), &it.seeds)).collect(), on),
+                Finding::Histogram { moment, bars: all, .. } => bars(words, *moment, histogram(words, all), on),
                 Finding::Curve { points, jump, decision } => curve::curve(props, points, *jump, decision.as_ref()),
                 Finding::Soak { smallest, .. } => smallest.iter().map(|it| failure(words, it)).collect(),
             } }
@@ -112,15 +109,43 @@ fn study(props: &PanelProps<OddsView>, study: &StudyView) -> Html {
     }
 }
 
+/// A bar: its name, what is written below it, and its runs.
+type Column<'a> = (String, Html, &'a [u64]);
+
+fn column<'a>(name: &'static str, seeds: &'a [u64]) -> Column<'a> {
+    (name.into(), html! { <span class="named">{ name }</span> }, seeds)
+}
+
+/// Time runs to the right. At most four bars have their time below them.
+fn histogram(words: Words, all: &[Bar]) -> Vec<Column<'_>> {
+    let timed = all.iter().filter(|bar| bar.took.is_some()).count();
+    let every = timed.div_ceil(4);
+    let bars = all.iter().enumerate().map(|(at, bar)| {
+        let Some((from, to)) = bar.took else {
+            return column(words.what_if.not_in_time, &bar.seeds);
+        };
+        let tick = (at % every == 0 && at + every <= timed).then(|| span(from));
+        (
+            words.what_if.between(&span(from), &span(to)),
+            html! { <span>{ tick }</span> },
+            &bar.seeds[..],
+        )
+    });
+    bars.collect()
+}
+
 /// Bars that open one of their runs.
-fn bars(words: Words, moment: MomentId, all: Vec<(String, &Vec<u64>)>, on: &Callback<Msg>) -> Html {
-    let most = all.iter().map(|(_, seeds)| seeds.len()).max().unwrap_or(0).max(1);
-    let bar = |(label, seeds): (String, &Vec<u64>)| {
+fn bars(words: Words, moment: MomentId, all: Vec<Column>, on: &Callback<Msg>) -> Html {
+    let most = all.iter().map(|(.., seeds)| seeds.len()).max().unwrap_or(0).max(1);
+    let bar = |(name, below, seeds): Column| {
         let onclick = seeds.first().map(|seed| send(on, Msg::OpenRun(moment, *seed)));
         html! {
-            <li><button class="quiet" disabled={seeds.is_empty()} {onclick}>
-                <span>{ label }</span><span><i style={format!("width: {}%", seeds.len() * 100 / most)}></i></span><b>{ seeds.len() }</b>
-            </button></li>
+            <li>
+                <button title={name} disabled={seeds.is_empty()} {onclick}>
+                    <b>{ seeds.len() }</b><i style={format!("--share: {}", seeds.len() * 100 / most)} />
+                </button>
+                { below }
+            </li>
         }
     };
     html! { <><ul class="bars">{ for all.into_iter().map(bar) }</ul><p class="remark">{ words.what_if.bars_open }</p></> }

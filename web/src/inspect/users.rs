@@ -4,21 +4,24 @@ use super::{Answer, PanelProps, Seen, command_button, window};
 use crate::{
     present::{
         inspect::Options,
-        storage::KEYS,
-        users::{AccessRow, UsersView},
+        users::{AccessRow, KEYS, UsersView},
     },
     text::Words,
     ui::table::{Column, scrolling},
 };
-use engine::server::EtcdServer;
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen, server: &EtcdServer) -> Answer {
-    let (text, auth) = (&seen.words.answers, server.auth_store());
-    Answer::calm(match auth.is_enabled() {
-        true => text.auth_on(auth.users().len()),
-        false => text.auth_off.into(),
-    })
+pub(super) fn answer(seen: &Seen) -> Answer {
+    let text = &seen.words.users;
+    match seen.machine.server.as_ref().map(|server| server.auth_store().is_enabled()) {
+        Some(is_on) => Answer::calm(if is_on { text.auth_on } else { text.auth_off }),
+        None => Answer::urgent(seen.words.answers.not_running(seen.member.id)),
+    }
+}
+
+pub(super) fn is_used(seen: &Seen) -> bool {
+    let mut servers = seen.timeline.world().machines().filter_map(|it| it.server.as_ref());
+    servers.any(|server| !server.auth_store().users().is_empty())
 }
 
 #[component]
@@ -50,13 +53,12 @@ pub(super) fn UsersPanel(props: &PanelProps<UsersView>) -> Html {
     let next = (to < view.keys_total).then(|| page(to));
     html! {
         <>
-            <h3>{ text.title }</h3>
             { scrolling(text.title, "figures access", &columns, rows) }
-            { window(words, words.storage.keys(from + 1, to, view.keys_total), back, next, go) }
+            { window(words, text.window(from + 1, to, view.keys_total), back, next, go) }
             if view.users_hidden + view.ranges_hidden > 0 {
                 <p class="remark">{ text.hidden(view.users_hidden, view.ranges_hidden) }</p>
             }
-            <p class="remark">{ text.legend }</p>
+            <p class="remark roomy">{ text.legend }</p>
             { for steps }
         </>
     }

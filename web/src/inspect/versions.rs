@@ -20,7 +20,13 @@ use engine::{
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {
-    let (text, world) = (&seen.words.answers, seen.timeline.world());
+    let (text, world) = (&seen.words.versions, seen.timeline.world());
+    if is_used(seen) {
+        let view = seen.read.borrow_mut().versions.view(seen.timeline);
+        if let Some(member) = view.upgrade.members.iter().find(|it| it.refused.is_some()) {
+            return Answer::urgent(text.refuses(member.id, member.release.version));
+        }
+    }
     let releases = || world.serving().filter_map(|id| world.machine(id)).map(|it| it.release());
     match (releases().min(), releases().max()) {
         (Some(oldest), Some(newest)) if oldest < newest => {
@@ -28,6 +34,12 @@ pub(super) fn answer(seen: &Seen) -> Answer {
         }
         (release, _) => Answer::calm(text.one_release(release.map_or("", |it| it.version))),
     }
+}
+
+/// Returns true once a machine has had another release than the others.
+pub(super) fn is_used(seen: &Seen) -> bool {
+    let mut all = seen.timeline.world().machines().flat_map(|it| &it.releases);
+    all.any(|(_, release)| *release != seen.machine.release())
 }
 
 #[component]
@@ -88,7 +100,12 @@ fn cell(
     };
     let arrow = if level > member.release { "↑" } else { "↓" };
     let command = Command::Act(Action::Replace { member: member.id, how: Replacement::to(level) });
-    command_button(class, html! { <><i aria-hidden="true">{ arrow }</i>{ label }</> }, command, on)
+    command_button(
+        class,
+        html! { <><i aria-hidden="true">{ arrow }</i><span>{ label }</span></> },
+        command,
+        on,
+    )
 }
 
 fn circle(words: Words, member: &MemberRelease) -> Html {

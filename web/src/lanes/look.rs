@@ -106,11 +106,7 @@ impl LanesLook {
         let mut view = lab.lanes(Asks { window, heartbeats: self.heartbeats });
         let path = if view.has_requests() { path::path(lab.timeline(), options) } else { None };
         if let Some(path) = path {
-            let flying = path.packets(lab.timeline());
-            let is_step = |moment| path.steps.iter().any(|step| step.moment == moment);
-            let belongs =
-                |line: &&Line| flying.contains(&line.packet) || line.ended().is_some_and(is_step);
-            view.followed = view.lines.iter().filter(belongs).map(|line| line.packet).collect();
+            view.follow(lab.timeline(), &path);
         }
         if let Some(line) = &mut self.chosen {
             // the message may have arrived in the meantime

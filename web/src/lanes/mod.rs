@@ -4,6 +4,7 @@
 mod axis;
 mod card;
 pub mod detail;
+mod labels;
 pub mod look;
 pub mod picture;
 mod pointer;
@@ -19,7 +20,7 @@ use crate::{
     text::{Words, span},
     ui::{icon, save::save_png, send, splitter::Splitter},
 };
-use picture::{Geometry, Layer, Shape, draw, file_name};
+use picture::{Geometry, Layer, Shape, draw};
 use pointer::Hand;
 use std::rc::Rc;
 use symbols::legend;
@@ -49,8 +50,9 @@ pub fn Lanes(props: &LanesProps) -> Html {
         }
     });
     let chosen = scene.as_ref().and_then(|scene| scene.detail.as_ref());
+    let is_crowded = scene.as_ref().is_some_and(|scene| scene.view.lanes.len() > 7);
     html! {
-        <section class="lanes" aria-label={words.lanes.title}>
+        <section class={classes!("lanes", is_crowded.then_some("crowded"))} aria-label={words.lanes.title}>
             <Splitter label={words.lanes.height} of=".lanes-place" property="--lanes-height" lies={true}
                 least={HEIGHT_MIN} most={HEIGHT_MAX} />
             if let Some(scene) = scene {
@@ -85,7 +87,7 @@ fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
     let (saved, words) = (scene.clone(), *words);
     let save = Callback::from(move |_: MouseEvent| {
         let file = svg::file(&saved.view, FILE_WIDTH, words);
-        let _ = dom::save(&file_name(&saved.view), &file.text, "image/svg+xml");
+        let _ = dom::save(&svg::file_name(&saved.view), &file.text, "image/svg+xml");
     });
     let saved = scene.clone();
     let png = Callback::from(move |_: MouseEvent| {

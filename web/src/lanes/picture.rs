@@ -1,7 +1,7 @@
 //! The diagram as shapes: the position of every line, band and word. Both the page and the saved file are drawn from these.
 
-use super::axis::axis;
 use super::symbols::{CROWN, class, cross, mark, state_class};
+use super::{axis::axis, labels};
 use crate::{
     present::entry::short,
     present::{
@@ -128,7 +128,7 @@ impl Geometry {
     }
 
     /// Returns the visible part of a message's line.
-    fn segment(&self, view: &LanesView, line: &Line) -> Option<[(f64, f64); 2]> {
+    pub(super) fn segment(&self, view: &LanesView, line: &Line) -> Option<[(f64, f64); 2]> {
         let lanes = (view.lane(line.from)?, view.lane(line.to)?);
         let (from, to) = (self.y(lanes.0), self.y(lanes.1));
         let (at, part) = reached(line, view.now, lanes.0.abs_diff(lanes.1));
@@ -169,16 +169,19 @@ pub fn draw(view: &LanesView, at: &Geometry, chosen: Option<PacketId>, words: Wo
         Shape::Rect { .. } => false,
     };
     let both = bands(view, at, words).into_iter().chain(requests(view, at));
-    let (labels, bands): (Vec<Shape>, Vec<Shape>) = both.partition(is_word);
-    let layers = vec![
+    let (names, bands): (Vec<Shape>, Vec<Shape>) = both.partition(is_word);
+    let mut layers = vec![
         layer("faults", faults(view, at)),
         layer("axis", axis(at, view.now)),
         layer("rows", rows(view, at)),
         layer("bands", bands),
         layer("lines", lines(view, at)),
-        layer("labels", labels),
-        layer("over", over(view, at, chosen)),
+        layer("stays", stays(view, at)),
+        layer("labels", names),
     ];
+    let taken = labels::thin(&mut layers, at);
+    layers.push(layer("arrows", labels::arrows(view, at, taken, words)));
+    layers.push(layer("over", over(view, at, chosen)));
     Picture { width: at.width, height: at.height, layers }
 }
 
@@ -280,7 +283,7 @@ fn label(at: &Geometry, band: &Band, (x, y): (f64, f64), room: f64, words: Words
 fn requests(view: &LanesView, at: &Geometry) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (n, lane) in view.lanes.iter().enumerate() {
-        let (y, mut free) = (at.y(n), f64::MIN);
+        let y = at.y(n);
         for span in &lane.requests {
             let RequestSpan { asked, line } = span;
             let ended = asked.end.map(|end| end.at);
@@ -295,10 +298,16 @@ fn requests(view: &LanesView, at: &Geometry) -> Vec<Shape> {
                 Some(Answered { ok: false, .. }) => "failed",
             };
             // in a low lane, the words are drawn inside the box
-            let (kind, height) =
-                if at.lane < LANE_LOW { ("request boxed", 14.0) } else { ("request", 8.0) };
+            let (kind, height) = if at.lane < LANE_LOW {
+                ("request boxed", at.lane.min(14.0))
+            } else {
+                ("request", 8.0)
+            };
             shapes.push(Shape::Rect {
-                class: format!("{kind} {state}"),
+                class: format!(
+                    "{kind} {state} {}",
+                    if lane.peer == YOU { "no-term" } else { "of-ink" }
+                ),
                 x: from,
                 y: y - height / 2.0,
                 width: (to - from).max(3.0),
@@ -310,12 +319,14 @@ fn requests(view: &LanesView, at: &Geometry) -> Vec<Shape> {
                 shapes.push(Shape::Path { class, d });
             }
             let text = short(line, TEXT_MAX);
-            if from >= free && from + breadth(&text) < at.width {
-                free = from + breadth(&text) + 8.0;
-                let class = format!("asked {state}");
-                let (x, y) = (from + 3.0, at.foot(y));
-                shapes.push(Shape::Text { class, x, y, text, verbatim: true });
-            }
+            let (x, y) = ((from + 3.0).min(at.width - breadth(&text)).max(LEFT), at.foot(y));
+            shapes.push(Shape::Text {
+                class: format!("asked {state}"),
+                x,
+                y,
+                text,
+                verbatim: true,
+            });
         }
     }
     shapes
@@ -334,7 +345,7 @@ fn faults(view: &LanesView, at: &Geometry) -> Vec<Shape> {
             Reach::Two(a, b) => [a, b].into_iter().filter_map(|p| row(view, at, p)).collect(),
         };
         for (y, height) in rows {
-            let (class, title) = (fault_class(fault.reach).to_string(), line.clone());
+            let (class, title) = ("fault".into(), line.clone());
             shapes.push(Shape::Rect { class, x, y, width, height, title });
         }
         let text = short(line, TEXT_MAX);
@@ -347,13 +358,6 @@ fn faults(view: &LanesView, at: &Geometry) -> Vec<Shape> {
         }
     }
     shapes
-}
-
-fn fault_class(reach: Reach) -> &'static str {
-    match reach {
-        Reach::All => "fault wide",
-        Reach::One(_) | Reach::Two(..) => "fault",
-    }
 }
 
 fn row(view: &LanesView, at: &Geometry, peer: Peer) -> Option<(f64, f64)> {
@@ -376,7 +380,13 @@ fn lines(view: &LanesView, at: &Geometry) -> Vec<Shape> {
             false if view.followed.is_empty() => "",
             false => " faint",
         };
-        let key = (line.class(), line.term.map_or("no-term", term_class), state, weight);
+        let hue = if line.from == YOU || line.to == YOU { "no-term" } else { "of-ink" };
+        let key = (
+            line.class(),
+            line.term.filter(|_| matches!(line.to, Peer::Member(_))).map_or(hue, term_class),
+            state,
+            weight,
+        );
         let [way, end] = paths.get_or_default(key);
         let _ = write!(way, "M{:.1} {:.1}L{:.1} {:.1}", a.0, a.1, b.0, b.1);
         if b.0 < at.width - RIGHT && matches!(line.end, End::Arrived { .. }) {
@@ -394,6 +404,15 @@ fn lines(view: &LanesView, at: &Geometry) -> Vec<Shape> {
         }
     }
     shapes
+}
+
+/// The time that the followed request spends in a member, so that its path has no gap.
+fn stays(view: &LanesView, at: &Geometry) -> Vec<Shape> {
+    let stay = |(lane, from, to)| {
+        let [from, to] = [from, to].map(|time| at.x(time).clamp(LEFT, at.width - RIGHT));
+        Shape::Path { class: "stay".into(), d: format!("M{from:.1} {:.1}H{to:.1}", at.y(lane)) }
+    };
+    view.stays().into_iter().map(stay).collect()
 }
 
 /// The chosen message, the recorded time after the playhead, and the playhead.
@@ -427,7 +446,7 @@ fn over(view: &LanesView, at: &Geometry, chosen: Option<PacketId>) -> Vec<Shape>
 
 /// Returns the approximate width of a text.
 pub fn breadth(text: &str) -> f64 {
-    text.chars().map(|c| if c.is_ascii() { 6.7 } else { 12.0 }).sum()
+    text.chars().map(|c| if c.is_ascii() { 7.3 } else { 12.0 }).sum()
 }
 
 /// Returns the part of a line between two vertical lines.
@@ -452,16 +471,12 @@ fn distance(p: (f64, f64), a: (f64, f64), b: (f64, f64)) -> f64 {
     (p.0 - a.0 - part * dx).hypot(p.1 - a.1 - part * dy)
 }
 
-/// The name for the saved file.
-pub fn file_name(view: &LanesView) -> String {
-    format!("etcdscope-{}-{}.svg", view.window.from.us() / 1000, view.window.to.us() / 1000)
-}
-
+const YOU: Peer = Peer::Client(engine::script::TERMINAL);
 const LEFT: f64 = 44.0;
 const RIGHT: f64 = 10.0;
 pub(super) const TOP: f64 = 22.0;
 const BOTTOM: f64 = 20.0;
-const LANE_MIN: f64 = 14.0;
+const LANE_MIN: f64 = 4.0;
 /// In lanes lower than this, labels are drawn on the band instead of above it.
 const LANE_LOW: f64 = 20.0;
 const LANE_MAX: f64 = 80.0;

@@ -40,6 +40,11 @@ pub fn file(view: &LanesView, width: f64, words: Words) -> Drawn {
     Drawn { text: out, width, height }
 }
 
+/// The name for the saved file.
+pub fn file_name(view: &LanesView) -> String {
+    format!("etcdscope-{}-{}.svg", view.window.from.us() / 1000, view.window.to.us() / 1000)
+}
+
 fn write_picture(picture: &Picture, out: &mut String) {
     for layer in &picture.layers {
         let _ = writeln!(out, "<g class=\"{}\">", layer.class);

@@ -2,8 +2,11 @@
 //! show the rest.
 
 use super::picture::Shape;
-use crate::{present::message::Class, text::Words};
-use engine::insight::spans::MemberState;
+use crate::{
+    present::{lanes::Line, message::Class},
+    text::Words,
+};
+use engine::{insight::spans::MemberState, sim::PacketKind};
 
 /// The legend: for each look a sample, 30 pixels wide and 14 high, and a word.
 pub fn legend(words: Words) -> Vec<(Vec<Shape>, &'static str)> {
@@ -47,6 +50,28 @@ pub fn legend(words: Words) -> Vec<(Vec<Shape>, &'static str)> {
     items
 }
 
+/// Returns the label of a message's arrow. Rare messages have none.
+pub(super) fn word(words: Words, line: &Line) -> Option<&'static str> {
+    let text = &words.lanes;
+    Some(match line.class() {
+        Class::Append => text.append,
+        Class::Heartbeat => text.heartbeat,
+        Class::Vote => text.vote,
+        Class::PreVote => text.pre_vote,
+        Class::ReadIndex => text.read,
+        Class::ReadIndexAnswer => text.read_answer,
+        Class::Snapshot => text.snapshot,
+        Class::Proposal => text.proposal,
+        Class::AppendAnswer | Class::HeartbeatAnswer | Class::VoteAnswer | Class::PreVoteAnswer => {
+            text.its_answer
+        }
+        Class::Request if line.kind == PacketKind::Request => text.request,
+        Class::Request if line.kind == PacketKind::Connect => text.connects,
+        Class::Reply if line.kind == PacketKind::Reply => text.reply,
+        Class::Request | Class::Reply | Class::Refusal | Class::Other => return None,
+    })
+}
+
 /// Returns the CSS class for a kind of message.
 pub(super) fn class(message: Class) -> &'static str {
     match message {
@@ -58,7 +83,8 @@ pub(super) fn class(message: Class) -> &'static str {
         Class::VoteAnswer => "vote-answer",
         Class::PreVote => "pre-vote",
         Class::PreVoteAnswer => "pre-vote-answer",
-        Class::ReadIndex | Class::ReadIndexAnswer => "read",
+        Class::ReadIndex => "read asking",
+        Class::ReadIndexAnswer => "read",
         Class::Snapshot => "snapshot",
         Class::Proposal | Class::Other => "other",
         Class::Request => "asks",

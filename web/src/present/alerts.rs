@@ -1,7 +1,7 @@
 //! The Alerts panel as values: the alarms that are raised, and the alerts up to the playhead, by rule.
 
 use engine::{
-    base::Name,
+    base::{Name, Time},
     insight::monitor::{Alert, AlertRule, Monitor, alarms},
     server::AlarmType,
     sim::MomentId,
@@ -15,6 +15,9 @@ pub struct AlertsView {
     /// The rules that have alerts, the most pressing one first.
     pub rules: Vec<RuleRow>,
     pub quiet: Vec<AlertRule>,
+    /// The time that is drawn: from the oldest alert to the playhead.
+    pub from: Time,
+    pub now: Time,
 }
 
 /// An alarm that is raised.
@@ -57,7 +60,14 @@ impl AlertsView {
                 None => rows.push(AlarmRow { alarm, members: vec![member], raised }),
             }
         }
-        AlertsView { alarms: rows, rules, quiet }
+        let from = rules.iter().flat_map(|row| &row.alerts).map(|it| it.pending_since).min();
+        AlertsView {
+            alarms: rows,
+            rules,
+            quiet,
+            from: from.unwrap_or(Time(0)),
+            now: timeline.now(),
+        }
     }
 }
 

@@ -1,15 +1,20 @@
 //! The clients of the cluster: what each one does, what hinders it, and the command lines that change that.
 
-use super::entry::short;
+use super::{
+    entry::short,
+    queues::{Queue, queues},
+};
 use engine::{
     base::{MachineId, Time},
     script::print,
     sim::{Client, ClientId, Peer, RequestId, World},
+    timeline::Timeline,
 };
 
 /// The Clients panel.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct ClientsView {
+    pub queues: Vec<Queue>,
     pub clients: Vec<ClientRow>,
     /// The members that clients can talk to.
     pub members: Vec<MachineId>,
@@ -27,6 +32,8 @@ pub struct ClientRow {
     pub slower: Time,
     /// Nothing from this client reaches any member.
     pub is_cut: bool,
+    /// The member whose answer the client waits for. An open stream doesn't count.
+    pub waits: Option<MachineId>,
     pub jobs: Vec<Job>,
 }
 
@@ -51,7 +58,8 @@ const TEXT: usize = 120;
 
 impl ClientsView {
     /// Lists all clients, the terminal first.
-    pub fn new(world: &World) -> ClientsView {
+    pub fn new(timeline: &Timeline) -> ClientsView {
+        let world = timeline.world();
         let members: Vec<MachineId> = world.machines().map(|machine| machine.id).collect();
         let mut clients: Vec<ClientRow> =
             world.clients().map(|client| row(world, client, &members)).collect();
@@ -60,7 +68,7 @@ impl ClientsView {
             clients.insert(0, terminal);
         }
         let next = clients.iter().map(|client| client.id).max().unwrap_or_default() + 1;
-        ClientsView { clients, members, next }
+        ClientsView { queues: queues(timeline), clients, members, next }
     }
 }
 
@@ -75,7 +83,7 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
         let said = running.printed().map(|printed| printed.text()).unwrap_or_default();
         let lines: Vec<&str> = said.lines().filter(|line| !line.is_empty()).collect();
         let said = lines[lines.len().saturating_sub(LINES)..].join("\n");
-        let waits = client.requests_of(number).last();
+        let waits = client.requests_of(number).filter(|it| !it.request.is_stream()).last();
         Job {
             number,
             line: short(&line, TEXT),
@@ -89,6 +97,7 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
         is_paused: client.is_paused(),
         slower: network.slower(me),
         is_cut: !members.is_empty() && members.iter().all(is_cut),
+        waits: client.requests.values().rfind(|it| !it.request.is_stream()).map(|it| it.member),
         jobs: jobs.collect(),
     }
 }
@@ -107,16 +116,11 @@ pub enum Work {
 impl Work {
     pub const ALL: [Work; 5] = [Work::Writes, Work::Reads, Work::Watch, Work::Lock, Work::Service];
 
-    /// Returns true if the work has a rate and a number of keys.
-    pub fn is_load(self) -> bool {
-        matches!(self, Work::Writes | Work::Reads)
-    }
-
     /// Returns the command line that starts the work.
-    pub fn line(self, client: ClientId, rate: u32, keys: u32) -> String {
+    pub fn line(self, client: ClientId) -> String {
         let work = match self {
-            Work::Writes => format!("load {rate}/s put --keys={keys} --for=1m"),
-            Work::Reads => format!("load {rate}/s get --keys={keys} --for=1m"),
+            Work::Writes => "load 10/s put --keys=10 --for=1m".into(),
+            Work::Reads => "load 10/s get --keys=10 --for=1m".into(),
             Work::Watch => "watch load/ --prefix".into(),
             Work::Lock => "work job --takes=500ms".into(),
             Work::Service => format!("register web 10.0.0.{client}:80"),

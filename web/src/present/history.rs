@@ -15,11 +15,24 @@ pub struct HistoryView {
     /// The keys to choose from, and the one that's shown.
     pub keys: Vec<Bytes>,
     pub key: Option<Bytes>,
+    /// The verdict on the whole run, whichever key is shown.
+    pub overall: Overall,
     /// `None` if too many operations overlap to tell.
     pub is_linearizable: Option<bool>,
     pub rows: Vec<Row>,
     /// How many earlier operations aren't shown.
     pub hidden: usize,
+}
+
+/// Whether one order explains what the clients saw.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Overall {
+    /// The cluster began with files, so its first writes aren't known.
+    Unknown,
+    /// No order explains the operations on this key.
+    Wrong(Bytes),
+    /// How many keys were found to have an order, and how many were used.
+    Ordered(usize, usize),
 }
 
 /// One operation. Its places are shares of the chart's width.
@@ -42,6 +55,11 @@ pub struct HistoryCache {
 }
 
 impl HistoryCache {
+    /// Returns the verdict at the playhead.
+    pub fn overall(&mut self, timeline: &Timeline) -> Overall {
+        self.view(timeline, &self.made_for.1.clone()).overall.clone()
+    }
+
     /// Returns the view at the playhead.
     pub fn view(&mut self, timeline: &Timeline, chosen: &Option<Bytes>) -> Rc<HistoryView> {
         let wanted = (timeline.operation_counts(), chosen.clone());
@@ -52,29 +70,37 @@ impl HistoryCache {
 }
 
 impl HistoryView {
-    /// Without a chosen key, it shows the first one that has no order, or else the first of all.
+    /// Without a chosen key, it shows one that has no order, or else the busiest.
     fn new(timeline: &Timeline, chosen: &Option<Bytes>) -> HistoryView {
         let mut keys = if timeline.has_files() { Vec::new() } else { timeline.used_keys() };
-        keys.truncate(KEYS_MAX);
         let judged = |key: &Bytes| {
             let operations = timeline.operations(key);
             (key.clone(), judge(&operations, HISTORY_STEPS), operations)
         };
-        let is_wrong =
-            |(_, verdict, _): &(_, Verdict, _)| matches!(verdict, Verdict::NotLinearizable(_));
-        let found = keys.iter().find(|key| chosen.as_ref() == Some(key)).map(judged);
-        let found = found
-            .or_else(|| keys.iter().take(KEYS_SEARCHED).map(judged).find(is_wrong))
-            .or_else(|| keys.first().map(judged));
+        let is_wrong = |verdict: &Verdict| matches!(verdict, Verdict::NotLinearizable(_));
+        let searched = (READ_MAX / timeline.operation_counts().0.max(1)).max(KEYS_SEARCHED);
+        let all: Vec<_> = keys.iter().take(searched).map(judged).collect();
+        let ordered = all.iter().filter(|it| matches!(it.1, Verdict::Linearizable(_))).count();
+        let first = all.into_iter().max_by_key(|it| (is_wrong(&it.1), it.2.len()));
+        let overall = match &first {
+            Some((key, verdict, _)) if is_wrong(verdict) => Overall::Wrong(key.clone()),
+            _ if timeline.has_files() => Overall::Unknown,
+            _ => Overall::Ordered(ordered, keys.len()),
+        };
+        let found = keys.iter().find(|key| chosen.as_ref() == Some(key)).map(judged).or(first);
         let Some((key, verdict, all)) = found else {
+            let rows = Vec::new();
             return HistoryView {
                 keys,
                 key: None,
-                is_linearizable: Some(true),
-                rows: Vec::new(),
+                overall,
+                is_linearizable: None,
+                rows,
                 hidden: 0,
             };
         };
+        keys.truncate(KEYS_MAX);
+        keys.extend((!keys.contains(&key)).then(|| key.clone()));
         let (is_linearizable, placed, mut shown) = match verdict {
             Verdict::Linearizable(order) => {
                 let open = (0..all.len()).filter(|at| {
@@ -89,11 +115,14 @@ impl HistoryView {
             Verdict::NotLinearizable(part) => (Some(false), 0, part),
             Verdict::Unknown => (None, 0, all),
         };
-        let hidden = shown.len().saturating_sub(ROWS_MAX);
+        // a proof needs all of its operations
+        let most = if is_linearizable == Some(false) { 4 * ROWS_MAX } else { ROWS_MAX };
+        let hidden = shown.len().saturating_sub(most);
         shown.drain(..hidden);
         HistoryView {
             keys,
             key: Some(key),
+            overall,
             is_linearizable,
             rows: rows(&shown, placed.saturating_sub(hidden)),
             hidden,
@@ -130,5 +159,7 @@ fn rows(operations: &[Operation], placed: usize) -> Vec<Row> {
 }
 
 const KEYS_MAX: usize = 100;
+/// Each key takes a pass over all operations. More keys than `KEYS_SEARCHED` are judged while that reads at most `READ_MAX`.
 const KEYS_SEARCHED: usize = 10;
-const ROWS_MAX: usize = 24;
+const READ_MAX: usize = 100_000;
+const ROWS_MAX: usize = 12;

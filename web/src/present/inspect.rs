@@ -60,6 +60,7 @@ pub struct Options {
 pub struct Read {
     pub wal: WalIndex,
     pub journal: JournalIndex,
+    pub warnings: JournalIndex,
     pub versions: super::versions::VersionsCache,
     pub history: super::history::HistoryCache,
     monitor: Option<Monitor>,

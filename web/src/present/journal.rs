@@ -2,13 +2,13 @@
 
 use super::journal_index::JournalIndex;
 use engine::{
-    base::MachineId,
+    base::{MachineId, Time},
     insight::journal::{
-        Level, Setting,
+        Level, Line, Setting,
         form::Form,
         read::{Filter, newest},
     },
-    sim::MomentId,
+    sim::{Machine, MomentId},
     timeline::Timeline,
 };
 
@@ -54,6 +54,7 @@ pub struct JournalView {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct JournalLine {
     pub moment: MomentId,
+    pub at: Time,
     pub member: MachineId,
     pub level: Level,
     pub text: String,
@@ -77,6 +78,7 @@ impl JournalView {
         let first = found.first().map_or(from, |line| line.moment);
         let lines = found.into_iter().map(|line| JournalLine {
             moment: line.moment,
+            at: line.at,
             member: line.member,
             level: line.said.level,
             text: line.text(options.form),
@@ -92,6 +94,26 @@ impl JournalView {
         }
     }
 }
+
+/// Returns the newest of a member's most severe recent lines, if it has logged a warning or worse. Also returns how far back that
+/// looked, or None if it's to the member's start. The warnings that every start prints don't count.
+pub fn worst(
+    timeline: &Timeline,
+    machine: &Machine,
+    index: &mut JournalIndex,
+) -> (Option<Line>, Option<Time>) {
+    let filter = Filter { member: Some(machine.id), level: Level::Warn, text: String::new() };
+    let at = |id| timeline.moment(id).map_or(Time(0), |moment| moment.at);
+    let read = at(index.update(timeline, &filter, timeline.cursor()));
+    let since = timeline.now().since(RECENT).max(read);
+    let lines = index.newest(timeline, timeline.cursor(), LINES).0.into_iter();
+    let counts = |line: &Line| line.moment > machine.started || line.said.level > Level::Warn;
+    let lines = lines.filter(|line| line.at >= since && counts(line));
+    let back = (at(machine.started) < since).then(|| timeline.now().since(since));
+    (lines.max_by_key(|line| line.said.level), back)
+}
+
+const RECENT: Time = Time::from_ms(10_000);
 
 /// Returns all matching lines up to the playhead as the text of a file.
 pub fn whole(timeline: &Timeline, member: MachineId, options: &JournalOptions) -> String {

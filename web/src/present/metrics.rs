@@ -173,6 +173,11 @@ fn window(end: Time, now: Time, span: Option<Time>) -> (Time, Time) {
 }
 
 impl Chart {
+    /// Returns the value of a sample.
+    pub fn at(&self, look: Option<usize>) -> Option<f64> {
+        *self.values.get(look?)?
+    }
+
     /// Returns the lowest and the highest value.
     pub fn range(&self) -> Option<(f64, f64)> {
         let some = || self.values.iter().flatten().copied();

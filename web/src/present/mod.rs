@@ -25,6 +25,7 @@ pub mod notice;
 pub mod odds;
 pub mod pages;
 pub mod path;
+pub mod queues;
 pub mod raft;
 pub mod scrollback;
 pub mod start;

@@ -1,6 +1,6 @@
-//! The Users panel as values: a row for each key and each range of a permission, in the order of Storage, and a column for each user.
+//! The Users panel as values: a row for each key and each range of a permission, in the order of the keys, and a column for each user.
 
-use super::{entry, inspect::Options, storage::KEYS};
+use super::{entry, inspect::Options};
 use engine::{
     base::order,
     server::{Access, EtcdServer},
@@ -90,7 +90,8 @@ fn label(key: &[u8], end: &[u8]) -> String {
     }
 }
 
-/// How many users and how many ranges are shown.
+/// How many stored keys, users and ranges are shown.
+pub const KEYS: usize = 12;
 const USERS: usize = 12;
 const RANGES: usize = 24;
 /// How many characters of a name or a key are shown.

@@ -14,6 +14,7 @@ use engine::{
     client::Call,
     insight::{
         faults::Fault,
+        path::Path,
         spans::{FLIGHT, MemberState, SentRequest, Spans},
     },
     raft::{self, trace::Log},
@@ -166,6 +167,32 @@ impl LanesView {
             heartbeats: asks.heartbeats,
             followed: Vec::new(),
         }
+    }
+
+    /// Marks the messages of a path. Not each of them is a step: a heartbeat belongs to a read because its answer does.
+    pub fn follow(&mut self, timeline: &Timeline, path: &Path) {
+        let flying = path.packets(timeline);
+        let mut moments: Vec<MomentId> = path.steps.iter().map(|step| step.moment).collect();
+        for line in self.lines.iter().rev().filter(|line| line.sent >= path.from) {
+            if flying.contains(&line.packet) || line.ended().is_some_and(|it| moments.contains(&it))
+            {
+                self.followed.push(line.packet);
+                moments.push(line.cause);
+            }
+        }
+    }
+
+    /// For each followed message that a member sends: its lane, when the path last arrived there, and when it leaves.
+    pub fn stays(&self) -> Vec<(usize, Time, Time)> {
+        let followed = || self.lines.iter().filter(|line| self.followed.contains(&line.packet));
+        let stay = |line: &Line| {
+            let arrivals = followed().filter_map(|it| match it.end {
+                End::Arrived { at, .. } => (it.to == line.from && at <= line.sent).then_some(at),
+                End::Lost { .. } | End::Flying { .. } | End::Held => None,
+            });
+            Some((self.lane(line.from)?, arrivals.max()?, line.sent))
+        };
+        followed().filter(|line| matches!(line.from, Peer::Member(_))).filter_map(stay).collect()
     }
 
     /// True if the visitor's own requests can be seen.

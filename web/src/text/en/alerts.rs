@@ -1,6 +1,6 @@
 //! The Alerts panel, in English.
 
-use crate::words;
+use crate::{text::Span, words};
 use engine::{insight::monitor::AlertRule, server::AlarmType};
 
 words! {
@@ -9,7 +9,6 @@ words! {
     pub struct AlertsWords {
         empty: "These are the rules that etcd ships for Prometheus. To see one fire, slow down a disk and keep it busy:";
         scaled: "The rules wait for minutes, so a second here counts as a minute. Their thresholds are etcd’s own.";
-        quiet(rules: usize): "Quiet rules: {rules}";
         critical: "critical";
         warning: "warning";
         more(alerts: usize): "and {alerts} more";
@@ -83,5 +82,26 @@ words! {
                 "Defragment the members, one at a time."
             ),
         };
+        name(AlertRule): {
+            InsufficientMembers => "No majority",
+            MembersDown => "Member down",
+            NoLeader => "No leader",
+            QuotaLowSpace => "Quota nearly full",
+            SlowFsync => "Slow WAL",
+            SlowCommit => "Slow database",
+            SlowPeer => "Slow network",
+            LeaderChanges => "Leader changes",
+            FailedRequests => "Failed requests",
+            SlowRequests => "Slow requests",
+            FailedProposals => "Failed proposals",
+            DatabaseGrowth => "Fast growth",
+            Fragmentation => "Fragmentation",
+        };
+        ends(from: Span, to: Span): "From {from} to {to}. Dashed: pending. Red: firing. Grey: over.";
+        no_alerts: "no alert has fired";
+        is_raised(name: &str): "the {name} alarm is raised";
+        alert_firing(finding: &str): "an alert is firing: {finding}";
+        alert_pending(finding: &str): "an alert may fire soon: {finding}";
+        alert_over(finding: &str): "quiet now, but earlier: {finding}";
     }
 }

@@ -1,7 +1,7 @@
 //! The answer of each panel, in one line.
 
 use crate::{text::Span, words};
-use engine::{base::MachineId, sim::ClientId};
+use engine::base::MachineId;
 
 words! {
     /// The answer of each panel, in one line.
@@ -50,22 +50,6 @@ words! {
             _ => "{leases} leases; the next one ends in {left}",
         };
         no_event: "no decision yet";
-        log_lines: "what this member prints as it runs";
-        nobody_waits: "no client is waiting";
-        waits(client: ClientId, member: MachineId): "c{client} is waiting for {member}";
-        connects(client: ClientId): "c{client} is waiting for a connection";
-        committed(entries: u64): "{entries} entries committed";
-        no_alerts: "nothing would have called you";
-        alarm(name: &str): "the {name} alarm is raised";
-        alert_firing(finding: &str): "an alert is firing: {finding}";
-        alert_pending(finding: &str): "an alert may fire soon: {finding}";
-        alert_over(finding: &str): "quiet now, but earlier: {finding}";
-        one_release(release: &str): "all members run etcd {release}";
-        mixed(oldest: &str, newest: &str): "the members run releases from {oldest} to {newest}";
-        auth_off: "authentication is off, so any client may do anything";
-        auth_on(users: usize): {
-            1 => "authentication is on, with {users} user",
-            _ => "authentication is on, with {users} users",
-        };
+        not_running(member: MachineId): "{member} isn’t running";
     }
 }

@@ -42,5 +42,8 @@ words! {
         newer: "newer";
         /// Between the members of a list.
         comma: ", ";
+        /// The lines of the Tools menu.
+        tools: ["Clients and history", "Journal", "Metrics and alerts", "Odds", "Users", "Versions"];
+        unused: "not in use";
     }
 }

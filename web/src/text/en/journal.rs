@@ -1,6 +1,7 @@
 //! The Journal panel.
 
-use crate::words;
+use crate::{text::Span, words};
+use engine::base::MachineId;
 
 words! {
     later:
@@ -22,5 +23,8 @@ words! {
         looked(from: u32): "since moment {from}";
         window(first: u32, last: u32): "moments {first}–{last}";
         newest: "newest";
+        logged(member: MachineId, line: &str): "{member} logged “{line}”";
+        calm(member: MachineId, back: Span): "{member} has logged no warning in the last {back}";
+        calm_since_start(member: MachineId): "{member} has logged no warning after its start";
     }
 }

@@ -43,7 +43,7 @@ words! {
         heartbeat: "heartbeat";
         pre_vote: "pre-vote";
         vote: "vote";
-        read: "read index";
+        read: "ReadIndex";
         snapshot: "snapshot";
         client: "client";
         its_answer: "its answer";
@@ -96,5 +96,9 @@ words! {
         answered: "answered";
         failed: "failed";
         keeps_running: "ongoing";
+        /// On arrows.
+        connects: "connects";
+        proposal: "proposal";
+        read_answer: "the index";
     }
 }

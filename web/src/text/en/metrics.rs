@@ -5,6 +5,7 @@ use crate::{
     text::Span,
     words,
 };
+use engine::base::MachineId;
 
 words! {
     later:
@@ -13,7 +14,6 @@ words! {
         title: "Metrics of this member";
         stretches: "How much time is shown";
         stretch(Stretch): { TenSeconds => "10 s", Minute => "1 min", All => "all" };
-        at(time: Span): "Values at {time}. A click on a chart goes to that time.";
         /// The name of a number, and what it means.
         measure(Measure): {
             CommitLatency => ("Commit latency", "How long entries wait in the leader’s log until a quorum has them on disk"),
@@ -32,5 +32,12 @@ words! {
         here: "value";
         least: "lowest";
         most: "highest";
+        at(time: Span): "values at {time}";
+        ends(from: &str, to: &str): "Each chart runs from {from} to {to}. Click it to go to that time.";
+        lagging(watchers: u64, member: MachineId): { 1 => "{member} reports {watchers} watcher that’s behind", _ => "{member} reports {watchers} watchers that are behind" };
+        behind(entries: u64, member: MachineId): "{member} reports {entries} committed entries that it hasn’t applied";
+        slow(ms: u64, member: MachineId): "{member} reports slow commits: they take {ms} ms";
+        calm(writes: u64, member: MachineId): { 0 => "{member} reports no writes and no backlog", 1 => "{member} reports {writes} write a second, and no backlog", _ => "{member} reports {writes} writes a second, and no backlog" };
+        restarted(member: MachineId): "{member} has just started, and hasn’t reported yet";
     }
 }

@@ -18,5 +18,8 @@ words! {
         hidden(users: usize, ranges: usize): "Users not shown: {users}. Ranges not shown: {ranges}.";
         legend: "Bold rows are what roles grant, and the others are stored keys. A request for a range is refused unless \
             the user may access all of it. To send a request as a user, add --user=NAME:PASSWORD.";
+        window(from: usize, to: usize, total: usize): "keys {from}–{to} of {total}";
+        auth_off: "authentication is off, so any client may do anything";
+        auth_on: "authentication is on, so only users with a role can use keys";
     }
 }

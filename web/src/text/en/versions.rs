@@ -58,5 +58,8 @@ words! {
         went_back: "You’ve tried the way back.";
         try_back: "You haven’t tried the way back yet. Click a ↓ in the picture.";
         end: "End the rehearsal";
+        one_release(release: &str): "all members have etcd {release}";
+        mixed(oldest: &str, newest: &str): "the members have releases from {oldest} to {newest}";
+        refuses(member: MachineId, release: &str): "{member} doesn’t start with etcd {release}";
     }
 }

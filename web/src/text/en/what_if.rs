@@ -6,7 +6,8 @@ words! {
     later:
     /// What else could have happened.
     pub struct WhatIfWords {
-        no_study: "ask what else could have happened";
+        no_study: "no odds yet: pick a question";
+        idea: "The same start can end differently. Each question replays your cluster many times, with other timers and latencies.";
         running(percent: u64): "trying other seeds: {percent}%";
         share(percent: u64): "{percent}% of the runs end that way";
         median(time: Span): "half of the runs take at most {time}";
@@ -14,10 +15,10 @@ words! {
         decided(at: Span, before: u64, after: u64): "at {at}, the odds jump from {before}% to {after}%";
         certain(percent: u64): "the odds stay at {percent}% the whole time";
         failures(failed: usize, runs: u64): "{failed} of {runs} random runs broke a rule";
-        outcome: "Outcome, as you’d write it after “expect”";
+        outcome: "Or name an outcome, such as “leader n2” or “key color = blue”";
         ask_decided: "When was it decided?";
-        ask_odds: "How likely in 10 s?";
-        more: "Other questions";
+        ask_odds: "How likely is it in 10 s?";
+        more: "Ask a question";
         examples: ["How long is there no leader after a crash?", "How long does a put take?", "What if one setting were different?", "What’s the smallest failure without a rule?"];
         cancel: "Cancel";
         that_way: "that way";
@@ -36,11 +37,6 @@ words! {
         alike: "The two runs are alike so far.";
         first_difference(at: Span): "First difference, at {at}";
         only_in: ["It only happens in your run.", "It only happens in the other run."];
-        operations(count: usize): {
-            0 => "no client has used a key yet",
-            1 => "{count} operation by clients",
-            _ => "{count} operations by clients",
-        };
         no_operations: "This tool shows whether one order explains everything that clients saw. It needs a cluster that began empty, and some requests:";
         key: "Key";
         linearizable: "Linearizable";

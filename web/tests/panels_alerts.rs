@@ -53,7 +53,7 @@ fn the_suggested_commands_make_a_rule_fire() {
         &[
             "On n1, an fsync of the WAL takes",
             "firing since",
-            "class=\"firing\"",
+            "class=\"firing",
             "metrics n1 wal_fsync",
         ],
     );

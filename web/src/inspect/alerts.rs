@@ -57,8 +57,9 @@ fn lane(words: Words, view: &AlertsView, rule: AlertRule, alerts: &[Alert]) -> H
     let place = |at: Time| at.since(view.from).us() * 100 / view.now.since(view.from).us().max(1);
     let bars = alerts.iter().flat_map(|alert| {
         let end = alert.ended_at.unwrap_or(view.now);
+        let firing = if alert.finding.is_critical { "firing critical" } else { "firing" };
         let fired =
-            alert.fired_at.map(|at| (if alert.is_firing() { "firing" } else { "over" }, at, end));
+            alert.fired_at.map(|at| (if alert.is_firing() { firing } else { "over" }, at, end));
         [("pending", alert.pending_since, alert.fired_at.unwrap_or(end))].into_iter().chain(fired)
     });
     let bars = bars.map(|(class, from, to)| {
@@ -105,13 +106,12 @@ fn rule(words: Words, row: &RuleRow, on: &Callback<Msg>) -> Html {
             </p>
         }
     });
-    let is_firing = row.alerts.iter().any(Alert::is_firing);
+    let is_error = row.alerts.iter().any(|it| it.is_firing() && it.finding.is_critical);
     let command = row.alerts.first().map(|alert| alert.finding.command()).unwrap_or_default();
     html! {
         <section class="alert">
-            <h3 class={is_firing.then_some("at-risk")}><code translate="no">{ row.rule.name() }</code></h3>
+            <h3 class={is_error.then_some("at-risk")}><code translate="no">{ row.rule.name() }</code></h3>
             { for alerts }
-            if row.hidden > 0 { <p class="aside">{ text.more(row.hidden) }</p> }
             { advice(words, text.rule(row.rule), &command, on) }
         </section>
     }

@@ -48,13 +48,11 @@ pub(super) fn ClientsPanel(props: &PanelProps<ClientsView>) -> Html {
     let text = &words.clients;
     let works = Work::ALL.map(|work| button(text.work(work), work.line(view.next), on));
     html! {
-        <>
-            <div class="crowd">
-                <div>{ for view.queues.iter().map(|it| queue(*words, it)) }</div>
-                <ul class="clients">{ for view.clients.iter().map(|client| one(*words, view, client, on)) }</ul>
-            </div>
+        <div class="crowd">
+            <div class="queues">{ for view.queues.iter().map(|it| queue(*words, it)) }</div>
+            <ul class="clients">{ for view.clients.iter().map(|client| one(*words, view, client, on)) }</ul>
             <p class="give"><span>{ text.give }</span>{ for works }</p>
-        </>
+        </div>
     }
 }
 

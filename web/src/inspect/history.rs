@@ -1,6 +1,6 @@
 //! The History panel: each operation as a bar from its request to its answer, with a dot where it takes effect.
 
-use super::{Answer, PanelProps, Seen, command_button};
+use super::{Answer, PanelProps, Seen, command_button, inspector::select};
 use crate::{
     msg::Msg,
     present::{
@@ -26,7 +26,7 @@ pub(super) fn answer(seen: &Seen) -> Answer {
 
 #[component]
 pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
-    let PanelProps { words, view, on, .. } = props;
+    let PanelProps { words, view, options, go, on } = props;
     let text = &words.what_if;
     let Some(key) = &view.key else {
         return html! {
@@ -38,30 +38,22 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
         Some(false) => (text.not_linearizable, text.no_order),
         None => (text.too_many, ""),
     };
+    let names: Vec<String> = view.keys.iter().map(|key| brief(key)).collect();
+    let (before, shown) = (options.clone(), view.clone());
+    let on_key = go.reform(move |at: usize| Options {
+        history_key: shown.keys.get(at).cloned(),
+        ..before.clone()
+    });
     let is_wrong = view.is_linearizable == Some(false);
     html! {
         <>
             <p class="verdict bar-row">
-                { keys(props, &brief(key)) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b>
+                { select("history-key", text.key, &names, &brief(key), on_key) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b>
                 <span class="aside">{ (view.hidden > 0).then(|| text.earlier(view.hidden)) }</span>
             </p>
             <ol class={classes!("history", is_wrong.then_some("wrong"))}>{ for view.rows.iter().map(|it| row(*words, it, on)) }</ol>
             <p class="remark">{ remark }{ " " }<span class="roomy">{ text.left_out }</span></p>
         </>
-    }
-}
-
-fn keys(props: &PanelProps<HistoryView>, shown: &str) -> Html {
-    let (before, go, view) = (props.options.clone(), props.go.clone(), props.view.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let at = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
-        go.emit(Options { history_key: view.keys.get(at as usize).cloned(), ..before.clone() });
-    });
-    let names = props.view.keys.iter().map(|key| brief(key));
-    html! {
-        <select aria-label={props.words.what_if.key} {onchange}>
-            { for names.map(|name| html! { <option translate="no" selected={name == shown}>{ &name }</option> }) }
-        </select>
     }
 }
 

@@ -118,6 +118,23 @@ pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> H
     html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
 }
 
+/// A list of names that aren't translated. `on` gets the index of the chosen one.
+pub(super) fn select(
+    id: &'static str,
+    label: &'static str,
+    names: &[String],
+    chosen: &str,
+    on: Callback<usize>,
+) -> Html {
+    let onchange = on.reform(|event: Event| {
+        event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index().max(0) as usize
+    });
+    let names = names
+        .iter()
+        .map(|name| html! { <option translate="no" selected={name == chosen}>{ name }</option> });
+    html! { <select {id} aria-label={label} {onchange}>{ for names }</select> }
+}
+
 /// A command that is typed into the terminal on a click.
 pub(super) fn command_button(line: &str, on: &Callback<Msg>) -> Html {
     let onclick = send(on, Msg::Type(FIRST, line.to_string()));

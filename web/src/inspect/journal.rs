@@ -1,7 +1,7 @@
 //! The Journal panel: what a member would have logged, filtered by level and text. Each line is a button that goes to its moment.
 //! The lines found can be copied and saved.
 
-use super::{Answer, PanelProps, Seen, breakpoint_button};
+use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
 use crate::{
     msg::{Keep, Msg},
     present::{
@@ -23,7 +23,10 @@ use yew::prelude::*;
 pub(super) fn answer(seen: &Seen) -> Answer {
     let (text, member) = (&seen.words.journal, seen.member.id);
     match worst(seen.timeline, seen.machine, &mut seen.read.borrow_mut().warnings) {
-        (Some(line), _) => Answer::urgent(text.logged(member, &short(&line.said.msg, QUOTED))),
+        (Some(line), _) => {
+            let gist = line.said.msg.split(';').next().unwrap_or_default();
+            Answer::urgent(text.logged(member, &short(gist, QUOTED)))
+        }
         _ if !seen.machine.is_up() => Answer::urgent(seen.words.answers.not_running(member)),
         (None, Some(back)) => Answer::calm(text.calm(member, Span(back))),
         (None, None) => Answer::calm(text.calm_since_start(member)),
@@ -110,16 +113,29 @@ fn text(line: &str) -> Html {
     let (before, fields) = line.split_at(line.find("\t{").unwrap_or(line.len()));
     let mut columns = before.rsplit('\t');
     let (message, caller) = (columns.next(), columns.next());
-    html! { <span><span class="message">{ message }</span>{ " " }<span class="aside">{ caller }{ fields }</span></span> }
+    html! { <span><span class="message">{ message }</span><span class="aside">{ caller }{ fields }</span></span> }
+}
+
+fn filters(options: &Options, go: &Callback<Options>) -> Callback<JournalOptions> {
+    let options = options.clone();
+    go.reform(move |journal| Options { journal, ..options.clone() })
 }
 
 /// The filters, the form, and the buttons to copy and save.
 fn tools(props: &PanelProps<JournalView>) -> Html {
     let PanelProps { words, options, go, on, view, .. } = props;
     let (text, chosen) = (&words.journal, &options.journal);
-    let to = |journal: JournalOptions| Options { journal, ..options.clone() };
-    let press = |journal| send(go, to(journal));
-    let everybody = JournalOptions { everybody: !chosen.everybody, to: None, ..chosen.clone() };
+    let go = filters(options, go);
+    let before = JournalOptions { to: None, ..chosen.clone() };
+    let (for_level, for_text) = (before.clone(), before.clone());
+    let on_level =
+        go.reform(move |at: usize| JournalOptions { level: LEVELS[at], ..for_level.clone() });
+    let oninput = go.reform(move |event: InputEvent| {
+        let text = event.target_unchecked_into::<web_sys::HtmlInputElement>().value();
+        JournalOptions { text, ..for_text.clone() }
+    });
+    let levels = LEVELS.map(|level| level.name().to_string());
+    let everybody = JournalOptions { everybody: !chosen.everybody, ..before };
     let other = if chosen.form == Form::Json { Form::Console } else { Form::Json };
     let form = JournalOptions { form: other, ..chosen.clone() };
     // the text that you're searching for, or else the line at the playhead
@@ -136,11 +152,12 @@ fn tools(props: &PanelProps<JournalView>) -> Html {
     html! {
         <div class="journal-tools" role="group" aria-label={text.filters}>
             <button class="quiet" aria-pressed={chosen.everybody.to_string()}
-                onclick={press(everybody)}>{ text.everybody }</button>
-            { level(props) }
-            { search(props) }
+                onclick={send(&go, everybody)}>{ text.everybody }</button>
+            { select("journal-level", text.level, &levels, chosen.level.name(), on_level) }
+            <input id="journal-text" type="search" autocomplete="off" spellcheck="false"
+                aria-label={text.text} placeholder={text.text} value={chosen.text.clone()} {oninput} />
             <button class="quiet" id="journal-json" aria-pressed={(chosen.form == Form::Json).to_string()}
-                onclick={press(form)}><span translate="no">{ "JSON" }</span></button>
+                onclick={send(&go, form)}><span translate="no">{ "JSON" }</span></button>
             <button class="quiet" id="journal-copy" title={text.copy_title}
                 onclick={keep(Keep::Copy(view.member))}>{ text.copy }</button>
             <button class="quiet" id="journal-save" title={text.save_title}
@@ -150,51 +167,10 @@ fn tools(props: &PanelProps<JournalView>) -> Html {
     }
 }
 
-fn level(props: &PanelProps<JournalView>) -> Html {
-    let PanelProps { words, options, go, .. } = props;
-    let (before, go) = (options.clone(), go.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let name = event.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
-        if let Some(level) = Level::ALL.into_iter().find(|level| level.name() == name) {
-            let journal = JournalOptions { level, to: None, ..before.journal.clone() };
-            go.emit(Options { journal, ..before.clone() });
-        }
-    });
-    let chosen = options.journal.level;
-    html! {
-        <select id="journal-level" aria-label={words.journal.level} {onchange}>
-            { for LEVELS.into_iter().map(|level| html! {
-                <option value={level.name()} selected={level == chosen} translate="no">
-                    { level.name() }
-                </option>
-            }) }
-        </select>
-    }
-}
-
-fn search(props: &PanelProps<JournalView>) -> Html {
-    let PanelProps { words, options, go, .. } = props;
-    let (before, go) = (options.clone(), go.clone());
-    let oninput = Callback::from(move |event: InputEvent| {
-        let text = event.target_unchecked_into::<web_sys::HtmlInputElement>().value();
-        let journal = JournalOptions { text, to: None, ..before.journal.clone() };
-        go.emit(Options { journal, ..before.clone() });
-    });
-    let text = &words.journal;
-    html! {
-        <input id="journal-text" type="search" autocomplete="off" spellcheck="false"
-            aria-label={text.text} placeholder={text.text} value={options.journal.text.clone()}
-            {oninput} />
-    }
-}
-
 /// Buttons for older lines and for the newest.
 fn window(props: &PanelProps<JournalView>) -> Html {
     let PanelProps { words, view, options, go, .. } = props;
-    let to = |to| {
-        let journal = JournalOptions { to, ..options.journal.clone() };
-        send(go, Options { journal, ..options.clone() })
-    };
+    let to = |to| send(&filters(options, go), JournalOptions { to, ..options.journal.clone() });
     let older = PagerButton { name: words.inspect.older, on: view.older.map(|id| to(Some(id))) };
     let newest = PagerButton { name: words.journal.newest, on: view.is_old.then(|| to(None)) };
     let label = match (view.lines.first(), view.lines.last()) {

@@ -40,9 +40,9 @@ pub(super) fn arrows(
         let text = super::symbols::word(words, line).filter(|_| !named.contains(&line.kind));
         let Some((text, [a, b])) = text.zip(at.segment(view, line)) else { continue };
         let (wide, gaps) = (breadth(text), ((b.1 - a.1).abs() / at.lane).round().max(1.0));
-        // between two lanes, on either side of the arrow
-        let spots = (0..2 * gaps as usize).map(|spot| {
-            let part = ((spot / 2) as f64 + 0.5) / gaps;
+        // in two rows between two lanes, on either side of the arrow
+        let spots = (0..4 * gaps as usize).map(|spot| {
+            let part = ((spot / 4) as f64 + [0.34, 0.66][spot / 2 % 2]) / gaps;
             let (x, y) = (a.0 + (b.0 - a.0) * part, a.1 + (b.1 - a.1) * part + 4.0);
             let x = if spot % 2 == 0 { x + 7.0 } else { x - 7.0 - wide };
             (x, x + wide, y)

@@ -34,8 +34,6 @@ pub struct AlarmRow {
 pub struct RuleRow {
     pub rule: AlertRule,
     pub alerts: Vec<Alert>,
-    /// How many more alerts the rule has.
-    pub hidden: usize,
 }
 
 impl AlertsView {
@@ -45,9 +43,8 @@ impl AlertsView {
         for alert in monitor.alerts(timeline.now()) {
             let rule = alert.finding.rule;
             match rules.iter_mut().find(|row| row.rule == rule) {
-                Some(row) if row.alerts.len() == ALERTS_SHOWN => row.hidden += 1,
                 Some(row) => row.alerts.push(alert),
-                None => rules.push(RuleRow { rule, alerts: vec![alert], hidden: 0 }),
+                None => rules.push(RuleRow { rule, alerts: vec![alert] }),
             }
         }
         let is_quiet = |rule: &AlertRule| rules.iter().all(|row| row.rule != *rule);
@@ -70,6 +67,3 @@ impl AlertsView {
         }
     }
 }
-
-/// How many alerts of one rule are shown.
-const ALERTS_SHOWN: usize = 4;

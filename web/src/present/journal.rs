@@ -110,7 +110,8 @@ pub fn worst(
     let counts = |line: &Line| line.moment > machine.started || line.said.level > Level::Warn;
     let lines = lines.filter(|line| line.at >= since && counts(line));
     let back = (at(machine.started) < since).then(|| timeline.now().since(since));
-    (lines.max_by_key(|line| line.said.level), back)
+    // of the lines of one instant, the first names the trouble, and the others add details
+    (lines.rev().max_by_key(|line| (line.said.level, line.at)), back)
 }
 
 const RECENT: Time = Time::from_ms(10_000);

@@ -11,7 +11,6 @@ words! {
         scaled: "The rules wait for minutes, so a second here counts as a minute. Their thresholds are etcd’s own.";
         critical: "critical";
         warning: "warning";
-        more(alerts: usize): "and {alerts} more";
         go_to: "go to the moment";
         first_command: "Start with:";
         raised(members: &str): "The alarm is raised for {members}";
@@ -97,7 +96,7 @@ words! {
             DatabaseGrowth => "Fast growth",
             Fragmentation => "Fragmentation",
         };
-        ends(from: Span, to: Span): "From {from} to {to}. Dashed: pending. Red: firing. Grey: over.";
+        ends(from: Span, to: Span): "From {from} to {to}. Dashed: pending. Solid: firing, in red if it’s critical. Grey: over.";
         no_alerts: "no alert has fired";
         is_raised(name: &str): "the {name} alarm is raised";
         alert_firing(finding: &str): "an alert is firing: {finding}";

@@ -39,13 +39,14 @@ pub(super) fn arrows(
     for line in view.lines.iter().filter(|it| !is_followed || view.followed.contains(&it.packet)) {
         let text = super::symbols::word(words, line).filter(|_| !named.contains(&line.kind));
         let Some((text, [a, b])) = text.zip(at.segment(view, line)) else { continue };
-        let (wide, gaps) = (breadth(text), ((b.1 - a.1).abs() / at.lane).round().max(1.0));
+        let wide = breadth(text);
         // in two rows between two lanes, on either side of the arrow
-        let spots = (0..4 * gaps as usize).map(|spot| {
-            let part = ((spot / 4) as f64 + [0.34, 0.66][spot / 2 % 2]) / gaps;
-            let (x, y) = (a.0 + (b.0 - a.0) * part, a.1 + (b.1 - a.1) * part + 4.0);
+        let spots = (0..4 * view.lanes.len()).filter_map(|spot| {
+            let y = at.y(spot / 4) + at.lane * [0.34, 0.66][spot / 2 % 2];
+            let part = (y - a.1) / (b.1 - a.1);
+            let x = a.0 + (b.0 - a.0) * part;
             let x = if spot % 2 == 0 { x + 7.0 } else { x - 7.0 - wide };
-            (x, x + wide, y)
+            (0.0..=1.0).contains(&part).then_some((x, x + wide, y + 4.0))
         });
         let mut spots = spots.filter(|spot| spot.0 >= at.x(view.window.from));
         if let Some((x, _, y)) = spots.find(|spot| take(&mut taken, at, *spot)) {

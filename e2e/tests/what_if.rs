@@ -182,7 +182,7 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
     run(&browser, "cluster 3; run until leader; load 20/s mix --keys=1 --clients=3 --for=1s")
         .await?;
     says(&browser, ".verdict b", "Linearizable").await?;
-    assert_eq!(browser.eval("document.querySelectorAll('.history .instant').length").await?, 20);
+    assert_eq!(browser.eval("document.querySelectorAll('.history .instant').length").await?, 12);
     browser.shots("history").await?;
     browser.assert_quiet().await
 }

@@ -1,25 +1,32 @@
 //! The History panel: each operation as a bar from its request to its answer, with a dot where it takes effect.
 
-use super::{Answer, PanelProps, Seen, command_button};
+use super::{Answer, PanelProps, Seen, command_button, inspector::select};
 use crate::{
     msg::Msg,
     present::{
-        history::{HistoryView, Row},
+        history::{HistoryView, Overall, Row},
         inspect::Options,
     },
     text::Words,
     ui::send,
 };
-use engine::history::brief;
+use engine::{history::brief, script::TERMINAL};
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {
-    Answer::calm(seen.words.what_if.operations(seen.timeline.operation_counts().0))
+    let text = &seen.words.clients;
+    match seen.read.borrow_mut().history.overall(seen.timeline) {
+        Overall::Unknown => Answer::calm(text.from_files),
+        Overall::Wrong(key) => Answer::urgent(text.no_order(&brief(&key))),
+        Overall::Ordered(_, 0) => Answer::calm(text.no_keys),
+        Overall::Ordered(ordered, all) if ordered == all => Answer::calm(text.ordered),
+        Overall::Ordered(ordered, all) => Answer::calm(text.partly_ordered(ordered, all)),
+    }
 }
 
 #[component]
 pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
-    let PanelProps { words, view, on, .. } = props;
+    let PanelProps { words, view, options, go, on } = props;
     let text = &words.what_if;
     let Some(key) = &view.key else {
         return html! {
@@ -31,29 +38,22 @@ pub(super) fn HistoryPanel(props: &PanelProps<HistoryView>) -> Html {
         Some(false) => (text.not_linearizable, text.no_order),
         None => (text.too_many, ""),
     };
+    let names: Vec<String> = view.keys.iter().map(|key| brief(key)).collect();
+    let (before, shown) = (options.clone(), view.clone());
+    let on_key = go.reform(move |at: usize| Options {
+        history_key: shown.keys.get(at).cloned(),
+        ..before.clone()
+    });
     let is_wrong = view.is_linearizable == Some(false);
     html! {
         <>
-            <p class="verdict">{ keys(props, &brief(key)) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b></p>
-            if view.hidden > 0 { <p class="remark">{ text.earlier(view.hidden) }</p> }
+            <p class="verdict bar-row">
+                { select("history-key", text.key, &names, &brief(key), on_key) }<b class={is_wrong.then_some("at-risk")}>{ verdict }</b>
+                <span class="aside">{ (view.hidden > 0).then(|| text.earlier(view.hidden)) }</span>
+            </p>
             <ol class={classes!("history", is_wrong.then_some("wrong"))}>{ for view.rows.iter().map(|it| row(*words, it, on)) }</ol>
-            <p class="remark">{ remark }</p>
-            <p class="remark">{ text.left_out }</p>
+            <p class="remark">{ remark }{ " " }<span class="roomy">{ text.left_out }</span></p>
         </>
-    }
-}
-
-fn keys(props: &PanelProps<HistoryView>, shown: &str) -> Html {
-    let (before, go, view) = (props.options.clone(), props.go.clone(), props.view.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let at = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
-        go.emit(Options { history_key: view.keys.get(at as usize).cloned(), ..before.clone() });
-    });
-    let names = props.view.keys.iter().map(|key| brief(key));
-    html! {
-        <select aria-label={props.words.what_if.key} {onchange}>
-            { for names.map(|name| html! { <option translate="no" selected={name == shown}>{ &name }</option> }) }
-        </select>
     }
 }
 
@@ -67,7 +67,7 @@ fn row(words: Words, row: &Row, on: &Callback<Msg>) -> Html {
         <li><button class="quiet" onclick={send(on, Msg::Follow(row.moment))}>
             <code translate="no">{ format!("c{} {}", row.client, words.engine(&row.kind)) }</code>
             <span class="track">
-                <i class={classes!("span", row.end.is_none().then_some("open"))} {style}></i>
+                <i class={classes!("span", row.end.is_none().then_some("open"), (row.client == TERMINAL).then_some("yours"))} {style}></i>
                 if let Some(at) = row.instant { <i class="instant" style={format!("left: {:.1}%", 100.0 * at)}></i> }
                 if row.end.is_none() { <span class="unseen">{ words.what_if.unanswered }</span> }
             </span>

@@ -2,6 +2,7 @@
 
 use super::{Panel, Tab};
 use crate::{
+    level::{Level, Tool},
     msg::Msg,
     present::{
         frame::Role,
@@ -42,15 +43,24 @@ pub struct InspectorProps {
 /// A panel in its frame.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
-    let InspectorProps { words, header, tab, panel, first_line, .. } = props;
+    let InspectorProps { words, header, tab, panel, first_line, on, .. } = props;
     let name = words.inspect.tab(*tab);
+    let halves = Tool::MENU.into_iter().find(|all| all.iter().any(|tool| tool.tab() == *tab));
+    let half = |tool: &Tool| {
+        html! {
+            <button data-tool={tool.name()} aria-pressed={(tool.tab() == *tab).to_string()}
+                onclick={send(on, Msg::Show(Level::Tool(*tool)))}>{ words.inspect.tab(tool.tab()) }</button>
+        }
+    };
+    let title = halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
     html! {
-        <section class={classes!("inspector", header.as_ref().map(|it| term_class(it.term)))}>
-            <header class="member-head">
-                <h2>{ name }</h2>
+        <section class={classes!("inspector", halves.map(|_| "tool"), header.as_ref().map(|it| term_class(it.term)))}>
+            <header key="head" class="member-head">
+                <h2>{ title.unwrap_or(Html::from(name)) }</h2>
                 { header.as_ref().map(|header| member(*words, header)) }
             </header>
-            <div class="panel-body" role="region" aria-label={name} tabindex="0">
+            // with a key, each panel gets an element of its own, which isn't scrolled yet
+            <div key={name} class="panel-body" role="region" aria-label={name} tabindex="0">
                 if let Some(line) = first_line { <p class="first-line">{ line }</p> }
                 { panel.as_ref().map(|panel| panel.draw(props)) }
             </div>
@@ -102,6 +112,23 @@ pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> H
     let onclick = send(go, Options { tables: !tables, ..options.clone() });
     let label = if tables { words.inspect.as_picture } else { words.inspect.as_table };
     html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
+}
+
+/// A list of names that aren't translated. `on` gets the index of the chosen one.
+pub(super) fn select(
+    id: &'static str,
+    label: &'static str,
+    names: &[String],
+    chosen: &str,
+    on: Callback<usize>,
+) -> Html {
+    let onchange = on.reform(|event: Event| {
+        event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index().max(0) as usize
+    });
+    let names = names
+        .iter()
+        .map(|name| html! { <option translate="no" selected={name == chosen}>{ name }</option> });
+    html! { <select {id} aria-label={label} {onchange}>{ for names }</select> }
 }
 
 /// A command that is typed into the terminal on a click.

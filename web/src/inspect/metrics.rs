@@ -1,92 +1,99 @@
-//! The Metrics panel: a chart for each metric. A line through all charts marks the playhead, and another one the pointer.
+//! The Metrics tool: a small chart for each metric. A line through all charts marks the playhead, and another one the pointer.
 
-use super::{Answer, PanelProps, Seen, form, metrics_chart::Plot};
+use super::{Answer, PanelProps, Seen, alerts, form, metrics_chart::Plot};
 use crate::{
     present::{
         inspect::Options,
         metrics::{Chart, Measure, MetricsView, Stretch},
     },
-    text::{Span, Words},
+    text::{Span, Words, span},
     ui::{send, table::scrolling},
 };
 use yew::prelude::*;
 
+/// An alert that is firing, or else the first number of the member that's worth a look.
 pub(super) fn answer(seen: &Seen) -> Answer {
-    let committed = seen.frame.members.iter().map(|view| view.commit).max();
-    Answer::calm(seen.words.answers.committed(committed.unwrap_or_default()))
+    let (text, member, alert) = (&seen.words.metrics, seen.member.id, alerts::answer(seen));
+    if alert.is_urgent {
+        return alert;
+    }
+    if !seen.machine.is_up() {
+        return Answer::urgent(seen.words.answers.not_running(member));
+    }
+    let view = MetricsView::new(seen.timeline, member, Stretch::TenSeconds);
+    let value = |measure: Measure| view.charts[measure as usize].at(view.look_at(view.now));
+    if value(Measure::Revision).is_none() {
+        return Answer::calm(text.restarted(member));
+    }
+    let now = |measure| value(measure).unwrap_or_default().round() as u64;
+    match [Measure::SlowWatchers, Measure::Behind, Measure::CommitLatency].map(now) {
+        [slow, ..] if slow > 0 => Answer::urgent(text.lagging(slow, member)),
+        [_, behind, _] if behind >= BEHIND => Answer::urgent(text.behind(behind, member)),
+        [.., ms] if ms >= SLOW_MS => Answer::urgent(text.slow(ms, member)),
+        _ => Answer::calm(text.calm(now(Measure::Puts), member)),
+    }
 }
+
+/// Fewer entries than this are applied within a moment.
+const BEHIND: u64 = 10;
+/// etcd's alert rules call a request slow from here on.
+const SLOW_MS: u64 = 150;
 
 #[component]
 pub(super) fn MetricsPanel(props: &PanelProps<MetricsView>) -> Html {
-    let PanelProps { words, view, options, go, on, .. } = props;
+    let PanelProps { words, view, options, go, .. } = props;
     let (words, text) = (*words, &props.words.metrics);
     // the sample under the pointer; without one, the playhead's sample is shown
     let pointed = use_state(|| None::<usize>);
     let look = pointed.filter(|look| *look < view.looks.len()).or(view.look_at(view.now));
-    let stretches = Stretch::ALL.iter().map(|stretch| {
-        let next = Options { stretch: *stretch, ..options.clone() };
-        let pressed = options.stretch == *stretch;
-        let onclick = send(go, next);
-        html! { <button aria-pressed={pressed.to_string()} {onclick}>{ text.stretch(*stretch) }</button> }
+    let stretches = Stretch::ALL.map(|stretch| {
+        let onclick = send(go, Options { stretch, ..options.clone() });
+        html! { <button aria-pressed={(options.stretch == stretch).to_string()} {onclick}>{ text.stretch(stretch) }</button> }
     });
-    let on_point = {
-        let pointed = pointed.clone();
-        Callback::from(move |look| pointed.set(look))
-    };
-    let at = look.map(|look| view.looks[look].0);
+    let state = pointed.clone();
+    let on_point = Callback::from(move |look| state.set(look));
     html! {
         <>
-            <div class="part-head">
+            <div class="bar-row">
                 <div class="choices" role="group" aria-label={text.stretches}>{ for stretches }</div>
-                <span class="fill" />
+                <span class="aside">{ look.map(|look| text.at(Span(view.looks[look].0))) }</span>
                 { form(words, options, go) }
             </div>
-            if let Some(at) = at { <p class="remark">{ text.at(Span(at)) }</p> }
             if options.tables {
                 { table(words, view, look) }
             } else {
-                <div>{ for view.charts.iter().map(|chart| {
-                    let (view, look) = (view.clone(), look);
-                    html! {
-                        <figure class="metric" key={chart.measure as usize}>
-                            { caption(words, chart, look) }
-                            <Plot label={label(words, chart, look)} {view} chart={chart.clone()}
-                                {look} on_point={on_point.clone()} on={on.clone()} />
-                        </figure>
-                    }
-                }) }</div>
+                <div class="charts">
+                    { for view.charts.iter().map(|chart| figure(props, chart, look, &on_point)) }
+                </div>
+                <p class="ends">{ text.ends(&span(view.from), &span(view.to)) }</p>
             }
         </>
     }
 }
 
-fn caption(words: Words, chart: &Chart, look: Option<usize>) -> Html {
-    let text = &words.metrics;
-    let (name, about) = text.measure(chart.measure);
+fn figure(
+    props: &PanelProps<MetricsView>,
+    chart: &Chart,
+    look: Option<usize>,
+    on_point: &Callback<Option<usize>>,
+) -> Html {
+    let words = props.words;
+    let (name, about) = words.metrics.measure(chart.measure);
     html! {
-        <figcaption title={about}>
-            <b>{ name }</b>
-            <span class="value">{ value(words, chart.measure, value_at(chart, look)) }</span>
+        <figure class="metric">
+            <figcaption title={about}><span>{ name }</span><b>{ value(words, chart.measure, chart.at(look)) }</b></figcaption>
+            <Plot label={name} view={props.view.clone()} chart={chart.clone()} {look} {on_point} on={props.on.clone()} />
             { query(words, chart.measure) }
-        </figcaption>
+        </figure>
     }
 }
 
 /// The Prometheus query for this number, if etcd has such a metric.
 fn query(words: Words, measure: Measure) -> Html {
     match measure.query() {
-        Some(query) => html! { <code translate="no">{ query }</code> },
-        None => html! { <span class="aside">{ words.metrics.no_metric }</span> },
+        Some(query) => html! { <code class="query" translate="no">{ query }</code> },
+        None => html! { <span class="query">{ words.metrics.no_metric }</span> },
     }
-}
-
-fn label(words: Words, chart: &Chart, look: Option<usize>) -> String {
-    let (name, _) = words.metrics.measure(chart.measure);
-    format!("{name}: {}", value(words, chart.measure, value_at(chart, look)))
-}
-
-fn value_at(chart: &Chart, look: Option<usize>) -> Option<f64> {
-    chart.values.get(look?).copied().flatten()
 }
 
 /// A number with its unit.
@@ -111,7 +118,7 @@ fn table(words: Words, view: &MetricsView, look: Option<usize>) -> Html {
         html! {
             <tr>
                 <th scope="row" title={about}>{ name }<br />{ query(words, chart.measure) }</th>
-                { cell(value_at(chart, look)) }
+                { cell(chart.at(look)) }
                 { cell(least) }
                 { cell(most) }
             </tr>

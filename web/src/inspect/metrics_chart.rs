@@ -20,7 +20,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct PlotProps {
     /// A description for people who can't see the chart.
-    pub label: String,
+    pub label: &'static str,
     pub view: Rc<MetricsView>,
     pub chart: Chart,
     /// The index of the sample under the pointer.
@@ -71,7 +71,7 @@ pub(super) fn Plot(props: &PlotProps) -> Html {
     };
     let pointed = look.map(|look| view.looks[look].0);
     html! {
-        <div class="plot" role="img" aria-label={label.clone()} {onpointermove} {onpointerleave} {onclick}>
+        <div class="plot" role="img" aria-label={*label} {onpointermove} {onpointerleave} {onclick}>
             <canvas ref={canvas} width={SIZE.0.to_string()} height={SIZE.1.to_string()} />
             <span class="top" aria-hidden="true" translate="no">{ short(chart.top()) }</span>
             { line("playhead", view.now) }
@@ -89,8 +89,8 @@ fn short(number: f64) -> String {
     }
 }
 
-/// A colour that is visible on light and on dark backgrounds.
-const INK: RGBColor = RGBColor(74, 125, 224);
+/// A grey that is visible on light and on dark backgrounds. Blue would mean "you".
+const INK: RGBColor = RGBColor(108, 118, 136);
 const GRID: RGBColor = RGBColor(128, 136, 148);
 
 /// Draws values over time. Each value covers the time since the previous sample. A missing value leaves a gap.

@@ -1,7 +1,7 @@
 //! The Alerts panel as values: the alarms that are raised, and the alerts up to the playhead, by rule.
 
 use engine::{
-    base::Name,
+    base::{Name, Time},
     insight::monitor::{Alert, AlertRule, Monitor, alarms},
     server::AlarmType,
     sim::MomentId,
@@ -15,6 +15,9 @@ pub struct AlertsView {
     /// The rules that have alerts, the most pressing one first.
     pub rules: Vec<RuleRow>,
     pub quiet: Vec<AlertRule>,
+    /// The time that is drawn: from the oldest alert to the playhead.
+    pub from: Time,
+    pub now: Time,
 }
 
 /// An alarm that is raised.
@@ -31,8 +34,6 @@ pub struct AlarmRow {
 pub struct RuleRow {
     pub rule: AlertRule,
     pub alerts: Vec<Alert>,
-    /// How many more alerts the rule has.
-    pub hidden: usize,
 }
 
 impl AlertsView {
@@ -42,9 +43,8 @@ impl AlertsView {
         for alert in monitor.alerts(timeline.now()) {
             let rule = alert.finding.rule;
             match rules.iter_mut().find(|row| row.rule == rule) {
-                Some(row) if row.alerts.len() == ALERTS_SHOWN => row.hidden += 1,
                 Some(row) => row.alerts.push(alert),
-                None => rules.push(RuleRow { rule, alerts: vec![alert], hidden: 0 }),
+                None => rules.push(RuleRow { rule, alerts: vec![alert] }),
             }
         }
         let is_quiet = |rule: &AlertRule| rules.iter().all(|row| row.rule != *rule);
@@ -57,9 +57,13 @@ impl AlertsView {
                 None => rows.push(AlarmRow { alarm, members: vec![member], raised }),
             }
         }
-        AlertsView { alarms: rows, rules, quiet }
+        let from = rules.iter().flat_map(|row| &row.alerts).map(|it| it.pending_since).min();
+        AlertsView {
+            alarms: rows,
+            rules,
+            quiet,
+            from: from.unwrap_or(Time(0)),
+            now: timeline.now(),
+        }
     }
 }
-
-/// How many alerts of one rule are shown.
-const ALERTS_SHOWN: usize = 4;

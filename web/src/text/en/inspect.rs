@@ -44,5 +44,8 @@ words! {
             Watchers => "Watchers",
             Leases => "Leases",
         };
+        /// The lines of the Tools menu.
+        tools: ["Clients and history", "Journal", "Metrics and alerts", "Odds", "Users", "Versions"];
+        unused: "not in use";
     }
 }

@@ -9,6 +9,19 @@ pub fn fragment() -> String {
     clean(&dom::window().location().hash().unwrap_or_default())
 }
 
+/// Returns true if the page's own address has a part without a value, such as [`HALL`].
+pub fn has(name: &str) -> bool {
+    fragment().split('&').any(|part| part == name)
+}
+
+/// Returns the fragment of the page's own address without such a part.
+pub fn without(name: &str) -> String {
+    fragment().split('&').filter(|part| *part != name).collect::<Vec<_>>().join("&")
+}
+
+/// The part that turns presentation mode on.
+pub const HALL: &str = "hall";
+
 /// Undoes escapes, even repeated ones, and removes white space, invisible characters and the marks of quoted lines.
 pub fn clean(hash: &str) -> String {
     let mut text = hash.to_string();
@@ -60,7 +73,7 @@ pub fn is_known(fragment: &str) -> bool {
         || names.into_iter().any(|name| NAMES.contains(&name) || OTHERS.contains(&name))
 }
 
-const NAMES: [&str; 7] = ["lesson", "lang", "panes", "embed", "inside", "tool", "step"];
+const NAMES: [&str; 8] = ["lesson", "lang", "panes", "embed", "inside", "tool", "step", HALL];
 /// The names for a run, and the target of the skip link.
 const OTHERS: [&str; 5] = ["z", "s", "Z", "S", "terminal"];
 

@@ -8,6 +8,7 @@ use crate::{
     language,
     lesson::LessonMsg,
     level::Level,
+    member::following::StoryMsg,
     msg::{Dialog, FilesMsg, Keep, Msg, Pane, Selection, Theme},
     panic,
     present::{
@@ -124,7 +125,10 @@ fn dropped(on: &Callback<Msg>) -> EventListener {
         event.prevent_default();
         let data =
             event.dyn_ref::<web_sys::DragEvent>().and_then(web_sys::DragEvent::data_transfer);
-        let Some(data) = data else { return };
+        // text that was dragged within the page has no files
+        let has_files =
+            |data: &web_sys::DataTransfer| data.files().is_some_and(|it| it.length() > 0);
+        let Some(data) = data.filter(has_files) else { return };
         let on = on.clone();
         reading::read_dropped(&data, move |given| on.emit(opened(given)));
     })
@@ -184,6 +188,11 @@ fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
     if event.key() == "Escape" {
         return Some(Msg::Escape);
     }
+    // a presentation remote also works after a command, while the prompt still has the focus
+    if matches!(event.key().as_str(), "PageDown" | "PageUp") {
+        let is_free = !is_typing(event) || dom::find("input:focus").is_some();
+        return clicked(event.key() == "PageDown").filter(|_| is_free);
+    }
     if is_typing(event) {
         return (event.key() == " " && dom::find(EMPTY_PROMPT).is_some()).then_some(Msg::Toggle);
     }
@@ -201,8 +210,6 @@ fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
         " " if !matches!(name.as_str(), "button" | "summary" | "a") => Some(Msg::Toggle),
         "ArrowLeft" => Some(Msg::Back),
         "ArrowRight" => Some(Msg::Forward),
-        "PageUp" if dom::find(".story").is_some() => Some(Msg::Back),
-        "PageDown" if dom::find(".story").is_some() => Some(Msg::Forward),
         "?" => Some(Msg::Dialog(Some(Dialog::Help))),
         "/" => Some(Msg::Prompt),
         "t" => Some(Msg::Pane(Pane::Terminal)),
@@ -213,13 +220,21 @@ fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
     }
 }
 
-/// The keys of a lesson. A presentation remote works from anywhere, the arrows only while the lesson has the focus.
+/// Returns what a presentation remote does. In a lecture hall it starts the stories, too.
+fn clicked(is_forward: bool) -> Option<Msg> {
+    if dom::find(".lesson").is_some() {
+        return Some(Msg::Lesson(LessonMsg::Click { is_forward }));
+    }
+    dom::find(".story, .stories, [data-present]")
+        .map(|_| Msg::Story(StoryMsg::Click { is_forward }))
+}
+
+/// The keys of a lesson. The arrows only work while the lesson has the focus.
 fn in_lesson(key: &str, target: Option<&web_sys::Element>) -> Option<LessonMsg> {
     dom::find(".lesson")?;
     let reads = target.is_some_and(|target| target.closest(".lesson").is_ok_and(|it| it.is_some()));
     match key {
-        "PageDown" => Some(LessonMsg::On),
-        "PageUp" => Some(LessonMsg::Back),
+        "n" => Some(LessonMsg::Text),
         "Home" => Some(LessonMsg::Again),
         "ArrowRight" if reads => Some(LessonMsg::On),
         "ArrowLeft" if reads => Some(LessonMsg::Back),

@@ -1,5 +1,5 @@
 //! The page within another page. `#embed` in its address leaves only headline, cluster, prompt and time, and in a lesson the
-//! title of the current step and the buttons to continue.
+//! current step's title, its bet or its task, its picture, and the buttons to continue.
 //!
 //! The outer page sends `{ etcdscope: { step: 3 } }`, `{ etcdscope: { seek: 120 } }` or `{ etcdscope: { play: true } }`.
 //! It receives the reader's place: `{ etcdscope: { lesson, step, steps, moment, last } }`.
@@ -12,14 +12,12 @@ use yew::Callback;
 
 /// Returns true if the address asks for the embedded page.
 pub fn is_on() -> bool {
-    address::fragment().split('&').any(|part| part == EMBED)
+    address::has(EMBED)
 }
 
 /// Returns the link that opens the same state in its own window, or `None` if this page isn't embedded.
 pub fn way_out() -> Option<String> {
-    let fragment = address::fragment();
-    let rest = fragment.split('&').filter(|part| *part != EMBED);
-    is_on().then(|| format!("#{}", rest.collect::<Vec<_>>().join("&")))
+    is_on().then(|| format!("#{}", address::without(EMBED)))
 }
 
 /// The part of the address that turns it on.

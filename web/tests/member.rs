@@ -19,8 +19,9 @@ use web::{
     text::Words,
 };
 
-/// The stage at 1440×900, 1280×720, 1024×768 and on a phone.
-const STAGES: [(u32, u32); 4] = [(1038, 768), (878, 588), (692, 636), (378, 468)];
+/// The stage at 1440×900, 1280×720, 1024×768 on a phone, and in a lecture hall below a headline and beside a bet.
+const STAGES: [(u32, u32); 6] =
+    [(1038, 768), (878, 588), (692, 636), (378, 468), (810, 408), (628, 450)];
 
 fn lab(scenario: Scenario) -> Lab {
     Lab::paused(Words::EN, Timeline::new(scenario))
@@ -155,6 +156,15 @@ fn every_story_of_the_menu_plays_in_every_release() {
     }
     let unseen: Vec<Kind> = KINDS.iter().copied().filter(|kind| !seen.contains(kind)).collect();
     assert_eq!(unseen, [Kind::Waits, Kind::Refused, Kind::Unchanged, Kind::Other]);
+}
+
+#[test]
+fn the_map_fits_a_lecture_hall() {
+    // the stages, with the margin that the map may use
+    for (width, height) in [(822, 420), (640, 462), (640, 420)] {
+        let map = Geometry::new((width - 12, height - 12));
+        assert!(map.width <= width as i32 && map.height <= height as i32, "{map:?}");
+    }
 }
 
 #[test]
@@ -343,7 +353,8 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
         let (head, mut reader) = (lab.timeline().head(), Reader::default());
         for n in 0..75 {
             lab.seek(head * n / 75 + rng.below(u64::from(head / 75)) as u32);
-            let (member, stage) = (MachineId(1 + rng.below(members)), STAGES[n as usize % 4]);
+            let (member, stage) =
+                (MachineId(1 + rng.below(members)), STAGES[n as usize % STAGES.len()]);
             let picture = reader.picture(&lab, member, None, Geometry::new(stage));
             assert_eq!(
                 faults(&picture),
@@ -357,7 +368,7 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
             lab.timeline().acts().iter().map(|act| act.moment).step_by(2).collect();
         for (n, moment) in acts.into_iter().enumerate() {
             let Some(story) = Story::at(lab.timeline(), moment) else { continue };
-            steps += check_story(&mut lab, &story, STAGES[n % 4]);
+            steps += check_story(&mut lab, &story, STAGES[n % STAGES.len()]);
         }
     }
     assert!(live >= 2000 && steps >= 1000, "{live} moments and {steps} steps");

@@ -3,6 +3,7 @@
 //! wakes it when the next event is due.
 
 mod change;
+mod hall;
 mod keep;
 mod open;
 
@@ -87,6 +88,7 @@ pub struct App {
     fading: Option<(Notice, Timeout)>,
     /// A link or file that is being replayed.
     opening: Option<(Source, Opening)>,
+    hall: hall::Hall,
     /// What the page around this one was last told.
     told: LessonPlace,
     _listeners: Vec<EventListener>,
@@ -133,6 +135,7 @@ impl Component for App {
             fading: None,
             saving: None,
             opening: None,
+            hall: hall::Hall::default(),
             told: LessonPlace::default(),
             _listeners: browser::listen(&on)
                 .into_iter()
@@ -323,6 +326,8 @@ impl App {
         tour::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         lesson::look_around(&self.lab.borrow(), &mut self.look);
         following::look_around(&mut self.lab.borrow_mut(), &mut self.look);
+        lesson::rewind_story(&mut self.lab.borrow_mut(), &mut self.look);
+        self.hall.fit(self.look.presenting);
         let frame = self.lab.borrow().frame();
         if *self.frame != frame {
             self.frame = Rc::new(frame);

@@ -29,6 +29,7 @@ impl App {
         let hash = address::fragment();
         let language = language::in_link(&hash).filter(|code| *code != self.look.words.code());
         language.into_iter().for_each(|code| self.on.emit(Msg::Language(code)));
+        self.look.presenting = address::has(address::HALL);
         if let Some(panes) = Panes::in_link(&hash) {
             self.look.panes = panes;
         }

@@ -2,9 +2,11 @@
 //! to [`engine::lesson`].
 
 mod catalogue;
+mod clicker;
 mod demo;
 mod light;
 mod load;
+mod outcome;
 mod panel;
 mod pieces;
 mod place;
@@ -12,25 +14,20 @@ mod results;
 mod search;
 
 pub use catalogue::catalogue;
+pub use clicker::rewind_story;
+pub use outcome::{acted, look_around};
 pub use panel::panel;
 pub use place::{begin_at, follow, write_address};
 
 use crate::{
     embed,
     lab::Lab,
-    lanes::LanesMsg,
-    level::Level,
     look::Look,
-    msg::{Dialog, Msg, Pane},
-    panes::Panes,
-    present::{
-        lanes::Window,
-        notice::{Notice, Noticed, Source},
-    },
+    msg::{Dialog, Msg},
+    present::notice::{Notice, Noticed, Source},
     text::Words,
 };
 use engine::{
-    base::Time,
     lesson::{Lesson, Step, play, read},
     sim::MomentId,
     timeline::{MOMENTS_MAX, Timeline},
@@ -62,6 +59,8 @@ pub struct Lessons {
     is_first_wanted: bool,
     /// The place that a link leads to.
     wanted: Option<place::Place>,
+    /// The text of the lesson that came in that link.
+    sent: Option<String>,
     /// The link leads to a lesson only, without a run.
     is_alone: bool,
     /// The reader's place before they looked something up. Their cluster [waits](Lab::parked).
@@ -121,6 +120,12 @@ pub struct Reading {
     /// Which parts of the goal are reached.
     pub reached: Vec<bool>,
     pub hint: bool,
+    /// A lecture hall and a frame only show the text on request.
+    pub shows_text: bool,
+    /// The step's story was put back to its start, for a presentation remote.
+    is_rewound: bool,
+    /// The solution was shown.
+    is_solved: bool,
     /// Only events after this moment count for the goal.
     since: MomentId,
     /// The moment at which the whole goal was reached.
@@ -158,6 +163,12 @@ pub enum LessonMsg {
     Hint,
     /// Reach the goal automatically.
     Solve,
+    /// Show or hide the step's text, in a lecture hall and in a frame.
+    Text,
+    /// A key of a presentation remote.
+    Click {
+        is_forward: bool,
+    },
     Leave,
 }
 
@@ -175,6 +186,9 @@ impl Reading {
             waits,
             reached: Vec::new(),
             hint: false,
+            shows_text: false,
+            is_rewound: false,
+            is_solved: false,
             since,
             reached_at: None,
         }
@@ -188,6 +202,16 @@ impl Reading {
     /// Returns true if the whole goal is reached.
     pub fn is_done(&self) -> bool {
         !self.reached.is_empty() && self.reached.iter().all(|reached| *reached)
+    }
+
+    /// Returns true if the step has a bet whose result isn't known yet.
+    fn is_undecided(&self) -> bool {
+        self.step().predict.is_some() && self.came.is_none()
+    }
+
+    /// Returns true for an exercise, and for the last step, which has things to try.
+    pub fn needs_prompt(&self) -> bool {
+        self.step().goal.is_some() || !self.lesson.apart && self.step + 1 == self.lesson.steps.len()
     }
 
     pub fn step(&self) -> &Step {
@@ -244,7 +268,7 @@ pub fn change(msg: LessonMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>
                 .for_each(|reading| reading.bet = Some(choice));
         }
         LessonMsg::Hint => lessons.open.iter_mut().for_each(|reading| reading.hint = true),
-        LessonMsg::See => see(lab, look),
+        LessonMsg::See => outcome::see(lab, look),
         LessonMsg::Next => {
             let next = lessons.next();
             if let Some(reading) = &lessons.open {
@@ -252,7 +276,9 @@ pub fn change(msg: LessonMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>
             }
             next.into_iter().for_each(|lesson| open(lesson, 0, lab, look));
         }
-        LessonMsg::Solve => solve(lab, look),
+        LessonMsg::Solve => outcome::solve(lab, look),
+        LessonMsg::Text => lessons.open.iter_mut().for_each(|reading| reading.shows_text ^= true),
+        LessonMsg::Click { is_forward } => clicker::click(is_forward, lab, look),
     }
 }
 
@@ -391,83 +417,4 @@ fn go(lesson: Rc<Lesson>, step: usize, lab: &mut Lab, look: &mut Look) -> Rc<Tim
 fn look_at(reading: &Reading, look: &mut Look) {
     (look.dialog, look.tour) = (None, None);
     look.open_for_step(reading.step());
-}
-
-/// Replays the outcome that the reader was asked about, while the lanes show all of it. A second call skips to the end.
-fn see(lab: &mut Lab, look: &mut Look) {
-    let Some(reading) = &mut look.lessons.open else { return };
-    if let Some((end, _)) = reading.outcome {
-        return lab.seek(end);
-    }
-    let Some(predict) = reading.step().predict.clone() else { return };
-    let mut timeline = play::at(&reading.lesson, reading.step);
-    let (since, from) = (timeline.cursor(), timeline.now());
-    predict.then.iter().for_each(|line| play::run(&mut timeline, line));
-    let came = predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since));
-    reading.outcome = Some((timeline.cursor(), came.collect()));
-    let (end, until) = (timeline.cursor(), timeline.now());
-    lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
-    lab.seek(since);
-    lab.replay(end, SHOWN_MS);
-    let margin = Time(until.since(from).us() / 20);
-    look.lanes.change(LanesMsg::Show(Window { from: from.since(margin), to: until + margin }));
-    look.panes = Panes::default();
-    look.panes.show(Pane::Lanes);
-    look.show(Level::Cluster);
-    look.shows_why = false;
-}
-
-/// How long it takes to show the outcome, in milliseconds.
-const SHOWN_MS: f64 = 4000.0;
-
-/// Marks the answers once the reader has seen the outcome.
-fn mark_answers(lab: &Lab, look: &mut Look) {
-    let Some(reading) = &mut look.lessons.open else { return };
-    let (cursor, head) = (lab.timeline().cursor(), lab.timeline().head());
-    if let Some((_, came)) = reading.outcome.take_if(|(end, _)| cursor >= *end || head < *end) {
-        (reading.came, reading.since) = (Some(came), cursor);
-        let step = reading.step().clone();
-        look.open_for_step(&step);
-        look.lanes.change(LanesMsg::Follow);
-    }
-}
-
-/// Starts the clock of an exercise at the reader's first action.
-pub fn acted(lab: &mut Lab, look: &mut Look) {
-    let open = look.lessons.open.as_mut();
-    if open.is_some_and(|reading| std::mem::take(&mut reading.waits)) {
-        lab.play();
-    }
-}
-
-/// Reaches the goal with the commands of its solution.
-fn solve(lab: &mut Lab, look: &mut Look) {
-    let Some(reading) = &mut look.lessons.open else { return };
-    let Some(goal) = reading.step().goal.clone() else { return };
-    let mut timeline = play::at(&reading.lesson, reading.step);
-    let then = reading.step().predict.iter().flat_map(|predict| &predict.then);
-    then.for_each(|line| play::run(&mut timeline, line));
-    reading.since = timeline.cursor();
-    goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
-    lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, true);
-}
-
-/// Marks the answers and the parts of the goal that are reached by now.
-pub fn look_around(lab: &Lab, look: &mut Look) {
-    mark_answers(lab, look);
-    let Some(reading) = &mut look.lessons.open else { return };
-    let Some(goal) = &reading.lesson.steps[reading.step].goal else { return };
-    let since = reading.since;
-    // a reached goal stays reached, unless that part of the history was dropped
-    if reading.reached_at.take_if(|at| *at > lab.timeline().head()).is_none() && reading.is_done() {
-        return;
-    }
-    reading.reached.resize(goal.marks.len(), false);
-    // single parts come and go; the goal is reached once all hold together
-    for (reached, (clause, _)) in reading.reached.iter_mut().zip(&goal.marks) {
-        *reached = clause.holds(lab.timeline(), since);
-    }
-    if reading.is_done() {
-        reading.reached_at = Some(lab.timeline().cursor());
-    }
 }

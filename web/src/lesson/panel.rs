@@ -43,9 +43,9 @@ fn Panel(props: &PanelProps) -> Html {
     let PanelProps { words, reading, term, next, on } = props;
     let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
     let page = use_node_ref();
-    use_effect_with((reading.step, reading.came.is_some(), reading.is_done()), {
+    use_effect_with((reading.step, reading.came.is_some(), reading.is_done(), reading.hint), {
         let page = page.clone();
-        move |(_, came, done)| turned(&page, *came, *done)
+        move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
     });
     use_effect_with(term.is_some(), {
         let page = page.clone();
@@ -55,7 +55,7 @@ fn Panel(props: &PanelProps) -> Html {
     let is_looked_up = lesson.apart && reading.is_ours;
     let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
-        <section class="lesson" aria-label={lesson.title.clone()}>
+        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
             <header>
                 <b>{ lesson.title.clone() }</b>
                 if !is_looked_up { { place(*words, reading) } }
@@ -64,7 +64,9 @@ fn Panel(props: &PanelProps) -> Html {
             </header>
             <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
                 <h2>{ step.title.clone() }</h2>
-                { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+                <div class="prose" tabindex="0">
+                    { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+                </div>
                 // absent parts still take their place in the list, so that Yew keeps the others as they are
                 { step.demo.clone().map(|told| figure(*words, reading, told, on)).unwrap_or_default() }
                 { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
@@ -147,6 +149,9 @@ fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
         <nav>
             <button disabled={reading.step == 0} onclick={say(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
+            <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={say(LessonMsg::Text)}>
+                { text.text }
+            </button>
             <button class="primary" disabled={is_last && embed::is_on()} onclick={say(LessonMsg::On)}>
                 { if is_last { text.finish } else { text.next } }
             </button>
@@ -182,15 +187,19 @@ fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> 
 }
 
 /// Scrolls to the card that changed. Without one, a step has just opened, so its text scrolls to the top and gets the focus.
-fn turned(page: &NodeRef, came: bool, done: bool) {
+fn turned(page: &NodeRef, came: bool, is_goal: bool) {
     let Some(page) = page.cast::<HtmlElement>() else { return };
-    let card = match (came, done) {
+    let card = match (came, is_goal) {
         (_, true) => page.query_selector(".goal"),
         (true, false) => page.query_selector(".predict"),
         (false, false) => Ok(None),
     };
     let card = card.ok().flatten().and_then(|card| card.dyn_into::<HtmlElement>().ok());
-    page.set_scroll_top(card.as_ref().map_or(0, |card| card.offset_top() - page.offset_top()));
+    // a hint is at the end of its card
+    let hint = card.as_ref().and_then(|card| card.query_selector(".hint").ok()?);
+    let hidden = |card: &HtmlElement| (card.offset_height() - page.client_height()).max(0);
+    let top = |card: &HtmlElement| card.offset_top() + hint.map_or(0, |_| hidden(card));
+    page.set_scroll_top(card.as_ref().map_or(0, top));
     if card.is_none() {
         let _ = page.focus();
     }
@@ -272,7 +281,7 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
             if reading.waits { <p class="waits">{ text.stopped }</p> }
             if !done {
                 // a copy for an exam has neither hint nor solution
-                if reading.hint { { paragraph(words, &goal.hint, on) } }
+                if reading.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }
                 else if !goal.hint.is_empty() {
                     <button class="quiet" onclick={say(LessonMsg::Hint)}>{ text.hint }</button>
                 }

@@ -8,7 +8,8 @@ use crate::{
     look::Look,
     msg::{Dialog, Msg},
 };
-use engine::sim::MomentId;
+use engine::{lesson::read::read, sim::MomentId};
+use std::rc::Rc;
 use yew::Callback;
 
 /// The name of a lesson, a step, and two moments: the one after which the step's goal counts, and the one at which the whole goal
@@ -17,6 +18,14 @@ pub(super) type Place = (String, usize, [Option<MomentId>; 2]);
 
 /// Comes before the place in a link.
 const PLACE: &str = "&lesson=";
+
+/// A link has this name for the visitor's own lesson, and a part with the same name for its text.
+const OWN: &str = "own";
+
+/// Returns the text of the lesson that a link carries.
+fn sent_in(link: &str) -> Option<String> {
+    link::from_fragment(link.split_once("&own=")?.1.split('&').next()?)?.ok()
+}
 
 /// Returns the place that a link names. Without a number it's the first step.
 fn place_of(link: &str) -> Option<Place> {
@@ -39,11 +48,13 @@ impl Lessons {
 
     /// The part of a link to a run that names the open step, so that the link's reader can continue there.
     pub fn place(&self) -> String {
-        let place = |it: &Reading| {
-            let reached = it.reached_at.map_or(String::new(), |moment| format!(".{moment}"));
-            format!("{PLACE}{}.{}.{}{reached}", it.lesson.name, it.step + 1, it.since)
+        let Some(it) = &self.open else { return String::new() };
+        let reached = it.reached_at.map_or(String::new(), |moment| format!(".{moment}"));
+        let (name, text) = match self.own() {
+            Some((_, text, _)) => (OWN, format!("&{OWN}={}", link::to_fragment(text))),
+            None => (&*it.lesson.name, String::new()),
         };
-        self.open.as_ref().filter(|it| it.is_ours).map(place).unwrap_or_default()
+        format!("{PLACE}{name}.{}.{}{reached}{text}", it.step + 1, it.since)
     }
 
     /// Returns a link to the same step with its own cluster, or `None` for a lesson from the visitor's own file.
@@ -65,15 +76,19 @@ pub fn write_address(was_reading: bool, look: &Look) {
     if !was_reading && link::is_run(&address::fragment()) {
         return;
     }
-    let step = look.lessons.step_link().map(|step| step + &language::place(look.words));
-    let embed = embed::is_on().then(|| embed::EMBED.to_string());
-    dom::set_fragment(&step.into_iter().chain(embed).collect::<Vec<_>>().join("&"));
+    let mode =
+        if embed::is_on() { Some(embed::EMBED) } else { look.presenting.then_some(address::HALL) };
+    // the tab only brings the visitor's own lesson back to an empty address
+    let own = look.lessons.own().and(mode).map(|_| look.lessons.place()[1..].to_string());
+    let step = look.lessons.step_link().or(own).map(|step| step + &language::place(look.words));
+    dom::set_fragment(&step.as_deref().into_iter().chain(mode).collect::<Vec<_>>().join("&"));
 }
 
 /// Opens the step that a link without a run leads to, with the step's own cluster.
 pub fn begin_at(link: &str, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) {
     if let Some(place) = place_of(link) {
         (look.lessons.wanted, look.lessons.is_alone) = (Some(place), true);
+        look.lessons.sent = sent_in(link);
         change(LessonMsg::Load, lab, look, on);
     }
 }
@@ -81,6 +96,7 @@ pub fn begin_at(link: &str, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) 
 /// Continues the lesson that was open when this link to a run was made, if there was one.
 pub fn follow(link: &str, look: &mut Look, on: &Callback<Msg>) {
     (look.lessons.wanted, look.lessons.is_alone) = (place_of(link), false);
+    look.lessons.sent = sent_in(link);
     if look.lessons.wanted.is_some() {
         on.emit(Msg::Lesson(LessonMsg::Load));
     }
@@ -95,7 +111,15 @@ pub(super) fn read_on(lab: &mut Lab, look: &mut Look) {
     else {
         return;
     };
-    let found = all.iter().find(|lesson| lesson.name == name).cloned();
+    let sent = lessons.sent.take().and_then(|text| Some((read(OWN, &text).ok()?, text)));
+    let is_ours = sent.is_none();
+    let found = match sent {
+        Some((lesson, text)) => {
+            lessons.own = Some(text.into());
+            Some(Rc::new(lesson))
+        }
+        None => all.iter().find(|lesson| lesson.name == name).cloned(),
+    };
     // the lesson may have had more steps when the link was made
     let step = step.min(found.as_ref().map_or(0, |lesson| lesson.steps.len() - 1));
     match found {
@@ -104,7 +128,7 @@ pub(super) fn read_on(lab: &mut Lab, look: &mut Look) {
         None if lessons.is_alone => look.dialog = Some(Dialog::Lessons),
         found => {
             lessons.open = found.map(|lesson| {
-                let begun = Reading::begun(lesson, step, true, lab);
+                let begun = Reading::begun(lesson, step, is_ours, lab);
                 Reading { since: since.unwrap_or(begun.since), ..begun }
             });
             // go to the moment of success, because later actions may have undone it

@@ -108,7 +108,8 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
         Own::Cannot => text.cannot,
     });
     html! {
-        <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}>
+        <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}
+            data-name={look.inside.idea.filter(|_| is_free).map(|idea| text.idea(idea))}>
             if let Some(own) = own { <p class="own">{ own }{ " " }{ text.comes_back }</p> }
             if let Some(step) = step.filter(|_| look.inside.shows_why) {
                 { why(lab, open, step, on) }

@@ -23,6 +23,10 @@ pub enum StoryMsg {
     Go(usize),
     Next,
     Back,
+    /// A key of a presentation remote. At either end of a story, it goes on to the story next to it in the menu.
+    Click {
+        is_forward: bool,
+    },
     /// The story has rested long enough on its step.
     Tick,
     /// Open or close the reason for the step.
@@ -35,6 +39,8 @@ pub enum StoryMsg {
 pub struct Inside {
     pub story: Option<Following>,
     pub shows_why: bool,
+    /// The story that was opened last, if it's one of the menu.
+    pub idea: Option<Idea>,
     pub reader: RefCell<Reader>,
     pub drawn: RefCell<Option<super::Drawn>>,
     /// The story plays by itself.
@@ -93,11 +99,20 @@ pub fn change(msg: StoryMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>)
             let resumes = lab.playback.playing;
             let Some((story, own)) = ideas::make(lab, idea, member) else { return };
             open(story, resumes, lab, look).own = own;
+            look.inside.idea = Some(idea);
             go(0, lab, look);
         }
         StoryMsg::Go(step) => go(step, lab, look),
         StoryMsg::Next => go(done, lab, look),
         StoryMsg::Back => go(done.saturating_sub(2), lab, look),
+        StoryMsg::Click { is_forward } => {
+            go(if is_forward { done } else { done.saturating_sub(2) }, lab, look);
+            let is_at_end = look.inside.story.as_ref().is_none_or(|it| it.done == done);
+            let next = ideas::beside(look.inside.idea, is_forward);
+            if let Some(idea) = next.filter(|_| is_at_end && look.tour.is_none()) {
+                change(StoryMsg::Begin(idea), lab, look, on);
+            }
+        }
         StoryMsg::Tick if was_playing => {
             go(done, lab, look);
             play(look, on);
@@ -227,7 +242,7 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
 
 fn open<'a>(story: Story, resumes: bool, lab: &Lab, look: &'a mut Look) -> &'a mut Following {
     look.show_named("path", Some(story.member));
-    look.options.followed = Some(story.id);
+    (look.options.followed, look.inside.idea) = (Some(story.id), None);
     let seen = (lab.record_id, lab.timeline().head());
     look.inside.story.insert(Following { story, done: 0, own: None, seen, resumes })
 }

@@ -168,8 +168,8 @@ const FULL: [i32; 23] = [
     530, 568, 588,
 ];
 const LOW: [i32; 23] = [
-    0, 12, 31, 78, 96, 114, 135, 126, 0, 186, 224, 257, 212, 233, 256, 291, 293, 326, 360, 397,
-    424, 457, 476,
+    0, 8, 24, 63, 76, 92, 112, 104, 0, 156, 190, 220, 178, 195, 217, 247, 251, 276, 306, 341, 367,
+    400, 416,
 ];
 
 /// The measures of one map.
@@ -188,8 +188,11 @@ impl Geometry {
     /// Returns the measures for a stage of this size. If the map doesn't fit, it's larger, and the view follows the step.
     pub fn new((width, height): (u32, u32)) -> Geometry {
         // a phone shows one half at a time
-        let width =
-            if (width as i32) < NARROWEST { TWO_PHONES } else { (width as i32).min(WIDEST) };
+        let width = if (width as i32) < NARROWEST {
+            TWO_PHONES
+        } else {
+            (width as i32).clamp(SEVEN_COLUMNS, WIDEST)
+        };
         let is_full = height as i32 >= FULL[Y::Bottom as usize];
         let height = (height as i32).clamp(LOW[Y::Bottom as usize], HIGHEST);
         let (margin, gutter, gap) = if width < 860 { (12, 80, 56) } else { (16, 90, 80) };
@@ -276,7 +279,9 @@ impl Geometry {
 /// The least width of a column. Its cell holds six letters.
 const PITCH: i32 = 56;
 /// The least width at which the whole map is in sight.
-const NARROWEST: i32 = 692;
+const NARROWEST: i32 = 624;
+/// Three entries and four revisions, as beside a bet in a lecture hall. This uses up the stage's margin.
+const SEVEN_COLUMNS: i32 = 636;
 const TWO_PHONES: i32 = 748;
 const WIDEST: i32 = 1280;
 const HIGHEST: i32 = 860;

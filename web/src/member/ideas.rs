@@ -97,6 +97,15 @@ recipes! {
     ]
 }
 
+/// Returns the story after or before this one in the menu. Without one, the first story comes next.
+pub fn beside(idea: Option<Idea>, is_after: bool) -> Option<Idea> {
+    let at = match is_after {
+        true => idea.map_or(0, |idea| idea as usize + 1),
+        false => (idea? as usize).checked_sub(1)?,
+    };
+    Some(RECIPES.get(at)?.idea)
+}
+
 /// Why a story plays in a cluster of its own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Own {

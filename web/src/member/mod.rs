@@ -19,7 +19,7 @@ mod svg;
 use crate::{dom, lab::Lab, look::Look, msg::Msg, present::frame::Frame, text::Words};
 pub use column::{column, headline, suggestion};
 use engine::{base::MachineId, sim::MomentId};
-use geometry::Geometry;
+use geometry::{Area, Geometry};
 use scene::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -53,7 +53,8 @@ pub fn stage(lab: &Lab, look: &Look, frame: &Frame, on: &Callback<Msg>) -> Html 
         }
     };
     html! {
-        <Window words={look.words} picture={picture.clone()} member={member.id} height={look.stage.1} {on} />
+        <Window words={look.words} picture={picture.clone()} member={member.id} stage={look.stage}
+            is_about_store={look.step_view.is_some() && !look.follows} {on} />
     }
 }
 
@@ -72,20 +73,24 @@ struct WindowProps {
     words: Words,
     picture: Rc<Picture>,
     member: MachineId,
-    height: u32,
+    stage: (u32, u32),
+    /// A lesson shows the map without a story. It's about keys and revisions then, because the log has a close-up for its lessons.
+    is_about_store: bool,
     on: Callback<Msg>,
 }
 
 /// Shows as much of the map as fits. If that isn't all of it, the view goes to the half and the height of the lit place.
 #[component]
-fn Window(WindowProps { words, picture, member, height, on }: &WindowProps) -> Html {
+fn Window(props: &WindowProps) -> Html {
+    let WindowProps { words, picture, member, stage, is_about_store, on } = props;
     let (place, geometry) = (use_node_ref(), picture.geometry);
-    let lit = picture.light.places.first().map(|place| {
+    let store = is_about_store.then(|| geometry.bounds(Area::Keys));
+    let lit = picture.light.places.first().copied().or(store).map(|place| {
         let left = if place.x() > geometry.middle() { geometry.width } else { 0 };
-        (left, place.y() - *height as i32 / 2)
+        (left, place.y() - stage.1 as i32 / 2)
     });
     let scrolled = place.clone();
-    use_effect_with(lit, move |lit| {
+    use_effect_with((lit, *stage), move |(lit, _)| {
         if let Some((window, (left, top))) = scrolled.cast::<web_sys::Element>().zip(*lit) {
             window.scroll_to_with_x_and_y(left.into(), top.into());
         }

@@ -51,14 +51,13 @@ pub fn draw(
     let words = view.words;
     let LevelParts { headline, stage: picture, column: below, why, tools } = level;
     let in_lesson = view.look.lessons.open.is_some();
-    let at_goal =
-        view.look.lessons.open.as_ref().is_some_and(|reading| reading.step().goal.is_some());
+    let has_prompt = view.look.lessons.open.as_ref().is_some_and(lesson::Reading::needs_prompt);
     let (tour, rehearsed) = (view.look.tour.as_ref(), view.rehearsal.as_deref());
     let at_cluster = view.look.level == Level::Cluster;
     let twin = view.twin.as_ref().filter(|_| at_cluster);
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
-            at_goal.then_some("at-goal"),
+            has_prompt.then_some("has-prompt"),
             tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
             { header(view, tools, on) }
             <div class="notices" aria-live="polite">
@@ -102,7 +101,7 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
             { crumbs::crumbs(view, on) }
             if let Some(versions) = rehearsed {
                 { seldom(|| rehearsal::say(words, versions)) }
-            } else if !in_lesson || embed::is_on() {
+            } else if !in_lesson {
                 { say::say(view, headline, on) }
             }
             { lesson::panel(words, &look.lessons, on) }

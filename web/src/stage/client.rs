@@ -7,6 +7,7 @@ use super::{
     seating::Detail,
 };
 use crate::{
+    member::canvas::text_width,
     msg::{Msg, Selection},
     present::frame::{Answer, ClientView},
     text::{Words, size},
@@ -49,7 +50,7 @@ pub fn Client(props: &ClientProps) -> Html {
     if layout.detail == Detail::Least {
         return least(props, &named(&name, &line), mood, wire);
     }
-    let lines = fold(&line, ((half_width * 2.0 - 20.0) / 7.0) as usize);
+    let lines = fitted(&line, half_width as i32 * 2 - 20);
     let is_cut = lines.concat().replace(' ', "") != line.replace(' ', "");
     let named = named(&name, &line);
     // vertical positions relative to the card's middle: the name, then the lines
@@ -139,6 +140,12 @@ fn answer_text(words: Words, answer: &Answer) -> String {
     }
 }
 
+/// Splits text into one or two lines of at most `room` pixels, also if its letters are wide.
+fn fitted(text: &str, room: i32) -> Vec<String> {
+    let fits = |lines: &Vec<String>| lines.iter().all(|line| text_width(line, "") <= room);
+    (1..=room as usize / 7).rev().map(|most| fold(text, most)).find(fits).unwrap_or_default()
+}
+
 /// Splits text into one or two lines of at most `most` characters, between words if possible.
 fn fold(text: &str, most: usize) -> Vec<String> {
     let Some((end, _)) = text.char_indices().nth(most) else { return vec![text.to_string()] };
@@ -161,7 +168,13 @@ pub(super) fn shorten(text: &str, most: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{fold, shorten};
+    use super::{fitted, fold, shorten};
+
+    #[test]
+    fn wide_letters_stay_within_the_card() {
+        assert_eq!(fitted("context deadline exceeded", 148), ["context deadline", "exceeded"]);
+        assert_eq!(fitted("一二三四五六七八九十", 104), ["一二三四五六七八", "九十"]);
+    }
 
     #[test]
     fn what_is_too_long_for_a_line_goes_on_in_a_second() {

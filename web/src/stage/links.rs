@@ -99,13 +99,15 @@ fn torn(a: Point, b: Point) -> Html {
     }
 }
 
-/// A cross near the member that receives nothing.
+/// An arrow that ends at a cross, on the way to the member that receives nothing.
 fn one_way(link: &LinkView, a: Point, b: Point) -> Html {
-    let at = a.towards(b, if link.cut_ab { 0.66 } else { 0.34 });
+    let (from, to) = if link.cut_ab { (a, b) } else { (b, a) };
+    let (Point { x, y }, length) = (from.towards(to, 0.54), from.distance(to).max(1.0));
+    let (across, down) = ((to.x - from.x) / length, (to.y - from.y) / length);
     html! {
-        <g class="scissors" transform={format!("translate({:.1} {:.1})", at.x, at.y)}>
+        <g class="scissors" transform={format!("matrix({across:.3} {down:.3} {:.3} {across:.3} {x:.1} {y:.1})", -down)}>
             <circle r="9" />
-            <path d="M-4 -4 L4 4 M4 -4 L-4 4" />
+            <path d="M-4 -4 L4 4 M4 -4 L-4 4 M-38 0 H-13 M-20 -6 L-13 0 L-20 6" />
         </g>
     }
 }

@@ -9,6 +9,7 @@
 use super::{
     geometry::{Layout, LinkLine, Point},
     member::term_class,
+    seating::Area,
     shape::{STAR, mark, sign},
 };
 use crate::{
@@ -77,7 +78,7 @@ struct Node {
     moves: bool,
     selected: bool,
     followed: bool,
-    /// Another message flies just ahead of this one.
+    /// Its text is hidden, because it would cover something.
     close: bool,
 }
 
@@ -133,12 +134,14 @@ impl Packets {
                 Some(_) => {}
             }
         }
-        self.thin_out(frame);
+        self.thin_out(frame, layout, clock);
         self.show_lost(layer, frame, layout);
     }
 
-    /// Hides the text of messages that fly just behind another one, because the texts would overlap.
-    fn thin_out(&mut self, frame: &Frame) {
+    /// Hides the text of messages that fly just behind another one, because the texts would overlap. While the messages stand
+    /// still, their places are known, so no text covers a member, a card or another text.
+    fn thin_out(&mut self, frame: &Frame, layout: &Layout, clock: Clock) {
+        let mut texts: Vec<Area> = Vec::new();
         let mut said: SmallMap<(Peer, Peer), Time> = SmallMap::new();
         for view in &frame.packets {
             let Some(node) = self.nodes.get_mut(&view.id) else { continue };
@@ -148,7 +151,13 @@ impl Packets {
             };
             let close = before
                 .is_some_and(|before| node.way.from.distance(node.way.to) * part(before) < TEXT);
-            if !close {
+            let text = node.text_area(clock.now);
+            let covers = !layout.is_free(text)
+                || text.middle.x + text.half.0 > layout.width
+                || texts.iter().any(|other| other.meets(text));
+            let close = close || covers && (clock.still || clock.rate == 0.0);
+            if !close && !view.brief.is_empty() {
+                texts.push(text);
                 said.insert((view.from, view.to), view.sent);
             }
             set_class(&node.element, "close", &mut node.close, close);
@@ -260,12 +269,21 @@ impl Node {
 
     /// Places a packet that isn't animated.
     fn stand(&self, now: Time) {
+        let _ = self.element.style().set_property("transform", &translate(self.place(now)));
+    }
+
+    /// Returns the area of the packet's text. `static/stage.css` has the same measures.
+    fn text_area(&self, now: Time) -> Area {
+        let (at, half) = (self.place(now), self.view.brief.chars().count() as f64 * 3.7 + 3.0);
+        Area { middle: Point { x: at.x + 11.0 + half, y: at.y - 7.0 }, half: (half, 8.0) }
+    }
+
+    fn place(&self, now: Time) -> Point {
         let passed = now.since(self.view.sent).us() as f64;
         let whole = self.view.due.since(self.view.sent).us().max(1) as f64;
         // a held packet waits near its sender
         let part = if self.view.held { 0.22 } else { (passed / whole).clamp(0.0, 1.0) };
-        let at = self.way.at(part);
-        let _ = self.element.style().set_property("transform", &translate(at));
+        self.way.at(part)
     }
 }
 

@@ -25,6 +25,8 @@ words! {
         leave: "Leave the lesson and keep the cluster";
         to_step: "Start this step again";
         step(number: usize, title: &str): "{number}: {title}";
+        /// In a lecture hall and in a frame, on the button that shows the step’s paragraphs.
+        text: "Text";
         predict: "What do you expect?";
         see: "See what happens";
         skip: "Skip";

@@ -1,0 +1,41 @@
+//! The lecture hall: presentation mode enlarges the page until it's as large as a slide. `static/hall.css` has the layout.
+
+use crate::{address, dom, embed, panes::Width};
+
+/// What the page was last set to.
+#[derive(Default, PartialEq)]
+pub(super) struct Hall {
+    is_on: bool,
+    /// `None` on a phone and in a frame, where the page stays as it is.
+    zoom: Option<f64>,
+}
+
+impl Hall {
+    /// Fits the page to the window, and notes in the address whether the mode is on.
+    pub(super) fn fit(&mut self, is_on: bool) {
+        let has_room = is_on && Width::now() == Width::Wide && !embed::is_on();
+        let now = Hall { is_on, zoom: has_room.then(zoom) };
+        if now == *self {
+            return;
+        }
+        dom::mark_root("data-present", now.zoom.map(|_| ""));
+        dom::style_root("--zoom", now.zoom.map(|zoom| zoom.to_string()).as_deref());
+        if is_on != address::has(address::HALL) {
+            let rest = address::without(address::HALL);
+            let whole = if is_on { format!("{rest}&{}", address::HALL) } else { rest };
+            dom::set_fragment(whole.trim_start_matches('&'));
+        }
+        *self = now;
+    }
+}
+
+/// Returns the largest zoom at which a slide fits into the window.
+fn zoom() -> f64 {
+    let window = dom::window();
+    let [width, height] =
+        [window.inner_width(), window.inner_height()].map(|it| it.ok().and_then(|it| it.as_f64()));
+    (width.unwrap_or(0.0) / SLIDE.0).min(height.unwrap_or(0.0) / SLIDE.1).max(1.0)
+}
+
+/// The least room of the page, in CSS pixels. At 1920×1080, the smallest type of 12 pixels then has 28.
+const SLIDE: (f64, f64) = (822.0, 462.0);

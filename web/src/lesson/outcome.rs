@@ -1,0 +1,88 @@
+//! What comes of a step: the result of its bet, and the parts of its goal that are reached.
+
+use crate::{
+    embed, lab::Lab, lanes::LanesMsg, level::Level, look::Look, msg::Pane, present::lanes::Window,
+};
+use engine::{base::Time, lesson::play, timeline::MOMENTS_MAX};
+
+/// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
+pub(super) fn see(lab: &mut Lab, look: &mut Look) {
+    let Some(reading) = &mut look.lessons.open else { return };
+    if let Some((end, _)) = reading.outcome {
+        return lab.seek(end);
+    }
+    let Some(predict) = reading.step().predict.clone() else { return };
+    let mut timeline = play::at(&reading.lesson, reading.step);
+    let (since, from) = (timeline.cursor(), timeline.now());
+    predict.then.iter().for_each(|line| play::run(&mut timeline, line));
+    let came = predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since));
+    reading.outcome = Some((timeline.cursor(), came.collect()));
+    let (end, until) = (timeline.cursor(), timeline.now());
+    lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
+    lab.seek(since);
+    lab.replay(end, SHOWN_MS);
+    let step = reading.step().clone();
+    look.open_for_step(&step);
+    // the lanes show all of it, if there's room for them below the cluster
+    if look.level != Level::Cluster || look.presenting || embed::is_on() {
+        return;
+    }
+    let margin = Time(until.since(from).us() / 20);
+    look.lanes.change(LanesMsg::Show(Window { from: from.since(margin), to: until + margin }));
+    look.panes.show(Pane::Lanes);
+}
+
+/// How long it takes to show the outcome, in milliseconds.
+const SHOWN_MS: f64 = 4000.0;
+
+/// Marks the answers once the reader has seen the outcome.
+fn mark_answers(lab: &Lab, look: &mut Look) {
+    let Some(reading) = &mut look.lessons.open else { return };
+    let (cursor, head) = (lab.timeline().cursor(), lab.timeline().head());
+    if let Some((_, came)) = reading.outcome.take_if(|(end, _)| cursor >= *end || head < *end) {
+        (reading.came, reading.since) = (Some(came), cursor);
+        let step = reading.step().clone();
+        look.open_for_step(&step);
+        look.lanes.change(LanesMsg::Follow);
+    }
+}
+
+/// Starts the clock of an exercise at the reader's first action.
+pub fn acted(lab: &mut Lab, look: &mut Look) {
+    let open = look.lessons.open.as_mut();
+    if open.is_some_and(|reading| std::mem::take(&mut reading.waits)) {
+        lab.play();
+    }
+}
+
+/// Reaches the goal with the commands of its solution.
+pub(super) fn solve(lab: &mut Lab, look: &mut Look) {
+    let Some(reading) = &mut look.lessons.open else { return };
+    let Some(goal) = reading.step().goal.clone() else { return };
+    let mut timeline = play::at(&reading.lesson, reading.step);
+    let then = reading.step().predict.iter().flat_map(|predict| &predict.then);
+    then.for_each(|line| play::run(&mut timeline, line));
+    (reading.since, reading.is_solved) = (timeline.cursor(), true);
+    goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
+    lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, true);
+}
+
+/// Marks the answers and the parts of the goal that are reached by now.
+pub fn look_around(lab: &Lab, look: &mut Look) {
+    mark_answers(lab, look);
+    let Some(reading) = &mut look.lessons.open else { return };
+    let Some(goal) = &reading.lesson.steps[reading.step].goal else { return };
+    let since = reading.since;
+    // a reached goal stays reached, unless that part of the history was dropped
+    if reading.reached_at.take_if(|at| *at > lab.timeline().head()).is_none() && reading.is_done() {
+        return;
+    }
+    reading.reached.resize(goal.marks.len(), false);
+    // single parts come and go; the goal is reached once all hold together
+    for (reached, (clause, _)) in reading.reached.iter_mut().zip(&goal.marks) {
+        *reached = clause.holds(lab.timeline(), since);
+    }
+    if reading.is_done() {
+        reading.reached_at = Some(lab.timeline().cursor());
+    }
+}

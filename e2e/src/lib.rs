@@ -17,6 +17,7 @@ pub mod keys;
 pub mod lab;
 pub mod level;
 pub mod pseudo;
+pub mod sight;
 pub mod site;
 pub mod story;
 

@@ -1,15 +1,16 @@
 //! The course around the lessons: a newcomer's first visit, other pages that embed a lesson, both languages, and paper.
 
 use e2e::{
-    Browser, Scheme, Site, Viewport,
+    Browser, Site, Viewport,
     browser::Answer,
-    course::{MISFITS, written},
+    course::written,
     lab::READY,
     level::{PARTS, TOOLS, member, show, why},
-    story::click,
+    sight::{LEAST, faults},
+    story::{choose, click},
 };
 use serde_json::{Value, json};
-use std::{fs, path::PathBuf};
+use std::fs;
 
 /// Opens the page in a language.
 async fn opened(language: &str) -> Answer<(Site, Browser)> {
@@ -120,11 +121,47 @@ async fn another_page_shows_a_step() -> Answer {
             );
             assert_eq!(inside(&browser, &seen).await?, true, "{what} at {width}×{height}");
         }
-        assert_eq!(inside(&browser, MISFITS).await?, json!([]), "{width}×{height}");
+        assert_eq!(inside(&browser, &faults(LEAST)).await?, json!([]), "{width}×{height}");
         browser.driver.enter_default_frame().await?;
         browser.assert_quiet().await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_embedded_lesson_of_your_own_has_its_picture_and_its_bet() -> Answer {
+    let (_site, browser) = opened("en").await?;
+    let lesson = Value::from(fs::read_to_string(e2e::root().join("static/teachers/template.md"))?);
+    let drop = format!(
+        "{{ const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([{lesson}], 'mine.md'));
+            dispatchEvent(new DragEvent('drop', {{ dataTransfer }}));
+            navigator.clipboard.writeText = async text => {{ window.frame = text; }}; }}"
+    );
+    browser.eval(&drop).await?;
+    browser.until("!!document.querySelector('.predict')").await?;
+    choose(&browser, "Copy embed code").await?;
+    browser.until("!!window.frame").await?;
+    let link = "new DOMParser().parseFromString(frame, 'text/html').querySelector('iframe').src";
+    let link = browser.eval(link).await?;
+
+    let student = Browser::start().await?;
+    student.viewport(Viewport { width: 800, height: 580, mobile: false }).await?;
+    student.open(link.as_str().unwrap_or_default()).await?;
+    let seen =
+        |what: &str| format!("!!document.querySelector('[data-embed] {what}')?.checkVisibility()");
+    student.until(&format!("{} && {}", seen(".member-map"), seen(".see"))).await?;
+    assert_eq!(student.faults(LEAST).await?, [""; 0]);
+    student.press("PageDown").await?;
+    student.until(&seen(".choice-row.true p")).await?;
+    student.press("PageDown").await?;
+    student.until(&format!("{} && {}", seen(".goal"), seen(".prompt"))).await?;
+    // the way out of the frame leads to the same step
+    let out = student.eval("document.querySelector('.way-out').href").await?;
+    browser.open("about:blank").await?;
+    browser.open(out.as_str().unwrap_or_default()).await?;
+    browser.until("!!document.querySelector('.goal')").await?;
+    student.assert_quiet().await
 }
 
 /// Evaluates a script in the frame that the driver has entered.
@@ -178,84 +215,6 @@ const SENTENCES: &str = r#"(() => {
     }
     return found;
 })()"#;
-
-/// Makes one picture for each lesson, language and size in `target/shots/sheets`. No text on them is cut off or overlaps another.
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_step_fits_in_english_on_a_desk() -> Answer {
-    sheets("en", Viewport::DESKTOP).await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_step_fits_in_english_on_a_phone() -> Answer {
-    sheets("en", Viewport::PHONE).await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_step_fits_in_chinese_on_a_desk() -> Answer {
-    sheets("zh", Viewport::DESKTOP).await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_step_fits_in_chinese_on_a_phone() -> Answer {
-    sheets("zh", Viewport::PHONE).await
-}
-
-async fn sheets(language: &str, viewport: Viewport) -> Answer {
-    let (_site, browser) = opened(language).await?;
-    let mut misfits = Vec::new();
-    browser.viewport(viewport).await?;
-    browser.prefers(Scheme::Light, true).await?;
-    for lesson in written(language) {
-        let mut pictures = Vec::new();
-        for step in 1..=lesson.steps {
-            let name = &lesson.name;
-            browser
-                .eval(&format!("location.hash = '#lesson={name}.{step}&lang={language}'"))
-                .await?;
-            let there = format!(
-                "document.querySelector('.lesson')?.ariaLabel === {}
-                    && !!document.querySelector('.dot:nth-child({step})[aria-current]')",
-                Value::from(lesson.title.clone())
-            );
-            browser.until(&there).await?;
-            let found = browser.eval(MISFITS).await?;
-            let found = found.as_array().cloned().unwrap_or_default();
-            misfits.extend(found.iter().map(|what| format!("{name} {step}: {what}")));
-            let picture = format!("step-{language}-{}-{step}", viewport.width);
-            pictures.extend(browser.shot(&picture).await?);
-        }
-        sheet(&format!("{}-{language}-{}", lesson.name, viewport.width), &pictures).await?;
-    }
-    assert!(misfits.is_empty(), "{}", misfits.join("\n"));
-    browser.assert_quiet().await
-}
-
-/// Joins pictures side by side into one. Does nothing if there are none.
-async fn sheet(name: &str, pictures: &[PathBuf]) -> Answer {
-    if pictures.is_empty() {
-        return Ok(());
-    }
-    let paper = Browser::start().await?;
-    let folder = e2e::root().join("target/shots/sheets");
-    fs::create_dir_all(&folder)?;
-    let images = pictures.iter().map(|path| format!("<img src='file://{}'>", path.display()));
-    let page = folder.join(format!("{name}.html"));
-    let style = "body{margin:0;display:flex;flex-wrap:wrap;align-items:flex-start;gap:8px;background:#888}img{width:calc(33.33% - 6px)}";
-    fs::write(&page, format!("<style>{style}</style>{}", images.collect::<String>()))?;
-    let page = page.canonicalize()?;
-    paper.open(&format!("file://{}", page.display())).await?;
-    paper.until("[...document.images].every(image => image.complete)").await?;
-    let height = paper.eval("document.documentElement.scrollHeight").await?.as_u64().unwrap_or(900);
-    paper.viewport(Viewport { width: 1440, height: height as u32, mobile: false }).await?;
-    if let Some(picture) = paper.shot(name).await? {
-        fs::rename(picture, folder.join(format!("{name}.png")))?;
-    }
-    Ok(fs::remove_file(page)?)
-}
 
 /// A printed lesson has every step, every question and every answer.
 #[tokio::test]

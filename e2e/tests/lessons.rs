@@ -73,7 +73,10 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_outcome_of_a_bet_is_seen_to_happen() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    for step in ["07-taken-back.2", "02-one-slow-disk.2"] {
+    // a step that shows a close-up keeps it
+    for (step, picture) in
+        [("07-taken-back.2", ".at-part"), ("02-one-slow-disk.2", ".chart svg .line")]
+    {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson={step}", site.url)).await?;
         browser.until("!!document.querySelector('.predict')").await?;
@@ -83,7 +86,7 @@ async fn the_outcome_of_a_bet_is_seen_to_happen() -> Answer {
         browser.eval(watch).await?;
         browser.eval("document.querySelector('.choice-row button').click()").await?;
         click(&browser, "See what happens").await?;
-        browser.until("!!document.querySelector('.chart svg .line')").await?;
+        browser.until(&format!("!!document.querySelector('{picture}')")).await?;
         browser.until("!!document.querySelector('.choice-row.true')").await?;
         let seen = browser.eval("window.seen.size").await?;
         assert!(seen.as_u64() >= Some(10), "{step}: {seen} moments");
@@ -131,6 +134,26 @@ async fn the_way_on_is_always_in_sight() -> Answer {
                 .await?;
         }
         browser.assert_quiet().await?;
+    }
+    Ok(())
+}
+
+/// On a low laptop, a bet and a hint are whole, whatever else the column has.
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_bet_and_a_hint_are_in_sight() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(Viewport { width: 1280, height: 720, mobile: false }).await?;
+    for (step, card) in [("02-one-slow-disk.1", ".predict"), ("23-compare-then-write.4", ".hint")] {
+        browser.open(&format!("{}#lesson={step}", site.url)).await?;
+        if card == ".hint" {
+            click(&browser, "Hint").await?;
+        }
+        let is_whole = format!(
+            "(([card, text]) => !!card && card.top >= text.top && card.bottom <= text.bottom + 1)
+                (['{card}', '.lesson-text'].map(it => document.querySelector(it)?.getBoundingClientRect()))"
+        );
+        browser.until(&is_whole).await?;
     }
     Ok(())
 }

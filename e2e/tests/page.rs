@@ -65,19 +65,16 @@ async fn no_serious_barrier_in_any_size_or_scheme() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn nothing_is_wider_than_the_window() -> Answer {
+async fn dragged_text_opens_no_dialog() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(RUNS).await?;
-    browser.shots("first-screen").await?;
-    for viewport in Viewport::ALL {
-        browser.viewport(viewport).await?;
-        let width = browser.eval("document.documentElement.scrollWidth").await?;
-        assert!(
-            width.as_u64().is_some_and(|w| w <= viewport.width.into()),
-            "{viewport:?}: {width}"
-        );
-    }
+    let drop =
+        "{ const dataTransfer = new DataTransfer(); dataTransfer.setData('text/plain', 'n1');
+        dispatchEvent(new DragEvent('drop', { dataTransfer })); }";
+    browser.eval(drop).await?;
+    browser.eval(e2e::sight::SETTLED).await?;
+    assert_eq!(browser.eval("!document.querySelector('dialog[open]')").await?, true);
     Ok(())
 }
 

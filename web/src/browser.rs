@@ -222,6 +222,10 @@ fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
 
 /// Returns what a presentation remote does. In a lecture hall it starts the stories, too.
 fn clicked(is_forward: bool) -> Option<Msg> {
+    // the hall shows its menus for as long as they have the focus
+    if dom::find("[data-present] :is(header.top, .transport) :focus").is_some() {
+        dom::focus(".say, .lesson-text");
+    }
     if dom::find(".lesson").is_some() {
         return Some(Msg::Lesson(LessonMsg::Click { is_forward }));
     }

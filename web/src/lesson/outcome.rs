@@ -44,6 +44,8 @@ fn mark_answers(lab: &Lab, look: &mut Look) {
         let step = reading.step().clone();
         look.open_for_step(&step);
         look.lanes.change(LanesMsg::Follow);
+        // the story was read when the replay began, so it doesn't know how its request ended
+        look.inside.story = None;
     }
 }
 

@@ -84,15 +84,15 @@ fn Panel(props: &PanelProps) -> Html {
     }
 }
 
-/// A cluster within the text, with its caption.
+/// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
 fn figure(words: Words, reading: &Reading, told: engine::lesson::Demo, on: &Callback<Msg>) -> Html {
     let lesson = reading.lesson.clone();
     let caption = paragraph(words, &told.caption, on);
     html! {
-        <figure key={format!("{} {}", lesson.name, reading.step)}>
-            <Demo {words} {lesson} {told} />
-            <figcaption>{ caption }</figcaption>
-        </figure>
+        <details key={format!("{} {}", lesson.name, reading.step)}>
+            <summary>{ words.lesson.demo }</summary>
+            <figure><Demo {words} {lesson} {told} /><figcaption>{ caption }</figcaption></figure>
+        </details>
     }
 }
 

@@ -4,7 +4,6 @@
 use super::{
     geometry::Layout,
     member::{click, press},
-    seating::Detail,
 };
 use crate::{
     member::canvas::text_width,
@@ -47,7 +46,8 @@ pub fn Client(props: &ClientProps) -> Html {
         (None, None) => (words.stage.asks_any.to_string(), "idle"),
     };
     let select = Msg::Select(Selection::Client(view.id));
-    if layout.detail == Detail::Least {
+    // the smallest cards have no room for a line of text
+    if half_width < 40.0 {
         return least(props, &named(&name, &line), mood, wire);
     }
     let lines = fitted(&line, half_width as i32 * 2 - 20);

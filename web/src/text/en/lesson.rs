@@ -27,6 +27,7 @@ words! {
         step(number: usize, title: &str): "{number}: {title}";
         /// In a lecture hall and in a frame, on the button that shows the step’s paragraphs.
         text: "Text";
+        demo: "Try it in a small cluster";
         predict: "What do you expect?";
         see: "See what happens";
         skip: "Skip";

@@ -1,0 +1,71 @@
+// Returns a sentence for each thing on the screen that a reader would see as broken: text on text, text that's cut, a picture that
+// needs scrolling, and type that's smaller than `least` pixels.
+least => {
+    const found = [], root = [...document.querySelectorAll('dialog[open]')].find(d => d.matches(':modal')) ?? document.body;
+    const meet = (a, b) => ({
+        left: Math.max(a.left, b.left), top: Math.max(a.top, b.top), right: Math.min(a.right, b.right), bottom: Math.min(a.bottom, b.bottom),
+    });
+    const wide = r => Math.max(0, r.right - r.left), high = r => Math.max(0, r.bottom - r.top), area = r => wide(r) * high(r);
+    const shown = e => e.checkVisibility({ opacityProperty: true, visibilityProperty: true, contentVisibilityAuto: true });
+    const quote = text => `“${text.trim().replace(/\s+/g, ' ').slice(0, 32)}”`;
+    // What an element's ancestors leave of the window: all of them, and those that can't be scrolled.
+    const windows = e => {
+        let all = { left: -1e6, top: -1e6, right: 1e6, bottom: 1e6 }, fixed = all, scrolls = false;
+        for (; e && e != document.body; e = e.parentElement) {
+            const style = getComputedStyle(e), overflow = style.overflowX + style.overflowY;
+            if (overflow != 'visiblevisible' && style.display != 'inline' && style.display != 'contents') {
+                const r = e.getBoundingClientRect();
+                all = meet(all, r);
+                scrolls ||= /auto|scroll/.test(overflow);
+                if (!scrolls) fixed = meet(fixed, r);
+            }
+            if (style.position == 'fixed') break;
+        }
+        return { all, fixed };
+    };
+    // Menus and cards lie above the page on purpose: they have a background and a shadow, and are taken out of the flow.
+    const layer = e => {
+        for (; e && e != root; e = e.parentElement) {
+            const style = getComputedStyle(e);
+            if (/absolute|fixed/.test(style.position) && style.backgroundColor != 'rgba(0, 0, 0, 0)' && style.boxShadow != 'none') return e;
+        }
+    };
+    // On a phone, such a picture may be larger than its frame, because the view follows the step.
+    const pans = e => innerWidth < 600 && e.closest('[data-pans]');
+    // A key, a value or a command can be of any length, so it may end in an ellipsis.
+    const isShortened = e => e.closest('[translate=no]') && [e, e.parentElement].some(it => getComputedStyle(it).textOverflow == 'ellipsis');
+
+    const texts = [], walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+        const node = walker.currentNode, e = node.parentElement;
+        if (!node.data.trim() || e.closest('script,style,title,desc,option,noscript') || !shown(e)) continue;
+        const range = document.createRange(), { all, fixed } = windows(e);
+        if (wide(all) <= 2 || high(all) <= 2) continue; // only for screen readers
+        range.selectNodeContents(node);
+        const scale = e instanceof SVGGraphicsElement ? Math.hypot(e.getScreenCTM().a, e.getScreenCTM().b) : e.currentCSSZoom ?? 1;
+        const size = parseFloat(getComputedStyle(e).fontSize) * scale;
+        for (const r of range.getClientRects()) {
+            if (area(meet(r, all)) < 4) continue;
+            const kept = meet(r, fixed), slack = high(r) * .22;
+            if ((wide(r) - wide(kept) > 3 && !isShortened(e) && !pans(e)) || high(kept) < .7 * high(r)) found.push(`cut: ${quote(node.data)}`);
+            if (size < least - .3) found.push(`small (${size.toFixed(0)} px): ${quote(node.data)}`);
+            texts.push({ node, layer: layer(e), ink: meet({ left: r.left, right: r.right, top: r.top + slack, bottom: r.bottom - slack }, all) });
+        }
+    }
+    texts.forEach((a, at) => {
+        for (const b of texts.slice(0, at)) {
+            const both = meet(a.ink, b.ink);
+            if (a.node != b.node && a.layer == b.layer && wide(both) > 3 && high(both) > 2)
+                found.push(`text on text: ${quote(a.node.data)} and ${quote(b.node.data)}`);
+        }
+    });
+    for (const e of root.querySelectorAll('svg,canvas')) {
+        const r = e.getBoundingClientRect();
+        if (r.width < 150 || r.height < 100 || e.parentElement.closest('svg') || !shown(e) || pans(e)) continue;
+        const share = area(meet(r, windows(e.parentElement).all)) / area(r);
+        const name = e.getAttribute('aria-label') ?? e.getAttribute('class') ?? e.textContent;
+        if (share < .9) found.push(`picture needs scrolling (${Math.round(share * 100)} % in sight): ${quote(name)}`);
+    }
+    if (document.documentElement.scrollWidth > innerWidth + 1) found.push('the page scrolls sideways');
+    return [...new Set(found)];
+}

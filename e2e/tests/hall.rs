@@ -1,0 +1,120 @@
+//! A lecture in presentation mode, with a remote that has only PageDown and PageUp.
+
+use e2e::{
+    Browser, Scheme, Site,
+    browser::Answer,
+    course::written,
+    lab::{READY, run},
+    sight::{HALL, SETTLED},
+    story::{choose, type_line},
+};
+use serde_json::Value;
+
+/// The lesson's step, the story's name, and the story's step and length.
+const PLACE: &str = "(story => [[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
+    story?.name ?? '', +(story?.step ?? 0), +(story?.steps ?? 0)])(document.querySelector('.story')?.dataset)";
+
+async fn opened(address: &str) -> Answer<(Site, Browser)> {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(HALL.0).await?;
+    browser.prefers(Scheme::Light, true).await?;
+    browser.open(&format!("{}#{address}", site.url)).await?;
+    browser.until(READY).await?;
+    Ok((site, browser))
+}
+
+/// Presses a key, and returns [`PLACE`].
+async fn press(browser: &Browser, key: &str) -> Answer<(usize, String, u64, u64)> {
+    browser.press(key).await?;
+    Ok(serde_json::from_value(browser.eval(&format!("{SETTLED}.then(() => {PLACE})")).await?)?)
+}
+
+/// Returns true if an element is there, and all of it is in sight.
+async fn is_seen(browser: &Browser, selector: &str) -> Answer<bool> {
+    let seen = format!(
+        "(it => !!it && (({{ x, y, width, height }}) => [y + 4, y + height - 4].every(y =>
+            it.contains(document.elementFromPoint(x + width / 2, y))))(it.getBoundingClientRect()))
+        (document.querySelector('{selector}'))"
+    );
+    Ok(browser.eval(&seen).await? == true)
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_remote_gives_a_whole_lesson_and_shows_every_result() -> Answer {
+    let lesson = written("en").remove(0);
+    let text =
+        std::fs::read_to_string(e2e::root().join(format!("static/lessons/en/{}.md", lesson.name)))?;
+    let has = |name: &str| -> Vec<usize> {
+        let steps = text.split("\n## ").enumerate();
+        steps.filter(|(_, step)| step.contains(name)).map(|(at, _)| at).collect()
+    };
+    let (_site, browser) = opened(&format!("lesson={}&hall", lesson.name)).await?;
+    browser.until("!!document.querySelector('[data-present] .lesson')").await?;
+    let (mut bets, mut results, mut solved, mut walked) = (vec![], vec![], vec![], vec![]);
+    for _ in 0..100 {
+        let (step, _, done, _) = press(&browser, "PageDown").await?;
+        if step == 0 {
+            break;
+        }
+        assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+        let has_result = is_seen(&browser, ".choice-row.true").await?;
+        bets.extend((!has_result && is_seen(&browser, ".predict").await?).then_some(step));
+        results.extend(has_result.then_some(step));
+        solved.extend(is_seen(&browser, ".goal.done h3").await?.then_some(step));
+        walked.extend((has_result && done > 0).then_some(done));
+    }
+    bets.dedup();
+    results.dedup();
+    assert_eq!([bets, results, solved], [has("\npredict:"), has("\npredict:"), has("\ngoal:")]);
+    assert!(walked.len() > 5 && walked.iter().copied().eq(1..=walked.len() as u64), "{walked:?}");
+    browser.until("!document.querySelector('.lesson') && location.hash === '#hall'").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_remote_goes_through_three_stories_and_back() -> Answer {
+    let (_site, browser) = opened("hall").await?;
+    run(&browser, "run until leader").await?;
+    browser.press("PageDown").await?;
+    for name in ["A put at the leader", "A put through a follower", "A delete"] {
+        browser.until(&format!("{PLACE}[1] === '{name}' && {PLACE}[2] === 1")).await?;
+        let steps = browser.eval(&format!("{PLACE}[3]")).await?.as_u64().unwrap_or(0);
+        assert!(steps > 5, "{name}");
+        for step in 1..=steps {
+            assert_eq!(browser.eval(&format!("{PLACE}[2]")).await?, step, "{name}");
+            assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step} of {name}");
+            press(&browser, "PageDown").await?;
+        }
+    }
+    assert_eq!(press(&browser, "PageUp").await?.1, "A delete");
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_remote_works_after_a_command_and_the_text_is_one_key_away() -> Answer {
+    let (_site, browser) = opened("lesson=01-three-machines.2").await?;
+    browser.until("!!document.querySelector('.predict')").await?;
+    choose(&browser, "Presentation mode").await?;
+    browser.until("location.hash === '#lesson=01-three-machines.2&hall'").await?;
+    for is_shown in [true, false] {
+        press(&browser, "n").await?;
+        assert_eq!(is_seen(&browser, ".prose").await?, is_shown);
+    }
+    press(&browser, "/").await?;
+    type_line(&browser, "get color").await?;
+    assert!(is_seen(&browser, ".prompt:focus-within").await?);
+    browser.press("PageDown").await?;
+    browser.until("!!document.querySelector('.choice-row.true')").await?;
+    // back to the bet, and then to the step before
+    assert_eq!(press(&browser, "PageUp").await?.0, 2);
+    assert!(is_seen(&browser, ".see").await?);
+    assert_eq!(press(&browser, "PageUp").await?.0, 1);
+    choose(&browser, "Presentation mode").await?;
+    let mode = "[location.hash, document.querySelector('.page').currentCSSZoom < 2]";
+    let off = [Value::from("#lesson=01-three-machines.1"), Value::from(true)];
+    assert_eq!(browser.eval(mode).await?, Value::from(off.to_vec()));
+    browser.assert_quiet().await
+}

@@ -1,0 +1,196 @@
+//! Every screen is whole: no text on text, no text that's cut, no picture that needs scrolling, and no type that's too small.
+//! With `SHOTS`, each screen is saved in `target/shots`.
+
+use e2e::{
+    Browser, Scheme, Site, Viewport,
+    browser::Answer,
+    course::written,
+    lab::{READY, run},
+    level::{PARTS, TOOLS},
+    sight::{HALL, LEAST, SETTLED},
+};
+use serde_json::Value;
+
+const WINDOWS: [(u32, u32); 4] = [(1440, 900), (1280, 720), (1024, 768), (390, 844)];
+
+/// A cluster with something to show in every view.
+const BUSY: [&str; 12] = [
+    "cluster 5 --seed=7 --version=3.7",
+    "run until leader; run 500ms",
+    "put color blue; put size 7; del size; put color red",
+    "put /registry/pods/shop/web-7d9f8c6b5-x2k4p Running",
+    "c2: watch /registry/ --prefix",
+    "c3: lock job",
+    "c4: lock job",
+    "load 100/s mix --keys=50 --for=1s",
+    "run 1s",
+    "crash n5",
+    "put color green",
+    "run 300ms",
+];
+
+/// One page that goes from screen to screen, and the faults that it has seen.
+struct Inspection {
+    browser: Browser,
+    _site: Site,
+    /// What every address ends with: the language, and the hall.
+    rest: String,
+    sizes: Vec<(Viewport, u32)>,
+    found: Vec<String>,
+}
+
+impl Inspection {
+    async fn start(language: &str, is_hall: bool) -> Answer<Inspection> {
+        let (site, browser) = (Site::start(), Browser::start().await?);
+        let rest = format!("lang={language}{}", if is_hall { "&hall" } else { "" });
+        let window = |(width, height)| (Viewport { width, height, mobile: false }, LEAST);
+        let sizes = if is_hall { vec![HALL] } else { WINDOWS.map(window).to_vec() };
+        browser.prefers(Scheme::Light, true).await?;
+        browser.viewport(sizes[0].0).await?;
+        browser.open(&format!("{}#{rest}", site.url)).await?;
+        browser
+            .until(&format!("{READY} && document.documentElement.lang.startsWith('{language}')"))
+            .await?;
+        Ok(Inspection { browser, _site: site, rest, sizes, found: Vec::new() })
+    }
+
+    /// Goes to an address, and waits until an expression is true.
+    async fn go(&self, address: &str, is_there: &str) -> Answer {
+        self.browser.eval(&format!("location.hash = '{address}&{}', {SETTLED}", self.rest)).await?;
+        self.browser.until(is_there).await?;
+        self.browser.eval("window.lab.pause()").await.map(drop)
+    }
+
+    /// Looks at the screen in every size.
+    async fn look(&mut self, name: &str) -> Answer {
+        for (viewport, least) in &self.sizes {
+            self.browser.viewport(*viewport).await?;
+            let place = format!("{name}&{}-{}", self.rest, viewport.width);
+            let faults = self.browser.faults(*least).await?;
+            self.found.extend(faults.iter().map(|fault| format!("{place}: {fault}")));
+            self.browser.shot(&format!("screen-{place}")).await?;
+        }
+        // the next screen begins in the size that the window has now
+        self.sizes.reverse();
+        Ok(())
+    }
+
+    async fn lessons(&mut self, language: &str) -> Answer {
+        for lesson in written(language) {
+            for step in 1..=lesson.steps {
+                let address = format!("lesson={}.{step}", lesson.name);
+                let is_there = format!(
+                    "document.querySelector('.lesson')?.ariaLabel === {}
+                        && !!document.querySelector('.dot:nth-child({step})[aria-current]')",
+                    Value::from(&*lesson.title)
+                );
+                self.go(&address, &is_there).await?;
+                self.look(&address).await?;
+                if self.browser.eval("!!document.querySelector('.see')").await? == true {
+                    // the second click skips to the result
+                    let see = "document.querySelector('.see')?.click()";
+                    self.browser.eval(&format!("{see}, {SETTLED}.then(() => {see})")).await?;
+                    self.browser.until("!!document.querySelector('.choice-row.true')").await?;
+                    self.look(&format!("{address}-result")).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn levels(&mut self) -> Answer {
+        self.browser.eval("window.lab.pause()").await?;
+        for line in BUSY {
+            run(&self.browser, line).await?;
+        }
+        self.look("cluster").await?;
+        self.menus("header.top .menu, .speeds .menu").await?;
+        self.go("panes=lanes", "true").await?;
+        self.look("lanes").await?;
+        self.go("panes=&inside=n2", "!!document.querySelector('.member-map')").await?;
+        self.look("member").await?;
+        self.menus(".crumbs .menu").await?;
+        let parts = PARTS.iter().map(|part| (format!("inside=n2.{part}"), "part"));
+        for (address, level) in
+            parts.chain(TOOLS.iter().map(|tool| (format!("tool={tool}"), "tool")))
+        {
+            self.go(
+                &address,
+                &format!("!!document.querySelector('.at-{level} .middle > :not(.stage)')"),
+            )
+            .await?;
+            self.look(&address).await?;
+        }
+        Ok(())
+    }
+
+    /// Opens each of these menus in turn.
+    async fn menus(&mut self, selector: &str) -> Answer {
+        let all = format!("document.querySelectorAll('{selector}')");
+        let count = self.browser.eval(&format!("{all}.length")).await?.as_u64().unwrap_or(0);
+        assert!(count > 1, "{selector}");
+        for at in 0..count {
+            self.browser.eval(&format!("{all}[{at}].open = true")).await?;
+            self.look(&format!("menu-{}-of-{count}", at + 1)).await?;
+            self.browser.eval(&format!("{all}[{at}].open = false")).await?;
+        }
+        Ok(())
+    }
+
+    async fn end(self) -> Answer {
+        assert!(self.found.is_empty(), "{} faults:\n{}", self.found.len(), self.found.join("\n"));
+        self.browser.assert_quiet().await
+    }
+}
+
+async fn inspect(language: &str, is_hall: bool) -> Answer {
+    let mut inspection = Inspection::start(language, is_hall).await?;
+    inspection.levels().await?;
+    inspection.lessons(language).await?;
+    inspection.end().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_screen_is_whole_in_english() -> Answer {
+    inspect("en", false).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_screen_is_whole_in_chinese() -> Answer {
+    inspect("zh", false).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_screen_is_whole_in_an_english_hall() -> Answer {
+    inspect("en", true).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_screen_is_whole_in_a_chinese_hall() -> Answer {
+    inspect("zh", true).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_check_sees_each_kind_of_fault() -> Answer {
+    let browser = Browser::start().await?;
+    for (html, fault) in [
+        ("<p>one</p><p style='margin-top:-34px'>two</p>", "text on text"),
+        ("<p style='width:20px;overflow:hidden'>linearizable</p>", "cut"),
+        ("<p style='zoom:.5'>tiny</p>", "small (8 px)"),
+        (
+            "<div style='height:99px;overflow:auto'><svg width=300 height=300></svg></div>",
+            "picture needs",
+        ),
+        ("<p style='width:200vw'>wide</p>", "the page scrolls"),
+    ] {
+        browser.eval(&format!("document.body.innerHTML = {}", Value::from(html))).await?;
+        let found = browser.faults(LEAST).await?;
+        assert!(matches!(&found[..], [one] if one.starts_with(fault)), "{html}: {found:?}");
+    }
+    Ok(())
+}

@@ -61,7 +61,7 @@ async fn a_remote_gives_a_whole_lesson_and_shows_every_result() -> Answer {
         let has_result = is_seen(&browser, ".choice-row.true").await?;
         bets.extend((!has_result && is_seen(&browser, ".predict").await?).then_some(step));
         results.extend(has_result.then_some(step));
-        solved.extend(is_seen(&browser, ".goal.done h3").await?.then_some(step));
+        solved.extend(is_seen(&browser, ".goal.done").await?.then_some(step));
         walked.extend((has_result && done > 0).then_some(done));
     }
     bets.dedup();

@@ -79,36 +79,6 @@ async fn why_names_rule_log_line_and_a_cause_that_the_visitor_knows() -> Answer 
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn wal_shows_records_and_the_bytes_of_one() -> Answer {
-    let (_site, browser) = led(3, 33).await?;
-    run(&browser, "put greeting hello").await?;
-    show(&browser, "wal").await?;
-    browser.until("document.querySelectorAll('.ribbon button').length > 4").await?;
-    let last = "[...document.querySelectorAll('.ribbon button')].filter(b => b.innerText.startsWith('e')).at(-1)";
-    browser.eval(&format!("{last}.click()")).await?;
-    let shown = "document.querySelector('.inspector').innerText";
-    browser.until(&format!("/\\b68 65 6c 6c 6f\\b/.test({shown}.replace(/\\s+/g, ' '))")).await?;
-    browser.shots("wal").await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn storage_shows_a_key_with_its_revisions() -> Answer {
-    let (_site, browser) = led(3, 34).await?;
-    for line in ["put colour blue", "put size 7", "put colour red", "del size", "run 300ms"] {
-        run(&browser, line).await?;
-    }
-    show(&browser, "key-index").await?;
-    browser.until("document.querySelectorAll('.mark.put').length === 3").await?;
-    assert_eq!(browser.eval("document.querySelectorAll('.mark.tombstone').length").await?, 1);
-    let shown = text(&browser, ".inspector").await?;
-    assert!(shown.contains("colour") && shown.contains("red"), "{shown}");
-    assert!(!shown.contains("blue"), "overwritten at revision 4: {shown}");
-    browser.shots("storage").await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn arrows_go_from_moment_to_moment_but_not_while_typing() -> Answer {
     let (_site, browser) = led(3, 35).await?;
     let start = moment(&browser).await?;
@@ -198,49 +168,6 @@ async fn barriers(browser: &Browser, state: &str) -> Answer {
         }
     }
     click(browser, ".why-place > button").await
-}
-
-#[tokio::test]
-#[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_wal_is_there_as_etcd_dump_logs_prints_it() -> Answer {
-    let (_site, browser) = led(3, 41).await?;
-    run(&browser, "put greeting hello").await?;
-    show(&browser, "wal").await?;
-    // the newest entry is the write, and its ID is among its fields
-    let last = "[...document.querySelectorAll('.ribbon button')].filter(b => b.innerText.startsWith('e')).at(-1)";
-    browser.until(&format!("!!{last}")).await?;
-    browser.eval(&format!("{last}.click()")).await?;
-    let id = "[...document.querySelectorAll('.field')].find(f => f.innerText.startsWith('header.ID'))?.querySelector('code').innerText";
-    browser.until(&format!("!!{id}")).await?;
-    browser.shots("wal-request-id").await?;
-    let id = browser.eval(id).await?;
-    let id = id.as_str().expect("a number");
-    // with the keyboard only
-    browser.eval("document.querySelector('#wal-dump').focus()").await?;
-    browser.press("Enter").await?;
-    browser.until("!!document.querySelector('pre.dump')").await?;
-    let shown = text(&browser, "pre.dump").await?;
-    let line = format!("header:<ID:{id} > put:<key:\"greeting\" value:\"hello\" >");
-    assert!(shown.contains(&line), "{line} is missing in {shown}");
-    browser.shots("wal-dump").await?;
-    browser.assert_no_barriers("the text of a log").await?;
-    // the arrow keys scroll the text and don't move the playhead
-    let start = moment(&browser).await?;
-    browser.eval("document.querySelector('pre.dump').focus()").await?;
-    browser.press("ArrowRight").await?;
-    browser.until("document.querySelector('pre.dump').scrollLeft > 0").await?;
-    assert_eq!(moment(&browser).await?, start);
-    // the copied text is the output of `wal --dump`
-    let grant = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
-    browser.cdp("Browser.grantPermissions", grant).await?;
-    browser.eval("document.querySelector('#wal-copy').click()").await?;
-    browser.until("!!document.querySelector('.notice')").await?;
-    let member = text(&browser, ".member-head b").await?;
-    let printed = browser.eval(&format!("window.lab.run('wal {member} --dump').text")).await?;
-    let copied = browser.eval("navigator.clipboard.readText()").await?;
-    let lines = |text: &Value| text.as_str().unwrap_or_default().trim_end().to_string();
-    assert_eq!(lines(&copied), lines(&printed));
-    browser.assert_quiet().await
 }
 
 /// Returns the names of boxes that overlap, and buttons that are invisible.

@@ -243,18 +243,17 @@ const TABLE: &str = "header.top .menu.right ul:nth-child(2) li:last-child button
 /// The menu item that opens the dialog of rules. It's the last one in the second menu.
 const RULES: &str = "header.top details.menu:nth-of-type(2) li:last-child button";
 
-/// Elements inside a panel to click: the switch to its other form and back, the first record, field, entry and question, and the
-/// switches between a log and its text.
-const INSIDE: [&str; 9] = [
+/// Elements inside a close-up or a tool to click: a filter, a place in the picture, a link, a question, and the switches to
+/// another form and back.
+const INSIDE: [&str; 8] = [
     ".journal-tools button",
+    ".part-picture [role=button]",
     ".part-head button",
     ".panel-body button.link",
-    ".panel-body button.field",
     ".part-head button",
-    ".panel-body [id^=cell-]",
     ".panel-body .chip",
-    "#wal-dump",
-    "#wal-dump",
+    "#close-up-form",
+    "#close-up-form",
 ];
 
 /// The number of decisions that the test reads backwards in each state.

@@ -2,7 +2,7 @@
 
 use crate::{
     closeup,
-    inspect::{About, Inspector, Panel, Seen, Tab},
+    inspect::{Inspector, Panel, Seen, Tab},
     lab::Lab,
     level::{Level, Part, Tool},
     look::Look,
@@ -137,10 +137,7 @@ impl Slots {
         let seen = Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
             let answer = seen.answer(tab);
-            let event = answer.as_ref().and_then(|answer| match answer.about {
-                About::Moment(moment) => Some(moment),
-                About::Member | About::Cluster => None,
-            });
+            let event = answer.as_ref().and_then(|answer| answer.moment);
             let (options, read) = (look.options.clone(), &mut *self.read(lab));
             let panel = Panel::new(timeline, member.id, tab, &options, (event, study), read);
             // Why may explain another moment, and then the panel itself says what happened
@@ -148,7 +145,7 @@ impl Slots {
             let answer = answer.filter(|_| has_first_line && !is_other);
             html! {
                 <Inspector {words} {header} {tab} {panel} {options} go={self.go.clone()}
-                    first_line={answer.map(|it| it.sentence(member.id))} on={self.on.clone()} />
+                    first_line={answer.map(|it| it.sentence())} on={self.on.clone()} />
             }
         };
         let mut parts = LevelParts::default();
@@ -158,7 +155,7 @@ impl Slots {
             // these have a headline of their own, so the answer goes above the picture
             let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
             parts.stage = draw(tab, look.level.has_member().then_some(header), is_guided);
-            let answer = seen.answer(tab).map(|it| it.sentence(id));
+            let answer = seen.answer(tab).map(|it| it.sentence());
             parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
         }
         if look.shows_why {
@@ -170,7 +167,7 @@ impl Slots {
             }
             let mut answers: Vec<_> = halves.iter().filter_map(|it| seen.answer(it.tab())).collect();
             answers.dedup();
-            answers.iter().map(|it| html! { <small class={it.is_urgent.then_some("urgent")}>{ it.sentence(member.id) }</small> }).collect()
+            answers.iter().map(|it| html! { <small class={it.is_urgent.then_some("urgent")}>{ it.sentence() }</small> }).collect()
         });
         parts.tools = notes.collect();
         Some(parts)

@@ -106,7 +106,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
             "waiting for a connection, but the clock",
             "gives up in 4.2 s (84.0 s at this speed)",
             "run to the answer",
-            "cancel (Ctrl+C)",
+            "cancel",
         ],
     );
     preview("terminal", &html);

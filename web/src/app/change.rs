@@ -150,10 +150,7 @@ impl App {
             Msg::AsTable => self.look.as_table = !self.look.as_table,
             Msg::Lanes(msg) => self.look.lanes.change(msg),
             Msg::Theme(theme) => self.look.change_theme(theme),
-            Msg::Present => {
-                self.look.presenting = !self.look.presenting;
-                dom::mark_root("data-present", self.look.presenting.then_some(""));
-            }
+            Msg::Present => self.look.presenting = !self.look.presenting,
             Msg::Dialog(dialog) => self.look.dialog = dialog,
             Msg::Resize(room) => self.look.room = room,
             Msg::ResizeStage(width, height) => self.look.stage = (width, height),

@@ -46,7 +46,6 @@ use crate::{
 use engine::{
     base::{MachineId, NOWHERE},
     script::study::Study,
-    server::EtcdServer,
     sim::{Machine, MomentId},
     timeline::Timeline,
 };
@@ -177,30 +176,18 @@ pub struct Answer {
     pub text: String,
     /// True if it needs a look.
     pub is_urgent: bool,
-    pub about: About,
-}
-
-/// What an answer is about.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum About {
-    /// The selected member. Its name comes before the answer.
-    Member,
-    Cluster,
-    /// What happened at this moment.
-    Moment(MomentId),
+    /// The moment that it's about, if it's about one.
+    pub moment: Option<MomentId>,
 }
 
 impl Answer {
-    /// The answer as a sentence. `member` is the one that it may be about.
-    pub fn sentence(&self, member: MachineId) -> String {
-        match self.about {
-            About::Member => format!("{member} {}", self.text),
-            About::Cluster | About::Moment(_) => inspector::begun(&self.text),
-        }
+    /// The answer as a sentence.
+    pub fn sentence(&self) -> String {
+        inspector::begun(&self.text)
     }
 
     fn calm(text: impl Into<String>) -> Answer {
-        Answer { text: text.into(), is_urgent: false, about: About::Cluster }
+        Answer { text: text.into(), is_urgent: false, moment: None }
     }
 
     fn urgent(text: impl Into<String>) -> Answer {
@@ -232,12 +219,6 @@ impl Seen<'_> {
     /// Returns a panel's answer, or `None` if it has none now. The Tools menu shows many answers at once, so each must be cheap to
     /// find.
     pub fn answer(&self, tab: Tab) -> Option<Answer> {
-        let (text, server) = (&self.words.answers, self.machine.server.as_ref());
-        // these panels show the memory of the process, which is gone after a crash
-        let of_memory = |answer: fn(&Seen, &EtcdServer) -> Answer| match server {
-            Some(server) => answer(self, server),
-            None => Answer { about: About::Member, ..Answer::urgent(text.down) },
-        };
         Some(match tab {
             Tab::Why => why::answer(self),
             Tab::Journal => journal::answer(self),
@@ -302,6 +283,6 @@ mod tests {
         ] {
             assert_eq!(after(lines, tab).text, text);
         }
-        assert!(matches!(after("put a 1", Tab::Why).about, About::Moment(_)));
+        assert!(after("put a 1", Tab::Why).moment.is_some());
     }
 }

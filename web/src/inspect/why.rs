@@ -1,7 +1,7 @@
 //! The Why panel: the rule first, then what happened, with which values and through which causes. It also shows what the cluster is
 //! still waiting for.
 
-use super::{About, Answer, PanelProps, Seen, breakpoint_button, content};
+use super::{Answer, PanelProps, Seen, breakpoint_button, content};
 use crate::{
     explain::{
         self, Decision,
@@ -29,7 +29,7 @@ pub(super) fn answer(seen: &Seen) -> Answer {
     let past = seen.marks.iter().rev().filter(|mark| mark.moment <= seen.frame.moment);
     let last = past.into_iter().find(|mark| !matches!(mark.what, News::Did(_) | News::Broke(_)));
     last.map_or(Answer::calm(seen.words.answers.no_event), |mark| Answer {
-        about: About::Moment(mark.moment),
+        moment: Some(mark.moment),
         ..Answer::calm(crate::timeline::say(seen.words, &mark.what))
     })
 }

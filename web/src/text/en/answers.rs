@@ -6,7 +6,6 @@ use engine::base::MachineId;
 words! {
     /// The answer of each panel, in one line.
     pub struct AnswersWords {
-        down: "not running, so its memory is gone";
         no_event: "no decision yet";
         not_running(member: MachineId): "{member} isn’t running";
     }

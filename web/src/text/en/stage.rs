@@ -85,7 +85,7 @@ words! {
         /// The revision of a member's store.
         revision(revision: i64): "revision {revision}";
         /// In place of the value, on a member that doesn't have your key.
-        no_value: "not here";
+        no_value: "not in store";
         /// For screen readers: a member's value of the key that you last wrote.
         holds(key: &str, value: &str): "{key} is {value}";
         holds_none(key: &str): "it doesn’t have {key}";

@@ -45,7 +45,7 @@ words! {
         waits_for_turn: "waiting for its turn";
         /// In front of the commands that were typed after this one.
         then: "next:";
-        end: "end it (Ctrl+C)";
+        end: "end it";
         connecting: "waiting for a connection";
         connecting_paused: "waiting for a connection, but the clock is paused";
         /// When the client times out, in virtual time.
@@ -56,7 +56,7 @@ words! {
         whole_room: "Give the terminal the full width";
         less_room: "Put the terminal back beside the cluster";
         to_the_answer: "run to the answer";
-        cancel: "cancel (Ctrl+C)";
+        cancel: "cancel";
         /// Unfolds the lines that etcdctl's client logs for every failed attempt.
         client_log: "the client’s log";
         /// Unfolds the usage that follows an error.
@@ -74,6 +74,6 @@ words! {
         no_key: "No key was found.";
         no_alarm: "There are no alarms.";
         see_jobs: "It’s running in the background. Type jobs to see how it’s doing.";
-        play: "let time pass (Space)";
+        play: "let time pass";
     }
 }

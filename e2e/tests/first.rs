@@ -226,7 +226,8 @@ async fn a_rule_that_a_lesson_breaks_has_no_tick() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.eval("location.hash = '#lesson=21-raft-in-2013.1'").await?;
     browser.until("!!document.querySelector('.in-lesson')").await?;
-    run(&browser, "campaign n3; run 200ms").await?;
+    // a command that breaks a rule fails
+    browser.eval("window.lab.run('campaign n3; run 200ms')").await?;
     let holding = "+document.querySelector('.checks').textContent.match(/\\d+/)?.[0]";
     browser.until(&format!("{holding} < 13")).await?;
     browser.eval("document.querySelector('.checks').click()").await?;

@@ -195,6 +195,24 @@ fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
 }
 
 #[test]
+fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
+    let lesson = engine::lesson::read::read(
+        "24",
+        include_str!("../../static/lessons/en/24-the-last-copy.md"),
+    )
+    .expect("a lesson");
+    let mut timeline = engine::lesson::play::at(&lesson, 1);
+    lesson.steps[1]
+        .predict
+        .iter()
+        .flat_map(|bet| &bet.then)
+        .for_each(|line| engine::lesson::play::run(&mut timeline, line));
+    let sheet = newest(&timeline, MachineId(3), Part::Log);
+    assert_eq!(sheet.answer, "The logs differ from index 11 on.");
+    shows(&sheet, &["red", "member"]);
+}
+
+#[test]
 fn a_ready_of_a_follower_writes_before_it_sends() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     run_to_end(&mut timeline, "put color blue; run 200ms");

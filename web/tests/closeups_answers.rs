@@ -44,6 +44,16 @@ pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
             _ => is_true_of_disk(timeline, machine, answer),
         };
     };
+    is_true_of_server(timeline, (machine, server), answer)
+}
+
+fn is_true_of_server(
+    timeline: &Timeline,
+    (machine, server): (&Machine, &engine::server::EtcdServer),
+    answer: &str,
+) -> bool {
+    let (form, numbers) = numbers(answer);
+    let is_me = |number: &u64| *number == machine.id.0;
     let (raft, watchable) = (&server.raft().raft, server.watches().watchable());
     let (watchers, victims) = (watchable.watchers().count(), watchable.victims().len());
     let clock = machine.clock(timeline.now());
@@ -111,6 +121,7 @@ fn is_true_of_logs(timeline: &Timeline, form: &str, numbers: &[u64]) -> bool {
     let world = timeline.world();
     let is_member = |it: &&Machine| {
         it.is_up()
+            || form.contains("differ")
             || world
                 .cluster()
                 .is_none_or(|all| all.members().any(|m| m.id == world.member_at(it.id)))

@@ -213,7 +213,7 @@ fn moves_on(msg: &Msg) -> bool {
             | Msg::Why(_)
             | Msg::Tour(_)
             | Msg::Lesson(_)
-            | Msg::Speak(_)
+            | Msg::Language(_)
     )
 }
 

@@ -74,7 +74,13 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     }
     let top = sheet.band(heights[2], text.file, &words.pages.pages(db.pages.len() as u64));
     pages(sheet, &db, top);
-    let scale = quota.filter(is_near).map_or(db.size, |quota| quota.max(db.size));
+    sizes(sheet, &db, (quota, quota.filter(is_near)), top);
+}
+
+/// Draws bars for the space in use, the file, and the quota if that is `near`.
+fn sizes(sheet: &mut Sheet, db: &Database, (quota, near): (Option<u64>, Option<u64>), top: i32) {
+    let words = sheet.words;
+    let scale = near.map_or(db.size, |quota| quota.max(db.size));
     let bars = [(words.pages.in_use, db.in_use, "ink"), (words.pages.file, db.size, "plain")];
     let bars = bars.into_iter().chain(quota.map(|quota| (words.pages.quota, quota, "gone")));
     for ((name, bytes, class), y) in bars.zip([top + 47, top + 63, top + 79]) {

@@ -22,7 +22,7 @@ use engine::{
     backend::Bucket,
     base::Bytes,
     client::Call,
-    mvcc::{KeyIndex, Revision, Store},
+    mvcc::{KeyIndex, Revision, Store, key_index::KeyVersion},
     script::print,
     server::{RangeRequest, Request},
 };
@@ -57,22 +57,9 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
         return sheet.only(text.no_keys_hint);
     };
     let found = index.get(at).filter(|_| at >= store.compact_revision());
-    let (name, choice) =
-        (entry::text(&key, 24), Choice { key: Some(key.clone()), ..*source.choice });
+    let choice = Choice { key: Some(key.clone()), ..*source.choice };
     let read_at = |at: i64| Choice { at: (at < newest).then_some(at.max(1)), ..choice.clone() };
-    match found.and_then(|found| store.row(found.modified)) {
-        Some(row) => {
-            sheet.say(text.was(at, &name, &entry::text(&row.kv.value, 24)), text.index_more);
-            let numbers = [row.kv.create_revision, row.kv.mod_revision, row.kv.version];
-            let facts = text.key_facts.iter().zip(numbers);
-            sheet.facts =
-                facts.map(|((name, means), it)| (*name, *means, it.to_string())).collect();
-        }
-        None if at < store.compact_revision() => {
-            sheet.say(text.too_old(at), text.too_old_more(store.compact_revision()));
-        }
-        None => sheet.say(text.was_not(at, &name), text.index_more),
-    }
+    answer(sheet, store, &entry::text(&key, 24), at, found);
     let range = RangeRequest { key: key.clone(), revision: at, ..RangeRequest::default() };
     sheet.command = Some(print::call(&Call::new(Request::Range(range))));
     sheet.steps = Some([read_at(at - 1), read_at(at + 1)]);
@@ -122,6 +109,25 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
     });
     way.dedup();
     sheet.ways.push(way);
+}
+
+/// Says what a read at this revision finds.
+fn answer(sheet: &mut Sheet, store: &Store, name: &str, at: i64, found: Option<KeyVersion>) {
+    let words = sheet.words;
+    let text = &words.closeup;
+    match found.and_then(|found| store.row(found.modified)) {
+        Some(row) => {
+            sheet.say(text.was(at, name, &entry::text(&row.kv.value, 24)), text.index_more);
+            let numbers = [row.kv.create_revision, row.kv.mod_revision, row.kv.version];
+            let facts = text.key_facts.iter().zip(numbers);
+            sheet.facts =
+                facts.map(|((name, means), it)| (*name, *means, it.to_string())).collect();
+        }
+        None if at < store.compact_revision() => {
+            sheet.say(text.too_old(at), text.too_old_more(store.compact_revision()));
+        }
+        None => sheet.say(text.was_not(at, name), text.index_more),
+    }
 }
 
 /// A node on the search path: its keys, with the first key of each child between them, and the place that the search takes.

@@ -71,6 +71,9 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     }
     sheet.disk();
     let top = sheet.band(heights[2], text.stored, text.stored_more);
+    if all.is_empty() {
+        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, "note");
+    }
     let (half, room) = sheet.columns(LEFT, 84);
     for (n, lease) in all.iter().take(room).enumerate() {
         let rect = Rect::around(half.x(n), top + 21, half.cell(), 42);

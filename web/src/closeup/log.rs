@@ -24,32 +24,36 @@ use crate::{
 use engine::{
     base::{Index, MachineId},
     insight::member_log::MemberLog,
-    sim::World,
+    sim::{Machine, World},
 };
 
 pub(super) type Logs<'a> = Vec<(MachineId, MemberLog<'a>)>;
 
-/// Returns the log of each machine that is a member, or is still running.
+/// Returns the log of each machine that is a member or is still running. A former member's log only matters where it differs.
 pub(super) fn all(world: &World) -> Logs<'_> {
-    let machines =
-        world.machines().filter(|it| it.is_up() || standing(world, it) == Standing::Member);
-    machines.map(|machine| (machine.id, MemberLog::new(machine))).collect()
+    let logs: Vec<_> = world.machines().map(|it| (it, MemberLog::new(it))).collect();
+    let counts =
+        |machine: &Machine| machine.is_up() || standing(world, machine) == Standing::Member;
+    let differs =
+        |log| logs.iter().any(|(it, other)| counts(it) && first_difference(log, other).is_some());
+    let shown: Vec<bool> = logs.iter().map(|(it, log)| counts(it) || differs(log)).collect();
+    logs.into_iter().zip(shown).filter(|it| it.1).map(|((it, log), _)| (it.id, log)).collect()
 }
 
 /// Returns the first index at which two logs have different entries, among the last `COMPARED` that both have.
+fn first_difference(one: &MemberLog, other: &MemberLog) -> Option<Index> {
+    let last = one.last().min(other.last());
+    let differs =
+        |index: &Index| one.entry(*index).zip(other.entry(*index)).is_some_and(|(a, b)| a != b);
+    // if two logs have the same entry, all entries before it are the same too
+    (last.saturating_sub(COMPARED)..=last).rev().take_while(differs).last()
+}
+
 fn conflict(logs: &Logs) -> Option<Index> {
-    let pairs = logs
-        .iter()
-        .enumerate()
-        .flat_map(|(n, one)| logs[..n].iter().map(move |other| (&one.1, &other.1)));
-    let differs = pairs.filter_map(|(one, other)| {
-        let last = one.last().min(other.last());
-        let differs =
-            |index: &Index| one.entry(*index).zip(other.entry(*index)).is_some_and(|(a, b)| a != b);
-        // if two logs have the same entry, all entries before it are the same too
-        (last.saturating_sub(COMPARED)..=last).rev().take_while(differs).last()
-    });
-    differs.min()
+    let with = |(n, (_, one)): (usize, &(MachineId, MemberLog))| {
+        logs[..n].iter().filter_map(|(_, other)| first_difference(one, other)).min()
+    };
+    logs.iter().enumerate().filter_map(with).min()
 }
 
 /// Returns what an index is in a log, as the class of its mark. `None` if the log ends before it.
@@ -59,7 +63,7 @@ pub(super) fn mark(log: &MemberLog, index: Index) -> Option<&'static str> {
         _ if index < log.first() => "gone",
         MemberLog::Live(server) if index > server.stable_index() => "soon",
         _ if index <= log.committed() => "old",
-        _ => "open",
+        MemberLog::Live(_) | MemberLog::Disk(..) | MemberLog::Unread => "open",
     })
 }
 

@@ -20,7 +20,7 @@ use crate::{
     },
     text::{Words, size},
 };
-use engine::base::Names;
+use engine::{base::Names, sim::Machine};
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let (words, machine, names) = (source.words, source.machine, source.timeline.world().names());
@@ -31,18 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
         return sheet.only(words.wal.empty);
     };
     let last = segment.total.saturating_sub(1);
-    let is_damaged =
-        segment.record(last, &names).is_some_and(|it| it.kind() == RecordKind::Damaged);
-    let lost = machine
-        .server
-        .as_ref()
-        .map(|it| it.raft().raft.raft_log.last_index().saturating_sub(it.stable_index()));
-    match lost {
-        _ if is_damaged => sheet.say(text.damaged(last, segment.view.seq), text.damaged_more),
-        Some(0) => sheet.say(text.nothing_to_lose, text.wal_more),
-        Some(entries) => sheet.say(text.could_lose(entries), text.could_lose_more),
-        None => sheet.say(text.wal_stays(machine.id), text.wal_more),
-    }
+    answer(sheet, machine, &segment, &names);
     let at = chosen(&segment, source.choice, &names);
     let of = Some(segment.view.seq);
     let choose = |at: usize| Choice { at: Some(at as i64), of, key: None };
@@ -95,6 +84,23 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
         sheet.text(x, y + 9, Anchor::Start, &bytes, "data");
         sheet.text(x, y + 26, Anchor::Start, &name, "number note");
         sheet.text(x, y + 40, Anchor::Start, &value, "data bold");
+    }
+}
+
+/// Says what a crash would lose, or what is damaged.
+fn answer(sheet: &mut Sheet, machine: &Machine, segment: &Segment, names: &Names) {
+    let (words, last) = (sheet.words, segment.total.saturating_sub(1));
+    let text = &words.closeup;
+    let is_damaged = segment.record(last, names).is_some_and(|it| it.kind() == RecordKind::Damaged);
+    let lost = machine
+        .server
+        .as_ref()
+        .map(|it| it.raft().raft.raft_log.last_index().saturating_sub(it.stable_index()));
+    match lost {
+        _ if is_damaged => sheet.say(text.damaged(last, segment.view.seq), text.damaged_more),
+        Some(0) => sheet.say(text.nothing_to_lose, text.wal_more),
+        Some(entries) => sheet.say(text.could_lose(entries), text.could_lose_more),
+        None => sheet.say(text.wal_stays(machine.id), text.wal_more),
     }
 }
 
@@ -171,10 +177,9 @@ fn record(sheet: &mut Sheet, rect: Rect, record: &Record, is_safe: bool) {
         false if is_safe => "plain",
         false => "pending",
     };
-    let name = match record.content {
-        RecordContent::Entry { index, .. } => Some(sheet.words.pages.entry(index)),
-        _ => None,
-    };
+    let index =
+        if let RecordContent::Entry { index, .. } = record.content { Some(index) } else { None };
+    let name = index.map(|index| sheet.words.pages.entry(index));
     let name = name
         .filter(|it| text_width(it, "note") <= rect.width())
         .unwrap_or(text.kinds_short(kind).into());

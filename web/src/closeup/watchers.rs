@@ -27,26 +27,7 @@ use engine::{
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     let (words, store, all) = (source.words, server.store(), watch::watchers(server));
     let (text, synced) = (&words.closeup, server.watches().watchable().synced());
-    let within = |group| all.iter().filter(|it| it.group == group).count();
-    match (within(Group::Victim), within(Group::Unsynced), all.len()) {
-        (_, _, 0) => {
-            let has_some = |it: &&Machine| {
-                it.server
-                    .as_ref()
-                    .is_some_and(|it| it.watches().watchable().watchers().next().is_some())
-            };
-            let others = source.timeline.world().machines().filter(has_some);
-            let others: Vec<MachineId> = others.map(|machine| machine.id).collect();
-            let more = match others.is_empty() {
-                true => words.watch.empty.into(),
-                false => text.watched_at(&names(words, &others)),
-            };
-            sheet.say(text.no_watchers(source.machine.id), more);
-        }
-        (0, 0, all) => sheet.say(text.synced(all), words.watch.group_hint(Group::Synced)),
-        (0, behind, _) => sheet.say(text.unsynced(behind), words.watch.group_hint(Group::Unsynced)),
-        (victims, ..) => sheet.say(text.victims(victims), words.watch.group_hint(Group::Victim)),
-    }
+    answer(sheet, source, &all);
     let levels = if sheet.is_narrow() { 2 } else { 3 };
     let heights = [92, 38, levels * 41];
     sheet.plan(&heights);
@@ -99,6 +80,31 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
             sheet.link((x, y + 16), to, "ground");
             nodes.extend(is_drawn.then_some((number, child)));
         }
+    }
+}
+
+/// Names the watchers that are furthest behind.
+fn answer(sheet: &mut Sheet, source: &Source, all: &[WatcherRow]) {
+    let (words, text) = (source.words, &source.words.closeup);
+    let within = |group| all.iter().filter(|it| it.group == group).count();
+    match (within(Group::Victim), within(Group::Unsynced), all.len()) {
+        (_, _, 0) => {
+            let has_some = |it: &&Machine| {
+                it.server
+                    .as_ref()
+                    .is_some_and(|it| it.watches().watchable().watchers().next().is_some())
+            };
+            let others = source.timeline.world().machines().filter(has_some);
+            let others: Vec<MachineId> = others.map(|machine| machine.id).collect();
+            let more = match others.is_empty() {
+                true => words.watch.empty.into(),
+                false => text.watched_at(&names(words, &others)),
+            };
+            sheet.say(text.no_watchers(source.machine.id), more);
+        }
+        (0, 0, all) => sheet.say(text.synced(all), words.watch.group_hint(Group::Synced)),
+        (0, behind, _) => sheet.say(text.unsynced(behind), words.watch.group_hint(Group::Unsynced)),
+        (victims, ..) => sheet.say(text.victims(victims), words.watch.group_hint(Group::Victim)),
     }
 }
 

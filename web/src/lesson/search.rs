@@ -353,7 +353,7 @@ mod tests {
             ("en", "what are tombstones?", "tombstone"),
             ("en", "How do I back up etcd?", "backup"),
             ("en", "what is etcd?", "etcd"),
-            ("zh", "谁是领导者", "领导者（leader）"),
+            ("zh", "谁是领导者", "领导者（Leader）"),
             ("zh", "什么是WAL？", "预写日志（WAL）"),
             ("zh", "quorum", "法定人数（quorum）"),
             ("en", "quor", ""),

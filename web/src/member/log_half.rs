@@ -203,7 +203,7 @@ fn missing(canvas: &mut Canvas, scene: &Scene) {
     };
     (canvas.tag, canvas.term) = (Tag::Mine, "");
     let rect = Rect::around(half.x(at), canvas.y(Y::Log), half.cell(), 42);
-    canvas.plate(rect, 3, "gone", &tail(&format!("{index}?"), half.cell()), "number bold yours");
+    canvas.plate(rect, 3, "gone", &tail(&format!("{index}?"), half.cell()), "data bold yours");
 }
 
 /// Draws the line after an entry, and names it. If the entry is in a fold, the line is before the fold, and the name has the number.

@@ -40,8 +40,6 @@ words! {
         read_row: "Read the row";
         in_database: "in the database; dashed rows are still in the batch";
         logs_differ(index: Index): "The logs differ from index {index} on.";
-        logs_differ_more: "Different leaders wrote these entries. When a follower hears from a leader, it replaces whatever \
-            differs from that leader’s log.";
         uncommitted(entries: u64): {
             1 => "{entries} entry isn’t known to be committed.",
             _ => "{entries} entries aren’t known to be committed.",
@@ -115,7 +113,6 @@ words! {
         groups: "Three groups";
         groups_more: "a watcher that’s behind stands at the revision that it needs";
         key_map: "Map: synced, on one key";
-        lit_for(key: &str): "a change of {key} finds the blue ones";
         interval_tree: "Interval tree: on a range";
         interval_tree_more: "max, the farthest end below, lets a search stop early";
         no_leases(member: MachineId): "{member} has no leases.";
@@ -132,5 +129,7 @@ words! {
         stored_more: "the ID and the TTL, but no countdown";
         learner: "learner";
         quorum_timer: "Next check for a majority";
+        lit_for(key: &str): "blue: found by a change of {key}";
+        logs_differ_more: "Only one entry can count at an index. A follower replaces whatever differs from its leader’s log.";
     }
 }

@@ -243,7 +243,7 @@ async fn the_page_says_which_etcd_it_is_and_what_tcp_would_do() -> Answer {
     choose(&browser, "Keys and help").await?;
     browser.until("!!document.querySelector('dialog[open]')").await?;
     let help = text(&browser, ".dialog-body").await?;
-    for part in ["etcd 3.5.16", "only 3.6 has", "etcd-io/raft 3.7", "With TCP"] {
+    for part in ["3.5.16, 3.5.36", "only its own flags", "etcd-io/raft 3.7", "With TCP"] {
         assert!(help.contains(part), "{part} is missing in {help}");
     }
     browser.eval("document.querySelector('.dialog-body ul').scrollIntoView()").await?;

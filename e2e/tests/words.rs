@@ -243,14 +243,13 @@ const TABLE: &str = "header.top .menu.right ul:nth-child(2) li:last-child button
 /// The menu item that opens the dialog of rules. It's the last one in the second menu.
 const RULES: &str = "header.top details.menu:nth-of-type(2) li:last-child button";
 
-/// Elements inside a close-up or a tool to click: a filter, a place in the picture, a link, a question, and the switches to
+/// Elements inside a close-up or a tool to click: a filter, a place in the picture, a question, and the switches to
 /// another form and back.
-const INSIDE: [&str; 8] = [
+const INSIDE: [&str; 7] = [
     ".journal-tools button",
     ".part-picture [role=button]",
-    ".part-head button",
-    ".panel-body button.link",
-    ".part-head button",
+    ".bar-row > .quiet",
+    ".bar-row > .quiet",
     ".panel-body .chip",
     "#close-up-form",
     "#close-up-form",

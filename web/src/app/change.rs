@@ -213,6 +213,8 @@ fn moves_on(msg: &Msg) -> bool {
             | Msg::Why(_)
             | Msg::Tour(_)
             | Msg::Lesson(_)
+            | Msg::Run(_)
+            | Msg::Type(..)
             | Msg::Language(_)
     )
 }

@@ -159,6 +159,16 @@ fn the_key_index_reads_the_past_and_follows_a_compaction() {
 }
 
 #[test]
+fn an_empty_value_is_named() {
+    let (mut timeline, leader) = led(Scenario::new(1, 7));
+    run_to_end(&mut timeline, "put color ''; run 200ms");
+    assert_eq!(
+        newest(&timeline, leader, Part::KeyIndex).answer,
+        "At revision 2, color had an empty value."
+    );
+}
+
+#[test]
 fn every_key_of_a_large_tree_can_be_reached_by_clicks() {
     let (mut timeline, leader) = led(Scenario::new(1, 7));
     let puts: String = (0..100).map(|n| format!("put k{n:03} v\\n")).collect();

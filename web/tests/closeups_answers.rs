@@ -160,7 +160,10 @@ fn is_true_of_keys(store: &engine::mvcc::Store, answer: &str, revision: i64) -> 
         rest if rest.ends_with(" didn’t exist.") => {
             rest.contains('…') || said.all(|(key, _)| rest != format!("{key} didn’t exist."))
         }
-        rest => said.any(|(key, value)| rest == format!("{key} was {value}.")),
+        rest => said.any(|(key, value)| match value.is_empty() {
+            true => rest == format!("{key} had an empty value."),
+            false => rest == format!("{key} was {value}."),
+        }),
     }
 }
 
@@ -180,7 +183,7 @@ fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool
     };
     let is_over = timeline.world().scenario().upkeep.quota.bytes().is_some_and(|quota| all > quota);
     answer == format!("{} of the file’s {} are in use.", size(used), size(all))
-        || is_over && answer == format!("The file has {}, more than its quota.", size(all))
+        || is_over && answer == format!("The file has grown to {}, more than its quota.", size(all))
 }
 
 /// Checks every close-up's answer for one member, and returns the forms of the answers.

@@ -117,7 +117,11 @@ fn answer(sheet: &mut Sheet, store: &Store, name: &str, at: i64, found: Option<K
     let text = &words.closeup;
     match found.and_then(|found| store.row(found.modified)) {
         Some(row) => {
-            sheet.say(text.was(at, name, &entry::text(&row.kv.value, 24)), text.index_more);
+            let answer = match row.kv.value.is_empty() {
+                true => text.was_empty(at, name),
+                false => text.was(at, name, &entry::text(&row.kv.value, 24)),
+            };
+            sheet.say(answer, text.index_more);
             let numbers = [row.kv.create_revision, row.kv.mod_revision, row.kv.version];
             let facts = text.key_facts.iter().zip(numbers);
             sheet.facts =

@@ -78,7 +78,7 @@ pub fn write_address(was_reading: bool, look: &Look) {
     }
     let mode =
         if embed::is_on() { Some(embed::EMBED) } else { look.presenting.then_some(address::HALL) };
-    // the tab only brings the visitor's own lesson back to an empty address
+    // a reload only restores the visitor's own lesson if the address is empty, so any other address carries it
     let own = look.lessons.own().and(mode).map(|_| look.lessons.place()[1..].to_string());
     let step = look.lessons.step_link().or(own).map(|step| step + &language::place(look.words));
     dom::set_fragment(&step.as_deref().into_iter().chain(mode).collect::<Vec<_>>().join("&"));

@@ -95,7 +95,7 @@ pub fn preview(name: &str, html: &str) {
          <script>document.documentElement.dataset.theme=location.hash.slice(1)</script>\
          <body style='display:block;overflow:auto;height:auto;background:var(--panel)'>\
          <div style='padding:14px'>{html}</div>",
-        ["style", "terminal", "panels", "files", "lattice"]
+        ["tokens", "base", "terminal", "panels", "panels-events", "files"]
             .map(|name| css(&format!("{name}.css")))
             .concat(),
     );

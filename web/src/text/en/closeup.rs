@@ -82,7 +82,7 @@ words! {
         nothing: "nothing";
         nothing_to_lose: "A crash now wouldn’t lose an entry.";
         could_lose(entries: u64): { 1 => "A crash now could lose {entries} entry.", _ => "A crash now could lose {entries} entries." };
-        could_lose_more: "Only an fsync makes a record safe. Until then, this member’s copy isn’t meant to count for a majority.";
+        could_lose_more: "Only an fsync makes a record safe. Until then, this copy mustn’t count towards a majority.";
         wal_stays(member: MachineId): "{member} is down, but its WAL is still there.";
         no_wal(member: MachineId): "{member} has no WAL.";
         damaged(record: usize, segment: u64): "Record {record} of segment {segment} is damaged.";
@@ -93,7 +93,7 @@ words! {
         records_more: "crc, metadata, snapshot, entry or state; below, the checksums";
         record(number: usize): "Record {number}";
         bytes_at(bytes: usize, offset: u64): "{bytes} bytes at offset {offset}";
-        over_quota(size: &str): "The file has {size}, more than its quota.";
+        over_quota(size: &str): "The file has grown to {size}, more than its quota.";
         not_in_file(changes: usize): { 1 => "{changes} change isn’t in the file yet.", _ => "{changes} changes aren’t in the file yet." };
         writing(txid: u64): "Transaction {txid} is being written.";
         in_use(used: &str, size: &str): "{used} of the file’s {size} are in use.";
@@ -111,7 +111,7 @@ words! {
         unsynced(n: usize): { 1 => "{n} watcher is catching up.", _ => "{n} watchers are catching up." };
         victims(n: usize): { 1 => "{n} watcher is a victim.", _ => "{n} watchers are victims." };
         groups: "Three groups";
-        groups_more: "a watcher that’s behind stands at the revision that it needs";
+        groups_more: "a watcher that’s behind is at the revision that it needs";
         key_map: "Map: synced, on one key";
         interval_tree: "Interval tree: on a range";
         interval_tree_more: "max, the farthest end below, lets a search stop early";
@@ -131,5 +131,6 @@ words! {
         quorum_timer: "Next check for a majority";
         lit_for(key: &str): "blue: found by a change of {key}";
         logs_differ_more: "Only one entry can count at an index. A follower replaces whatever differs from its leader’s log.";
+        was_empty(revision: i64, key: &str): "At revision {revision}, {key} had an empty value.";
     }
 }

@@ -6,7 +6,7 @@ use e2e::{
     browser::Answer,
     course::written,
     lab::{READY, run},
-    level::{PARTS, TOOLS},
+    level::{PARTS, TOOLS, up, why},
     sight::{HALL, LEAST, SETTLED},
 };
 use serde_json::Value;
@@ -27,6 +27,18 @@ const BUSY: [&str; 12] = [
     "crash n5",
     "put color green",
     "run 300ms",
+];
+
+/// Each dialog, with the buttons of the header that its own is among, and its place there.
+const DIALOGS: [(&str, &str, i32); 8] = [
+    ("lessons", "> .pill", 0),
+    ("checks", ".checks", 0),
+    ("disks", ".menu:nth-of-type(2) li button", -2),
+    ("rules", ".menu:nth-of-type(2) li button", -1),
+    ("ask", ".menu:nth-of-type(3) li button", -1),
+    ("help", ".menu:nth-of-type(4) li button", 0),
+    ("signs", ".menu:nth-of-type(4) li button", 1),
+    ("files", ".menu:nth-of-type(4) li button", -1),
 ];
 
 /// One page that goes from screen to screen, and the faults that it has seen.
@@ -105,6 +117,10 @@ impl Inspection {
         }
         self.look("cluster").await?;
         self.menus("header.top .menu, .speeds .menu").await?;
+        self.dialogs().await?;
+        why(&self.browser).await?;
+        self.look("why").await?;
+        self.browser.press("Escape").await?;
         self.go("panes=lanes", "true").await?;
         self.look("lanes").await?;
         self.go("panes=&inside=n2", "!!document.querySelector('.member-map')").await?;
@@ -121,7 +137,15 @@ impl Inspection {
             .await?;
             self.look(&address).await?;
         }
-        Ok(())
+        self.go("panes=lanes", "true").await?;
+        up(&self.browser).await?;
+        run(
+            &self.browser,
+            "cluster 9 --version=3.6; run until leader; restart n1 --version=3.7; run 2s",
+        )
+        .await?;
+        self.look("upgrade").await?;
+        self.go("panes=", "true").await
     }
 
     /// Opens each of these menus in turn.
@@ -133,6 +157,23 @@ impl Inspection {
             self.browser.eval(&format!("{all}[{at}].open = true")).await?;
             self.look(&format!("menu-{}-of-{count}", at + 1)).await?;
             self.browser.eval(&format!("{all}[{at}].open = false")).await?;
+        }
+        Ok(())
+    }
+
+    /// Opens each dialog. The hall has no menus that lead to them.
+    async fn dialogs(&mut self) -> Answer {
+        for (name, buttons, at) in if self.rest.contains("hall") { &[][..] } else { &DIALOGS } {
+            let button = format!("[...document.querySelectorAll('header.top {buttons}')].at({at})");
+            self.browser.eval(&format!("{button}.click()")).await?;
+            self.browser
+                .until(
+                    "!!document.querySelector('dialog[open] :is(li, tr, button + button, input)')",
+                )
+                .await?;
+            self.look(&format!("dialog-{name}")).await?;
+            self.browser.press("Escape").await?;
+            self.browser.until("!document.querySelector('dialog[open]')").await?;
         }
         Ok(())
     }

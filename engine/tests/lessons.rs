@@ -98,3 +98,14 @@ fn the_right_answer_has_no_favourite_place() {
     assert!(places.values().all(|count| count * 100 <= all * 45), "{places:?} of {all}");
     assert!(with_three * 3 >= all * 2, "{with_three} of {all} have three answers");
 }
+
+#[test]
+fn a_rule_that_an_earlier_scene_broke_is_over() {
+    let lessons = lessons();
+    let (_, lesson) = lessons.iter().find(|((_, name), _)| name.starts_with("08-")).unwrap();
+    let is_news = |step| {
+        let (timeline, began) = play::scene(lesson, step);
+        timeline.violations().iter().any(|violation| violation.moment > began)
+    };
+    assert_eq!([0, 1, 2, 3, 4].map(is_news), [false, true, false, false, false]);
+}

@@ -16,8 +16,6 @@ pub struct Dropped {
     pub entry: Entry,
     /// The client that asked for the entry, if there was one.
     pub client: Option<ClientId>,
-    /// That client's request.
-    pub request: Option<RequestId>,
     pub told: ClientOutcome,
 }
 
@@ -47,20 +45,24 @@ pub fn dropped(
     let all = from..=log.last();
     let entries = all.clone().take(most).filter_map(|index| log.entry(index).cloned());
     let dropped = entries.map(|entry| {
-        let asked = written_id(&entry).and_then(|write| asker(timeline, write, before));
+        let asked = asker(timeline, &entry, before);
         let told = match asked.and_then(|(client, number)| timeline.outcome(client, number)) {
             None => ClientOutcome::Nothing,
             Some(Ok(_)) => ClientOutcome::Done,
             Some(Err(error)) => ClientOutcome::Failed(error.clone()),
         };
-        let (client, request) = asked.unzip();
-        Dropped { entry, client, request, told }
+        Dropped { entry, client: asked.map(|(client, _)| client), told }
     });
     (dropped.collect(), all.count())
 }
 
-/// Returns the client request that became this write. `write` is the request ID from the member that received it.
-fn asker(timeline: &Timeline, write: u64, before: MomentId) -> Option<(ClientId, RequestId)> {
+/// Returns the client request that became this entry, up to a moment.
+pub fn asker(
+    timeline: &Timeline,
+    entry: &Entry,
+    before: MomentId,
+) -> Option<(ClientId, RequestId)> {
+    let write = written_id(entry)?;
     let takes_in = |trace: &Trace| {
         matches!(trace.what,
         What::Server(server::Trace::Propose(Propose::Proposed { request_id, .. } | Propose::ProposalWaits { request_id }))

@@ -18,13 +18,26 @@ const LOOKS: MomentId = 16;
 
 /// Returns the cluster at a step: all steps before it are played, and the step's own commands have run.
 pub fn at(lesson: &Lesson, step: usize) -> Timeline {
+    scene(lesson, step).0
+}
+
+/// Returns the cluster at a step, and the moment at which its scene began. Every step with commands of its own begins one.
+pub fn scene(lesson: &Lesson, step: usize) -> (Timeline, MomentId) {
     let mut timeline = Timeline::new(lesson.cluster.clone()).with_room(MOMENTS_MAX);
     let upto = step.min(lesson.steps.len() - 1);
-    for before in lesson.steps[..upto].iter().filter(|_| !lesson.apart) {
-        before.whole().for_each(|line| run(&mut timeline, line));
+    let mut began = 0;
+    for at in if lesson.apart { upto } else { 0 }..=upto {
+        let step = &lesson.steps[at];
+        if !step.lab.is_empty() {
+            began = timeline.cursor();
+        }
+        for line in step.whole().take(if at == upto { step.lab.len() } else { usize::MAX }) {
+            run(&mut timeline, line);
+            // a line may go back, or start another cluster
+            began = began.min(timeline.cursor());
+        }
     }
-    lesson.steps[upto].lab.iter().for_each(|line| run(&mut timeline, line));
-    timeline
+    (timeline, began)
 }
 
 /// Returns a text's small cluster, at its start.

@@ -399,9 +399,11 @@ fn is_left_to_the_reader(lessons: &Lessons, step: usize) -> bool {
 /// Replaces the cluster by that of a step, whatever was done before. The clock is stopped so that the text stays true. In an
 /// exercise, it starts with the reader's first action. Returns the previous cluster.
 fn go(lesson: Rc<Lesson>, step: usize, lab: &mut Lab, look: &mut Look) -> Rc<Timeline> {
-    let timeline = play::at(&lesson, step).with_room(MOMENTS_MAX);
+    let (timeline, began) = play::scene(&lesson, step);
     let is_free = lesson.steps[step].goal.is_none() && step + 1 == lesson.steps.len();
-    let before = lab.turn_to(timeline, &lesson.steps[step].lab, is_free);
+    let before = lab.turn_to(timeline.with_room(MOMENTS_MAX), &lesson.steps[step].lab, is_free);
+    // a rule that an earlier scene broke isn't news
+    lab.excused = began;
     let same = |one: &Rc<Lesson>| Rc::ptr_eq(one, &lesson);
     // while another language is loading, there are no lessons to compare with
     let open = look.lessons.open.as_ref().filter(|it| same(&it.lesson)).map(|it| it.is_ours);

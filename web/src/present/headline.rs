@@ -6,7 +6,11 @@ use crate::timeline::Mark;
 use engine::{
     base::{Index, MachineId, NONE, Time},
     check::Property,
-    insight::{answer::is_linearizable, between::stands_between, dropped::dropped},
+    insight::{
+        answer::is_linearizable,
+        between::stands_between,
+        dropped::{asker, dropped},
+    },
     raft::{ProgressState, Raft, Role},
     script::{TERMINAL, print},
     server::{AlarmType, EtcdServer, Request, Response},
@@ -247,7 +251,7 @@ impl Seen<'_> {
             return self.recall(*moment, &|| {
                 let (entries, _) = dropped(self.timeline, *moment, member, index, DROPPED);
                 let request = entries.iter().find(|it| it.client == Some(TERMINAL));
-                let request = request.and_then(|it| it.client.zip(it.request));
+                let request = request.and_then(|it| asker(self.timeline, &it.entry, *moment));
                 let act = self.timeline.acts().iter().rfind(|act| {
                     let sent = self.timeline.moment(act.moment).map(|it| it.event.request());
                     request.is_some() && sent == Some(request)

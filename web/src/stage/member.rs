@@ -189,8 +189,10 @@ fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {
     let (at, size) = (radius * 0.71, if detail == Detail::Least { 9.0 } else { 11.0 });
     // more than two digits need more room
     let half = size + term.len().saturating_sub(2) as f64 * 3.5;
+    // a wide badge would cover the name of a small member
+    let (x, y) = if half > size.max(radius / 2.0) { (0.0, radius + size / 2.0) } else { (at, at) };
     html! {
-        <g class="badge" transform={format!("translate({at:.1} -{at:.1})")}>
+        <g class="badge" transform={format!("translate({x:.1} -{y:.1})")}>
             <rect x={(-half).to_string()} y={(-size).to_string()} width={(half * 2.0).to_string()}
                 height={(size * 2.0).to_string()} rx={size.to_string()} />
             <text class="term" y="4.3">{ term }</text>

@@ -1,6 +1,6 @@
 //! `curl`: asks one member over HTTP for its health or its metrics, or sends a request through the JSON gateway.
 //!
-//! Left out: streams, and the services for locks and elections.
+//! Left out: streams other than the renewal of a lease, and the services for locks and elections.
 
 use super::Credentials;
 use super::call::Call;
@@ -120,7 +120,7 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
 }
 
 fn is_stream(path: &str) -> bool {
-    let streams = ["watch", "lock/", "election/", "lease/keepalive", "maintenance/snapshot"];
+    let streams = ["watch", "lock/", "election/", "maintenance/snapshot"];
     streams.iter().any(|it| path.starts_with(it))
 }
 
@@ -152,6 +152,7 @@ impl Http {
             (None, ..) => (0, String::new()),
             (Some(_), Some(refusal), _) => refusal.answer(release),
             (Some(Ok(Response::Health(answer))), ..) => (answer.status, answer.body.clone()),
+            (Some(answer), _, Request::LeaseKeepAlive(_)) => gateway::streamed(answer, release),
             (Some(Ok(response)), ..) => gateway::response(response),
             (Some(Err(error)), _, Request::Health(asked)) => asked.failed(error, release),
             (Some(Err(error)), ..) => gateway::error(error, release),

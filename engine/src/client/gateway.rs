@@ -193,6 +193,29 @@ pub(super) fn response(response: &Response) -> Answer {
     (200, if has_no_header { "{}".into() } else { json(response.message()) })
 }
 
+/// Returns the answer on a stream with one request: a line with a result or an error.
+pub(super) fn streamed(answer: Result<&Response, &RpcError>, release: &Release) -> Answer {
+    let error = match answer {
+        Ok(response) => return (200, format!("{{\"result\":{}}}\n", json(response.message()))),
+        Err(error) => error,
+    };
+    let (status, mut body) = self::error(error, release);
+    if release.has_old_gateway() {
+        let (code, message) = (error.code() as u32, quote(&error.to_string()));
+        let name = match status {
+            400 => "Bad Request",
+            401 => "Unauthorized",
+            403 => "Forbidden",
+            503 => "Service Unavailable",
+            _ => "Internal Server Error",
+        };
+        body = format!(
+            r#"{{"grpc_code":{code},"http_code":{status},"message":{message},"http_status":"{name}"}}"#
+        );
+    }
+    (status, format!("{{\"error\":{body}}}{}", if release.has_old_gateway() { "" } else { "\n" }))
+}
+
 fn json(message: &dyn Message) -> String {
     let mut object = Object::default();
     message.each_field(&mut |field| {

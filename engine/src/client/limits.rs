@@ -27,7 +27,7 @@ impl Limits {
 
     /// Returns gRPC's error if a request is too large.
     pub fn check_request(self, request: &Request) -> Option<String> {
-        too_large("trying to send", request.message(), self.send)
+        too_large("trying to send", request.message(), if self.send > 0 { self.send } else { SEND })
     }
 
     /// Returns gRPC's error if a response is too large.
@@ -36,9 +36,11 @@ impl Limits {
     }
 }
 
+/// `defaultMaxCallSendMsgSize`
+const SEND: i64 = 2 << 20;
+
 fn too_large(action: &str, message: &dyn Message, limit: i64) -> Option<String> {
-    let size =
-        (limit > 0).then(|| message::encode(message).len() as i64).filter(|size| *size > limit)?;
+    let size = (limit > 0).then(|| message::size(message) as i64).filter(|size| *size > limit)?;
     Some(format!(
         "rpc error: code = ResourceExhausted desc = {action} message larger than max ({size} vs. {limit})"
     ))

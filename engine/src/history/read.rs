@@ -57,6 +57,12 @@ impl Reader {
         let kind = || kind(field(&["op", "f"])?.text().unwrap_or_default(), json.get("value"));
         if let Some(event) = json.get("type") {
             let call = || Ok(Operation { client, key, kind: kind()?, begin: number, end: None });
+            // Jepsen's `fail` only says that nothing happened. With an error, nothing was compared either.
+            if event.text() == Some("fail") && json.get("error").is_some_and(|it| *it != Json::Null)
+            {
+                self.open.remove(&client);
+                return Ok(());
+            }
             return self.event((client, number), event.text().unwrap_or_default(), call);
         }
         let begin = whole(field(&["call"])?)?;

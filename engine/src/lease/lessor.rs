@@ -179,6 +179,11 @@ impl Lessor {
         self.schedule_checkpoint(id, clock);
     }
 
+    /// Writes a lease to the database, with the time of its last checkpoint.
+    pub fn persist(&self, backend: &mut Backend, id: LeaseId) {
+        self.lookup(id).into_iter().for_each(|lease| lease.persist(backend));
+    }
+
     /// Returns the lease with this ID.
     pub fn lookup(&self, id: LeaseId) -> Option<&Lease> {
         self.leases.get(&id).map(|lease| &**lease)

@@ -17,7 +17,7 @@ pub fn metrics(timeline: &Timeline, member: MachineId, filter: Option<&str>) -> 
         return Err(text!("{} is down, so nothing answers at its /metrics", member));
     };
     let gauges = Gauges::read(server);
-    let mut blocks = [store(&gauges), raft(server, &gauges), sizes(timeline, server)].concat();
+    let mut blocks = [store(&gauges), raft(server, &gauges), sizes(server)].concat();
     let mut counters = Monitor::new(timeline).counters(member).cloned().unwrap_or_default();
     for series in WITHOUT_LABELS {
         counters.get_or_default(series);
@@ -52,7 +52,7 @@ pub fn alerts(timeline: &Timeline) -> Text {
     }
     for alert in alerts.iter().take(ALERTS_SHOWN) {
         let severity = if alert.finding.is_critical { "critical" } else { "warning" };
-        let rule = Text::from(format!("{} ({severity}): ", alert.finding.rule.name()));
+        let rule = Text::from(format!("{} ({severity}): ", alert.finding.name()));
         lines.push(rule + Text::join(vec![alert.finding.to_text(), alert.state()], "\n  "));
     }
     if alerts.len() > ALERTS_SHOWN {
@@ -140,9 +140,8 @@ fn go_number(number: i64) -> String {
 }
 
 /// Returns the size of the database and its limit.
-fn sizes(timeline: &Timeline, server: &EtcdServer) -> Vec<String> {
-    let ((size, in_use), quota) =
-        (server.store().backend().sizes(), timeline.scenario().upkeep.quota);
+fn sizes(server: &EtcdServer) -> Vec<String> {
+    let ((size, in_use), quota) = (server.store().backend().sizes(), server.quota());
     vec![
         line("mvcc_db_total_size_in_bytes", go_number(size as i64)),
         line("mvcc_db_total_size_in_use_in_bytes", go_number(in_use as i64)),

@@ -191,6 +191,8 @@ fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
     let check_time = read(words, CHECK_TIME, bounded)?.filter(|time| *time > Time(0));
     let hash_time = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
     Ok(Upkeep {
+        // they are flags of each machine
+        limits: Default::default(),
         progress_interval: read(words, PROGRESS_INTERVAL, beat)?.unwrap_or(usual.progress_interval),
         auto_compaction: read(words, COMPACTION_RETENTION, retention)?
             .unwrap_or(usual.auto_compaction),

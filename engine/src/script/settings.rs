@@ -4,6 +4,7 @@
 use super::{Command, ParseError, TERMINAL, parse::Args, token::Token};
 use crate::base::MachineId;
 use crate::base::quote::lossy;
+use crate::client::flags::{Flag, Takes};
 use crate::client::{
     Stream, Words,
     commands::{EFFECTIVE, ETCDCTL, GLOBAL, is_command},
@@ -25,6 +26,7 @@ impl Args<'_> {
         if first.next().is_some_and(|program| program.bytes == b"etcdutl") {
             return Ok(unknown);
         }
+        let has_key = self.has_watch_key();
         for token in settings {
             let Some((name, value)) = setting(&token.bytes) else { continue };
             let Some(name) = name.strip_prefix("ETCDCTL_").filter(|_| !value.is_empty()) else {
@@ -34,6 +36,12 @@ impl Args<'_> {
             let is_watch = self.tokens.iter().any(|token| token.bytes == b"watch");
             match name {
                 "API" if self.release.reads_api_variable() => self.api(&token, value)?,
+                "WATCH_KEY" if has_key => {
+                    let said = "bad number of arguments (found conflicting environment key)";
+                    let remedy = text!("leave out ETCDCTL_WATCH_KEY or the key");
+                    let error = ParseError::new(self.line, token.span.clone(), said, remedy);
+                    return Err(error.written(128, vec![(Stream::Err, format!("Error: {said}\n"))]));
+                }
                 "WATCH_KEY" | "WATCH_RANGE_END" if is_watch => self.tokens.push(Token {
                     bytes: value.to_vec(),
                     span: token.span.clone(),
@@ -50,6 +58,19 @@ impl Args<'_> {
             }
         }
         Ok(unknown)
+    }
+
+    /// Returns true if the line is a watch with a key of its own.
+    fn has_watch_key(&self) -> bool {
+        let words =
+            self.tokens.iter().map(|token| lossy(&token.bytes)).skip_while(|it| it != "watch");
+        let words: Vec<String> = words.take_while(|word| word != "--").collect();
+        let takes_value = |word: &str| {
+            let is_it = |flag: &&Flag| word.strip_prefix("--") == Some(flag.name);
+            ["--rev", "-w"].contains(&word)
+                || GLOBAL.iter().find(is_it).is_some_and(|it| it.takes != Takes::Bool)
+        };
+        words.windows(2).any(|pair| !pair[1].starts_with('-') && !takes_value(&pair[0]))
     }
 
     /// Parses a command that is typed on a member's own machine, such as `n2: etcdctl defrag`.

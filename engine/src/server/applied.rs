@@ -106,6 +106,10 @@ impl Applied {
             tokens: &mut self.tokens,
             links: &mut self.links,
             quota: self.quota,
+            keeps_checkpoints: self
+                .cluster
+                .version()
+                .is_some_and(|it| it > crate::base::release::ClusterVersion::V3_5),
             gates: Gates::default(),
             reasons,
             events: Vec::new(),

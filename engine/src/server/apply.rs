@@ -33,6 +33,8 @@ pub struct Applier<'a> {
     pub(super) tokens: &'a mut Tokens,
     pub(super) links: &'a mut Links,
     pub quota: Quota,
+    /// From cluster version 3.6 on, checkpoints of leases always go to the database.
+    pub(super) keeps_checkpoints: bool,
     pub gates: Gates,
     pub reasons: &'a mut Reasons,
     /// The changes, for watchers.
@@ -82,6 +84,7 @@ pub fn apply(store: &mut Store, request: &Request) -> Result<Response, RpcError>
         store,
         lessor,
         release: &V3_5_16,
+        keeps_checkpoints: false,
         clock: Time(0),
         need_result: true,
         index: 0,
@@ -183,14 +186,6 @@ impl Applier<'_> {
         let (backend, trace) = (self.store.backend_mut(), &mut self.reasons.lease);
         self.lessor.end(backend, id, keys.len() as u64, trace);
         Ok(LeaseRevokeResponse { header: self.header() })
-    }
-
-    fn checkpoint(&mut self, request: &LeaseCheckpointRequest) -> LeaseCheckpointResponse {
-        for checkpoint in &request.checkpoints {
-            let lease::Checkpoint { id, remaining_ttl } = *checkpoint;
-            self.lessor.checkpoint(self.store.backend_mut(), id, remaining_ttl, self.clock);
-        }
-        LeaseCheckpointResponse { header: self.header() }
     }
 
     pub(super) fn header(&self) -> ResponseHeader {

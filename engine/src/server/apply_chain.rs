@@ -123,7 +123,7 @@ fn corrupt(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<
 /// During a `NOSPACE` alarm, refuses everything that needs space (`applierV3Capped`).
 fn capped(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
     if applier.links.capped {
-        let needs_space = quota::cost(request) > 0;
+        let needs_space = quota::cost(request, applier.release) > 0;
         applier
             .gates
             .record(Gate::Capped, if needs_space { Err(RpcError::NoSpace) } else { Ok(()) })?;
@@ -144,10 +144,11 @@ fn auth(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Res
 /// Reports that a request didn't fit, but only after it was carried out (`quotaApplierV3`). The members' files differ in size,
 /// and their keys must not.
 fn quota(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
-    if applier.links.is_bare || quota::cost(request) == 0 {
+    let cost = quota::cost(request, applier.release);
+    if applier.links.is_bare || cost == 0 {
         return next.apply(applier, request);
     }
-    let exceeded = applier.quota.exceeded_by(applier.store.backend(), request);
+    let exceeded = applier.quota.exceeded_by(applier.store.backend(), cost);
     let response = next.apply(applier, request)?;
     applier.gates.record(Gate::Quota, exceeded.map_or(Ok(()), |_| Err(RpcError::NoSpace)))?;
     Ok(response)

@@ -232,6 +232,7 @@ impl EtcdServer {
             corruption: CorruptionChecker::new(&config.upkeep),
             early_tokens: Default::default(),
             progress_interval: config.upkeep.progress_interval,
+            limits: config.upkeep.limits,
             begun: clock,
             heartbeat: config.heartbeat,
             election_timeout: election,

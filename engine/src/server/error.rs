@@ -130,6 +130,9 @@ errors! {
         AuthOldRevision = InvalidArgument "etcdserver: revision of auth store is old",
         /// The service `Maintenance` doesn't convert the errors of its permission check, so clients get them in their inner form.
         Unconverted { error: Box<RpcError> } = Unknown error.inner_text(),
+        /// Like `MessageTooLarge`, at a member with another `--max-request-bytes`.
+        MessageOverLimit { bytes: u64, limit: u64 } = ResourceExhausted
+            format!("grpc: received message larger than max ({bytes} vs. {limit})"),
     }
 }
 

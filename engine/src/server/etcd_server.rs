@@ -61,6 +61,7 @@ pub struct EtcdServer {
     pub(super) corruption: CorruptionChecker,
     pub(super) early_tokens: EarlyTokens,
     pub(super) progress_interval: Time,
+    pub(super) limits: super::Limits,
     /// When this process started, by the machine's own clock. Its periodic loops are timed from here.
     pub(super) begun: Time,
     pub(super) heartbeat: Time,

@@ -34,7 +34,7 @@ pub(super) fn force_new_cluster<T: From<Trace>>(
     reasons: &mut Sink<T>,
 ) -> NewCluster {
     let (me, snapshot, state) = (config.id, loaded.snapshot.as_ref(), &mut read.hard_state);
-    if config.release.reads_member_rows() {
+    if config.release.forces_after_database() {
         // the changes must come after everything that the database has, or they wouldn't reach the rows
         state.commit = state.commit.max(schema::consistent_index(&loaded.backend).0);
     }

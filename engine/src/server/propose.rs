@@ -7,7 +7,7 @@ use super::timeouts::GiveUp;
 use super::trace::{self, TimeoutReason, Trace};
 use super::{
     AuthInfo, AuthenticateRequest, ClusterChange, ClusterRequest, ClusterVersion, Cx, EtcdServer,
-    Fatal, ReplyTo, Request, RpcError, Waiter, codec, validate,
+    Fatal, ReplyTo, Request, RpcError, Waiter, codec,
 };
 use crate::base::{Bytes, Index, NONE, Time, message::encode};
 use crate::raft::{ConfChange, EntryType};
@@ -96,7 +96,7 @@ impl EtcdServer {
         let is_login = matches!(request, Request::Authenticate(_));
         let sender = if is_login { AuthInfo::default() } else { self.auth_info(cx, to)? };
         let data = codec::encode(request_id, &sender, request).ok_or(RpcError::NotCapable)?;
-        validate::check_size(&data)?;
+        self.limits.check_size(&data)?;
         let bytes = data.len() as u64;
         let entry = Parked { request_id, entry_type: EntryType::Normal, data };
         let proposed = match request.has_no_side_effect() {

@@ -27,6 +27,8 @@ pub enum Refusal {
     V2Entry { method: String },
     /// A member is removed that only has a row, and that the v2 store doesn't know.
     ZombieRemoved { member: NodeId },
+    /// Checkpoints of leases are to be kept on disk, but there are none.
+    PersistAlone,
 }
 
 impl Refusal {
@@ -62,6 +64,8 @@ impl Refusal {
                 format!("detected disallowed v2 WAL {STAGE}")
             }
             Refusal::V2Entry { .. } => "unexpected non-metadata legacy v2 request".into(),
+            Refusal::PersistAlone if release.has_storage_version() => "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint".into(),
+            Refusal::PersistAlone => "setting experimental-enable-lease-checkpoint-persist requires experimental-enable-lease-checkpoint".into(),
             Refusal::ZombieRemoved { .. } => "failed to delete member from store".into(),
         }
     }
@@ -77,6 +81,7 @@ impl Refusal {
             | StorageIsNewer { .. }
             | Incompatible { .. }
             | NotTheTarget { .. }
+            | PersistAlone
             | V2Keys => 1,
         }
     }
@@ -85,7 +90,7 @@ impl Refusal {
     pub fn title(&self) -> Text {
         use Refusal::*;
         match self {
-            UnknownFlag { .. } | BadFlag { .. } => text!("a flag is refused"),
+            UnknownFlag { .. } | BadFlag { .. } | PersistAlone => text!("a flag is refused"),
             TooManyLearners { .. } => text!("too many learners"),
             StorageIsNewer { .. } | ClusterIsNewer { .. } | Incompatible { .. } => {
                 text!("the cluster is newer")
@@ -123,11 +128,15 @@ impl Refusal {
                     release
                 )
             }
+            PersistAlone => text!("It can't keep checkpoints of leases without making them."),
             NotTheTarget { target } => {
                 text!("The cluster is being downgraded to {}.", target.to_string())
             }
             V2Keys => {
-                text!("Its snapshot has keys of etcd 2, which etcd {} no longer serves.", release)
+                text!(
+                    "Its v2 store has keys or users of etcd 2, which etcd {} no longer serves.",
+                    release
+                )
             }
             V2Entry { .. } => text!(
                 "Its log has a request of etcd 2. With --enable-v2, one probe of /health is enough for that."
@@ -138,7 +147,17 @@ impl Refusal {
         }
     }
 
-    /// Says what to do about the refusal.
+    /// Says what to do about the refusal on a real machine, which has no `--without`.
+    pub fn real_remedy(&self) -> Text {
+        match matches!(self, Refusal::V2Entry { .. }) {
+            true => text!(
+                "Start it on 3.5 without --enable-v2 and with --snapshot-count=1, so that a snapshot replaces the entry."
+            ),
+            false => self.remedy(),
+        }
+    }
+
+    /// Says what to do about the refusal here.
     pub fn remedy(&self) -> Text {
         use Refusal::*;
         match self {
@@ -157,7 +176,8 @@ impl Refusal {
             NotTheTarget { .. } => {
                 text!("Start it with that release, or run downgrade cancel first.")
             }
-            V2Keys => text!("Delete those keys on 3.5, and wait for the next snapshot."),
+            PersistAlone => text!("Switch both on, or neither."),
+            V2Keys => text!("Delete them on 3.5, and wait for the next snapshot."),
             V2Entry { .. } => text!(
                 "Start it on 3.5 with --without=enable-v2 --snapshot-count=1, so that a snapshot replaces the entry."
             ),

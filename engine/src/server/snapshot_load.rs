@@ -37,6 +37,22 @@ impl Loaded {
     }
 }
 
+/// Returns the snapshot that a release starts from, among those that the log has recorded.
+pub(crate) fn newest_snapshot(
+    release: &Release,
+    files: &BTreeMap<String, Vec<u8>>,
+    known: &[wal::Snapshot],
+    ops: &mut Vec<DiskOp>,
+) -> snap::Newest {
+    // 3.7 takes the last record. Here a member's own snapshot may be recorded after a later one from the leader, so it's the highest.
+    let recorded = known.iter().filter(|it| it.index > 0).max_by_key(|it| it.index).cloned();
+    let known: Vec<_> = known.iter().map(|snapshot| (snapshot.term, snapshot.index)).collect();
+    match release.has_v2_store() {
+        true => snap::load_newest_available(files, &known, ops),
+        false => snap::Newest { snapshot: recorded.map(of_record), ..Default::default() },
+    }
+}
+
 /// Reads a member's snapshots and database. `ops` rename, delete or create files where necessary.
 pub(super) fn load(
     config: &ServerConfig,
@@ -48,14 +64,8 @@ pub(super) fn load(
     let half = |path: &&String| path.starts_with(TEMPORARY[0]) || path.starts_with(TEMPORARY[1]);
     ops.extend(files.keys().filter(half).map(|path| DiskOp::Remove { path: path.clone() }));
     let known = wal::discover(files).map_err(|error| Fatal::Wal(error.to_string()))?;
-    // 3.7 takes the last record. Here a member's own snapshot may be recorded after a later one from the leader, so it's the highest.
-    let recorded = known.iter().filter(|it| it.index > 0).max_by_key(|it| it.index).cloned();
     let release = config.release;
-    let known: Vec<_> = known.iter().map(|snapshot| (snapshot.term, snapshot.index)).collect();
-    let newest = match release.has_v2_store() {
-        true => snap::load_newest_available(files, &known, ops),
-        false => snap::Newest { snapshot: recorded.map(of_record), ..Default::default() },
-    };
+    let newest = newest_snapshot(release, files, &known, ops);
     let has_v2_keys = |snapshot: &Snapshot| v2store::has_keys(&snapshot.data);
     if release.writes_v3_entries()
         && config.checks_v2_keys

@@ -25,6 +25,7 @@ pub struct Upkeep {
     pub corrupt_check_time: Option<Time>,
     /// `--experimental-compact-hash-check-time`, if `--experimental-compact-hash-check-enabled` is set.
     pub compact_hash_check_time: Option<Time>,
+    pub limits: super::Limits,
 }
 
 impl Default for Upkeep {
@@ -38,6 +39,7 @@ impl Default for Upkeep {
             initial_corrupt_check: false,
             corrupt_check_time: None,
             compact_hash_check_time: None,
+            limits: Default::default(),
         }
     }
 }
@@ -124,7 +126,9 @@ impl EtcdServer {
         self.compactor.timer = None;
         let revision = self.applied.store.revision();
         let due = if self.is_leader() { self.compactor.due(cx.clock, revision) } else { None };
-        match due {
+        let is_idle =
+            |at: &i64| self.release.skips_idle_compaction() && *at == self.compactor.previous;
+        match due.filter(|at| !is_idle(at)) {
             Some(revision) => {
                 let request = Request::Compact(CompactionRequest { revision, physical: false });
                 self.propose_own(cx, ServerRequest::Compact { revision }, &request)?;

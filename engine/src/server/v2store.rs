@@ -98,10 +98,19 @@ pub(super) fn load(text: &[u8]) -> Option<Loaded> {
     Some(Loaded { members: members.collect(), removed: removed.collect(), version })
 }
 
-/// Returns true if the store has keys of etcd 2, and not only members (`IsMetaStoreOnly`).
+/// Returns true if the store has keys or users of etcd 2, and not only members (`IsMetaStoreOnly`).
 pub(super) fn has_keys(text: &[u8]) -> bool {
-    let keys = |json: Json| json.get("Root")?.get("Children")?.get("1")?.get("Children").cloned();
-    matches!(Json::parse(text).ok().and_then(keys), Some(Json::Object(keys)) if !keys.is_empty())
+    fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
+        pick!(node.get("Children"), Some(Json::Object(all)) => all).into_iter().flatten()
+    }
+    let has_content = |(name, node): (&String, &Json)| match name.as_str() {
+        "0" => false,
+        // the folders for users and roles stay after the last one is deleted
+        "2" => children(node).any(|(_, folder)| children(folder).next().is_some()),
+        _ => children(node).next().is_some(),
+    };
+    Json::parse(text)
+        .is_ok_and(|it| it.get("Root").is_some_and(|root| children(root).any(has_content)))
 }
 
 /// Returns the text with another cluster version in it, or `None` if it has no version or already has this one. Everything else

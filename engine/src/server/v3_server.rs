@@ -42,7 +42,7 @@ impl EtcdServer {
         if request.is_range_stream() && !self.release.has_range_stream() {
             return Err(RpcError::NoRangeStream.into());
         }
-        validate::check_message_size(request)?;
+        self.limits.check_message_size(request)?;
         // other members ask for hashes at the peer port, which a learner serves too
         let is_for_learners = validate::is_for_learners(request)
             || matches!(request, Request::HashKV(_)) && !to.is_client();
@@ -52,17 +52,13 @@ impl EtcdServer {
                 false => RpcError::NotSupportedForLearner,
             }));
         }
-        let backend = self.applied.store.backend();
-        if let Some(quota) = self.applied.quota.exceeded_by(backend, request) {
-            cx.trace(|| trace::Alarm::QuotaRefuses {
-                size: backend.size(),
-                cost: quota::cost(request),
-                quota,
-            });
+        let (backend, cost) = (self.applied.store.backend(), quota::cost(request, self.release));
+        if let Some(quota) = self.applied.quota.exceeded_by(backend, cost) {
+            cx.trace(|| trace::Alarm::QuotaRefuses { size: backend.size(), cost, quota });
             self.raise_alarm(cx, AlarmType::NoSpace, self.id, Some(to))?;
             return Ok(false);
         }
-        validate::check(request, self.release)?;
+        validate::check(request, self.release, self.limits)?;
         if request.is_checked_on_arrival() {
             self.check_permission(cx, to, request)?;
         }

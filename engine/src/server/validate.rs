@@ -6,17 +6,53 @@ use super::range_stream;
 use super::rpc::{Request, logged, served};
 use super::validate_txn::check_txn;
 use crate::base::{Release, message};
+use std::hash::{Hash, Hasher};
 
-/// Checks gRPC's own limit on the message size, which comes before all of etcd's checks.
-pub fn check_message_size(request: &Request) -> Result<(), RpcError> {
-    match message::size(request.message()) as u64 {
-        bytes if bytes > MAX_MESSAGE_BYTES => Err(RpcError::MessageTooLarge { bytes }),
-        _ => Ok(()),
+/// `--max-request-bytes` and `--max-txn-ops`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Limits {
+    pub request_bytes: u64,
+    pub txn_ops: u64,
+}
+
+impl Default for Limits {
+    fn default() -> Limits {
+        Limits { request_bytes: MAX_REQUEST_BYTES, txn_ops: 128 }
+    }
+}
+
+/// The defaults add nothing to a world's digest, so the digests in kept runs still hold.
+impl Hash for Limits {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if *self != Limits::default() {
+            (self.request_bytes, self.txn_ops).hash(state);
+        }
+    }
+}
+
+impl Limits {
+    /// Checks gRPC's own limit on the message size, which comes before all of etcd's checks.
+    pub(super) fn check_message_size(self, request: &Request) -> Result<(), RpcError> {
+        let limit = self.request_bytes + (MAX_MESSAGE_BYTES - MAX_REQUEST_BYTES);
+        match message::size(request.message()) as u64 {
+            bytes if bytes <= limit => Ok(()),
+            bytes if limit == MAX_MESSAGE_BYTES => Err(RpcError::MessageTooLarge { bytes }),
+            bytes => Err(RpcError::MessageOverLimit { bytes, limit }),
+        }
+    }
+
+    /// Checks the size of an encoded proposal (etcd `processInternalRaftRequestOnce`).
+    pub(super) fn check_size(self, proposal: &[u8]) -> Result<(), RpcError> {
+        if proposal.len() as u64 > self.request_bytes {
+            Err(RpcError::RequestTooLarge)
+        } else {
+            Ok(())
+        }
     }
 }
 
 /// Checks one request without looking at the store.
-pub fn check(request: &Request, release: &Release) -> Result<(), RpcError> {
+pub fn check(request: &Request, release: &Release, limits: Limits) -> Result<(), RpcError> {
     match request {
         Request::Range(range) if range.stream => {
             check_range(range, release).and(range_stream::check(range))
@@ -24,7 +60,7 @@ pub fn check(request: &Request, release: &Release) -> Result<(), RpcError> {
         Request::Range(range) => check_range(range, release),
         Request::Put(put) => check_put(put),
         Request::DeleteRange(delete) if delete.key.is_empty() => Err(RpcError::EmptyKey),
-        Request::Txn(txn) => check_txn(txn, release),
+        Request::Txn(txn) => check_txn(txn, release, limits.txn_ops as usize),
         #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
         logged!() | served!() => Ok(()),
     }
@@ -35,11 +71,6 @@ pub fn is_for_learners(request: &Request) -> bool {
     let is_local = |range: &RangeRequest| range.serializable && !range.stream;
     matches!(request, Request::Status(_) | Request::Snapshot(_) | Request::Health(_))
         || matches!(request, Request::Range(range) if is_local(range))
-}
-
-/// Checks the size of an encoded proposal (etcd `processInternalRaftRequestOnce`).
-pub fn check_size(proposal: &[u8]) -> Result<(), RpcError> {
-    if proposal.len() as u64 > MAX_REQUEST_BYTES { Err(RpcError::RequestTooLarge) } else { Ok(()) }
 }
 
 /// `--max-request-bytes`, 1.5 MiB by default.
@@ -82,7 +113,7 @@ mod tests {
     use crate::server::txn::{RequestOp, TxnRequest};
 
     fn check(request: &Request) -> Result<(), RpcError> {
-        super::check(request, &crate::base::V3_6_17)
+        super::check(request, &crate::base::V3_6_17, Limits::default())
     }
 
     fn range(sort_order: i32, sort_target: i32) -> Result<(), RpcError> {
@@ -111,8 +142,11 @@ mod tests {
 
     #[test]
     fn a_proposal_may_have_one_and_a_half_mebibytes() {
-        assert_eq!(check_size(&vec![0; 1_572_864]), Ok(()));
-        assert_eq!(check_size(&vec![0; 1_572_865]), Err(RpcError::RequestTooLarge));
+        assert_eq!(Limits::default().check_size(&vec![0; 1_572_864]), Ok(()));
+        assert_eq!(
+            Limits::default().check_size(&vec![0; 1_572_865]),
+            Err(RpcError::RequestTooLarge)
+        );
     }
 
     fn put(bytes: usize) -> PutRequest {
@@ -123,9 +157,10 @@ mod tests {
     fn the_last_byte_of_a_message_counts() {
         // a key takes 3 bytes here, and a value of this size takes 4 more than its own length
         let fits = MAX_MESSAGE_BYTES as usize - 3 - 4;
-        assert_eq!(check_message_size(&Request::Put(put(fits))), Ok(()));
-        let error =
-            check_message_size(&Request::Put(put(fits + 1))).expect_err("one byte too many");
+        assert_eq!(Limits::default().check_message_size(&Request::Put(put(fits))), Ok(()));
+        let error = Limits::default()
+            .check_message_size(&Request::Put(put(fits + 1)))
+            .expect_err("one byte too many");
         let text = "grpc: received message larger than max (2097153 vs. 2097152)";
         assert_eq!(error.to_string(), text);
     }
@@ -136,7 +171,10 @@ mod tests {
             let success = vec![RequestOp::Put(put(10)); ops];
             Request::Txn(TxnRequest { success, ..TxnRequest::default() })
         };
-        assert_eq!(check_message_size(&txn(20_000)), Ok(()));
-        assert!(matches!(check_message_size(&txn(200_000)), Err(RpcError::MessageTooLarge { .. })));
+        assert_eq!(Limits::default().check_message_size(&txn(20_000)), Ok(()));
+        assert!(matches!(
+            Limits::default().check_message_size(&txn(200_000)),
+            Err(RpcError::MessageTooLarge { .. })
+        ));
     }
 }

@@ -13,8 +13,8 @@ use crate::base::small::SmallSet;
 use crate::base::{Bytes, Release};
 
 /// Checks a transaction and all transactions nested in it.
-pub(super) fn check_txn(txn: &TxnRequest, release: &Release) -> Result<(), RpcError> {
-    check_ops(txn, release, MAX_TXN_OPS)?;
+pub(super) fn check_txn(txn: &TxnRequest, release: &Release, most: usize) -> Result<(), RpcError> {
+    check_ops(txn, release, most)?;
     changes(&txn.success)?;
     changes(&txn.failure)?;
     Ok(())
@@ -89,6 +89,3 @@ fn changes(ops: &[RequestOp]) -> Result<Changes, RpcError> {
     }
     Ok(all)
 }
-
-/// `--max-txn-ops`
-const MAX_TXN_OPS: usize = 128;

@@ -12,6 +12,11 @@ use crate::wal::Wal;
 use std::collections::BTreeMap;
 
 impl EtcdServer {
+    /// `--quota-backend-bytes`
+    pub fn quota(&self) -> super::Quota {
+        self.applied.quota
+    }
+
     /// Returns the release of etcd that this process runs.
     pub fn release(&self) -> &'static Release {
         self.release

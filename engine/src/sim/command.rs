@@ -39,6 +39,12 @@ pub(super) enum Work {
     Program(Box<Going>),
 }
 
+impl Running {
+    pub(super) fn is_curl(&self) -> bool {
+        matches!(&self.work, Work::Etcdctl(session) if session.call().http.is_some())
+    }
+}
+
 /// Returns a snapshot or the member's refusal, or `None` if no member has answered.
 fn downloaded(outcome: &Outcome) -> Option<Result<&SnapshotResponse, &RpcError>> {
     match outcome {
@@ -63,16 +69,16 @@ impl World {
         let all: Vec<_> = self.serving().collect();
         let mut session = Session::new(call, &all).after(settings::notes_before(call, self.now));
         let mut asks = session.start();
-        while let Some(at) =
-            asks.iter().position(|ask| call.limits.check_request(&ask.request).is_some())
-        {
-            let Ask { via, request, .. } = asks.remove(at);
+        while let Some(at) = asks.iter().position(|ask| {
+            call.http.is_none() && call.limits.check_request(&ask.request).is_some()
+        }) {
+            let Ask { via, request, endpoints, .. } = asks.remove(at);
             let error = call.limits.check_request(&request).unwrap_or_default();
             session.log(attempt::line(
                 self.now,
                 &session,
                 via,
-                Attempt::first(&request, NOWHERE),
+                Attempt::first(&request, endpoints.first().copied().unwrap_or(NOWHERE)),
                 &error,
             ));
             asks.extend(session.answer(via, Err(error), Time(0)));
@@ -170,8 +176,7 @@ impl World {
                     );
                     session.log(lines);
                 }
-                let mut answer = text_of(&outcome);
-                let call = session.call();
+                let (mut answer, call) = (text_for(session.call(), &outcome), session.call());
                 // a snapshot comes in small parts
                 let response = outcome.as_ref().ok().filter(|_| call.file.is_none());
                 if let Some(error) = response.and_then(|it| call.limits.check_response(it)) {
@@ -387,6 +392,20 @@ impl Client {
     }
 }
 
+/// Does the same as [`text_of`] for a call of etcdctl, for which some errors keep gRPC's wording.
+fn text_for<'a>(call: &Call, outcome: &'a Outcome) -> Result<&'a Response, String> {
+    let is_streamed = call.file.is_some() && call.show.release.prefixes_snapshot_errors();
+    match outcome {
+        // etcdctl has checked its own limit, so a message that's too large was the member's word
+        Err(ClientError::Rpc(error))
+            if is_streamed || matches!(error, RpcError::MessageTooLarge { .. }) =>
+        {
+            Err(error.with_code())
+        }
+        Ok(_) | Err(_) => text_of(outcome),
+    }
+}
+
 /// Returns the answer, or the error in clientv3's words.
 pub(super) fn text_of(outcome: &Outcome) -> Result<&crate::server::Response, String> {
     use super::client::ClientError::Rpc;
@@ -399,6 +418,7 @@ pub(super) fn text_of(outcome: &Outcome) -> Result<&crate::server::Response, Str
             | RpcError::NoRangeStream
             | RpcError::StreamCannotSort
             | RpcError::StreamCannotFilter
+            | RpcError::MessageOverLimit { .. }
             | RpcError::Unconverted { .. }),
         ) => unknown.with_code(),
         // clientv3 also checks the size before it sends

@@ -2,10 +2,10 @@
 //! ends the process. A flag is kept as `name=value` or `name`, without the dashes.
 
 use super::flag_names::{EXPERIMENTAL, has_flag};
-use super::scenario::Scenario;
-use crate::base::{Release, Time, V3_6_17};
+use super::{MomentId, scenario::Scenario};
+use crate::base::{MachineId, Release, Time, V3_6_17};
 use crate::client::value::span;
-use crate::server::{Refusal, ServerConfig, Upkeep};
+use crate::server::{Quota, Refusal, ServerConfig, Upkeep};
 
 /// Returns the name of a flag, and its value. A flag without a value is a switch that's on.
 pub fn split(flag: &str) -> (&str, &str) {
@@ -16,6 +16,21 @@ pub fn split(flag: &str) -> (&str, &str) {
 pub fn has_effect(name: &str) -> bool {
     let name = name.trim_start_matches(EXPERIMENTAL);
     EFFECTIVE.contains(&name) || GATES.iter().any(|(_, flag)| *flag == name)
+}
+
+/// Returns the quota that these flags set. Without one, that of the scenario holds.
+pub fn quota(flags: &[String]) -> Option<Quota> {
+    let (_, value) = flags.iter().map(|flag| split(flag)).rfind(|(name, _)| *name == QUOTA)?;
+    value.parse().ok().map(Quota)
+}
+
+impl super::World {
+    /// Returns the quota of the process that was on a machine at a moment.
+    pub fn quota_at(&self, machine: MachineId, moment: MomentId) -> Quota {
+        let lists = self.machine(machine).map_or(&[][..], |it| &it.past_flags);
+        let flags = lists.iter().rfind(|(since, _)| *since <= moment);
+        flags.and_then(|(_, flags)| quota(flags)).unwrap_or(self.scenario().upkeep.quota)
+    }
 }
 
 /// Returns the flags of a new machine, in the spelling of its release.
@@ -72,6 +87,11 @@ pub(super) fn configure(
     [upkeep.lease_checkpoint, upkeep.lease_checkpoint_persist, upkeep.initial_corrupt_check, _] =
         switches.on;
     upkeep.compact_hash_check_time = checks_hashes.then_some(switches.hash_time);
+    // kept runs have clusters that began like this
+    let is_alone = |it: &Upkeep| it.lease_checkpoint_persist && !it.lease_checkpoint;
+    if is_alone(upkeep) && !is_alone(&scenario.upkeep) {
+        return Err(Refusal::PersistAlone);
+    }
     Ok(())
 }
 
@@ -103,6 +123,9 @@ fn set(
             config.snapshot_count =
                 Some(number()?).filter(|it| *it > 0).unwrap_or(config.snapshot_count)
         }
+        "max-txn-ops" => config.upkeep.limits.txn_ops = number()?,
+        "max-request-bytes" => config.upkeep.limits.request_bytes = number()?,
+        QUOTA => config.upkeep.quota = Quota(value.parse().map_err(|_| wrong())?),
         "snapshot-catchup-entries" => config.snapshot_catch_up_entries = number()?,
         "enable-v2" => config.enable_v2 = switch(value).ok_or_else(wrong)?,
         "v2-deprecation" => {
@@ -153,7 +176,11 @@ const PROGRESS: &str = "watch-progress-notify-interval";
 const CHECK_TIME: &str = "corrupt-check-time";
 const HASH_TIME: &str = "compact-hash-check-time";
 const SKIP_CHECK: &str = "write-only-skip-check";
-const EFFECTIVE: [&str; 9] = [
+const QUOTA: &str = "quota-backend-bytes";
+const EFFECTIVE: [&str; 12] = [
+    QUOTA,
+    "max-txn-ops",
+    "max-request-bytes",
     "max-learners",
     "snapshot-count",
     "snapshot-catchup-entries",

@@ -6,6 +6,7 @@ use super::moment::Event;
 use super::packet::Body;
 use super::queue::Due;
 use super::scenario::Scenario;
+
 use super::stream::{FOREVER, Stream};
 use super::trace;
 use super::world::World;
@@ -58,7 +59,8 @@ impl World {
         let since = self.now;
         let id = self.client_or_new(client).take_number();
         // a stream continues until it's canceled
-        let (deadline, timeout) = if request.is_stream() || deadline >= FOREVER {
+        let is_endless = request.is_stream() && !self.is_curl(client, command);
+        let (deadline, timeout) = if is_endless || deadline >= FOREVER {
             (FOREVER, (Time(0), 0))
         } else {
             // a retry can begin between the deadline and the moment at which the client notices it
@@ -93,6 +95,12 @@ impl World {
         });
         self.client_send(client, id, asked);
         id
+    }
+
+    /// Returns true for a request of curl. The gateway ends its stream after the first answer.
+    fn is_curl(&self, client: ClientId, command: Option<(RequestId, Via)>) -> bool {
+        let running = command.and_then(|(id, _)| self.client(client)?.commands.get(&id));
+        running.is_some_and(|it| it.is_curl())
     }
 
     pub(super) fn client_send(&mut self, client: ClientId, id: RequestId, request: Request) {
@@ -132,7 +140,11 @@ impl World {
                 }
             }
             Body::Push { id, number, response } => {
-                self.pushed(from, client, id, (number, response));
+                let waiting = self.client(client).and_then(|state| state.of_wire(id));
+                match waiting.filter(|it| self.is_curl(client, it.command)).map(|it| it.id) {
+                    Some(id) => self.answered(client, from, id, Ok(response)),
+                    None => self.pushed(from, client, id, (number, response)),
+                }
             }
             Body::Refused { id, delivered } => {
                 let broken = delivered.then_some(ClientError::ConnectionLost);

@@ -1,15 +1,16 @@
 //! Turns the clients' requests and answers into operations on single keys, for [`crate::history`].
 //!
 //! Whatever changes a key is kept, but not everything that looks at one: a transaction's comparisons and reads, reads at an earlier
-//! revision, and the keys that a range didn't return are left out. That can hide a stale answer, but never makes a right one look wrong.
+//! revision, and most of a very long range are left out. That can hide a stale answer, but never makes a right one look wrong.
 
 use super::Timeline;
 use crate::base::Bytes;
 use crate::base::order::{gather, sort, sort_by_key};
 use crate::base::small::SmallMap;
 use crate::history::{Kind, Operation};
+use crate::lease::{LeaseId, trace::Trace::Revoked};
 use crate::server::{
-    DeleteRangeRequest, PutRequest, RangeRequest, Request, RequestOp, Response, ResponseOp,
+    self, DeleteRangeRequest, PutRequest, RangeRequest, Request, RequestOp, Response, ResponseOp,
     TxnRequest, TxnResponse,
 };
 use crate::sim::{ClientId, Moment, MomentId, Outcome, RequestId, What, World, trace::Client};
@@ -18,9 +19,20 @@ use crate::sim::{ClientId, Moment, MomentId, Outcome, RequestId, What, World, tr
 #[derive(Clone, Debug)]
 pub(super) struct Ended {
     pub moment: MomentId,
-    /// The end of the range, if the operation deletes several keys.
-    range_end: Bytes,
+    scope: Scope,
     operation: Operation,
+}
+
+/// The keys that an operation is about.
+#[derive(Clone, Debug)]
+enum Scope {
+    Key,
+    /// The keys up to this end, except for those in the list.
+    Range(Bytes, Vec<Bytes>),
+    /// The key, once this lease is revoked.
+    Lease(LeaseId),
+    /// No key: a member has revoked this lease.
+    Revoked(LeaseId),
 }
 
 /// The requests that haven't ended, each with the moment at which it began.
@@ -37,6 +49,11 @@ impl OpenRequests {
                 && !waiting.request.is_stream()
             {
                 self.0.insert((client, request), (id, waiting.request.clone()));
+            }
+            if let What::Server(server::Trace::Lease(Revoked { id: lease, .. })) = trace.what {
+                let (key, begin) = (Bytes::new(), 2 * u64::from(id));
+                let operation = Operation { client: 0, key, kind: Kind::Expiry, begin, end: None };
+                ended.push(Ended { moment: id, scope: Scope::Revoked(lease), operation });
             }
             if let What::Client(Client::RequestEnded { client, request, .. }) = trace.what
                 && let Some(open) = self.0.remove(&(client, request))
@@ -58,7 +75,7 @@ impl Timeline {
     pub fn used_keys(&self) -> Vec<Bytes> {
         let mut keys = Vec::new();
         self.each_operation(&mut |it| {
-            keys.extend(it.range_end.is_empty().then(|| it.operation.key.clone()))
+            keys.extend(matches!(it.scope, Scope::Key).then(|| it.operation.key.clone()))
         });
         sort(&mut keys);
         keys.dedup();
@@ -67,13 +84,27 @@ impl Timeline {
 
     /// Returns the operations on a key up to the playhead, in the order of their calls. [`moment_of`] reads their times.
     pub fn operations(&self, key: &Bytes) -> Vec<Operation> {
-        let mut all = Vec::new();
-        self.each_operation(&mut |Ended { range_end, operation, .. }| {
-            let is_in_range = operation.key < *key && (**range_end == [0] || key < range_end);
-            if operation.key == *key || is_in_range {
+        let (mut all, mut leased, mut revoked) = (Vec::new(), Vec::new(), Vec::new());
+        self.each_operation(&mut |Ended { scope, operation, .. }| match scope {
+            Scope::Key if operation.key == *key => all.push(operation.clone()),
+            Scope::Range(end, except)
+                if operation.key <= *key
+                    && (**end == [0] || key < end)
+                    && !except.contains(key) =>
+            {
                 all.push(Operation { key: key.clone(), ..operation.clone() });
             }
+            Scope::Lease(lease) if operation.key == *key => {
+                leased.push((*lease, operation.clone()))
+            }
+            Scope::Revoked(lease) => revoked.push((*lease, operation.begin)),
+            Scope::Key | Scope::Range(..) | Scope::Lease(_) => {}
         });
+        // a lease only explains a missing key from the time at which it really ended
+        all.extend(leased.into_iter().filter_map(|(lease, expiry)| {
+            let (_, begin) = revoked.iter().find(|(id, at)| *id == lease && *at >= expiry.begin)?;
+            Some(Operation { begin: *begin, ..expiry })
+        }));
         sort_by_key(&mut all, |operation| operation.begin);
         all
     }
@@ -96,8 +127,8 @@ pub fn moment_of(time: u64) -> MomentId {
     (time / 2) as MomentId
 }
 
-/// What a request does to keys: the key, the end of its range, and the change or the value seen.
-type Effect = (Bytes, Bytes, Kind);
+/// What a request does to keys: the key, the others, and the change or the value seen.
+type Effect = (Bytes, Scope, Kind);
 
 fn operations(
     client: ClientId,
@@ -113,13 +144,17 @@ fn operations(
     let mut effects = Vec::new();
     match (request, response) {
         (Request::Range(asked), Some(Response::Range(found))) if shows_values(asked) => {
-            let seen =
-                found.kvs.iter().take(KEYS_READ).map(|kv| (kv.key.clone(), Some(kv.value.clone())));
-            let missing = (found.kvs.is_empty() && asked.range_end.is_empty())
-                .then(|| (asked.key.clone(), None));
+            let seen = found.kvs.iter().take(KEYS_READ);
             effects.extend(
-                seen.chain(missing).map(|(key, value)| (key, Bytes::new(), Kind::Read(value))),
+                seen.map(|kv| (kv.key.clone(), Scope::Key, Kind::Read(Some(kv.value.clone())))),
             );
+            let keys = || found.kvs.iter().map(|kv| kv.key.clone()).collect();
+            let absent = match asked.range_end.is_empty() {
+                true => found.kvs.is_empty().then_some(Scope::Key),
+                false => (!found.more && found.kvs.len() <= KEYS_LISTED)
+                    .then(|| Scope::Range(asked.range_end.clone(), keys())),
+            };
+            effects.extend(absent.map(|scope| (asked.key.clone(), scope, Kind::Read(None))));
         }
         (Request::Put(asked), _) => put(asked, &mut effects),
         (Request::DeleteRange(asked), _) => delete(asked, &mut effects),
@@ -130,9 +165,9 @@ fn operations(
     }
     // in one moment, a client first gets its answer, and then sends its next request
     let (begin, end) = (2 * u64::from(*begun) + 1, response.map(|_| 2 * u64::from(moment)));
-    gather(effects.into_iter().map(|(key, range_end, kind)| {
+    gather(effects.into_iter().map(|(key, scope, kind)| {
         let end = end.filter(|_| kind != Kind::Expiry);
-        Ended { moment, range_end, operation: Operation { client, key, kind, begin, end } }
+        Ended { moment, scope, operation: Operation { client, key, kind, begin, end } }
     }))
 }
 
@@ -149,16 +184,16 @@ fn shows_values(read: &RangeRequest) -> bool {
 
 fn put(asked: &PutRequest, effects: &mut Vec<Effect>) {
     let write = (!asked.ignore_value).then(|| Kind::Write(Some(asked.value.clone())));
-    let kinds = write.into_iter().chain((asked.lease != 0).then_some(Kind::Expiry));
-    effects.extend(kinds.map(|kind| (asked.key.clone(), Bytes::new(), kind)));
+    effects.extend(write.map(|kind| (asked.key.clone(), Scope::Key, kind)));
+    effects.extend(
+        (asked.lease != 0).then(|| (asked.key.clone(), Scope::Lease(asked.lease), Kind::Expiry)),
+    );
 }
 
 fn delete(asked: &DeleteRangeRequest, effects: &mut Vec<Effect>) {
-    let is_empty =
-        !asked.range_end.is_empty() && *asked.range_end != [0] && asked.range_end <= asked.key;
-    effects.extend(
-        (!is_empty).then(|| (asked.key.clone(), asked.range_end.clone(), Kind::Write(None))),
-    );
+    let is_one = asked.range_end.is_empty();
+    let scope = if is_one { Scope::Key } else { Scope::Range(asked.range_end.clone(), Vec::new()) };
+    effects.push((asked.key.clone(), scope, Kind::Write(None)));
 }
 
 /// Adds the changes of the branch that ran. Without an answer, either one may have run.
@@ -180,3 +215,5 @@ fn txn(asked: &TxnRequest, response: Option<&TxnResponse>, effects: &mut Vec<Eff
 
 /// The most keys of one range that count as read.
 const KEYS_READ: usize = 16;
+/// The longest answer that shows that the other keys of its range are absent.
+const KEYS_LISTED: usize = 64;

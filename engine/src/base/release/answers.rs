@@ -35,6 +35,10 @@ differences! {
     has_learner_check: since V3_5_36;
     /// The leader renews a lease that it knows without waiting for committed entries (`FastLeaseKeepAlive`).
     renews_at_once: since V3_7_4;
+    /// The puts of a nested transaction count for the quota (3.5.33).
+    costs_nested_puts: since V3_5_36;
+    /// The role `root` has one permission for all keys, whatever was granted to it.
+    shows_root_permission: since V3_6_17;
     /// `/metrics` has `etcd_network_known_peers`.
     counts_known_peers: since V3_6_17;
 }

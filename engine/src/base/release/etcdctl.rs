@@ -31,6 +31,8 @@ differences! {
     dials_each_endpoint: since V3_6_17;
     /// `--insecure-skip-tls-verify` turns TLS on.
     skip_verify_encrypts: since V3_6_17;
+    /// An error on the stream of `snapshot save` keeps gRPC's prefix.
+    prefixes_snapshot_errors: since V3_6_17;
     /// Usage is indented with tabs, and a mistake is printed twice.
     has_usage_of_3_5: before V3_6_17;
     /// etcdutl logs each time that it opens a database, and counts keys instead of rows.

@@ -31,6 +31,12 @@ differences! {
     counts_own_vote_at_once: before V3_6_17;
     /// A member that repeats its question for the read index uses a new ID each time (3.5.28, etcd-io/etcd 20418).
     renumbers_read_index: since V3_5_36;
+    /// `--force-new-cluster` first raises the commit index to that of the database (3.5.22).
+    forces_after_database: since V3_5_36;
+    /// Periodic compaction skips a revision that it has just compacted.
+    skips_idle_compaction: since V3_6_17;
+    /// `contrib/mixin` has the alert rules of 3.6.
+    has_alerts_of_3_6: since V3_6_17;
     /// A `CORRUPT` alarm names the member whose hash differs, if the leader can tell.
     names_corrupt_members: since V3_6_17;
 }

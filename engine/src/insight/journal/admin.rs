@@ -16,7 +16,7 @@ fn quota_fields(bytes: u64) -> Vec<(&'static str, Value)> {
 
 /// Logs the quota when a process starts.
 pub(super) fn quota(writer: &mut LogWriter<'_>) {
-    let (name, quota) = (vec![("quota-name", text("v3-applier"))], writer.setting.quota);
+    let (name, quota) = (vec![("quota-name", text("v3-applier"))], writer.quota());
     let Some(bytes) = quota.bytes() else {
         let fields = [name, vec![("quota-size-bytes", Value::Signed(quota.0))]].concat();
         return writer.info("etcdserver/quota.go:81", "disabled backend quota", fields);
@@ -38,7 +38,7 @@ pub(super) fn quota(writer: &mut LogWriter<'_>) {
 pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
     match *trace {
         Alarm::QuotaExceeded { .. } => {
-            let mut fields = quota_fields(writer.setting.quota.0.max(0) as u64);
+            let mut fields = quota_fields(writer.quota().0.max(0) as u64);
             fields.push(("error", text(RpcError::NoSpace.inner_text())));
             writer.warn(
                 "etcdserver/server.go:2346",

@@ -90,8 +90,10 @@ fn not_enough_started(
 }
 
 fn unhealthy(writer: &mut LogWriter<'_>, action: &MemberRequest, member: NodeId, active: u64) {
+    let is_add = matches!(action, MemberRequest::Add { .. });
+    let peers = if is_add && writer.release.adds_with_a_majority() { "majority" } else { "all" };
     let msg = format!(
-        "rejecting member {} request; local member has not been connected to all peers, reconfigure \
+        "rejecting member {} request; local member has not been connected to {peers} peers, reconfigure \
          breaks active quorum",
         verb(action)
     );

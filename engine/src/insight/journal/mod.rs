@@ -14,6 +14,7 @@ mod admin;
 pub mod form;
 mod hashes;
 mod member;
+mod moved;
 mod network;
 mod process;
 mod raft;
@@ -188,6 +189,10 @@ impl LogWriter<'_> {
         text(self.release)
     }
 
+    fn quota(&self) -> Quota {
+        crate::sim::flags::quota(self.flags).unwrap_or(self.setting.quota)
+    }
+
     fn cluster(&self) -> Value {
         id(self.setting.cluster_id)
     }
@@ -233,11 +238,7 @@ pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogL
         What::Machine(trace) => process::tell_machine(&mut writer, trace),
     }
     if writer.release != &V3_5_16 {
-        // the line numbers were read off 3.5.16
-        writer
-            .said
-            .iter_mut()
-            .for_each(|line| line.caller = line.caller.split(':').next().unwrap_or_default());
+        writer.said.iter_mut().for_each(|line| line.caller = moved::file(line, writer.release));
     }
     writer.said
 }

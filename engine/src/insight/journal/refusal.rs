@@ -10,6 +10,11 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
     let level = if why.exit_code(writer.release) == 2 { Level::Panic } else { Level::Fatal };
     match why {
         // the logger doesn't exist yet, so this only goes to standard error
+        PersistAlone => writer.warn(
+            "etcdmain/etcd.go",
+            "failed to verify flags",
+            vec![("error", text(why.words(writer.release)))],
+        ),
         UnknownFlag { .. } | BadFlag { .. } => {
             writer.say(Level::Fatal, "etcdmain/config.go", &words, Vec::new())
         }

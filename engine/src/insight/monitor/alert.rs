@@ -20,6 +20,8 @@ pub enum Subject {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Finding {
     pub rule: AlertRule,
+    /// The release whose rule it is.
+    pub release: &'static crate::base::Release,
     pub is_critical: bool,
     /// The member to look at, or [`NOWHERE`](crate::base::NOWHERE).
     pub member: MachineId,
@@ -31,6 +33,18 @@ pub struct Finding {
 }
 
 impl Finding {
+    /// Returns etcd's name for the rule.
+    pub fn name(&self) -> &'static str {
+        let is_renamed = self.rule == AlertRule::QuotaLowSpace && self.release.has_alerts_of_3_6();
+        if is_renamed { "etcdDatabaseQuotaLowSpace" } else { self.rule.name() }
+    }
+
+    /// Returns how long the condition must hold before the rule fires.
+    pub fn delay(&self) -> Time {
+        let is_longer = self.rule == AlertRule::MembersDown && self.release.has_alerts_of_3_6();
+        if is_longer { super::minutes(20) } else { self.rule.delay(self.is_critical) }
+    }
+
     /// Returns true if both findings are about the same thing, whatever their severity.
     pub(super) fn is_like(&self, other: &Finding) -> bool {
         (self.rule, self.subject) == (other.rule, other.subject)
@@ -92,6 +106,13 @@ impl ToText for Finding {
             AlertRule::FailedProposals => {
                 text!("on {}, {} proposals fail per second", member, value)
             }
+            AlertRule::DatabaseGrowth if self.release.has_alerts_of_3_6() => {
+                text!(
+                    "at this rate, the database of {} reaches {}% of the quota in 4 hours",
+                    member,
+                    value
+                )
+            }
             AlertRule::DatabaseGrowth => {
                 text!("the database of {} has grown by {}% of the quota", member, value)
             }
@@ -125,7 +146,7 @@ impl Alert {
             (Some(from), Some(to)) => text!("fired at {} s, over at {} s", from, to),
             (Some(from), None) => text!("firing since {} s", from),
             (None, _) => {
-                let due = self.pending_since + self.finding.rule.delay(self.finding.is_critical);
+                let due = self.pending_since + self.finding.delay();
                 text!("pending; fires at {} s if this goes on", seconds(due))
             }
         }

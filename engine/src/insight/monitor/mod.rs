@@ -132,7 +132,7 @@ impl Monitor {
         let moments = timeline.moments();
         for id in self.seen..=timeline.cursor() {
             let moment = &moments[id as usize];
-            self.scrape_before(moment.at);
+            self.scrape_before(timeline.world(), moment.at);
             if let Some(act) = timeline.acts().get(self.acts.len()).filter(|act| act.moment == id) {
                 self.read_action(act);
             }
@@ -140,7 +140,7 @@ impl Monitor {
             moment.traces.iter().for_each(|trace| self.read_trace(trace, id));
             self.seen = id + 1;
         }
-        self.scrape_before(timeline.now());
+        self.scrape_before(timeline.world(), timeline.now());
     }
 
     fn read_action(&mut self, act: &Act) {
@@ -194,7 +194,7 @@ impl Monitor {
     }
 
     /// Carries out the scrapes that are due before a time.
-    fn scrape_before(&mut self, at: Time) {
+    fn scrape_before(&mut self, world: &World, at: Time) {
         while self.last_scrape + SCRAPE_INTERVAL < at {
             self.last_scrape = self.last_scrape + SCRAPE_INTERVAL;
             let is_first = !self.is_scraping;
@@ -202,11 +202,14 @@ impl Monitor {
                 || self.targets.values().any(|target| target.has_leader);
             if self.is_scraping {
                 self.probe_peers();
-                self.targets.values_mut().for_each(|target| target.scrape(is_first));
+                for (id, target) in self.targets.range_mut(..) {
+                    target.quota = world.quota_at(*id, self.seen.saturating_sub(1));
+                    target.scrape(is_first);
+                }
             }
             // at the first scrape, followers may not have heard from the first leader yet
             if !is_first {
-                self.track(rule::evaluate(&self.targets, self.scenario.upkeep.quota.bytes()));
+                self.track(rule::evaluate(&self.targets, self.scenario.release));
             }
         }
     }
@@ -236,7 +239,7 @@ impl Monitor {
                 alert.ended_at = Some(now);
                 return false;
             };
-            let due = alert.pending_since + known.rule.delay(known.is_critical);
+            let due = alert.pending_since + known.delay();
             if alert.fired_at.is_none() && now >= due {
                 (alert.finding, alert.fired_at) = (finding, Some(now));
             }

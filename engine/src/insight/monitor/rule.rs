@@ -1,11 +1,11 @@
-//! The alert rules of etcd 3.5.16 (`contrib/mixin`), with their thresholds. Two things come from the rules of 3.6: the rule about
-//! fragmentation, and the list of gRPC codes that count as failures.
+//! The alert rules of the release that the cluster began with (`contrib/mixin`), with their thresholds. 3.5 gets two things from the
+//! rules of 3.6: the rule about fragmentation, and the list of gRPC codes that count as failures.
 
 use super::series::{Histogram, Series};
 use super::target::{LONGEST_WINDOW, Target};
 use super::{Finding, Subject, minutes};
 use crate::base::small::SmallMap;
-use crate::base::{MachineId, NOWHERE, Time};
+use crate::base::{MachineId, NOWHERE, Release, Time};
 use crate::server::Code;
 
 /// An alert rule. Two of them exist twice, as a warning and as a critical alert.
@@ -47,7 +47,7 @@ impl AlertRule {
         ]
     };
 
-    /// Returns etcd's name for the rule.
+    /// Returns the rule's name in 3.5. [`Finding::name`] knows the later one.
     pub fn name(self) -> &'static str {
         match self {
             AlertRule::InsufficientMembers => "etcdInsufficientMembers",
@@ -66,7 +66,7 @@ impl AlertRule {
         }
     }
 
-    /// Returns how long the condition must hold before the rule fires: its `for`.
+    /// Returns how long the condition must hold before the rule of 3.5 fires: its `for`.
     pub fn delay(self, is_critical: bool) -> Time {
         use AlertRule::*;
         minutes(match self {
@@ -82,20 +82,23 @@ impl AlertRule {
 }
 
 /// Returns the conditions that hold after a scrape.
-pub(super) fn evaluate(targets: &SmallMap<MachineId, Target>, quota: Option<u64>) -> Vec<Finding> {
+pub(super) fn evaluate(
+    targets: &SmallMap<MachineId, Target>,
+    release: &'static Release,
+) -> Vec<Finding> {
     let mut found = Vec::new();
     let watched = targets.iter().filter(|(_, target)| target.is_up() || !target.is_removed);
     let watched: Vec<(MachineId, &Target)> = watched.map(|(id, target)| (*id, target)).collect();
-    members_down(&watched, &mut found);
-    leader_changes(&watched, &mut found);
+    members_down(&watched, release, &mut found);
+    leader_changes(&watched, release, &mut found);
     for (member, target) in watched {
         let mut report = |rule, is_critical, subject, value, moment| {
-            found.push(Finding { rule, is_critical, member, subject, value, moment });
+            found.push(Finding { rule, release, is_critical, member, subject, value, moment });
         };
-        durations(target, &mut report);
+        durations(target, release, &mut report);
         failures(target, &mut report);
         if target.is_up() {
-            gauges(target, quota, &mut report);
+            gauges(target, release, &mut report);
         }
     }
     found
@@ -104,10 +107,15 @@ pub(super) fn evaluate(targets: &SmallMap<MachineId, Target>, quota: Option<u64>
 /// Takes a finding about one member: the rule, whether it's critical, the subject, the value and the moment.
 type Report<'a> = &'a mut dyn FnMut(AlertRule, bool, Subject, u64, u32);
 
-fn members_down(watched: &[(MachineId, &Target)], found: &mut Vec<Finding>) {
+fn members_down(
+    watched: &[(MachineId, &Target)],
+    release: &'static Release,
+    found: &mut Vec<Finding>,
+) {
     let mut report = |rule, member, value, moment| {
         let subject = Subject::Cluster;
-        found.push(Finding { rule, is_critical: true, member, subject, value, moment });
+        let is_critical = rule != AlertRule::MembersDown || !release.has_alerts_of_3_6();
+        found.push(Finding { rule, release, is_critical, member, subject, value, moment });
     };
     let down = watched.iter().filter(|(_, target)| !target.is_up());
     let count = down.clone().count();
@@ -133,18 +141,30 @@ fn members_down(watched: &[(MachineId, &Target)], found: &mut Vec<Finding>) {
     }
 }
 
-fn leader_changes(watched: &[(MachineId, &Target)], found: &mut Vec<Finding>) {
+fn leader_changes(
+    watched: &[(MachineId, &Target)],
+    release: &'static Release,
+    found: &mut Vec<Finding>,
+) {
     let seen = watched.iter().map(|(_, target)| {
         (increase(target, LONGEST_WINDOW, Series::LeaderChanges).count(), target.leader_changed)
     });
     if let Some((value, moment)) = seen.max().filter(|(changes, _)| *changes >= 4) {
         let (rule, subject) = (AlertRule::LeaderChanges, Subject::Cluster);
-        found.push(Finding { rule, is_critical: false, member: NOWHERE, subject, value, moment });
+        found.push(Finding {
+            rule,
+            release,
+            is_critical: false,
+            member: NOWHERE,
+            subject,
+            value,
+            moment,
+        });
     }
 }
 
 /// Checks the 99th percentile of every histogram.
-fn durations(target: &Target, report: Report) {
+fn durations(target: &Target, release: &Release, report: Report) {
     let gained = target.increase(minutes(5), &|series| !series.bounds().is_empty());
     for (series, histogram) in gained.iter() {
         let p99 = histogram.p99(series.bounds());
@@ -162,6 +182,7 @@ fn durations(target: &Target, report: Report) {
             check(AlertRule::SlowPeer, false, Subject::Peer(peer), 150);
         } else if let Series::Handling(method) = *series
             && !method_is_stream(method.names().1)
+            && !(release.has_alerts_of_3_6() && method.names().1 == "Defragment")
         {
             check(AlertRule::SlowRequests, true, Subject::Method(method), 150);
         }
@@ -170,7 +191,7 @@ fn durations(target: &Target, report: Report) {
 
 /// Returns true if the gRPC method with this name isn't unary.
 pub fn method_is_stream(name: &str) -> bool {
-    matches!(name, "Watch" | "LeaseKeepAlive" | "Snapshot")
+    matches!(name, "Watch" | "LeaseKeepAlive" | "Snapshot" | "RangeStream")
 }
 
 /// Checks the rate of failed proposals, and each method's share of failed requests.
@@ -211,7 +232,8 @@ const FAILURES: [Code; 6] = [
     Code::DataLoss,
 ];
 
-fn gauges(target: &Target, quota: Option<u64>, report: Report) {
+fn gauges(target: &Target, release: &Release, report: Report) {
+    let quota = target.quota.bytes();
     if !target.has_leader {
         report(AlertRule::NoLeader, true, Subject::Member, 0, target.leader_changed);
     }
@@ -222,7 +244,10 @@ fn gauges(target: &Target, quota: Option<u64>, report: Report) {
         }
     };
     check(AlertRule::QuotaLowSpace, true, size, 95);
-    check(AlertRule::DatabaseGrowth, false, target.growth(), 50);
+    match release.has_alerts_of_3_6() {
+        true => check(AlertRule::DatabaseGrowth, false, target.predicted_size(), 100),
+        false => check(AlertRule::DatabaseGrowth, false, target.growth(), 50),
+    }
     if in_use * 2 < size && in_use > 100 << 20 {
         report(AlertRule::Fragmentation, false, Subject::Member, in_use * 100 / size, moment);
     }
@@ -241,7 +266,7 @@ mod tests {
         let in_use_share = |size: u64, in_use: u64| {
             let (mut target, mut share) = (Target::default(), None);
             (target.sizes, target.has_leader) = ((size << 20, in_use << 20), true);
-            gauges(&target, None, &mut |_, _, _, value, _| share = Some(value));
+            gauges(&target, Release::NEWEST, &mut |_, _, _, value, _| share = Some(value));
             share
         };
         assert_eq!(in_use_share(500, 200), Some(40));

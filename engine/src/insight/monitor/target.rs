@@ -23,6 +23,7 @@ pub(super) struct Target {
     pub leader_changed: MomentId,
     /// The size of the database, and how much of it is in use.
     pub sizes: (u64, u64),
+    pub quota: crate::server::Quota,
     pub size_changed: MomentId,
     /// What was counted since the process started.
     pub totals: Counters,
@@ -139,6 +140,19 @@ impl Target {
     /// Returns by how many bytes the database has grown within [`GROWTH_WINDOW`].
     pub fn growth(&self) -> u64 {
         self.sizes.0.saturating_sub(self.scraped_sizes.front().copied().unwrap_or_default())
+    }
+
+    /// Returns the size after another [`GROWTH_WINDOW`], by the straight line that fits the last one best (`predict_linear`).
+    pub fn predicted_size(&self) -> u64 {
+        let count = self.scraped_sizes.len() as i128;
+        // twice the distance from the middle, so that it's a whole number
+        let place = |at: i128| 2 * at - (count - 1);
+        let (mut sum, mut rise, mut run) = (0, 0, 0);
+        for (at, size) in (0..).zip(self.scraped_sizes.iter().map(|size| i128::from(*size))) {
+            (sum, rise, run) = (sum + size, rise + place(at) * size, run + place(at) * place(at));
+        }
+        let then = place(count - 1 + scrapes(GROWTH_WINDOW) as i128);
+        if run == 0 { 0 } else { u64::try_from(sum / count + rise * then / run).unwrap_or(0) }
     }
 }
 

@@ -208,6 +208,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
             max_size_per_msg: flow.0,
             max_inflight_msgs: flow.1,
             upkeep: Upkeep {
+                limits: Default::default(),
                 auto_compaction: match seed % 3 {
                     0 => AutoCompaction::Off,
                     1 => AutoCompaction::Periodic(Time(seed % 1_000_000_007 + 1)),

@@ -55,7 +55,15 @@ impl Applier<'_> {
             Request::AuthRoleAdd(add) => self.add_role(&add.name)?,
             Request::AuthRoleDelete(delete) => self.delete_role(&delete.role)?,
             Request::AuthRoleGet(get) => {
-                respond!(self, AuthRoleGet(AuthRoleGetResponse, perm: self.role(&get.role)?.key_permission))
+                let mut perm = self.role(&get.role)?.key_permission;
+                if get.role == "root" && self.release.shows_root_permission() {
+                    perm = vec![Permission {
+                        perm_type: 2,
+                        key: Bytes::new(),
+                        range_end: [0][..].into(),
+                    }];
+                }
+                respond!(self, AuthRoleGet(AuthRoleGetResponse, perm: perm))
             }
             Request::AuthRoleGrantPermission(grant) => self.grant_permission(grant)?,
             Request::AuthRoleRevokePermission(revoke) => self.revoke_permission(revoke)?,

@@ -2,6 +2,7 @@
 //! first appears, and must keep that meaning. Terms, times, sizes and pointers are masked.
 
 use crate::printed_like::{json_like, masked_after, volatile};
+use engine::base::Release;
 use std::collections::BTreeMap;
 
 /// The mapping between recorded IDs and ours, in both directions.
@@ -127,6 +128,11 @@ fn masked(text: &str, is_list: bool) -> String {
         let line = between(&rest_of_id(line), "\"ts\":\"", "\"");
         let line = between(&line, "etcd-endpoints://0x", "/");
         let line = between(&line, "\"stacktrace\":\"", "\"");
+        let line = between(&line, "LocalAddr: '127.0.0.1:", "'");
+        let line = between(&between(&line, "\"took\":\"", "\""), " took ", "s");
+        let line = between(&line, "\"size\":\"", "\"");
+        // Go's protobuf library chooses one of the two spaces for each build
+        let line = line.replace("proto:\u{a0}", "proto: ");
         let line = clock_masked(&line).to_string();
         let mut names = vec!["\"raft_term\":", "\"raftTerm\":", "\"RaftTerm\" : "];
         if line.contains("\"totalKey\":") {
@@ -154,10 +160,16 @@ fn masked(text: &str, is_list: bool) -> String {
 fn term_masked(line: &str) -> String {
     let (sign, first) = if line.starts_with('|') { ("|", 1) } else { (", ", 0) };
     let mut cells: Vec<&str> = line.split(sign).collect();
-    if cells.len() < 10 + first || cells[first + 2].trim() != "3.5.16" {
+    let release = cells.get(first + 2).and_then(|cell| Release::named(cell.trim()));
+    let Some(release) = release.filter(|_| cells.len() >= 10 + first) else {
         return line.to_string();
+    };
+    if release.prints_storage_version() && cells.len() > first + 12 {
+        // the share of the file that isn't in use, and the indexes, which count the elections of the start
+        [6, 11, 12].into_iter().for_each(|at| cells[first + at] = "*");
     }
-    cells[first + 6] = if first == 1 { " * " } else { "*" };
+    cells[first + if release.prints_storage_version() { 10 } else { 6 }] =
+        if first == 1 { " * " } else { "*" };
     cells.join(sign)
 }
 

@@ -3,7 +3,7 @@
 
 use super::{shell, told::Typed, typing};
 use engine::{
-    base::V3_5_16,
+    base::Release,
     client::{Call, Invocation, Task},
     script::{Command, TERMINAL, run_line},
     sim::{Action, ClientId},
@@ -54,6 +54,11 @@ code=$?
 exit $code
 "#;
 
+/// Replaces the other programs that our terminal has.
+const OTHER: &str = r#"#!/usr/bin/env bash
+exec etcdctl --program "$(basename "$0")" "$@" < /dev/null
+"#;
+
 const SLEEP: &str = r#"#!/usr/bin/env bash
 exec etcdctl --sleep "$1" < /dev/null
 "#;
@@ -80,7 +85,8 @@ impl Lab {
         let lab = Lab(env::temp_dir().join(name));
         let _ = fs::remove_dir_all(&lab.0);
         fs::create_dir_all(&lab.0).expect("a folder for pipes");
-        for (program, text) in [("etcdctl", ETCDCTL), ("timeout", TIMEOUT), ("sleep", SLEEP)] {
+        let others = [("etcdutl", OTHER), ("curl", OTHER), ("timeout", TIMEOUT), ("sleep", SLEEP)];
+        for (program, text) in [("etcdctl", ETCDCTL)].into_iter().chain(others) {
             lab.put(program, text);
             let executable = fs::Permissions::from_mode(0o755);
             fs::set_permissions(lab.0.join(program), executable).expect("it may be run");
@@ -141,6 +147,16 @@ fn asked(timeline: &mut Timeline, lab: &Lab, holder: &mut Option<ClientId>) {
         run_line(timeline, &format!("run {}s", shell::seconds(&time)));
         return lab.answer("", "", "0");
     }
+    if let [flag, program, words @ ..] = words
+        && flag == b"--program"
+    {
+        let words: Vec<String> = words.iter().map(|word| shell::quoted(word)).collect();
+        let ours = typing::typed(
+            timeline,
+            &format!("{} {}", String::from_utf8_lossy(program), words.join(" ")),
+        );
+        return lab.answer(&ours.stdout, &ours.stderr, &ours.exit.to_string());
+    }
     if words.first().is_some_and(|word| word == b"--ended") {
         if let Some(client) = holder.take() {
             run_line(timeline, &format!("cancel c{client}; run 100ms"));
@@ -158,7 +174,7 @@ fn asked(timeline: &mut Timeline, lab: &Lab, holder: &mut Option<ClientId>) {
     }
     let patience = lab.read("patience");
     let patience = (!patience.is_empty()).then_some(&*patience);
-    let ours = match input(lab, words) {
+    let ours = match input(timeline.world().etcdctl_release(), lab, words) {
         Some(call) => {
             let command = Command::Call { client: TERMINAL, call };
             typing::carried_out(timeline, "", &command, patience)
@@ -184,13 +200,13 @@ fn typed(lab: &Lab, words: &[Vec<u8>]) -> String {
 }
 
 /// Returns a valid call that has text on its standard input.
-fn input(lab: &Lab, words: &[Vec<u8>]) -> Option<Box<Call>> {
+fn input(release: &'static Release, lab: &Lab, words: &[Vec<u8>]) -> Option<Box<Call>> {
     let input = fs::read(lab.0.join("in")).expect("the folder can be read");
     let settings = lab.read("settings");
     let asked = settings.lines().find_map(|line| line.strip_prefix("ETCDCTL_ENDPOINTS="));
     let endpoints = asked.map(|asked| format!("--endpoints={asked}").into_bytes());
     let words: Vec<Vec<u8>> = endpoints.into_iter().chain(words.iter().cloned()).collect();
-    match Call::read(&V3_5_16, &words, Some(&input)) {
+    match Call::read(release, &words, Some(&input)) {
         Ok(Invocation::Call(call)) if !input.is_empty() => Some(call),
         _ => None,
     }

@@ -57,7 +57,9 @@ impl<'a> Player<'a> {
         };
         let put = |text: String, (theirs, ours): &(String, String)| text.replace(theirs, ours);
         let text = head.names.iter().fold(text.to_string(), put);
-        player.endpoints = head.endpoints.map(|all| head.names.iter().fold(all, put));
+        // the first ones also hold for the lines above them
+        player.endpoints =
+            text.lines().find_map(|line| line.strip_prefix("# endpoints: ")).map(str::to_string);
         let outcome = player.play(&text);
         (player, outcome)
     }
@@ -120,6 +122,10 @@ impl<'a> Player<'a> {
             "look" => self.look(rest),
             "open" => look::files(&self.folder.join(rest)).map(|files| self.opened = files),
             "begin" => self.begin_from(&look::files(&self.folder.join(rest))?),
+            "endpoints" => {
+                self.endpoints = Some(rest.to_string());
+                Ok(())
+            }
             "not here" => {
                 self.skips = true;
                 Ok(())
@@ -242,7 +248,8 @@ impl<'a> Player<'a> {
 /// Starts a settled cluster with the leader that the case has at its start.
 fn begin(head: &Head) -> Timeline {
     let members = head.members.as_deref().unwrap_or("1");
-    let flags = head.flags.as_deref().unwrap_or_default();
+    let version = head.version.as_ref().map(|it| format!("--version={it} ")).unwrap_or_default();
+    let flags = version + head.flags.as_deref().unwrap_or_default();
     let mut seeds = (1..).map(|seed| {
         let mut timeline = Timeline::new(Scenario::default());
         let begin = format!("cluster {members} --seed={seed} {flags}; run until leader; run 6s");

@@ -3,8 +3,9 @@
 //! | direction | what it does |
 //! | --- | --- |
 //! | `# members: 3`, `# leader: n1` | the cluster at the start, which has one member by default |
+//! | `# version: 3.7.4` | the release of the members and of etcdctl |
 //! | `# server flag --NAME=VALUE` | a flag of every member |
-//! | `# endpoints: …` | the endpoints of lines that name none |
+//! | `# endpoints: …` | the endpoints of the following lines that name none |
 //! | `# after: FILE` | continues in the cluster of another case |
 //! | `# ports: 24864=23793 …` | recorded ports, and those of our members; see [`Head::ports`] |
 //! | `# name: f2 = n2` | a name in the recording, and the name here |
@@ -36,8 +37,8 @@ pub struct Typed {
 }
 
 /// Directions that run at their place in the file.
-const ACTS: [&str; 8] =
-    ["page", "other page", "background", "ended", "look", "open", "begin", "files"];
+const ACTS: [&str; 9] =
+    ["endpoints", "page", "other page", "background", "ended", "look", "open", "begin", "files"];
 
 /// The directions at the top of a file, which apply to the whole case.
 #[derive(Default)]
@@ -45,7 +46,7 @@ pub struct Head {
     pub members: Option<String>,
     pub leader: Option<String>,
     pub flags: Option<String>,
-    pub endpoints: Option<String>,
+    pub version: Option<String>,
     pub after: Option<String>,
     /// Names in the recording, with the names that replace them here.
     pub names: Vec<(String, String)>,
@@ -69,11 +70,10 @@ impl Head {
         };
         names.iter_mut().for_each(port);
         names.extend(pairs(all("name").iter().map(String::as_str), " = "));
-        let [members, leader, endpoints, after] =
-            ["members", "leader", "endpoints", "after"].map(one);
+        let [members, leader, version, after] = ["members", "leader", "version", "after"].map(one);
         let flags = text.lines().find_map(|line| line.strip_prefix("# server flag "));
         let flags = flags.and_then(|flags| flags.split(';').next()).map(str::to_string);
-        Head { members, leader, flags, endpoints, after, names }
+        Head { members, leader, flags, version, after, names }
     }
 
     /// Finds the recorded ports of the members. The recorder gave them the lowest ports in the text, one for clients and one for
@@ -83,6 +83,8 @@ impl Head {
             let end = part.find(|c: char| !c.is_ascii_digit()).unwrap_or(part.len());
             part[..end].parse::<u32>().ok().filter(|port| *port > 20_000)
         };
+        // a client's log also has its own port
+        let text = text.replace("LocalAddr: '127.0.0.1:", "");
         let Some(first) = text.split("127.0.0.1:").skip(1).filter_map(port).min() else {
             return Vec::new();
         };

@@ -173,7 +173,7 @@ fn two_snapshots_and_a_second_download_are_found() {
     let (_, files) = member();
     let db = &files[snap::DB];
     let two = gather([("a.db".to_string(), db.clone()), ("b.db".to_string(), db.clone())]);
-    assert_eq!(two.members.keys().collect::<Vec<_>>(), ["", "b.db"]);
+    assert_eq!(two.members.keys().collect::<Vec<_>>(), ["a.db", "b.db"]);
     let again = gather([("0000000000000003-00000000000000a8 (1).snap".to_string(), vec![])]);
     assert_eq!(
         again.members[""].keys().collect::<Vec<_>>(),

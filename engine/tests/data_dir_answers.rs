@@ -1,7 +1,7 @@
 //! The report on a data directory answers an operator's questions.
 
 use engine::{
-    base::MachineId,
+    base::{MachineId, Outcome},
     data_dir::{Comparison, Report},
     script::{report, run_line},
     sim::Scenario,
@@ -32,10 +32,18 @@ fn has(text: &str, parts: &[&str]) {
 #[test]
 fn the_verdict_and_the_advice_come_first() {
     let text = report::print(&reports("put a 1")[0]);
-    let start =
-        "etcd starts from these files\n\nThese files need no repair.\netcd 3.6.17 would start";
+    let start = "etcd starts from these files\n\nAs far as these checks show, these files need no repair.\nChecked: ";
     assert!(text.starts_with(start), "{text}");
-    has(&text, &["Authentication is off.", "No alarm is raised.", "No member is a learner."]);
+    has(
+        &text,
+        &[
+            "Not checked: ",
+            "etcd 3.6.17 would start",
+            "Authentication is off.",
+            "No alarm is raised.",
+            "No member is a learner.",
+        ],
+    );
 }
 
 #[test]
@@ -92,4 +100,28 @@ fn a_member_with_another_hash_stands_out() {
     has(&comparison.verdict, &["differs for n1.", "Restore from n2."]);
     // with two members, either may be the wrong one
     has(&compare(&all[..2]).verdict, &["differs for n1, n2.", "Use a backup."]);
+}
+
+#[test]
+fn a_missing_member_stops_the_plan_and_is_named() {
+    let all = reports("put a 1");
+    for some in [all[..2].to_vec(), vec![all[0].clone(), all[0].clone()]] {
+        let comparison = compare(&some);
+        assert!(comparison.verdicts.iter().all(|it| it.outcome() == Outcome::CantTell));
+        has(&comparison.upgrade.expect("a verdict"), &["No plan", "of 3 members were checked"]);
+    }
+    has(
+        &compare(&all).verdicts[1].print(),
+        &["backup", "3.5.36 before 3.6.17", "any order", "Not checked: your flags"],
+    );
+}
+
+#[test]
+fn data_that_differs_is_found_even_if_one_member_is_behind() {
+    let mut all = reports("put a 1; put b 1");
+    all[0] = reports("put a 2").remove(0);
+    let comparison = compare(&all);
+    assert!(comparison.rows[0].differs);
+    has(&comparison.upgrade.expect("a verdict"), &["No plan"]);
+    assert_eq!(all[0].verdict(true).outcome(), Outcome::Problem);
 }

@@ -1,6 +1,8 @@
 //! `cargo xtask releases`: builds the real servers of etcd's later releases from their Go modules, and starts them from the data
-//! directories that the engine exports. It needs Go and takes minutes, so it isn't part of `cargo xtask test`.
+//! directories that the engine exports. They also follow each kind of advice that a report gives.
+//! It needs Go and takes minutes, so it isn't part of `cargo xtask test`.
 
+use crate::etcd;
 use crate::step::{Outcome, cargo_for_all, root, run, succeeds};
 use std::{fs, path::Path, process::Command};
 
@@ -15,8 +17,21 @@ pub fn check() -> Outcome {
         build(version, &folder.join(version))?;
     }
     let mut tests = cargo_for_all("test");
-    tests.args(["--test", "engine", "--", "--ignored", "--nocapture", "interop::releases::"]);
-    run("real servers start from our exports", tests.env("ETCD_RELEASES", folder))
+    tests.args([
+        "--test",
+        "engine",
+        "--",
+        "--ignored",
+        "--nocapture",
+        "interop::releases::",
+        "interop::advice::",
+    ]);
+    let ([old, _], [early, _]) = (etcd::debians()?, etcd::three_five()?);
+    tests.env("ETCD", old).env("ETCD_3_5", early);
+    run(
+        "real servers start from our exports, and follow our advice",
+        tests.env("ETCD_RELEASES", folder),
+    )
 }
 
 /// Builds a server into `folder`, unless it's there.

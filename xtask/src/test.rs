@@ -88,7 +88,8 @@ fn beside_etcd(names: &[String]) -> Outcome<Command> {
     let mut tests = cargo_for_all("test");
     tests.args(["--test", "engine", "--", "--ignored", "--show-output"]);
     // these take minutes or need Go, and have tasks of their own
-    tests.args(["--skip", "drills::", "--skip", "interop::releases::"]).args(names);
+    let elsewhere = ["drills::", "interop::releases::", "interop::advice::"];
+    tests.args(elsewhere.iter().flat_map(|name| ["--skip", name])).args(names);
     tests.env("ETCD", etcd).env("ETCDCTL", etcdctl);
     tests.env("ETCD_3_5", newer).env("ETCDCTL_3_5", newer_ctl);
     Ok(tests)

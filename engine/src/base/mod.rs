@@ -3,6 +3,7 @@
 //! `types` has the units. `wire` is protobuf's encoding, `message` declares messages, and `json` reads and writes a little JSON.
 //! `quote` and `base64` write bytes as text, and `pasted` reads text that other programs have changed. `url` checks addresses, and
 //! `date` writes virtual time as in logs. `text` holds what the lab says, in a form that the page can translate.
+//! A `verdict` on real files says what it rests on.
 //!
 //! `sum` has the checksums, `sha1` and `sha256` the hashes, `rng` the labelled random streams, and `digest` the fingerprint of a
 //! whole world. `disk` has the operations on a disk, as data, and `release` what differs between releases of etcd.
@@ -49,6 +50,7 @@ pub mod small;
 pub mod sum;
 pub mod types;
 pub mod url;
+pub mod verdict;
 pub mod wire;
 
 pub use cow_tree::CowTree;
@@ -66,3 +68,4 @@ pub use types::{
     Bytes, ClientId, EPOCH, Index, MachineId, NONE, NOWHERE, Name, Names, NodeId, Peer, RequestId,
     Term, Time, name_list,
 };
+pub use verdict::{Outcome, Verdict};

@@ -1,49 +1,104 @@
 //! Answers an operator's questions about one member's files, in sentences: what to do now, and what the cluster has been doing.
 
 use super::{Report, Start};
-use crate::base::Text;
+use crate::base::{Outcome, Text, Verdict};
 
 impl Report {
     /// Says what to do with these files.
     pub fn advice(&self) -> Text {
-        let database = self.database.as_ref().and_then(|database| database.as_ref().ok());
-        let has_alarm = |kind| database.is_some_and(|it| it.alarms.iter().any(|it| it.1 == kind));
-        let replace = || {
-            text!(
-                "Remove this member, add it again, and start it with an empty directory and `--initial-cluster-state=existing`."
-            )
+        self.verdict(false).sentence().clone()
+    }
+
+    /// Says what to do with these files, and what that rests on. `differs` is true if their data isn't that of the other members.
+    pub fn verdict(&self, differs: bool) -> Verdict {
+        let sum = self.readable().map(|database| database.sum);
+        let (outcome, sentence) = match (self.problem(differs), &self.start, sum) {
+            (Some(problem), ..) => (Outcome::Problem, problem),
+            (None, Some(_), Some(_)) => (
+                Outcome::NothingFound,
+                text!("As far as these checks show, these files need no repair."),
+            ),
+            (None, Some(_), None) => (
+                Outcome::CantTell,
+                text!(
+                    "The database `member/snap/db` isn't here. If the member has one, open it together with the log."
+                ),
+            ),
+            (None, None, Some(Some(_))) => {
+                (Outcome::NothingFound, text!("Restore it with `etcdutl snapshot restore`."))
+            }
+            (None, None, Some(None)) => (
+                Outcome::CantTell,
+                text!(
+                    "Restore it with `etcdutl snapshot restore --skip-hash-check`. Writes that were only in the log will be missing."
+                ),
+            ),
+            (None, None, None) => (
+                Outcome::CantTell,
+                text!("Open the whole data directory to see whether etcd starts from it."),
+            ),
         };
-        if let Some(Start::Refused(_)) = self.start {
-            return text!(
+        let checks = [
+            (self.start.is_some(), text!("the log and the snapshots")),
+            (sum.is_some(), text!("the database's pages and alarms")),
+            (self.start.is_some() && sum.is_some(), text!("the list of members")),
+            (sum.flatten().is_some(), text!("the checksum of a backup")),
+        ];
+        let those =
+            |is_done: bool| checks.iter().filter(move |it| it.0 == is_done).map(|it| it.1.clone());
+        let never = texts![
+            "whether other members or backups have the same data",
+            "your flags",
+            "the patch release"
+        ];
+        // a member's own database has no checksum
+        let left = those(false).take(if self.start.is_some() && sum.is_some() { 0 } else { 3 });
+        let never = never.into_iter().skip(usize::from(differs));
+        Verdict::new(outcome, sentence, those(true).collect(), left.chain(never).collect())
+    }
+
+    /// Returns the most serious thing that's wrong, with its remedy.
+    fn problem(&self, differs: bool) -> Option<Text> {
+        let database = self.readable();
+        let has_alarm = |kind| database.is_some_and(|it| it.alarms.iter().any(|it| it.1 == kind));
+        let replace = text!(
+            "Remove this member, add it again, and start it with an empty directory and `--initial-cluster-state=existing`."
+        );
+        Some(if let Some(Start::Refused(_)) = self.start {
+            text!(
                 "Don't repair the files by hand. If the other members are a majority, nothing is lost. {} Without a majority, restore from another member or from a backup.",
-                replace()
-            );
-        }
-        if matches!(self.database, Some(Err(_))) || database.is_some_and(|it| it.sum == Some(false))
+                replace
+            )
+        } else if matches!(self.database, Some(Err(_)))
+            || database.is_some_and(|it| it.sum == Some(false))
         {
-            return text!("Don't restore from this file. Copy it again, or use another backup.");
-        }
-        if has_alarm("CORRUPT") {
-            return text!(
+            text!("Don't restore from this file. Copy it again, or use another backup.")
+        } else if self.is_empty() {
+            text!(
+                "This database has never applied an entry, so there's nothing to restore from it."
+            )
+        } else if differs {
+            text!(
+                "Its data differs from that of another member. Keep a copy, and find out which one is right before you change anything."
+            )
+        } else if has_alarm("CORRUPT") {
+            text!(
                 "Open the other members' files together with these to compare their hashes. Replace the member that differs, then run `etcdctl alarm disarm`."
-            );
-        }
-        if let Some(database) = database.filter(|_| has_alarm("NOSPACE")) {
-            return text!(
+            )
+        } else if let Some(database) = database.filter(|_| has_alarm("NOSPACE")) {
+            text!(
                 "etcd refuses writes. Run `etcdctl compact {}`, then `etcdctl defrag` on each member, then `etcdctl alarm disarm`. If that frees too little, delete keys or raise `--quota-backend-bytes`.",
                 database.revision
-            );
-        }
-        match (&self.start, database.map(|database| database.sum)) {
-            (Some(_), _) => text!("These files need no repair."),
-            (None, Some(Some(_))) => text!("Restore it with `etcdutl snapshot restore`."),
-            (None, Some(None)) => text!(
-                "Restore it with `etcdutl snapshot restore --skip-hash-check`. Writes that were only in the log will be missing."
-            ),
-            (None, None) => {
-                text!("Open the whole data directory to see whether etcd starts from it.")
-            }
-        }
+            )
+        } else {
+            self.disagreement()?
+        })
+    }
+
+    /// Returns true for the database that etcd creates before it joins a cluster.
+    pub(super) fn is_empty(&self) -> bool {
+        let is_new = self.readable().is_some_and(|it| it.consistent.0 == 0 && it.revision <= 1);
+        is_new && self.log.as_ref().is_none_or(|log| log.commit == 0)
     }
 
     /// Says whether the next version would start, how often the leader changed, whether authentication is on, and which alarms and learners there are.
@@ -72,14 +127,7 @@ impl Report {
         if database.alarms.is_empty() {
             answers.push(text!("No alarm is raised."));
         }
-        let learners = database.members.iter().filter(|member| member.is_learner);
-        let learners: Vec<String> = learners
-            .map(|it| if it.name.is_empty() { format!("{:x}", it.id) } else { it.name.clone() })
-            .collect();
-        answers.push(match learners.is_empty() {
-            true => text!("No member is a learner."),
-            false => text!("Learners, which don't vote: {}.", learners.join(", ")),
-        });
+        answers.extend(self.learners());
         answers
     }
 }

@@ -1,14 +1,23 @@
 //! Compares the files of several members: which one to restore from, and whether their databases agree.
 
-use super::{Database, Log, Report, Start};
-use crate::base::{Index, Term, Text, ToText};
+use super::{
+    Report,
+    restore::{self, agreement, is_usable, obstacle},
+    upgrade::plan,
+};
+use crate::base::{Text, ToText, Verdict};
+
+/// A report with the name of its folder or file.
+pub(super) type Named<'a> = (&'a str, &'a Report);
 
 /// The result of comparing several members' files.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// Says which member to restore from, or why that can't be decided.
+    /// Which member to restore from, and then how to upgrade, if there's a data directory.
+    pub verdicts: Vec<Verdict>,
+    /// The sentence of the first verdict.
     pub verdict: Text,
-    /// Says in which order to upgrade the members, if each has a whole data directory.
+    /// The sentence of the second verdict.
     pub upgrade: Option<Text>,
     /// One row for each member, in the order in which they were given.
     pub rows: Vec<Row>,
@@ -30,43 +39,27 @@ impl Comparison {
         if !(2..=MEMBERS_MAX).contains(&reports.len()) {
             return None;
         }
-        let mut clusters = reports.iter().filter_map(|(_, it)| Some(it.log.as_ref()?.cluster));
-        let first = clusters.next();
-        let is_one_cluster = clusters.all(|cluster| Some(cluster) == first);
+        let is_comparable = obstacle(reports).is_none();
         let votes = |report: &Report, agrees: bool| {
             reports.iter().filter(|(_, other)| agreement(report, other) == Some(agrees)).count()
         };
         // each database agrees with itself, so it's an outlier unless more agree with it than don't
-        let differs = |it: &Report| is_one_cluster && votes(it, false) >= votes(it, true).max(1);
-        let trusted = reports.iter().rev().filter(|(_, it)| is_usable(it) && !differs(it));
-        let best = trusted.max_by_key(|(_, it)| progress(it)).map(|(name, _)| name);
-        let outliers = reports.iter().filter(|(_, it)| differs(it)).map(|(name, _)| *name);
-        let outliers = outliers.collect::<Vec<_>>().join(", ");
-        let choice = match best {
-            _ if !is_one_cluster => {
-                text!("These files are from different clusters, so they can't be compared.")
-            }
-            Some(name) => {
-                text!("Restore from {}. No other intact member has more committed entries.", name)
-            }
-            None => text!("None of these members is safe to restore from. Use a backup."),
-        };
-        let verdict = match outliers.is_empty() {
-            true => choice,
-            false => text!(
-                "The databases should be the same, but the hash differs for {}. {}",
-                outliers,
-                choice
-            ),
-        };
-        let row = |(name, report): &(&str, &Report)| {
-            let differs = differs(report);
-            Row { name: name.to_string(), cells: cells(report, differs), differs }
+        let differs =
+            |(_, it): &Named<'_>| is_comparable && votes(it, false) >= votes(it, true).max(1);
+        let differs: Vec<bool> = reports.iter().map(differs).collect();
+        let missing = missing(reports);
+        let restore = restore::verdict(reports, &differs, missing.as_ref());
+        let plan = is_comparable.then(|| plan(reports, differs.contains(&true), missing)).flatten();
+        let row = |((name, report), differs): (&Named<'_>, bool)| Row {
+            name: name.to_string(),
+            cells: cells(report, differs),
+            differs,
         };
         Some(Comparison {
-            verdict,
-            upgrade: super::upgrade::plan(reports).filter(|_| is_one_cluster),
-            rows: reports.iter().map(row).collect(),
+            verdict: restore.sentence().clone(),
+            upgrade: plan.as_ref().map(|plan| plan.sentence().clone()),
+            verdicts: [restore].into_iter().chain(plan).collect(),
+            rows: reports.iter().zip(differs).map(row).collect(),
         })
     }
 
@@ -85,28 +78,26 @@ impl Comparison {
     }
 }
 
-fn database(report: &Report) -> Option<&Database> {
-    report.database.as_ref()?.as_ref().ok()
-}
-
-/// Returns whether two databases have the same content, or `None` if they needn't have it because one is behind the other.
-fn agreement(one: &Report, other: &Report) -> Option<bool> {
-    let (one, other) = (database(one)?, database(other)?);
-    let is_level = one.consistent.0 == other.consistent.0 || one.revision == other.revision;
-    // a compaction changes the hash
-    (is_level && one.compacted == other.compacted).then_some(one.hash == other.hash)
-}
-
-fn is_usable(report: &Report) -> bool {
-    database(report).is_some_and(|it| it.sum != Some(false))
-        && !matches!(report.start, Some(Start::Refused(_)))
-}
-
-/// Returns how far a member has come. The commit index counts most, because `--force-new-cluster` drops the entries after it.
-fn progress(report: &Report) -> (Index, Term, Index) {
-    let applied = database(report).map_or(0, |database| database.consistent.0);
-    let of_log = |log: &Log| (log.commit.max(applied), log.last_term(), log.last);
-    report.log.as_ref().filter(|log| log.is_whole).map_or((applied, 0, 0), of_log)
+/// Says which members of the cluster have no whole data directory here, if any have none.
+pub(super) fn missing(reports: &[Named<'_>]) -> Option<Text> {
+    let commit = |it: &Report| it.log.as_ref().map(|log| log.commit);
+    let known = reports.iter().filter_map(|(_, it)| Some((*it, &it.members.as_ref()?[1])));
+    let (newest, members) = known.max_by_key(|(it, _)| commit(it))?;
+    let is_here = |id: &u64| {
+        reports.iter().any(|(_, it)| {
+            it.database.is_some() && it.log.as_ref().is_some_and(|log| log.node == *id)
+        })
+    };
+    let absent: Vec<u64> = members.keys().copied().filter(|id| !is_here(id)).collect();
+    let (all, names) = (members.len(), newest.names(absent.iter().copied()));
+    (!absent.is_empty()).then(|| {
+        text!(
+            "{} of {} members were checked. Files are missing for {}.",
+            all - absent.len(),
+            all,
+            names
+        )
+    })
 }
 
 fn cells(report: &Report, differs: bool) -> Vec<Text> {
@@ -114,11 +105,13 @@ fn cells(report: &Report, differs: bool) -> Vec<Text> {
         .log
         .as_ref()
         .map(|log| [log.last, log.last_term(), log.commit].map(|it| it.to_text()));
-    let database = database(report)
+    let database = report
+        .readable()
         .map(|it| [it.consistent.0.to_text(), it.revision.to_text(), it.hash.to_text()]);
     let state = match (differs, is_usable(report)) {
         (true, _) => text!("hash differs"),
         (false, true) => text!("intact"),
+        (false, false) if report.is_empty() => text!("empty"),
         (false, false) => text!("unusable"),
     };
     let known =

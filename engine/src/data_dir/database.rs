@@ -4,7 +4,7 @@ use crate::base::order::{gather, sort_by_key};
 use crate::base::small::SmallMap;
 use crate::{
     backend::{Backend, Bucket, schema, split_sum},
-    base::{Bytes, Index, Json, Term, Text, Time, ToText, wire::Fields},
+    base::{Bytes, Index, Json, Term, Text, Time, ToText, sum::crc32c, wire::Fields},
     bolt,
     lease::{LeaseId, Lessor, LessorConfig},
     mvcc::{KeyValue, Revision, Store},
@@ -29,6 +29,8 @@ pub struct Database {
     pub consistent: (Index, Term),
     /// The hash that `etcdctl endpoint hashkv` prints.
     pub hash: u32,
+    /// The revision and the checksum of each row of the `key` bucket. They show whether two databases share their history.
+    pub sums: Vec<(Revision, u32)>,
     /// The cluster's version, such as `3.5.0`.
     pub version: Option<String>,
     /// The number of keys that exist at the current revision.
@@ -138,6 +140,10 @@ impl Database {
             compacted,
             consistent: schema::consistent_index(backend),
             hash: store.hash_of_rows(revision).hash,
+            sums: backend
+                .rows(Bucket::Key)
+                .filter_map(|(at, row)| Some((Revision::of_row_key(at)?.0, crc32c(0, row))))
+                .collect(),
             version: version.map(|version| String::from_utf8_lossy(version).into_owned()),
             keys: keys.iter().filter(|key| key.is_there).count() as u64,
             kept,

@@ -20,18 +20,30 @@ pub struct Gathered {
 /// a data directory is recognised by its name, and a database by its bytes.
 pub fn gather(found: impl IntoIterator<Item = (String, Vec<u8>)>) -> Gathered {
     let mut gathered = Gathered::default();
-    for (path, bytes) in found {
+    let mut loose = Vec::new();
+    for (mut path, bytes) in found {
         let Some((mut folder, file)) = place(&path, &bytes) else {
             gathered.unknown.push(path);
             continue;
         };
+        let is_loose = file == snap::DB && !path.ends_with(snap::DB);
         if gathered.members.get(&folder).is_some_and(|files| files.contains_key(&file)) {
-            // two snapshots in one folder are two databases
-            folder = path;
+            // two backups in one folder are two databases
+            folder = std::mem::take(&mut path);
+        } else if is_loose {
+            loose.push((folder.clone(), path));
         }
         gathered.members.entry(folder).or_default().insert(file, bytes);
     }
     join_logs(&mut gathered.members);
+    // among several, a backup is known by the name of its file
+    for (folder, path) in loose {
+        let is_alone = gathered.members.get(&folder).is_some_and(|files| files.len() == 1);
+        if is_alone && gathered.members.len() > 1 {
+            let files = gathered.members.remove(&folder).unwrap_or_default();
+            gathered.members.insert(path, files);
+        }
+    }
     gathered
 }
 

@@ -4,6 +4,7 @@ use super::{
     database::Database,
     gather::Files,
     log::Log,
+    membership::Members,
     upgrade::{NextStart, release_of},
     verdict::{self, Start},
 };
@@ -30,6 +31,8 @@ pub struct Report {
     pub release: &'static Release,
     /// How the next minor version would start, if this one does.
     pub next_start: Option<NextStart>,
+    /// Raft's members after the last entry that the database has applied, and after the last committed one.
+    pub members: Option<[Members; 2]>,
 }
 
 /// One `.snap` file.
@@ -44,21 +47,26 @@ impl Report {
     pub fn read(files: &Files) -> Report {
         let database = files.get(snap::DB).map(|db| Database::read(db));
         let log = Log::read(files);
-        let start = log
-            .as_ref()
-            .filter(|log| log.is_whole)
-            .map(|_| verdict::start(files, database.as_ref()));
+        let is_whole = log.as_ref().is_some_and(|log| log.is_whole);
+        let (start, members) =
+            is_whole.then(|| verdict::start_and_members(files, database.as_ref())).unzip();
         let starts = matches!(start, Some(Start::Whole | Start::Repaired { .. }));
         let release = release_of(database.iter().flatten().next());
-        Report {
+        let mut report = Report {
             files: files.iter().map(|(path, bytes)| (path.clone(), bytes.len() as u64)).collect(),
-            next_start: starts.then(|| NextStart::new(release, files)).flatten(),
+            next_start: None,
+            members: members.flatten(),
             start,
             release,
             database,
             log,
             snapshots: files.iter().filter_map(|(path, bytes)| snapshot(path, bytes)).collect(),
+        };
+        // a member of 3.6 in a cluster of 3.4 makes the others panic, although it starts
+        if starts && report.version().is_some_and(|version| version >= ClusterVersion::V3_5) {
+            report.next_start = NextStart::new(release, files);
         }
+        report
     }
 
     /// Returns the message with which etcd 3.5 refuses to start if the files are from a later release.

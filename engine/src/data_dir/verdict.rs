@@ -1,11 +1,16 @@
 //! Would etcd start from these files? The log, the snapshots and the database are checked together, as in
 //! `server/etcdserver/bootstrap.go` and `server.go`. The result is that of a start in the lab, but nothing is started.
 
-use super::{database::Database, gather::Files};
+use super::{
+    database::Database,
+    gather::Files,
+    membership::{self, Members},
+    upgrade::release_of,
+};
 use crate::base::{Index, NodeId, Text};
 use crate::raft::ConfChangeType;
 use crate::raft::message::{Entry, Snapshot};
-use crate::server::EntryData;
+use crate::server::{EntryData, newest_snapshot};
 use crate::{snap, wal};
 
 /// How a start would go.
@@ -23,13 +28,24 @@ pub enum Start {
 
 /// Returns the verdict on files with a log.
 pub fn start(files: &Files, database: Option<&Result<Database, Text>>) -> Start {
-    judge(files, database).unwrap_or_else(Start::Refused)
+    start_and_members(files, database).0
 }
 
-fn judge(files: &Files, database: Option<&Result<Database, Text>>) -> Result<Start, Text> {
+/// Also returns Raft's members, as [`Report::members`](super::Report::members) has them.
+pub(super) fn start_and_members(
+    files: &Files,
+    database: Option<&Result<Database, Text>>,
+) -> (Start, Option<[Members; 2]>) {
+    judge(files, database).map_or_else(|why| (Start::Refused(why), None), |it| (it.0, Some(it.1)))
+}
+
+fn judge(
+    files: &Files,
+    database: Option<&Result<Database, Text>>,
+) -> Result<(Start, [Members; 2]), Text> {
+    let readable = database.and_then(|it| it.as_ref().ok());
     let known = wal::discover(files).map_err(|error| error.to_string())?;
-    let places: Vec<_> = known.iter().map(|snapshot| (snapshot.term, snapshot.index)).collect();
-    let newest = snap::load_newest_available(files, &places, &mut Vec::new()).snapshot;
+    let newest = newest_snapshot(release_of(readable), files, &known, &mut Vec::new()).snapshot;
     check_database(files, database, newest.as_ref())?;
     let from = newest.as_ref().map_or(wal::Snapshot::default(), |snapshot| wal::Snapshot {
         index: snapshot.metadata.index,
@@ -40,10 +56,16 @@ fn judge(files: &Files, database: Option<&Result<Database, Text>>) -> Result<Sta
     let commit = found.hard_state.commit;
     let committed = found.entries.iter().take_while(|entry| entry.index <= commit);
     check_entries(found.metadata.node_id, newest.as_ref(), committed)?;
-    Ok(found.repaired.map_or(Start::Whole, |repair| Start::Repaired {
+    let start = found.repaired.map_or(Start::Whole, |repair| Start::Repaired {
         offset: repair.offset,
         dropped: repair.dropped,
-    }))
+    });
+    let applied = readable.map_or(0, |database| database.consistent.0);
+    let state = newest.as_ref().map(|snapshot| &snapshot.metadata.conf_state);
+    Ok((
+        start,
+        [applied, commit.max(applied)].map(|index| membership::at(index, state, &found.entries)),
+    ))
 }
 
 /// Checks that the database has everything up to the snapshot. Without a snapshot, the log builds a new database.

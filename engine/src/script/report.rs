@@ -2,14 +2,20 @@
 
 use super::state_output::table;
 use crate::{
-    base::{Text, ToText, quote},
+    base::{Text, ToText, Verdict, quote},
     data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, SnapshotLine, Start},
 };
 
 /// Returns the whole report, which begins with the verdict.
 pub fn print(report: &Report) -> Text {
+    print_among(report, false)
+}
+
+/// Does the same for one of several members. `differs` is true if its data isn't that of the others.
+pub fn print_among(report: &Report, differs: bool) -> Text {
     let files = report.files.iter().map(|(path, bytes)| vec![path.to_text(), bytes.to_text()]);
-    let answers = [report.advice()].into_iter().chain(report.answers()).map(|it| it + "\n");
+    let answers =
+        [report.verdict(differs).print()].into_iter().chain(report.answers()).map(|it| it + "\n");
     let mut parts = vec![verdict(report), answers.collect(), table(texts!["file", "bytes"], files)];
     match &report.database {
         None => {}
@@ -30,8 +36,8 @@ pub fn print(report: &Report) -> Text {
 /// Returns the comparison of several members, which begins with its verdict.
 pub fn print_comparison(comparison: &Comparison) -> Text {
     let rows = comparison.rows.iter().map(|row| [&[row.name.to_text()], &row.cells[..]].concat());
-    let verdicts = [comparison.verdict.clone()].into_iter().chain(comparison.upgrade.clone());
-    Text::join(verdicts.collect(), "\n") + "\n\n" + table(Comparison::columns(), rows)
+    let verdicts = comparison.verdicts.iter().map(Verdict::print);
+    Text::join(verdicts.collect(), "\n\n") + "\n\n" + table(Comparison::columns(), rows)
 }
 
 fn verdict(report: &Report) -> Text {
@@ -109,7 +115,7 @@ fn print_database(database: &Database) -> Text {
         vec![name, prefix.keys.to_text(), prefix.all.rows.to_text(), prefix.all.bytes.to_text()]
     });
     let members = database.members.iter().map(|member| {
-        let role = if member.is_learner { text!("learner") } else { text!("voter") };
+        let role = if member.is_learner { text!("the row says learner") } else { Text::default() };
         let id = format!("{:x}", member.id);
         vec![id.into(), member.name.to_text(), member.peer_urls.join(",").into(), role]
     });

@@ -7,6 +7,7 @@
 // These tests aren't part of the engine: a real process has a clock and runs beside them.
 #![allow(clippy::disallowed_types)]
 
+mod advice;
 mod changes;
 mod cluster;
 mod disks;

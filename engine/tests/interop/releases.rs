@@ -60,7 +60,7 @@ fn exports() -> Vec<(&'static str, String, &'static str)> {
     exports
 }
 
-fn play(timeline: &mut Timeline, lines: &str) {
+pub fn play(timeline: &mut Timeline, lines: &str) {
     for line in lines.split("; ") {
         let line = with_ids(timeline.world(), line);
         let output = run_line(timeline, &line);

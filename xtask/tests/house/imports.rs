@@ -38,6 +38,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
             "server::AuthStore",
             "server::ClusterVersion",
             "server::EntryData",
+            "server::newest_snapshot",
             "server::Request",
             "server::RequestOp",
             "server::ClusterChange",

@@ -49,3 +49,44 @@ async fn dropped_logs_name_the_leader_that_was_killed() -> Answer {
     browser.assert_no_barriers("own logs").await?;
     browser.assert_quiet().await
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_pasted_log_gets_its_verdict_and_its_entry() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    let log =
+        include_str!("../../engine/tests/recorded/trouble/logs/03-rke2-pod-file-cannot-join.log");
+    let paste = format!(
+        "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {});
+           document.body.dispatchEvent(new ClipboardEvent('paste', {{clipboardData: data, bubbles: true}})); }})()",
+        json!(log)
+    );
+    browser.eval(&paste).await?;
+    let has = |part: &str, words: &str| {
+        format!("!!document.querySelector('{part}')?.innerText.includes('{words}')")
+    };
+    browser.until(&has("[data-outcome=problem] .verdict", "member count is unequal")).await?;
+    browser
+        .until(&format!(
+            "{} && {}",
+            has(".judged", "Not checked"),
+            has(".entry-card", "member add")
+        ))
+        .await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn gzip_may_have_several_parts_and_zeros_at_its_end() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    let parts = json!([follower("db-2", "b2", "leader"), follower("db-3", "c3", "follower")]);
+    let drop = format!(
+        "(async () => {{ const data = new DataTransfer();
+           const pack = text => new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'))).blob();
+           data.items.add(new File([...await Promise.all({parts}.map(pack)), new Uint8Array(700)], 'all.log.gz'));
+           window.dispatchEvent(new DragEvent('drop', {{dataTransfer: data, cancelable: true}})); }})()"
+    );
+    browser.eval(&drop).await?;
+    browser.until("document.querySelectorAll('.member-lanes b').length === 2").await
+}

@@ -46,7 +46,17 @@ pub fn listen(on: &Callback<Msg>) -> Vec<EventListener> {
     let on_fragment = EventListener::new(&dom::window(), "hashchange", move |_| {
         fragment.emit(Msg::Fragment);
     });
-    vec![on_key, on_fragment, over(), dropped(on), pasted(on), pressed(), twice()]
+    let [moved, keyed] =
+        [("pointermove", true), ("keydown", false)].map(|(name, is)| pointing(name, is));
+    vec![on_key, on_fragment, over(), dropped(on), pasted(on), pressed(), twice(), moved, keyed]
+}
+
+/// Marks whether the visitor is using the pointer. In the hall, one that was left at the edge mustn't keep the menus open.
+fn pointing(name: &'static str, is_pointing: bool) -> EventListener {
+    EventListener::new(&dom::window(), name, move |_| {
+        let root = dom::document().document_element();
+        root.map(|root| root.toggle_attribute_with_force("data-pointing", is_pointing));
+    })
 }
 
 /// Listens to an event of the window, with the right to prevent what the browser would do.
@@ -134,7 +144,8 @@ fn dropped(on: &Callback<Msg>) -> EventListener {
     })
 }
 
-/// Opens files, links, runs and lessons that are pasted anywhere on the page. Any other text goes to the field with the focus.
+/// Opens files, links, runs, lessons and logs that are pasted anywhere on the page. Any other text goes to the field with the
+/// focus, and so does a single line of a log.
 fn pasted(on: &Callback<Msg>) -> EventListener {
     let on = on.clone();
     let options = gloo_events::EventListenerOptions {
@@ -144,12 +155,17 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
     EventListener::new_with_options(&dom::window(), "paste", options, move |event| {
         let data = event.dyn_ref::<web_sys::ClipboardEvent>().and_then(|it| it.clipboard_data());
         let Some(data) = data else { return };
-        let text = data.get_data("text").ok().and_then(|text| link::pasted(&text));
+        let whole = data.get_data("text").unwrap_or_default();
+        let is_field = event.target().is_some_and(|it| it.has_type::<web_sys::HtmlInputElement>());
         if data.files().is_some_and(|files| files.length() > 0) {
             let on = on.clone();
             reading::read_dropped(&data, move |given| on.emit(opened(given)));
-        } else if let Some(text) = text {
+        } else if let Some(text) = link::pasted(&whole) {
             on.emit(Msg::Load(String::new(), text));
+        } else if (!is_field || whole.trim().contains(['\n', '\r']))
+            && engine::incident::is_log(whole.as_bytes())
+        {
+            on.emit(crate::files::pasted(&whole));
         } else {
             return;
         }

@@ -38,7 +38,7 @@ fn killed(has_disks: bool) -> (Opened, MachineId) {
             files.push((format!("{id}.log"), log.as_bytes().to_vec()));
         }
     }
-    (Opened::from_files(files), leader)
+    (Opened::from_files(Words::EN, files), leader)
 }
 
 fn look(opened: &mut Opened) -> &mut IncidentLook {

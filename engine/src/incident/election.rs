@@ -1,7 +1,7 @@
 //! Finds each time that the cluster lost its leader, and looks for the cause in the lines around it.
 
 use super::{Cause, Finding, Incident, Kind, Line, shifted};
-use crate::base::{Term, Time, order::sort};
+use crate::base::{Term, Time, order::sort, small::SmallSet};
 use std::ops::Range;
 
 /// The end of one leadership. Lines are given by their indexes.
@@ -50,8 +50,7 @@ fn losses(incident: &Incident) -> Vec<Loss<'_>> {
     if let (Some(leader), Some(last)) = (leader, missed.iter().flatten().max()) {
         let at = incident.lines[*last].at;
         let before = &incident.lines[incident.between(shifted(at, -NEAR), at)];
-        let is_closed =
-            |line: &Line| line.kind == Kind::PeerClosed && line.field("remote-peer-id") == leader;
+        let is_closed = |line: &Line| line.kind == Kind::PeerClosed && line.peer() == leader;
         let has_resigned = incident.member_with(leader).is_some_and(|own| missed[own].is_some());
         if has_resigned || missed.iter().flatten().count() > 1 || before.iter().any(is_closed) {
             losses.push(Loss { leader, since, missed: Some(*last), elected: None });
@@ -69,7 +68,7 @@ fn explain(incident: &Incident, loss: &Loss<'_>) -> Option<Finding> {
     // a handshake fails at both ends, and either may log it
     let subject =
         if cause == Cause::Certificate { &incident.members[best.member].name } else { &name };
-    let why = match member.is_none() && cause == Cause::Silent {
+    let why = match member.is_none() && cause == Cause::Unknown {
         true => text!("Add the log of {} to see why.", name),
         false => cause.sentence(subject, best),
     };
@@ -103,7 +102,7 @@ fn cause(incident: &Incident, loss: &Loss<'_>, noticed: usize) -> (Cause, Vec<us
     let logged =
         |range: &Range<usize>, kind: Kind| find(range, &|line| is_own(line) && line.kind == kind);
     let seen = |range: &Range<usize>, kind: Kind| {
-        find(range, &|line| line.kind == kind && line.field("remote-peer-id") == loss.leader)
+        find(range, &|line| line.kind == kind && line.peer() == loss.leader)
     };
     let transfer =
         find(&incident.between(shifted(at, -2).max(loss.since), shifted(at, 1)), &|line| {
@@ -113,12 +112,18 @@ fn cause(incident: &Incident, loss: &Loss<'_>, noticed: usize) -> (Cause, Vec<us
     let next = find(&(noticed..lines.len()), &is_own);
     let awake =
         next.map_or(0..0, |next| incident.between(lines[next].at, shifted(lines[next].at, 2)));
-    let restart = logged(&before, Kind::Started).or(logged(&awake, Kind::Started));
+    // the first start may be in this period too, and a line that's cut may have no time
+    let restart = find(&before, &|line| is_own(line) && line.rule == Some("Restarted"));
+    let restart = restart.or(logged(&awake, Kind::Started).filter(|at| !lines[*at].is_cut));
     let is_running = restart.is_none() && next.is_some_and(|next| around.contains(&next));
     let closed = seen(&before, Kind::PeerClosed).filter(|_| !is_running);
     let is_peer_tls =
         |line: &Line| line.kind == Kind::Certificate && !line.message.contains("client");
     let timeout = seen(&around, Kind::PeerSilent);
+    // stepping down only shows that the majority was silent; the leader's connections show why
+    let stepped_down = logged(&around, Kind::SteppedDown);
+    let deserted = stepped_down.and_then(|at| deserted(incident, before.start..at, own));
+    let cut = timeout.or(logged(&around, Kind::PeerSilent));
     let candidates = [
         (Cause::Removed, logged(&around, Kind::Removed), None),
         (Cause::Fatal, logged(&before, Kind::Fatal), closed),
@@ -128,15 +133,37 @@ fn cause(incident: &Incident, loss: &Loss<'_>, noticed: usize) -> (Cause, Vec<us
         (Cause::SlowDisk, logged(&around, Kind::SlowDisk).or(logged(&awake, Kind::SlowDisk)), None),
         (Cause::Certificate, find(&before, &is_peer_tls), None),
         (Cause::Stalled, logged(&awake, Kind::LateHeartbeat), timeout),
-        (Cause::CutOff, logged(&around, Kind::SteppedDown), timeout),
+        (Cause::Deserted, deserted.and(stepped_down), deserted),
+        (Cause::CutOff, cut.and(stepped_down), cut),
         (Cause::Stalled, logged(&before, Kind::LateHeartbeat), None),
         (Cause::Unheard, next.filter(|_| is_running), timeout),
+        (Cause::Silent, timeout.filter(|_| own.is_some()), None),
     ];
     let found = candidates.into_iter().find(|(_, sign, _)| sign.is_some());
-    let (cause, sign, more) = found.unwrap_or((Cause::Silent, timeout, None));
+    let (cause, sign, more) = found.unwrap_or((Cause::Unknown, timeout, None));
     (cause, sign.into_iter().chain(more).collect())
 }
 
+/// Returns the last line in which a peer closes its connection to a leader, if most of its peers did.
+fn deserted(incident: &Incident, before: Range<usize>, leader: Option<usize>) -> Option<usize> {
+    let (mut peers, mut ended, mut last) = (SmallSet::new(), SmallSet::new(), None);
+    for (at, line) in incident.lines[..before.end].iter().enumerate() {
+        if Some(line.member) != leader || line.peer().is_empty() || peers.len() > PEERS_MAX {
+            continue;
+        }
+        if line.kind == Kind::PeerActive {
+            peers.insert(line.peer());
+            ended.remove(line.peer());
+        } else if line.kind == Kind::PeerClosed {
+            peers.insert(line.peer());
+            ended.insert(line.peer());
+            last = Some(at).filter(|at| before.contains(at));
+        }
+    }
+    last.filter(|_| 2 * ended.len() > peers.len().max(2))
+}
+
+const PEERS_MAX: usize = 32;
 /// A cause is at most this many seconds away from the election. etcd's connections time out after 5.
 const NEAR: i64 = 15;
 /// The most losses that are explained.

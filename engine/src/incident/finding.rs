@@ -1,6 +1,6 @@
 //! Something that went wrong, its cause, and the sentence for each cause.
 
-use super::{Line, brief};
+use super::Line;
 use crate::base::{Text, Time};
 
 /// Something that went wrong.
@@ -33,49 +33,76 @@ pub enum Cause {
     /// The leader's process didn't run for a while.
     Stalled,
     CutOff,
-    /// The leader was running, and the logs don't show why the others didn't hear from it.
-    Unheard,
+    /// The leader stepped down because the processes of its followers had ended.
+    Deserted,
     /// The other members can't reach the member.
     Unreachable,
     NoQuorum,
+    /// A member can't reach a peer, up to the end of its log.
+    PeerDown,
     SlowDisk,
     Overloaded,
-    ClockDrift,
+    /// The leader logged again soon, and the logs don't show why the others didn't hear from it.
+    Unheard,
     Removed,
+    /// Something happened, and no line shows why.
+    Unknown,
+    ClockDrift,
+    /// A known warning that has no finding of its own.
+    Warned,
     Stopped,
     HandedOver,
 }
 
 impl Finding {
+    /// Returns a finding that isn't about a lost leader, and begins with its first line.
+    pub(super) fn new(
+        cause: Cause,
+        member: Option<usize>,
+        sentence: Text,
+        lines: &[Line],
+        evidence: Vec<usize>,
+    ) -> Finding {
+        Finding {
+            cause,
+            member,
+            is_leader_lost: false,
+            at: lines[evidence[0]].at,
+            sentence,
+            evidence,
+        }
+    }
+
     /// Returns a number that's lower for a more serious finding.
     pub(super) fn rank(&self) -> u8 {
-        let is_planned = matches!(self.cause, Cause::Removed | Cause::Stopped | Cause::HandedOver);
-        // a leader that's lost by accident comes after wrong data and a full database
-        if self.is_leader_lost && !is_planned { 2 } else { self.cause as u8 }
+        // a leader that's lost for a known reason and by accident comes after wrong data and a full database
+        if self.is_leader_lost && (self.cause as u8) < Cause::Unheard as u8 {
+            2
+        } else {
+            self.cause as u8
+        }
     }
 }
 
 impl Cause {
     /// Says what happened to a member. `line` is the line that shows it best.
     pub(super) fn sentence(self, member: &str, line: &Line) -> Text {
-        let error = || brief(&line.field("error").replace("\\\"", "\""));
         match self {
             Cause::Corrupt => text!("The members' hashes differ, so one of them has wrong data."),
             Cause::NoSpace => {
                 text!("The database reached its quota (NOSPACE), so etcd refused writes.")
             }
-            Cause::Fatal if error().is_empty() => Cause::fatal(member, brief(&line.message)),
-            Cause::Fatal => Cause::fatal(member, format!("{}: {}", brief(&line.message), error())),
+            Cause::Fatal => text!("{} ended with a fatal error: {}.", member, line.quoted()),
             Cause::OtherCluster => {
                 text!("{} and one of its peers belong to different clusters.", member)
             }
-            Cause::Certificate => text!("A TLS handshake of {} failed: {}.", member, error()),
+            Cause::Certificate => text!("A TLS handshake of {} failed: {}.", member, line.quoted()),
             Cause::ProcessEnded => text!(
                 "The process of {} ended without a last line, so it was killed or it crashed.",
                 member
             ),
             Cause::Silent => text!(
-                "{} stopped answering without closing its connections, so it froze or its machine went away.",
+                "{} stopped answering without closing its connections, so it froze, was cut off, or its machine went away.",
                 member
             ),
             Cause::Stalled => text!(
@@ -87,7 +114,7 @@ impl Cause {
                 member
             ),
             Cause::Unheard => text!(
-                "{} kept running, but the others didn't hear from it in time. Look for a pause or a network problem.",
+                "The others didn't hear from {} in time, and these lines don't show why. Look for a pause, a restart, a slow disk or a network problem.",
                 member
             ),
             Cause::Unreachable => text!(
@@ -98,9 +125,19 @@ impl Cause {
                 "{} has no leader and can't win an election, because no majority votes for it.",
                 member
             ),
-            Cause::SlowDisk => {
-                text!("{} had a slow disk: one fsync took {}.", member, brief(line.field("took")))
-            }
+            Cause::SlowDisk => match line.took() {
+                Some(took) => {
+                    text!("{} had a slow disk: one fsync took {}.", member, took.to_string())
+                }
+                None => text!("{} had a slow disk.", member),
+            },
+            Cause::Deserted => text!(
+                "{} stepped down because other members had ended, so there was no majority.",
+                member
+            ),
+            Cause::PeerDown => text!("{} can't be reached: {}.", member, line.quoted()),
+            Cause::Unknown => text!("These lines don't show why."),
+            Cause::Warned => text!("{} reports trouble: {}.", member, line.quoted()),
             Cause::Overloaded => text!(
                 "{} was too slow to apply requests or send heartbeats. Check its disk and its CPU.",
                 member
@@ -108,15 +145,11 @@ impl Cause {
             Cause::ClockDrift => text!(
                 "The clocks of {} and a peer differ by {}, so the order of the lines may be wrong.",
                 member,
-                brief(line.field("clock-drift"))
+                line.took().unwrap_or("> 1s").to_string()
             ),
             Cause::Removed => text!("{} was removed from the cluster.", member),
             Cause::Stopped => text!("{} was asked to shut down.", member),
             Cause::HandedOver => text!("{} handed over its leadership on request.", member),
         }
-    }
-
-    fn fatal(member: &str, error: String) -> Text {
-        text!("{} ended with a fatal error: {}.", member, error)
     }
 }

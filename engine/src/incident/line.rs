@@ -1,10 +1,11 @@
-//! Reads one line of a log, in the two forms of etcd's logger, zap: a JSON object, or columns with tabs between them. The line may
-//! follow a prefix of `journalctl`, `kubectl` or `docker`, or be wrapped in their JSON.
-//!
-//! Fields are found by their names and never parsed as a whole, so a line that was cut off can still be read. The `capnslog` form
-//! of etcd 3.4 and earlier is left out.
+//! A line of a member's log, and what can be asked of it.
 
-use super::kind::{Kind, classify};
+use super::{
+    form::{Parts, shortened},
+    kind::{Kind, Weight},
+    known::Known,
+    object::{Value, field, unescape},
+};
 use crate::{
     base::{Time, utc},
     insight::{journal::Level, spans::MemberState},
@@ -13,36 +14,101 @@ use crate::{
 /// A line of a member's log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Line {
-    /// The time since 1970 in UTC, by the clock of the member's machine.
+    /// The time since 1970 in UTC, by the clock of the member's machine. A line without a time follows the one before it.
     pub at: Time,
     /// The member's index in [`Incident::members`](super::Incident::members).
     pub member: usize,
+    /// If the line doesn't say, it's the level that such a message has.
     pub level: Level,
     pub message: String,
-    /// The fields after the message as they were written, without braces.
+    /// The other fields as they were written, without braces. Very long ones are shortened in the middle.
     pub fields: String,
     pub kind: Kind,
     /// The name of the rule that explains the line, if there is one.
     pub rule: Option<&'static str>,
+    /// The line's entry in the table of known messages.
+    pub entry: Option<usize>,
+    /// True if a part of the line is missing.
+    pub is_cut: bool,
 }
 
 impl Line {
-    /// Reads a line. Also returns the name of the machine or container in its prefix, which may be empty.
-    pub(super) fn parse(text: &str) -> Option<(String, Line)> {
-        let text = &text[..text.floor_char_boundary(LINE_BYTES_MAX)];
-        let wrapped = || field(text, "log").or_else(|| field(text, "MESSAGE")).map(unescape);
-        let (source, line) = plain(text).or_else(|| plain(&wrapped()?))?;
-        Some((field(text, "_HOSTNAME").map_or(source, str::to_string), line))
+    /// Looks a line up. Also returns true if it has a message of etcd's server.
+    pub(super) fn new(parts: Parts, known: &Known<'static>) -> (Line, bool) {
+        let found = known.find(&parts.message, &says(&parts.fields));
+        let best = found.first();
+        let level = parts.level.unwrap_or(match best.map(|it| it.kind) {
+            Some(Kind::Fatal) => Level::Fatal,
+            Some(kind) if super::trouble::cause(kind).is_some() => Level::Warn,
+            Some(_) | None => Level::Info,
+        });
+        #[expect(clippy::wildcard_enum_match_arm, reason = "other kinds hold at any level")]
+        let kind = match best.map_or(Kind::Other, |it| it.kind) {
+            Kind::Removed => Kind::Removed,
+            _ if level >= Level::Panic => Kind::Fatal,
+            // the process has survived this error
+            Kind::Fatal | Kind::Warning if level < Level::Warn => Kind::Other,
+            Kind::Fatal => Kind::Warning,
+            // the term may have lost a digit
+            Kind::Became(_) | Kind::Elected if parts.is_message_cut => Kind::Other,
+            kind => kind,
+        };
+        let line = Line {
+            at: parts.at.unwrap_or_default(),
+            member: 0,
+            level,
+            message: shortened(&parts.message, MESSAGE_BYTES_MAX),
+            fields: parts.fields,
+            kind,
+            rule: found.iter().find_map(|it| it.rule),
+            entry: best.map(|it| it.entry),
+            is_cut: parts.is_cut || parts.level.is_none(),
+        };
+        (line, best.is_some_and(|it| it.weight >= Weight::Logged))
     }
 
-    /// Returns the date and the time in UTC: `2025-01-01T00:00:01.500000Z`.
+    /// Returns the date and the time in UTC: `2025-01-01T00:00:01.500000Z`. What the log doesn't say is a question mark.
     pub fn timestamp(&self) -> String {
-        utc(self.at.us() / 1_000_000, self.at.us() % 1_000_000)
+        timestamp(self.at)
     }
 
     /// Returns the value of a field, or an empty text.
     pub fn field(&self, name: &str) -> &str {
-        field(&self.fields, name).unwrap_or_default()
+        field(&self.fields, name).map_or("", Value::inner)
+    }
+
+    /// Returns the value of a field unless it's cut.
+    fn whole(&self, name: &str) -> Option<&str> {
+        field(&self.fields, name).filter(|it| it.is_whole).map(Value::inner)
+    }
+
+    /// Returns the ID of the peer that the line is about, or an empty text. 3.4 and earlier have it in the message.
+    pub(super) fn peer(&self) -> &str {
+        let is_id = |it: &&str| it.len() > 12 && it.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let named =
+            ["remote-peer-id", "remote-member-id", "peer-id"].iter().find_map(|it| self.whole(it));
+        named.or_else(|| self.message.split([' ', ':', '(']).find(is_id)).unwrap_or_default()
+    }
+
+    /// Returns how long something took.
+    pub(super) fn took(&self) -> Option<&str> {
+        let said = ["duration of ", "difference against peer "]
+            .iter()
+            .find_map(|it| self.message.split_once(it));
+        let said = said.and_then(|(_, rest)| {
+            rest.split([' ', ',', '['])
+                .find(|it| it.ends_with('s') && it.starts_with(char::is_numeric))
+        });
+        self.whole("took").or_else(|| self.whole("clock-drift")).or(said)
+    }
+
+    /// Returns the message with its error, short enough for a sentence.
+    pub(super) fn quoted(&self) -> String {
+        let error = unescape(self.field("error"));
+        let between = if error.is_empty() { "" } else { ": " };
+        let text =
+            [self.message.trim_end_matches('.'), between, error.trim_end_matches('.')].concat();
+        shortened(&text, QUOTED_BYTES_MAX)
     }
 
     /// Returns the word of the message that follows `before`.
@@ -69,7 +135,7 @@ impl Line {
             true => self.message.split(' ').next(),
             false => self.word_after("raft.node: "),
         };
-        let id = in_message.or_else(|| field(&self.fields, "local-member-id"));
+        let id = in_message.or_else(|| self.whole("local-member-id"));
         // a member that's still reading its database has the ID 0
         id.filter(|id| !id.is_empty() && *id != "0")
     }
@@ -77,161 +143,32 @@ impl Line {
     /// Returns the name of the member that wrote the line, if the line has it.
     pub(super) fn own_name(&self) -> Option<&str> {
         let published = self.field("local-member-attributes").strip_prefix("{Name:");
-        let started = (self.kind == Kind::Started).then(|| self.field("name"));
-        published.and_then(|rest| rest.split(' ').next()).or(started).filter(|it| !it.is_empty())
+        let started = self.whole("name").filter(|_| self.kind == Kind::Started);
+        published
+            .and_then(|rest| Some(rest.split_once(' ')?.0))
+            .or(started)
+            .filter(|it| !it.is_empty())
     }
 }
 
-fn plain(text: &str) -> Option<(String, Line)> {
-    let (prefix, at, level, message, fields) = json(text).or_else(|| console(text))?;
-    let level = Level::ALL.into_iter().find(|known| level.eq_ignore_ascii_case(known.name()))?;
-    let fields = fields.trim_end();
-    let fields = fields.strip_suffix('}').unwrap_or(fields).trim_start_matches([',', ' ']);
-    let (kind, rule) = classify(level, &message, &|name| field(fields, name).unwrap_or_default());
-    let line = Line { at: time(at)?, member: 0, level, message, fields: fields.into(), kind, rule };
-    Some((source(prefix).into(), line))
-}
-
-/// The prefix, the time, the level, the message and the fields.
-type Parts<'a> = (&'a str, &'a str, &'a str, String, &'a str);
-
-fn json(text: &str) -> Option<Parts<'_>> {
-    let (prefix, object) = text.split_at(text.find("{\"")?);
-    let (message, fields) = field_and_rest(object, "msg")?;
-    Some((prefix, field(object, "ts")?, field(object, "level")?, unescape(message), fields))
-}
-
-fn console(text: &str) -> Option<Parts<'_>> {
-    let (columns, fields) = text.split_once("\t{").unwrap_or((text.trim_end(), ""));
-    let mut tabs = columns.match_indices('\t').map(|(at, _)| (&columns[..at], &columns[at + 1..]));
-    // the prefix may end with a tab, too
-    let (start, rest) = tabs.find(|(_, rest)| rest.starts_with(char::is_alphabetic))?;
-    let (prefix, at) = start.rsplit_once([' ', '\t']).unwrap_or(("", start));
-    let ((level, _), (_, message)) = (rest.split_once('\t')?, rest.rsplit_once('\t')?);
-    Some((prefix, at, level, message.into(), fields))
-}
-
-/// Returns the first word of a prefix that isn't part of a date or the name of a stream.
-fn source(prefix: &str) -> &str {
-    let is_date = |word: &str| word.len() == 3 && DATE_WORDS.contains(word);
-    let mut words = prefix.split([' ', '\t', '[', ']', '|']);
-    let is_name = |word: &&str| {
-        word.starts_with(char::is_alphabetic)
-            && !is_date(word)
-            && !["stdout", "stderr", "F", "UTC"].contains(word)
-    };
-    words.find(is_name).unwrap_or_default()
-}
-
-fn field<'a>(object: &'a str, name: &str) -> Option<&'a str> {
-    Some(field_and_rest(object, name)?.0)
-}
-
-/// Returns the value of a field, without quotes but still escaped, and the text after it.
-fn field_and_rest<'a>(object: &'a str, name: &str) -> Option<(&'a str, &'a str)> {
-    let rest = object.match_indices(name).find_map(|(at, _)| {
-        let rest = object[at + name.len()..].strip_prefix('"')?.trim_start().strip_prefix(':')?;
-        object[..at].ends_with('"').then_some(rest.trim_start())
-    })?;
-    let Some(quoted) = rest.strip_prefix('"') else {
-        return Some(rest.split_at(rest.find([',', '}']).unwrap_or(rest.len())));
-    };
-    let mut is_escaped = false;
-    let end = quoted.bytes().position(|byte| {
-        let is_end = byte == b'"' && !is_escaped;
-        is_escaped = byte == b'\\' && !is_escaped;
-        is_end
-    });
-    Some(end.map_or((quoted, ""), |end| (&quoted[..end], &quoted[end + 1..])))
-}
-
-fn unescape(text: &str) -> String {
-    let (mut out, mut chars) = (String::new(), text.chars());
-    while let Some(next) = chars.next() {
-        out.push(match (next == '\\').then(|| chars.next()).flatten() {
-            None => next,
-            Some('n') => '\n',
-            Some('t') => '\t',
-            Some('u') => {
-                let digits: String = chars.by_ref().take(4).collect();
-                let code = u32::from_str_radix(&digits, 16).ok();
-                code.and_then(char::from_u32).unwrap_or(char::REPLACEMENT_CHARACTER)
-            }
-            Some(other) => other,
-        });
-    }
-    out
-}
-
-/// Reads a time such as `2025-01-01T08:00:01.5+0800`, or seconds since 1970 such as `1735689601.5`.
-fn time(text: &str) -> Option<Time> {
-    let number = |digits: &str| digits.parse::<u32>().ok().map(u64::from);
-    let part = |from: usize, to: usize| number(text.get(from..to)?);
-    let (seconds, rest) = match text.as_bytes().get(10) {
-        Some(b'T') => {
-            let days = days(part(0, 4)?, part(5, 7)?, part(8, 10)?)?;
-            let minutes = (days * 24 + part(11, 13)?) * 60 + part(14, 16)?;
-            (minutes * 60 + part(17, 19)?, text.get(19..)?)
-        }
-        _ => (part(0, 10)?, text.get(10..)?),
-    };
-    let (fraction, zone) = rest.split_at(rest.find(['Z', '+', '-']).unwrap_or(rest.len()));
-    let digits = fraction.chars().skip(1).chain(['0'; 6]).take(6);
-    let us = number(&digits.collect::<String>())?;
-    let offset =
-        || Some(number(zone.get(1..3)?)? * 3600 + number(zone.get(zone.len() - 2..)?)? * 60);
-    let seconds = match zone.chars().next() {
-        Some('+') => seconds.checked_sub(offset()?)?,
-        Some('-') => seconds + offset()?,
-        _ => seconds,
-    };
-    Some(Time(seconds * 1_000_000 + us))
-}
-
-/// Returns the number of days from 1970-01-01 to a date.
-fn days(year: u64, month: u64, day: u64) -> Option<u64> {
-    // years start on March 1 here, so that a leap day is the last day of its year
-    let (year, month) = (year.checked_sub(u64::from(month <= 2))?, (month + 9) % 12);
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day;
-    days.checked_sub(719_469)
-}
-
-const DATE_WORDS: &str =
-    "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri Sat Sun";
-/// A longer line is cut off.
-const LINE_BYTES_MAX: usize = 4096;
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::base::json::quote;
-
-    const JSON: &str = r#"{"level":"warn","ts":"2025-01-01T00:00:01.5Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2s"}"#;
-
-    #[test]
-    fn every_form_gives_the_same_line() {
-        let console = "2025-01-01T08:00:01.500+0800\twarn\twal/wal.go:805\tslow fdatasync\t{\"took\": \"2s\"}";
-        for (text, source) in [
-            (JSON.to_string(), ""),
-            (format!("Jan 01 00:00:01 db-1 etcd[812]: {JSON}\r"), "db-1"),
-            (format!("2025-01-01T00:00:01.6Z stderr F {JSON}"), ""),
-            (format!("[pod/etcd-0/etcd] {JSON}"), "pod/etcd-0/etcd"),
-            (format!("etcd1  | {console}"), "etcd1"),
-            (format!("{{\"log\":{},\"stream\":\"stderr\"}}", quote(&format!("{JSON}\n"))), ""),
-            (format!("{{\"_HOSTNAME\":\"db-2\",\"MESSAGE\":{}}}", quote(console)), "db-2"),
-            (JSON.replace("\"2025-01-01T00:00:01.5Z\"", "1735689601.5"), ""),
-            (JSON.replace("2025-01-01T00:00:01.5Z", "2024-12-31T20:30:01.500000123-03:30"), ""),
-        ] {
-            let (found, line) = Line::parse(&text).expect(&text);
-            assert_eq!((&*found, line.at), (source, Time(1_735_689_601_500_000)), "{text}");
-            assert_eq!((line.kind, line.field("took")), (Kind::SlowDisk, "2s"), "{text}");
-        }
-    }
-
-    #[test]
-    fn a_line_that_is_cut_off_keeps_its_message() {
-        let (_, line) = Line::parse(&JSON[..JSON.len() - 9]).expect("a line");
-        assert_eq!((&*line.message, line.field("took")), ("slow fdatasync", ""));
-        assert_eq!(Line::parse("hello\tworld\t!"), None);
+/// Writes the time of a line, as [`Line::timestamp`] does.
+pub fn timestamp(at: Time) -> String {
+    let text = utc(at.us() / 1_000_000, at.us() % 1_000_000);
+    match &text[..4] {
+        "1970" => "?".into(),
+        "1972" => format!("????{}", &text[4..]),
+        _ => text,
     }
 }
+
+/// Returns the fields that say what went wrong. Others, such as `request`, may have any words of a user.
+pub(super) fn says(fields: &str) -> String {
+    let values = ["error", "err", "alarm", "reason", "output"].map(|name| field(fields, name));
+    let is_inactive =
+        field(fields, "remote-peer-active").is_some_and(|it| it.text.starts_with("false"));
+    let values = values.into_iter().flatten().map(|value| unescape(value.inner()));
+    values.chain(is_inactive.then(|| "inactive peer".into())).collect::<Vec<_>>().join(" ")
+}
+
+const MESSAGE_BYTES_MAX: usize = 2000;
+const QUOTED_BYTES_MAX: usize = 220;

@@ -1,24 +1,34 @@
 //! Reads the logs of a real cluster's members, merges them into one timeline, and says what happened.
 //!
-//! [`line`](mod@line) reads a line, and [`kind`] knows what it means. `election` finds out why each leader was lost, and `trouble` finds
-//! everything else that went wrong. A log has only what its process saw, so each [`Finding`] comes with the lines that show it.
+//! `mend` joins broken lines, `form` takes them apart, [`known`] looks them up, and `gather` gives them to their members. `election`
+//! finds out why each leader was lost, `trouble` finds other events, and `ongoing` the warnings that are left. A log has only what
+//! its process saw, so each [`Finding`] comes with the lines that show it, and no cause is concluded from a line that's missing.
 //!
 //! Lines are ordered by the times in them. Nothing corrects for clocks that differ.
 
 mod election;
 mod finding;
+mod form;
+mod gather;
 pub mod kind;
+pub mod known;
 pub mod line;
+mod mend;
+mod object;
+mod ongoing;
+mod time;
 mod trouble;
+mod verdict;
 
 pub use finding::{Cause, Finding};
 pub use kind::Kind;
+pub use known::Known;
 pub use line::Line;
 
 use crate::base::order::sort_by_key;
-use crate::base::small::SmallMap;
 use crate::base::{Term, Text, Time, pasted::decode};
 use crate::insight::spans::MemberState;
+use form::Record;
 use std::{cmp::Reverse, ops::Range};
 
 /// The logs of a cluster, and what they show.
@@ -34,6 +44,10 @@ pub struct Incident {
     pub skipped: u64,
     /// The files that are so long that only their ends were read.
     pub shortened: Vec<String>,
+    /// The number of skipped lines that may be pieces of etcd's.
+    pub damaged: u64,
+    /// The first skipped line that has a known sign of trouble, and its entry in the table.
+    pub stray: Option<(String, usize)>,
 }
 
 /// A member whose log is here.
@@ -58,12 +72,21 @@ pub struct Role {
     pub term: Term,
 }
 
-/// Returns true if a file has a line of an etcd near its beginning.
+/// Returns true if a file is a text with a line in one of etcd's forms.
 pub fn is_log(bytes: &[u8]) -> bool {
-    let start = decode(&bytes[..bytes.len().min(START_BYTES)]);
+    // logrotate's `copytruncate` leaves zeros at the start
+    let bytes = &bytes[bytes.iter().position(|byte| *byte != 0).unwrap_or(0)..];
     // the values in a database or a write-ahead log may be log lines, but these files begin with numbers
-    !start.bytes().take(8).any(|byte| byte == 0)
-        && start.lines().any(|text| Line::parse(text).is_some())
+    let is_binary = |sign: char| sign.is_control() && !"\t\n\r\x1b".contains(sign);
+    !decode(&bytes[..bytes.len().min(START_BYTES)]).contains(is_binary)
+        && mend::lines(&end_of(bytes, BYTES_MAX))
+            .any(|line| form::records(&line).iter().any(|it| matches!(it, Record::Line(_))))
+}
+
+/// Returns the last bytes of a file as a text.
+fn end_of(bytes: &[u8], most: usize) -> String {
+    let first = bytes.iter().position(|byte| *byte != 0).unwrap_or(0);
+    decode(&bytes[first.max(bytes.len().saturating_sub(most))..])
 }
 
 impl Incident {
@@ -72,13 +95,23 @@ impl Incident {
     /// # Errors
     /// If no line can be read.
     pub fn read(files: &[(String, Vec<u8>)]) -> Result<Incident, Text> {
+        Incident::read_with(files, &Known::read(known::TABLE))
+    }
+
+    /// Does the same with a table of messages that was loaded.
+    ///
+    /// # Errors
+    /// If no line can be read.
+    pub fn read_with(
+        files: &[(String, Vec<u8>)],
+        known: &Known<'static>,
+    ) -> Result<Incident, Text> {
         let mut incident = Incident::default();
         for (name, bytes) in files {
-            let start = bytes.len().saturating_sub(BYTES_MAX / files.len());
-            if start > 0 {
+            if bytes.len() > BYTES_MAX / files.len() {
                 incident.shortened.push(name.clone());
             }
-            incident.read_file(name, &decode(&bytes[start..]));
+            incident.read_file(name, &end_of(bytes, BYTES_MAX / files.len()), known);
         }
         if incident.lines.is_empty() {
             return Err(text!("line 1 and all lines after it lack etcd's time, level or message"));
@@ -89,15 +122,16 @@ impl Incident {
         incident.sort_members();
         incident.findings = election::findings(&incident);
         incident.findings.extend(trouble::findings(&incident));
-        sort_by_key(&mut incident.findings, |it| (it.rank(), Reverse(it.at)));
+        sort_by_key(&mut incident.findings, |it| Reverse(it.at));
+        incident.findings.extend(ongoing::findings(&incident));
+        sort_by_key(&mut incident.findings, Finding::rank);
         incident.find_roles();
         Ok(incident)
     }
 
     /// Returns the one sentence that says what happened.
     pub fn headline(&self) -> Text {
-        let quiet = || text!("These logs show no lost leader, no alarm and no slow disk.");
-        self.findings.first().map_or_else(quiet, |finding| finding.sentence.clone())
+        self.verdict().sentence().clone()
     }
 
     /// Returns the indexes of the lines between two times, including both.
@@ -107,75 +141,12 @@ impl Incident {
     }
 
     fn member_with(&self, id: &str) -> Option<usize> {
-        self.members.iter().position(|member| member.id == id)
+        self.members.iter().position(|member| member.id == id && !id.is_empty())
     }
 
     /// Returns a member's name, or its ID if its log isn't here.
     fn name_of(&self, id: &str) -> String {
         self.member_with(id).map_or_else(|| brief(id), |at| self.members[at].name.clone())
-    }
-
-    fn read_file(&mut self, file: &str, text: &str) {
-        let mut sources: SmallMap<String, Source> = SmallMap::new();
-        for text in text.lines().filter(|text| !text.trim().is_empty()) {
-            let has_room =
-                |name: &String| sources.len() < MEMBERS_MAX || sources.contains_key(name);
-            let Some((name, line)) = Line::parse(text).filter(|(name, _)| has_room(name)) else {
-                self.skipped += 1;
-                continue;
-            };
-            let fallback = brief(if name.is_empty() { file_name(file) } else { &name });
-            let source =
-                sources.get_or_insert_with(name, || Source { fallback, ..Source::default() });
-            // files may have been joined, so a new process may be another member
-            source.is_known &= line.kind != Kind::Started;
-            if let Some(id) = line.own_id() {
-                (source.id, source.is_known) = (brief(id), true);
-            }
-            source.waiting.push(line);
-            if source.is_known {
-                self.take_lines(source);
-            }
-        }
-        sources.values_mut().for_each(|source| self.take_lines(source));
-    }
-
-    /// Gives a source's waiting lines to its member.
-    fn take_lines(&mut self, source: &mut Source) {
-        let is_same =
-            |it: &Member| it.id == source.id && (!it.id.is_empty() || it.name == source.fallback);
-        let at = self.members.iter().position(is_same).unwrap_or(self.members.len());
-        if at == MEMBERS_MAX {
-            self.skipped += source.waiting.drain(..).count() as u64;
-        } else if at == self.members.len() && !source.waiting.is_empty() {
-            let (id, name) = (source.id.clone(), source.fallback.clone());
-            self.members.push(Member { id, name, ..Member::default() });
-        }
-        for line in source.waiting.drain(..) {
-            let member = &mut self.members[at];
-            member.last = member.last.max(line.at);
-            if let Some(name) = line.own_name() {
-                member.name = brief(name);
-            }
-            self.lines.push(Line { member: at, ..line });
-        }
-    }
-
-    /// Sorts the members by name. Members with the same name get their IDs added.
-    fn sort_members(&mut self) {
-        let mut order: Vec<usize> = (0..self.members.len()).collect();
-        sort_by_key(&mut order, |at| &self.members[*at].name);
-        for line in &mut self.lines {
-            line.member = order.iter().position(|at| *at == line.member).unwrap_or(0);
-        }
-        let distinct = |at: usize| {
-            let mut member = self.members[at].clone();
-            if self.members.iter().filter(|other| other.name == member.name).count() > 1 {
-                member.name = format!("{} {}", member.name, member.id);
-            }
-            member
-        };
-        self.members = order.into_iter().map(distinct).collect();
     }
 
     #[expect(
@@ -212,22 +183,6 @@ impl Incident {
     }
 }
 
-/// The lines of a file that have the same machine or container in their prefix.
-#[derive(Default)]
-struct Source {
-    /// The name for a member whose lines don't have one.
-    fallback: String,
-    /// The last ID that a line had.
-    id: String,
-    /// False from the start of a process until it logs its ID.
-    is_known: bool,
-    waiting: Vec<Line>,
-}
-
-fn file_name(path: &str) -> &str {
-    path.strip_suffix(".log").unwrap_or(path)
-}
-
 /// Shortens a text from a log so that it fits into a sentence.
 fn brief(text: &str) -> String {
     text[..text.floor_char_boundary(160)].into()
@@ -240,6 +195,5 @@ fn shifted(at: Time, seconds: i64) -> Time {
 
 /// The most bytes that are read. Each file gets the same share.
 const BYTES_MAX: usize = 48 << 20;
-const MEMBERS_MAX: usize = 24;
-/// A log has a line of etcd within this many bytes.
-const START_BYTES: usize = 64 << 10;
+/// This many bytes show whether a file is a text.
+const START_BYTES: usize = 64;

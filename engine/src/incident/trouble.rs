@@ -8,11 +8,11 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
     let (mut found, mut checks): (Vec<Finding>, usize) = (Vec::new(), 0);
     let mut subjects: Vec<(Cause, String)> = Vec::new();
     for (at, line) in incident.lines.iter().enumerate() {
-        let Some(cause) = cause(line.kind) else { continue };
+        let Some(cause) = cause(line.kind).filter(|it| *it != Cause::Warned) else { continue };
         let is_about_peer = matches!(line.kind, Kind::PeerClosed | Kind::PeerSilent);
         let (member, name) = match is_about_peer {
             true => {
-                let peer = line.field("remote-peer-id");
+                let peer = line.peer();
                 (incident.member_with(peer), incident.name_of(peer))
             }
             false => (Some(line.member), incident.members[line.member].name.clone()),
@@ -34,15 +34,14 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
         if is_about_peer && (checks > CHECKS_MAX || !is_peer_at_fault(incident, member, line)) {
             continue;
         }
-        let (sentence, evidence) = (cause.sentence(&name, line), vec![at]);
-        found.push(Finding {
-            cause,
-            member,
-            is_leader_lost: false,
-            at: line.at,
-            sentence,
-            evidence,
-        });
+        let sentence = match member.is_none() && cause == Cause::ProcessEnded {
+            true => text!(
+                "The process of {} ended. Add its log to see whether it was stopped, killed or crashed.",
+                name
+            ),
+            false => cause.sentence(&name, line),
+        };
+        found.push(Finding::new(cause, member, sentence, &incident.lines, vec![at]));
         subjects.push(subject);
     }
     found.iter_mut().for_each(|finding| add_disarming(incident, finding));
@@ -50,7 +49,7 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
     found
 }
 
-fn cause(kind: Kind) -> Option<Cause> {
+pub(super) fn cause(kind: Kind) -> Option<Cause> {
     Some(match kind {
         Kind::Signal => Cause::Stopped,
         Kind::Fatal => Cause::Fatal,
@@ -64,7 +63,10 @@ fn cause(kind: Kind) -> Option<Cause> {
         Kind::Certificate => Cause::Certificate,
         Kind::OtherCluster => Cause::OtherCluster,
         Kind::ClockDrift => Cause::ClockDrift,
+        Kind::PeerDown | Kind::Unpublished | Kind::Warning => Cause::Warned,
         Kind::Started
+        | Kind::PeerActive
+        | Kind::Published
         | Kind::Stopped
         | Kind::Became(_)
         | Kind::Elected
@@ -93,9 +95,9 @@ fn is_peer_at_fault(incident: &Incident, peer: Option<usize>, line: &Line) -> bo
     let has_reason = |it: &Line| {
         Some(it.member) == peer && matches!(it.kind, Kind::Signal | Kind::Fatal | Kind::Removed)
     };
-    let id = line.field("remote-peer-id");
+    let id = line.peer();
     let mut agrees = vec![false; incident.members.len()];
-    for other in near.iter().filter(|it| it.kind == line.kind && it.field("remote-peer-id") == id) {
+    for other in near.iter().filter(|it| it.kind == line.kind && it.peer() == id) {
         agrees[other.member] = true;
     }
     let others = incident.members.iter().enumerate().filter(|(at, _)| Some(*at) != peer);
@@ -104,7 +106,8 @@ fn is_peer_at_fault(incident: &Incident, peer: Option<usize>, line: &Line) -> bo
     let later = || near.iter().filter(|it| Some(it.member) == peer && it.at >= line.at);
     let is_alive = later().next().is_some() && later().all(|it| it.kind != Kind::Started);
     let is_reset = is_alive && line.kind == Kind::PeerClosed;
-    2 * agrees.iter().filter(|agrees| **agrees).count() > running
+    !id.is_empty()
+        && 2 * agrees.iter().filter(|agrees| **agrees).count() > running
         && !is_reset
         && !near.iter().any(has_reason)
 }
@@ -134,15 +137,14 @@ fn without_quorum(incident: &Incident) -> impl Iterator<Item = Finding> {
         // one election has two such lines
         let [last, _, .., first] = tries[..] else { return None };
         let (cause, line) = (Cause::NoQuorum, &incident.lines[first]);
-        let (sentence, evidence) = (cause.sentence(&known.name, line), vec![first, last]);
-        Some(Finding {
-            cause,
-            member: Some(member),
-            is_leader_lost: false,
-            at: line.at,
-            sentence,
-            evidence,
-        })
+        let mut sentence = cause.sentence(&known.name, line);
+        let is_down =
+            |it: &&Line| it.member == member && it.kind == Kind::PeerDown && !it.peer().is_empty();
+        if let Some(down) = incident.lines[first..].iter().rfind(is_down) {
+            let peer = Cause::PeerDown.sentence(&incident.name_of(down.peer()), down);
+            sentence = text!("{} {}", sentence, peer);
+        }
+        Some(Finding::new(cause, Some(member), sentence, &incident.lines, vec![first, last]))
     })
 }
 

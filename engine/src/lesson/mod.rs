@@ -67,6 +67,19 @@ pub struct Step {
     /// A small cluster of its own within the text.
     pub demo: Option<Demo>,
     pub real_life: Option<RealLife>,
+    pub advice: Option<Advice>,
+}
+
+/// What an entry in the table of [known](crate::incident::known) messages has besides its text.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Advice {
+    /// The lines with the message's wordings.
+    pub says: Vec<String>,
+    /// The most likely one comes first.
+    pub causes: Vec<Paragraph>,
+    pub command: Paragraph,
+    /// The name of the lesson that explains it. It may be empty.
+    pub lesson: String,
 }
 
 impl Step {

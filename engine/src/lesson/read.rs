@@ -35,6 +35,9 @@
 //!
 //! `real life: a symptom :: the first command :: the fix :: https://etcd.io/docs/…` tells an operator what to do.
 //!
+//! An entry in the table of known messages begins with `etcd says:`, and has `likely causes: one :: another`, `first command:` and
+//! perhaps `see lesson: 02-one-slow-disk`.
+//!
 //! `quiet: yes` stops the page from reporting broken promises while the step is open. Use it where they are the answer.
 //!
 //! With `shuffle: 4` in the head, the answers of each question come in a random order that depends on the number.
@@ -187,6 +190,9 @@ impl Step {
                 return self.item(item, right, *list);
             }
         }
+        if self.advice(line)? {
+            return Ok(());
+        }
         let known = line.split_once(": ").filter(|(name, _)| FIELDS.contains(name));
         let Some((name, rest)) = known else {
             mistyped(line)?;
@@ -230,6 +236,22 @@ impl Step {
             _ => self.goal.as_mut().ok_or_else(goal)?.solution.extend(checked(rest)?),
         }
         Ok(())
+    }
+
+    /// Reads a line of a known message, and returns false for any other. Only `etcd says:` makes a step one.
+    fn advice(&mut self, line: &str) -> Result<bool, Wrong> {
+        match (line.split_once(": "), &mut self.advice) {
+            (Some(("etcd says", rest)), advice) => {
+                advice.get_or_insert_default().says.push(rest.into())
+            }
+            (Some(("likely causes", rest)), Some(advice)) => {
+                advice.causes = rest.split(" :: ").map(paragraph).collect::<Result<_, _>>()?;
+            }
+            (Some(("first command", rest)), Some(advice)) => advice.command = paragraph(rest)?,
+            (Some(("see lesson", rest)), Some(advice)) => advice.lesson = rest.into(),
+            _ => return Ok(false),
+        }
+        Ok(true)
     }
 
     fn item(&mut self, item: &str, right: bool, list: List) -> Result<(), Wrong> {

@@ -33,6 +33,7 @@ mod runbooks;
 mod session;
 mod streams;
 mod transcript;
+mod trouble;
 mod upgrade;
 mod wal_matrix;
 
@@ -71,6 +72,13 @@ const SUITES: &[Suite] = &[
     ("versions/upgrade/logs", upgrade),
     ("versions/upgrade/orders.json", orders::run),
     ("histories", history),
+    ("trouble/logs/expected.json", |_, text| {
+        trouble::run(&folder("trouble/logs"), text, trouble::log)
+    }),
+    ("trouble/files/expected.json", |_, text| {
+        trouble::run(&folder("trouble/files"), text, trouble::files)
+    }),
+    ("as-saved/second", trouble::saved_log),
 ];
 
 fn transcript(name: &str, text: &str) -> Outcome {

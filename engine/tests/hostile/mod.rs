@@ -125,7 +125,9 @@ impl Target {
             wrong.len(),
             wrong.join("\n")
         );
-        assert!(refused > cases / 10, "{}: {refused}", self.name);
+        // a log is only refused if not one line of it is left
+        let least = if self.name == "log" { cases / 20 } else { cases / 10 };
+        assert!(refused > least, "{}: {refused}", self.name);
     }
 }
 

@@ -69,6 +69,9 @@ pub fn page(words: Words, language: &str, lesson: &Lesson) -> Page {
             page.add(&task(words, goal, questions));
             answers += &way(words, goal, questions);
         }
+        if let Some(it) = &step.advice {
+            page.add(&advice(words, it));
+        }
         if let Some(it) = &step.real_life {
             page.add(&real_life(words, it));
         }
@@ -192,6 +195,16 @@ fn lanes(words: Words, timeline: &Timeline, since: MomentId) -> String {
     let (before, rest) = svg.split_once("<style>").unwrap_or((svg, ""));
     let after = rest.split_once("</style>").map_or(rest, |(_, after)| after);
     format!("<figure class=\"messages\">{before}{after}</figure>")
+}
+
+/// The likely causes of a message, and the first command.
+fn advice(words: Words, it: &engine::lesson::Advice) -> String {
+    let causes: String = it.causes.iter().map(|it| format!("<li>{}</li>", inline(it))).collect();
+    let [first, second] = [words.lesson.causes, words.lesson.first_command].map(escape);
+    let command = inline(&it.command);
+    format!(
+        "<dl class=\"known\"><dt>{first}</dt><dd><ol>{causes}</ol></dd><dt>{second}</dt><dd>{command}</dd></dl>"
+    )
 }
 
 /// The box for operators.

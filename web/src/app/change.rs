@@ -185,8 +185,12 @@ impl App {
             Msg::Choose { folder } => browser::choose(folder, &self.on),
             Msg::Files(msg) => {
                 self.look.dialog = Some(Dialog::Files);
-                self.look.files =
-                    files::change(msg, lab.timeline().world(), self.look.files.take());
+                self.look.files = files::change(
+                    self.look.words,
+                    msg,
+                    lab.timeline().world(),
+                    self.look.files.take(),
+                );
             }
             Msg::Load(name, text) => {
                 self.look.dialog = None;

@@ -26,7 +26,8 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
         sheet.disk();
         return sheet.only(words.pages.none);
     };
-    let quota = source.timeline.world().scenario().upkeep.quota.bytes();
+    let quota =
+        source.timeline.world().quota_at(source.machine.id, source.timeline.cursor()).bytes();
     let answer = match (db.state, quota) {
         (_, Some(quota)) if db.size > quota => text.over_quota(&size(db.size)),
         _ if db.pending > 0 => text.not_in_file(db.pending),

@@ -24,14 +24,20 @@ pub fn unpack(bytes: &[u8]) -> Result<Option<Vec<Named>>, Refusal> {
     let mut files = Vec::new();
     for entry in tar::Archive::new(bytes).entries().map_err(unreadable)? {
         let mut entry = entry.map_err(unreadable)?;
-        if entry.header().entry_type().is_file() {
-            let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
-            let mut content = Vec::new();
+        let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
+        if entry.header().entry_type().is_file() && !is_left_over(&path) {
+            let mut content = Vec::with_capacity(entry.size().min(bytes.len() as u64) as usize);
             entry.read_to_end(&mut content).map_err(unreadable)?;
             files.push((path.trim_start_matches("./").to_string(), content));
         }
     }
     Ok(Some(files))
+}
+
+/// Returns true for files that macOS adds to archives, and for the empty segment that etcd keeps ready.
+pub fn is_left_over(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    name.starts_with("._") || [".DS_Store", "0.tmp", "1.tmp"].contains(&name)
 }
 
 /// Packs a data directory into an archive, in a folder with this name. Equal files give equal bytes.

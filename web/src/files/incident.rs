@@ -1,7 +1,8 @@
 //! The visitor's own logs: what happened and the lines that show it, then the lanes and the journal of all members.
 
-use super::{incident_journal, incident_lanes::lanes};
+use super::{incident_journal, incident_lanes::lanes, verdict::verdict};
 use crate::{
+    lesson::Table,
     msg::{FilesMsg, Msg},
     text::Words,
 };
@@ -95,24 +96,24 @@ pub fn incident(
     on: &Callback<Msg>,
 ) -> Html {
     let (shown, text) = (Shown { words, incident, look, on }, &words.files);
-    let evidence = |it: &Finding| incident_journal::list(shown, &it.evidence, true);
+    let card =
+        |entry: Option<usize>, is_open| Some(Table::get(words)?.card(words, entry?, is_open, on));
+    let evidence = |it: &Finding, is_open| {
+        html! { <>{ incident_journal::list(shown, &it.evidence, true) }{ card(incident.entry_of(it), is_open) }</> }
+    };
     let others = incident.findings.iter().skip(1).map(|finding| {
-        html! { <><p>{ words.engine(&finding.sentence) }</p>{ evidence(finding) }</> }
+        html! { <><p>{ words.engine(&finding.sentence) }</p>{ evidence(finding, false) }</> }
     });
-    let shortened = incident.shortened.iter().map(|file| format!(" {}", text.shortened(file)));
+    let stray = || card(incident.stray.as_ref().map(|(_, entry)| *entry), true);
     html! {
         <section class="incident">
-            <p class="verdict" role="status">{ words.engine(&incident.headline()) }</p>
-            { incident.findings.first().map(evidence) }
+            { verdict(words, &incident.verdict(), "verdict", Html::default()) }
+            { incident.findings.first().map(|it| evidence(it, true)).or_else(stray) }
             if others.len() > 0 {
                 <details><summary>{ text.more_findings(others.len()) }</summary>{ for others }</details>
             }
             { lanes(shown) }
-            <p class="remark">
-                { text.clocks }
-                if incident.skipped > 0 { { " " }{ text.skipped_lines(incident.skipped) } }
-                { shortened.collect::<String>() }
-            </p>
+            <p class="remark">{ text.clocks }</p>
             { incident_journal::journal(shown) }
         </section>
     }

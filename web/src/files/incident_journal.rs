@@ -4,6 +4,7 @@ use super::incident::Shown;
 use crate::{
     explain::rule::{Rule, sources},
     inspect::journal::{LEVELS, move_focus},
+    lesson::Table,
     ui::pager::{PagerButton, pager},
 };
 use engine::{base::Release, incident::Line, insight::journal::Level};
@@ -107,7 +108,8 @@ fn line(shown: Shown<'_>, at: usize, is_stop: bool, moves: bool) -> Html {
             </button>
             if is_open {
                 <div class="line-rule">
-                    <p>{ rule.map_or(words.files.no_rule, |rule| rule.rule) }</p>
+                    if rule.is_some() || line.entry.is_none() { <p>{ rule.map_or(words.files.no_rule, |rule| rule.rule) }</p> }
+                    { line.entry.and_then(|at| Some(Table::get(words)?.card(words, at, false, shown.on))) }
                     <p class="aside" translate="no">
                         { cites.unwrap_or_default().iter().map(ToString::to_string).collect::<Vec<_>>().join(", ") }
                     </p>

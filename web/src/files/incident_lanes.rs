@@ -4,8 +4,9 @@
 use super::incident::Shown;
 use crate::{lanes::symbols::state_class, stage::member::term_class};
 use engine::{
-    base::{Time, utc},
+    base::Time,
     incident::Member,
+    incident::line::timestamp,
     insight::{journal::Level, spans::MemberState},
 };
 use yew::prelude::*;
@@ -58,7 +59,9 @@ pub(super) fn lanes(shown: Shown<'_>) -> Html {
             </>
         }
     });
-    let clock = |at: Time| utc(at.us() / 1_000_000, 0).replace(".000000Z", "").replace('T', " ");
+    let clock = |at: Time| {
+        timestamp(Time(at.us() / 1_000_000 * 1_000_000)).replace(".000000Z", "").replace('T', " ")
+    };
     html! {
         <>
             <div class="member-lanes">

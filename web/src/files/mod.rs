@@ -8,12 +8,15 @@ mod incident_journal;
 mod incident_lanes;
 mod sample;
 mod text;
+mod verdict;
 mod view;
 
 use crate::{
-    msg::{FileHome, FilesMsg},
+    lesson::Table,
+    msg::{FileHome, FilesMsg, Msg},
     present::notice::Refusal,
     reading::Progress,
+    text::Words,
 };
 use archive::{Named, pack};
 pub use begin::{begin, restore};
@@ -22,7 +25,7 @@ use engine::{
     data_dir::{Comparison, Files, Report, gather},
     incident::{Incident, is_log},
     script::{
-        report::{print, print_comparison},
+        report::{print_among, print_comparison},
         state_output::data_dir,
     },
     sim::World,
@@ -46,6 +49,8 @@ pub enum Opened {
         /// The logs of a cluster, and the part of them that's shown.
         logs: Option<(Rc<Incident>, IncidentLook)>,
         unknown: Vec<String>,
+        /// The start of the first of them that's a text.
+        stray: Option<String>,
     },
     Refused(Refusal),
 }
@@ -61,7 +66,7 @@ pub struct DataDir {
 
 impl Opened {
     /// Sorts files by their content. Archives are already unpacked.
-    pub fn from_files(chosen: Vec<Named>) -> Opened {
+    pub fn from_files(words: Words, chosen: Vec<Named>) -> Opened {
         let (mut texts, mut logs, mut files) = (Vec::new(), Vec::new(), Vec::new());
         for file in chosen {
             match text_of(&file) {
@@ -70,15 +75,18 @@ impl Opened {
                 None => files.push(file),
             }
         }
+        let stray = files.iter().find_map(text::start_of);
         let gathered = gather(files);
         let members = gathered.members.into_iter().map(|(name, files)| {
             let report = Report::read(&files);
             DataDir { name, files, report }
         });
-        let logs = match (!logs.is_empty()).then(|| Incident::read(&logs)) {
+        let read = || Table::get(words).map(|table| Incident::read_with(&logs, &table.known));
+        let logs = match (!logs.is_empty()).then(read) {
             None => None,
-            Some(Err(why)) => return Opened::Refused(Refusal::Engine(why)),
-            Some(Ok(incident)) => {
+            Some(None) => return Opened::Refused(Refusal::Engine(words.files.no_table.into())),
+            Some(Some(Err(why))) => return Opened::Refused(Refusal::Engine(why)),
+            Some(Some(Ok(incident))) => {
                 let look = IncidentLook::new(&incident);
                 Some((Rc::new(incident), look))
             }
@@ -88,17 +96,19 @@ impl Opened {
             members: Rc::new(members.collect()),
             logs,
             unknown: gathered.unknown,
+            stray,
         }
     }
 
     /// Returns the reports as a text for a file.
     pub fn text(&self) -> String {
         let Opened::Found { members, .. } = self else { return String::new() };
-        let each = members.iter().map(|DataDir { name, report, .. }| match name.as_str() {
-            "" => print(report).to_string(),
-            name => format!("{name}\n\n{}", print(report)),
+        let comparison = compare(members);
+        let each = members.iter().enumerate().map(|(at, DataDir { name, report, .. })| {
+            let text = print_among(report, differs(comparison.as_ref(), at));
+            if name.is_empty() { text.to_string() } else { format!("{name}\n\n{text}") }
         });
-        let comparison = compare(members).map(|it| print_comparison(&it).to_string());
+        let comparison = comparison.as_ref().map(|it| print_comparison(it).to_string());
         comparison.into_iter().chain(each).collect::<Vec<_>>().join("\n")
     }
 }
@@ -110,8 +120,23 @@ fn compare(members: &[DataDir]) -> Option<Comparison> {
     Comparison::new(&members.iter().map(|it| (name(&it.name), &it.report)).collect::<Vec<_>>())
 }
 
+/// Returns true if the data of the member at this index isn't that of the others.
+fn differs(comparison: Option<&Comparison>, at: usize) -> bool {
+    comparison.is_some_and(|it| it.rows[at].differs)
+}
+
+/// Returns the message that opens a text as a log.
+pub fn pasted(text: &str) -> Msg {
+    Msg::Files(FilesMsg::Chosen(vec![("etcd".into(), text.into())]))
+}
+
 /// Handles a message and returns the files that are open afterwards.
-pub fn change(msg: FilesMsg, world: &World, open: Option<Rc<Opened>>) -> Option<Rc<Opened>> {
+pub fn change(
+    words: Words,
+    msg: FilesMsg,
+    world: &World,
+    open: Option<Rc<Opened>>,
+) -> Option<Rc<Opened>> {
     match msg {
         FilesMsg::Reading(progress) => Some(Rc::new(Opened::Reading(progress))),
         FilesMsg::Stop => {
@@ -120,15 +145,15 @@ pub fn change(msg: FilesMsg, world: &World, open: Option<Rc<Opened>>) -> Option<
             }
             None
         }
-        FilesMsg::Chosen(files) => Some(Rc::new(Opened::from_files(files))),
+        FilesMsg::Chosen(files) => Some(Rc::new(Opened::from_files(words, files))),
         FilesMsg::Refused(why) => Some(Rc::new(Opened::Refused(why))),
-        FilesMsg::Sample => Some(Rc::new(Opened::from_files(sample::sample()))),
+        FilesMsg::Sample => Some(Rc::new(Opened::from_files(words, sample::sample()))),
         FilesMsg::Look(place) => {
             let files = match &place {
                 FileHome::Disk(member) => data_files(world, *member),
                 FileHome::Client(..) => from_here(world, &place).into_iter().collect(),
             };
-            Some(Rc::new(Opened::from_files(files)))
+            Some(Rc::new(Opened::from_files(words, files)))
         }
         FilesMsg::Take(place) => {
             save(from_here(world, &place));

@@ -17,6 +17,15 @@ pub fn only_text(file: &Named) -> Option<String> {
     text_of(file).or_else(|| is_named.then(|| decode(&file.1)))
 }
 
+/// Returns the start of a file if it's a text.
+pub fn start_of((_, bytes): &Named) -> Option<String> {
+    let start = decode(&bytes[..bytes.len().min(SHOWN)]);
+    let is_binary = start.contains(|sign: char| sign.is_control() && !sign.is_whitespace());
+    Some(start.trim().to_string()).filter(|it| !is_binary && !it.is_empty())
+}
+
+const SHOWN: usize = 600;
+
 /// Returns true for a lesson, false for a saved run.
 pub fn is_lesson(name: &str, text: &str) -> bool {
     lesson::is_one(text) || is_markdown(name) && !share::is_one(text)

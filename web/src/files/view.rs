@@ -1,7 +1,12 @@
 //! The dialog that opens files and shows what is in them.
 
-use super::{DataDir, Opened, compare, incident::incident};
+use super::{
+    DataDir, Opened, compare, differs,
+    incident::incident,
+    verdict::{verdict, with_code},
+};
 use crate::{
+    lesson::LessonMsg,
     msg::{FileHome, FilesMsg, Msg},
     present::{frame::Frame, notice::Refusal},
     reading::Progress,
@@ -93,7 +98,7 @@ fn waiting(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
 /// Shows what the opened files contain.
 pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     let text = &words.files;
-    let (texts, members, logs, unknown) = match open {
+    let (texts, members, logs, unknown, stray) = match open {
         Opened::Reading(progress) => return waiting(words, progress, on),
         Opened::Refused(why) => {
             let why = match why {
@@ -103,30 +108,18 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
             };
             return html! { <p class="bad" role="alert">{ text.refused(&why) }</p> };
         }
-        Opened::Found { texts, members, logs, unknown } => (texts, members, logs, unknown),
+        Opened::Found { texts, members, logs, unknown, stray } => {
+            (texts, members, logs, unknown, stray)
+        }
     };
     if members.is_empty() && texts.is_empty() && logs.is_none() {
-        return html! { <p class="bad" role="alert">{ text.nothing }</p> };
+        return nothing(words, stray.as_deref(), on);
     }
-    let each = members.iter().enumerate().map(|(at, found)| {
-        let DataDir { name, report, .. } = found;
-        html! {
-            <section class="report">
-                if !name.is_empty() { <h3><code translate="no">{ name.clone() }</code></h3> }
-                { verdict(words, report) }
-                <p class="advice"><b>{ text.what_now }</b>{ " " }{ with_code(&words.engine(&report.advice())) }</p>
-                if found.can_begin() {
-                    <p class="begin">
-                        <button class="primary" onclick={send(on, Msg::Begin(at))}>
-                            { text.begin }
-                        </button>
-                        { text.begin_hint }
-                    </p>
-                }
-                { one(words, report) }
-            </section>
-        }
-    });
+    let compared = compare(members);
+    let each = members
+        .iter()
+        .enumerate()
+        .map(|(at, found)| member(words, (at, found), differs(compared.as_ref(), at), on));
     let texts = texts.iter().map(|(name, content)| {
         let onclick = send(on, Msg::Load(name.clone(), content.clone()));
         html! { <button {onclick} translate="no">{ name.clone() }</button> }
@@ -135,7 +128,7 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
         <>
             if texts.len() > 0 { <p class="row texts">{ text.open_text }{ for texts }</p> }
             { logs.as_ref().map(|(logs, look)| incident(words, logs, look, on)) }
-            { compare(members).map(|it| comparison(words, &it)) }
+            { compared.as_ref().map(|it| comparison(words, it)) }
             { for each }
             if !unknown.is_empty() { <p class="remark">{ text.unknown(unknown.len()) }</p> }
             if !members.is_empty() {
@@ -144,6 +137,39 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
                 </button></p>
             }
         </>
+    }
+}
+
+/// Says that no file was recognised. A text may still have an error that the search knows.
+fn nothing(words: Words, stray: Option<&str>, on: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <p class="bad" role="alert">{ words.files.nothing }</p>
+            if let Some(start) = stray {
+                <p>{ words.files.stray }</p>
+                <pre translate="no" tabindex="0">{ start.lines().next() }</pre>
+                <p><button onclick={send(on, Msg::Lesson(LessonMsg::Ask(start.into())))}>{ words.journal.look_up }</button></p>
+            }
+        </>
+    }
+}
+
+/// The report on the member at this index. `differs` is true if its data isn't that of the others.
+fn member(words: Words, (at, found): (usize, &DataDir), differs: bool, on: &Callback<Msg>) -> Html {
+    let (text, DataDir { name, report, .. }) = (&words.files, found);
+    html! {
+        <section class="report">
+            if !name.is_empty() { <h3><code translate="no">{ name.clone() }</code></h3> }
+            { start(words, report) }
+            { verdict(words, &report.verdict(differs), "advice", html! { <><b>{ text.what_now }</b>{ " " }</> }) }
+            if found.can_begin() {
+                <p class="begin">
+                    <button class="primary" onclick={send(on, Msg::Begin(at))}>{ text.begin }</button>
+                    { text.begin_hint }
+                </p>
+            }
+            { one(words, report) }
+        </section>
     }
 }
 
@@ -157,20 +183,10 @@ fn comparison(words: Words, comparison: &Comparison) -> Html {
     });
     html! {
         <section class="comparison">
-            <p class="verdict">{ words.engine(&comparison.verdict) }</p>
-            { for comparison.upgrade.iter().map(|plan| html! { <p class="verdict upgrade">{ words.engine(plan) }</p> }) }
+            { for comparison.verdicts.iter().zip(["verdict", "verdict upgrade"]).map(|(it, class)| verdict(words, it, class, Html::default())) }
             { scrolling(words.files.members, "", &columns, rows) }
         </section>
     }
-}
-
-/// Shows the parts of a sentence between backticks as code.
-fn with_code(sentence: &str) -> Html {
-    let part = |(at, part): (usize, &str)| match at % 2 {
-        0 => Html::from(part),
-        _ => html! { <code translate="no">{ part }</code> },
-    };
-    sentence.split('`').enumerate().map(part).collect()
 }
 
 fn one(words: Words, report: &Report) -> Html {
@@ -182,7 +198,8 @@ fn one(words: Words, report: &Report) -> Html {
         };
         row(&line.name, [term, index])
     });
-    let answers = report.answers().into_iter().map(|it| html! { <li>{ words.engine(&it) }</li> });
+    let answers =
+        report.answers().into_iter().map(|it| html! { <li>{ with_code(&words.engine(&it)) }</li> });
     html! {
         <>
             <ul class="answered">{ for answers }</ul>
@@ -202,7 +219,7 @@ fn one(words: Words, report: &Report) -> Html {
 }
 
 /// Answers the main question first: whether etcd starts from these files.
-fn verdict(words: Words, report: &Report) -> Html {
+fn start(words: Words, report: &Report) -> Html {
     let text = &words.files;
     let start = match &report.start {
         None if report.log.is_none() => return Html::default(),

@@ -110,7 +110,7 @@ fn rule(words: Words, row: &RuleRow, on: &Callback<Msg>) -> Html {
     let command = row.alerts.first().map(|alert| alert.finding.command()).unwrap_or_default();
     html! {
         <section class="alert">
-            <h3 class={is_error.then_some("at-risk")}><code translate="no">{ row.rule.name() }</code></h3>
+            <h3 class={is_error.then_some("at-risk")}><code translate="no">{ row.alerts.first().map(|alert| alert.finding.name()) }</code></h3>
             { for alerts }
             { advice(words, text.rule(row.rule), &command, on) }
         </section>

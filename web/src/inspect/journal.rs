@@ -2,6 +2,7 @@
 //! The lines found can be copied and saved.
 
 use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
+use crate::lesson::LessonMsg;
 use crate::{
     msg::{Keep, Msg},
     present::{
@@ -58,7 +59,7 @@ pub(super) fn JournalPanel(props: &PanelProps<JournalView>) -> Html {
                     <ol class="journal" aria-label={words.journal.lines} {onkeydown}>
                         { for view.lines.iter().enumerate().map(|(at, one)| {
                             let reached = at == stop;
-                            line(at, one, (options.journal.everybody, reached), on)
+                            line(words, at, one, (options.journal.everybody, reached), on)
                         }) }
                     </ol>
                 </div>
@@ -84,7 +85,13 @@ pub(crate) fn move_focus(event: &KeyboardEvent) -> Option<()> {
     button.dyn_into::<web_sys::HtmlElement>().ok()?.focus().ok()
 }
 
-fn line(at: usize, line: &JournalLine, (named, reached): (bool, bool), on: &Callback<Msg>) -> Html {
+fn line(
+    words: crate::text::Words,
+    at: usize,
+    line: &JournalLine,
+    (named, reached): (bool, bool),
+    on: &Callback<Msg>,
+) -> Html {
     let moment = line.moment;
     let onclick = send(on, Msg::Seek(moment));
     let class = match line.level {
@@ -104,6 +111,11 @@ fn line(at: usize, line: &JournalLine, (named, reached): (bool, bool), on: &Call
                 </span>
                 { text(&line.text) }
             </button>
+            if line.is_now && line.level >= Level::Warn {
+                <button class="link look-up" onclick={send(on, Msg::Lesson(LessonMsg::Ask(line.text.clone())))}>
+                    { words.journal.look_up }
+                </button>
+            }
         </li>
     }
 }

@@ -4,7 +4,6 @@
 use super::{
     LessonMsg, Lessons,
     results::{entry, results},
-    search::first_sentence,
 };
 use crate::{
     dom, language,
@@ -26,9 +25,10 @@ pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>
             <p role="alert">{ text.lost }{ " " }<button onclick={again}>{ text.again }</button></p>
         };
     }
+    let asked = if asks { lessons.asked.clone() } else { String::new() };
     match &lessons.all {
         None => html! { <p role="status">{ text.loading }</p> },
-        Some(all) => html! { <Catalogue {words} all={all.clone()} {asks} {on} /> },
+        Some(all) => html! { <Catalogue {words} all={all.clone()} {asks} {asked} {on} /> },
     }
 }
 
@@ -38,12 +38,15 @@ struct CatalogueProps {
     all: Rc<Vec<Rc<Lesson>>>,
     #[prop_or_default]
     asks: bool,
+    /// The text that the search begins with.
+    #[prop_or_default]
+    asked: String,
     on: Callback<Msg>,
 }
 
 #[component]
-fn Catalogue(CatalogueProps { words, all, asks, on }: &CatalogueProps) -> Html {
-    let (text, sought) = (&words.lesson, use_state(String::new));
+fn Catalogue(CatalogueProps { words, all, asks, asked, on }: &CatalogueProps) -> Html {
+    let (text, sought) = (&words.lesson, use_state(|| asked.clone()));
     use_effect_with(*asks, |asks| {
         if *asks {
             dom::focus("dialog .seek");
@@ -85,7 +88,7 @@ fn Catalogue(CatalogueProps { words, all, asks, on }: &CatalogueProps) -> Html {
             } else {
                 <div class="shelves">{ for shelves }</div>
                 { match open_shelf {
-                    Some(collection) => entries(*words, collection, on),
+                    Some(collection) => entries(*words, all, collection, on),
                     None => html! { <Questions words={*words} all={all.clone()} {on} /> },
                 } }
                 if dom::has_folder() {
@@ -135,11 +138,10 @@ fn Questions(CatalogueProps { words, all, on, .. }: &CatalogueProps) -> Html {
 }
 
 /// The entries of a collection: experiments, messages or terms.
-fn entries(words: Words, collection: &Rc<Lesson>, on: &Callback<Msg>) -> Html {
-    let entries = (0..collection.steps.len()).map(|at| {
-        let sentence = first_sentence(&collection.steps[at]);
-        html! { <li key={at}>{ entry(words, collection, at, &sentence, on) }</li> }
-    });
+fn entries(words: Words, all: &[Rc<Lesson>], collection: &Rc<Lesson>, on: &Callback<Msg>) -> Html {
+    let entries = (0..collection.steps.len()).map(
+        |at| html! { <li key={at}>{ entry(words, all, (collection, at), None, false, on) }</li> },
+    );
     html! { <ul class="catalogue">{ for entries }</ul> }
 }
 

@@ -12,12 +12,16 @@ mod pieces;
 mod place;
 mod results;
 mod search;
+#[cfg(test)]
+mod search_tests;
+mod table;
 
 pub use catalogue::catalogue;
 pub use clicker::rewind_story;
 pub use outcome::{acted, look_around};
 pub use panel::panel;
 pub use place::{begin_at, follow, write_address};
+pub use table::Table;
 
 use crate::{
     embed,
@@ -57,6 +61,8 @@ pub struct Lessons {
     /// The text of the visitor's own lesson, if that is open.
     own: Option<Rc<str>>,
     is_first_wanted: bool,
+    /// The text that “Got an error?” opens with.
+    asked: String,
     /// The place that a link leads to.
     wanted: Option<place::Place>,
     /// The text of the lesson that came in that link.
@@ -137,6 +143,8 @@ pub struct Reading {
 pub enum LessonMsg {
     /// Load the lessons, because the catalogue was opened.
     Load,
+    /// Open “Got an error?” with this text.
+    Ask(String),
     Loaded(Option<String>),
     /// Open the first lesson as soon as it's loaded.
     First,
@@ -225,11 +233,15 @@ pub fn change(msg: LessonMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>
     let place = lessons.open.as_ref().map_or(0, |reading| reading.step);
     match msg {
         LessonMsg::Load => {
-            lessons.lost = false;
+            (lessons.lost, lessons.asked) = (false, String::new());
             match lessons.all {
                 None => lessons.load(look.words, on),
                 Some(_) => place::read_on(lab, look),
             }
+        }
+        LessonMsg::Ask(text) => {
+            change(LessonMsg::Load, lab, look, on);
+            (look.lessons.asked, look.dialog) = (text, Some(Dialog::Ask));
         }
         LessonMsg::Retell => {
             lessons.term = None;

@@ -71,6 +71,7 @@ fn Panel(props: &PanelProps) -> Html {
                 { step.demo.clone().map(|told| figure(*words, reading, told, on)).unwrap_or_default() }
                 { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
                 { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
+                { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
                 { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
                 if let Some(next) = next.as_ref().filter(|_| reading.step + 1 == lesson.steps.len()) {
                     <button class="door next-lesson" onclick={say(LessonMsg::Next)}>

@@ -3,32 +3,36 @@
 use super::{
     LessonMsg,
     pieces::still,
-    search::{Results, SearchHit, search},
+    search::{SearchHit, first_sentence, search},
 };
 use crate::{
+    files::pasted,
     msg::Msg,
     text::Words,
     ui::{icon, send},
 };
-use engine::lesson::Lesson;
+use engine::{
+    incident::is_log,
+    lesson::{Advice, Lesson},
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The results for the typed text.
 pub(super) fn results(words: Words, all: &[Rc<Lesson>], sought: &str, on: &Callback<Msg>) -> Html {
-    let text = &words.lesson;
-    let (said, found) = match search(all, sought) {
-        Results::Found(found) => (text.found(found.len()), found),
-        Results::Close(found) => (text.close.to_string(), found),
-    };
-    let rows = found.iter().map(|found| {
-        let key = format!("{} {}", found.lesson.name, found.step);
-        html! { <li {key}>{ result(words, found, on) }</li> }
+    let (text, found) = (&words.lesson, search(all, sought));
+    let said = if found.is_empty() { text.unknown.to_string() } else { text.found(found.len()) };
+    let rows = found.iter().enumerate().map(|(at, found)| {
+        let key = format!("{} {} {}", found.lesson.name, found.step, at == 0);
+        html! { <li {key}>{ result(words, all, found, at == 0 && found.is_exact, on) }</li> }
     });
     html! {
         <>
             <p role="status">{ said }</p>
             <ol class="catalogue">{ for rows }</ol>
+            if is_log(sought.as_bytes()) {
+                <p><button onclick={send(on, pasted(sought))}>{ text.as_log }</button></p>
+            }
             <p class="remark">
                 { text.elsewhere }{ " " }
                 <a href="https://etcd.io/docs/" target="_blank" rel="noopener noreferrer">{ text.documentation }</a>
@@ -37,9 +41,15 @@ pub(super) fn results(words: Words, all: &[Rc<Lesson>], sought: &str, on: &Callb
     }
 }
 
-fn result(words: Words, found: &SearchHit, on: &Callback<Msg>) -> Html {
+fn result(
+    words: Words,
+    all: &[Rc<Lesson>],
+    found: &SearchHit,
+    is_open: bool,
+    on: &Callback<Msg>,
+) -> Html {
     if found.lesson.apart {
-        return entry(words, &found.lesson, found.step, &found.sentence, on);
+        return entry(words, all, (&found.lesson, found.step), Some(&found.sentence), is_open, on);
     }
     let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), 0)));
     html! {
@@ -51,24 +61,48 @@ fn result(words: Words, found: &SearchHit, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// A term, message or experiment as a card that unfolds.
+/// A term, message or experiment as a card that unfolds. While it's folded, it shows this sentence, or else its first.
 pub(super) fn entry(
     words: Words,
-    collection: &Rc<Lesson>,
-    at: usize,
-    sentence: &str,
+    all: &[Rc<Lesson>],
+    (collection, at): (&Rc<Lesson>, usize),
+    sentence: Option<&str>,
+    is_open: bool,
     on: &Callback<Msg>,
 ) -> Html {
     let (text, step) = (&words.lesson, &collection.steps[at]);
-    let show = send(on, Msg::Lesson(LessonMsg::Open(collection.clone(), at)));
+    let open = |lesson: &Rc<Lesson>, at| send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
+    let named = step.advice.as_ref().map(|it| &it.lesson);
+    let lesson = all.iter().find(|lesson| Some(&lesson.name) == named);
+    // the last paragraph of a message is about its cluster here, which the card doesn't show
+    let told =
+        step.text.len().saturating_sub(usize::from(step.advice.is_some() && !step.lab.is_empty()));
     html! {
-        <details class="entry-card">
+        <details class="entry-card" open={is_open}>
             <summary>
                 <b>{ step.title.clone() }</b>{ icon::arrow() }
-                <small>{ sentence.to_string() }</small>
+                <small>{ sentence.map_or_else(|| first_sentence(step), str::to_string) }</small>
             </summary>
-            { for step.text.iter().map(|pieces| html! { <p>{ still(pieces) }</p> }) }
-            <button onclick={show}>{ text.show_term }</button>
+            { for step.text[..told].iter().map(|pieces| html! { <p>{ still(pieces) }</p> }) }
+            { step.advice.as_ref().map(|it| advice(words, it)) }
+            if step.advice.is_none() || !step.lab.is_empty() {
+                <button onclick={open(collection, at)}>{ text.show_term }</button>
+            }
+            if let Some(lesson) = lesson {
+                <button title={lesson.title.clone()} onclick={open(lesson, 0)}>{ text.to_lesson }</button>
+            }
         </details>
+    }
+}
+
+/// The likely causes of a message, and the first command.
+pub(super) fn advice(words: Words, it: &Advice) -> Html {
+    html! {
+        <dl class="known">
+            <dt>{ words.lesson.causes }</dt>
+            <dd><ol>{ for it.causes.iter().map(|cause| html! { <li>{ still(cause) }</li> }) }</ol></dd>
+            <dt>{ words.lesson.first_command }</dt>
+            <dd>{ still(&it.command) }</dd>
+        </dl>
     }
 }

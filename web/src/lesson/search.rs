@@ -1,9 +1,9 @@
 //! Searches the lessons for a question, or for a line pasted from a log.
 //!
-//! An exact name counts most, then a known message within the text, then a part of a name, then single words. A rare word counts
-//! more than one that occurs everywhere, and the words that only form questions don't count.
+//! A known message within the text comes first, then the places that have enough of its words. Only whole words count, a rare one
+//! more than a common one, and one in a name more than one in a text. If no place has enough of them, there's no result.
 
-use super::{Lessons, load};
+use super::{Lessons, load, table};
 use crate::{
     loaded,
     msg::Msg,
@@ -23,6 +23,8 @@ pub struct SearchHit {
     pub step: usize,
     /// The sentence that matches best, or else the first.
     pub sentence: String,
+    /// The text has this entry's message.
+    pub is_exact: bool,
 }
 
 impl SearchHit {
@@ -32,18 +34,8 @@ impl SearchHit {
     }
 }
 
-/// The results, best first.
-#[derive(Clone, PartialEq, Debug)]
-pub enum Results {
-    Found(Vec<SearchHit>),
-    /// Nothing matches; these are the closest.
-    Close(Vec<SearchHit>),
-}
-
 /// The most results that are shown.
 const MOST: usize = 8;
-/// The number of results if nothing matches.
-const CLOSEST: usize = 3;
 /// How many words of a long text are looked up.
 const WORDS: usize = 200;
 /// Words that questions are made of. They aren't searched for.
@@ -60,35 +52,39 @@ struct SearchText<'a> {
     words: SmallSet<String>,
 }
 
-/// Returns the lessons and entries that match a text.
-pub fn search(all: &[Rc<Lesson>], text: &str) -> Results {
-    let text = text.trim().trim_end_matches(['?', '？']).to_ascii_lowercase();
-    if text.chars().count() < 2 {
-        return Results::Found(Vec::new());
-    }
+/// Returns the lessons and entries that match a text, the best one first.
+pub fn search(all: &[Rc<Lesson>], text: &str) -> Vec<SearchHit> {
     let places: Vec<SearchText> = all.iter().flat_map(places).collect();
-    let asked: Vec<String> = words_of(&text).into_iter().take(WORDS).collect();
-    // rare words count more
-    let worth_of = asked.iter().map(|word| {
-        let places = places.iter().filter(|place| place.has(word)).count();
-        RARE / (places + 1)
+    let messages = all.iter().find(|lesson| lesson.name == table::MESSAGES);
+    let exact = messages.map(|it| table::known(it).entries(text)).unwrap_or_default();
+    let exact = exact.iter().filter_map(|at| {
+        places.iter().find(|place| place.lesson.name == table::MESSAGES && place.step == *at)
     });
-    let asked: Vec<(&String, usize)> = asked.iter().zip(worth_of).collect();
+    let mut hits: Vec<SearchHit> =
+        exact.map(|it| SearchHit { is_exact: true, ..it.found(&[]) }).collect();
+    let text = text.trim().trim_end_matches(['?', '？']).to_ascii_lowercase();
+    let words = words_of(&text);
+    let asked = words.iter().take(WORDS).filter_map(|word| {
+        let count = places.iter().filter(|place| place.has(word)).count();
+        // IDs and times say nothing, and neither do most pairs of Chinese characters
+        let is_noise = count == 0 && word.contains(|sign: char| !sign.is_ascii_alphabetic());
+        (!is_noise).then(|| (word, 1 + (places.len() / count.max(1)).max(1).ilog2() as usize))
+    });
+    let asked: Vec<(&String, usize)> = asked.collect();
+    let whole: usize = asked.iter().map(|(_, worth)| worth).sum();
+    // a question has the asker's own words, but an error has to be known almost completely
+    let is_question = text.split(' ').next().is_some_and(is_asking) || !text.is_ascii();
+    let least = (whole * if is_question { 60 } else { 100 }).max(1);
     let mut found: Vec<(usize, &SearchText)> =
-        places.iter().map(|place| (place.worth(&text, &asked), place)).collect();
+        places.iter().map(|it| (it.worth(&text, &asked), it)).collect();
     sort_by_key(&mut found, |(worth, _)| Reverse(*worth));
-    let least = (found.first().map_or(0, |(best, _)| best / 8)).max(1);
-    let fits: Vec<SearchHit> = (found.iter().take(MOST).take_while(|(worth, _)| *worth >= least))
-        .map(|(_, place)| place.found(&asked))
-        .collect();
-    if !fits.is_empty() {
-        return Results::Found(fits);
+    for (_, place) in found.iter().take_while(|(worth, _)| *worth >= least).take(MOST) {
+        if !hits.iter().any(|hit| Rc::ptr_eq(&hit.lesson, place.lesson) && hit.step == place.step) {
+            hits.push(place.found(&asked));
+        }
     }
-    let sought = pairs(&text);
-    let mut close: Vec<(usize, &SearchText)> =
-        places.iter().map(|place| (place.likeness(&sought), place)).collect();
-    sort_by_key(&mut close, |(likeness, _)| Reverse(*likeness));
-    Results::Close(close.iter().take(CLOSEST).map(|(_, place)| place.found(&asked)).collect())
+    hits.truncate(MOST);
+    hits
 }
 
 impl Lessons {
@@ -135,9 +131,6 @@ fn answer(all: &[Rc<Lesson>], question: &str) -> Option<Found> {
     Some(Found { lesson: hit.lesson, step: hit.step, title, text })
 }
 
-/// What a word is worth before it's divided by the number of places that have it, plus one.
-const RARE: usize = 240;
-
 /// Returns the places to search: a whole lesson, or each entry of a collection.
 fn places(lesson: &Rc<Lesson>) -> Vec<SearchText<'_>> {
     let place = |step, title: &str, answers: &[String], texts: &[Step]| {
@@ -166,32 +159,34 @@ impl SearchText<'_> {
         self.words.iter().any(|known| alike(known, word))
     }
 
+    /// Returns 100 times the worth of the words in the text, and as much again for those in the best name. The words of a long text
+    /// only count in full if they're in the same paragraph.
     fn worth(&self, text: &str, asked: &[(&String, usize)]) -> usize {
-        let of = |name: &String| {
-            if name == text {
-                return 100_000;
-            }
-            let within =
-                if name.len() > 3 && text.contains(name) { 10_000 + name.len() } else { 0 };
-            let begun = if name.contains(text) { 5_000 } else { 0 };
-            let named = words_of(name);
-            let words =
-                asked.iter().filter(|(word, _)| named.iter().any(|known| alike(known, word)));
-            within.max(begun) + words.map(|(_, worth)| worth * 2).sum::<usize>()
+        let sum = |words: &SmallSet<String>| -> usize {
+            asked
+                .iter()
+                .filter(|(word, _)| words.iter().any(|known| alike(known, word)))
+                .map(|it| it.1)
+                .sum()
         };
-        let named = self.names.iter().map(of).max().unwrap_or_default();
-        named
-            + asked.iter().filter(|(word, _)| self.has(word)).map(|(_, worth)| worth).sum::<usize>()
-    }
-
-    /// How many pairs of letters a name and the text have in common, in thousandths.
-    fn likeness(&self, sought: &SmallSet<(char, char)>) -> usize {
-        let of = |name: &String| {
-            let known = pairs(name);
-            2000 * known.iter().filter(|pair| sought.contains(*pair)).count()
-                / (known.len() + sought.len()).max(1)
+        let of_name = |name: &String| match name.trim_end_matches(['?', '？']) == text {
+            true => 100_000,
+            // of two names with the same words, the shorter one fits better
+            false => (100 * sum(&words_of(name))).saturating_sub(name.len().min(50)),
         };
-        self.names.iter().map(of).max().unwrap_or_default()
+        let anywhere = sum(&self.words);
+        if anywhere == 0 {
+            return 0;
+        }
+        let steps = if self.lesson.apart { &[][..] } else { &self.lesson.steps };
+        let paragraphs = steps
+            .iter()
+            .flat_map(|step| &step.text)
+            .map(|it| sum(&words_of(&plain(it).to_ascii_lowercase())));
+        let names = self.names.iter().map(|name| sum(&words_of(name)));
+        let near =
+            if self.lesson.apart { anywhere } else { paragraphs.chain(names).max().unwrap_or(0) };
+        50 * (anywhere + near) + self.names.iter().map(of_name).max().unwrap_or(0)
     }
 
     fn found(&self, asked: &[(&String, usize)]) -> SearchHit {
@@ -210,15 +205,21 @@ impl SearchText<'_> {
         // the first of the best sentences
         let best = sentences.iter().rev().max_by_key(worth);
         let (lesson, step) = (self.lesson.clone(), self.step);
-        SearchHit { lesson, step, sentence: best.cloned().unwrap_or_default() }
+        SearchHit { lesson, step, sentence: best.cloned().unwrap_or_default(), is_exact: false }
     }
 }
 
-/// Returns true if the words are the same or one begins with the other, such as `elect` and `election`.
+/// Returns true for forms of the same word, such as `elected` and `election`.
 fn alike(known: &str, sought: &str) -> bool {
-    known == sought
-        || (sought.chars().count() >= 3 && known.starts_with(sought))
-        || (known.chars().count() >= 5 && sought.starts_with(known))
+    let common = known.bytes().zip(sought.bytes()).take_while(|(a, b)| a == b).count();
+    let is_ending = |word: &str| word.get(common..).is_some_and(|it| ENDINGS.contains(&it));
+    known == sought || (common >= 3 && is_ending(known) && is_ending(sought))
+}
+
+const ENDINGS: [&str; 10] = ["", "s", "e", "es", "d", "ed", "ing", "ion", "ions", "on"];
+
+fn is_asking(word: &str) -> bool {
+    word == "i" || ASKING.split_whitespace().any(|asking| asking == word)
 }
 
 /// Returns the words to search for. Chinese has no spaces, so each pair of characters counts as a word.
@@ -230,12 +231,8 @@ fn words_of(text: &str) -> SmallSet<String> {
         words
             .extend(word.chars().zip(word.chars().skip(1)).map(|(a, b)| String::from_iter([a, b])));
     }
-    words.retain(|word| !ASKING.split_whitespace().any(|asking| asking == word));
+    words.retain(|word| !is_asking(word));
     words
-}
-
-fn pairs(text: &str) -> SmallSet<(char, char)> {
-    gather(text.chars().zip(text.chars().skip(1)))
 }
 
 fn plain(text: &Paragraph) -> String {
@@ -292,10 +289,7 @@ mod tests {
     }
 
     fn found(text: &str) -> Vec<SearchHit> {
-        match search(&all(), text) {
-            Results::Found(found) => found,
-            Results::Close(_) => Vec::new(),
-        }
+        search(&all(), text)
     }
 
     fn titles(text: &str) -> Vec<String> {
@@ -303,11 +297,11 @@ mod tests {
     }
 
     #[test]
-    fn a_line_of_a_log_leads_to_what_explains_it() {
-        let line = r#"{"level":"warn","msg":"Found conflict at index 9 [existing term: 2]"}"#;
-        assert_eq!(titles(line)[0], "Why was my write taken back?");
+    fn whole_words_lead_to_the_place_that_has_them() {
+        assert_eq!(titles("Found conflict at index 9")[0], "Why was my write taken back?");
         assert_eq!(titles("Error: context deadline exceeded")[0], "deadline exceeded");
-        assert_eq!(titles("lead"), ["no leader"]);
+        assert_eq!(titles("leaders"), ["no leader"]);
+        assert!(titles("lead").is_empty() && titles("dedlin excedd").is_empty());
         assert_eq!(titles("taken")[0], "Why was my write taken back?");
         assert!(titles("").is_empty() && titles("x").is_empty() && titles("zebra").is_empty());
     }
@@ -324,23 +318,9 @@ mod tests {
         assert_eq!(found("deadline exceeded")[0].sentence, "The client stopped waiting.");
     }
 
-    #[test]
-    fn what_fits_nothing_leads_to_the_closest() {
-        let Results::Close(close) = search(&all(), "dedlin excedd") else {
-            panic!("something fits")
-        };
-        assert_eq!(close[0].title(), "deadline exceeded");
-    }
-
     /// Returns the title of the prompt's answer, from the lessons that come with the page.
     fn answered(language: &str, question: &str) -> String {
-        let folder = format!("{}/../static/lessons/{language}", env!("CARGO_MANIFEST_DIR"));
-        let mut paths: Vec<_> =
-            std::fs::read_dir(folder).expect("the lessons").flatten().map(|it| it.path()).collect();
-        paths.sort();
-        let text = |path| std::fs::read_to_string(path).expect("a lesson");
-        let all: Vec<_> =
-            paths.iter().map(|path| Rc::new(read("any", &text(path)).expect("a lesson"))).collect();
+        let all = crate::lesson::search_tests::shipped(language);
         answer(&all, question).map(|found| found.title).unwrap_or_default()
     }
 

@@ -6,7 +6,11 @@ mod stream;
 mod unpack;
 mod zip;
 
-use crate::{dom, files::archive::Named, present::notice::Refusal};
+use crate::{
+    dom,
+    files::archive::{self, Named},
+    present::notice::Refusal,
+};
 pub use dropped::read_dropped;
 use gloo_events::EventListener;
 use js_sys::{ArrayBuffer, Reflect};
@@ -42,8 +46,9 @@ impl Progress {
     }
 }
 
-/// The most bytes that are read at once. A database at etcd's default quota of 2 GB doesn't fit into a page.
-const BYTES_MAX: u64 = 1 << 30;
+/// The most bytes that are read at once. Three members with five segments each fit, but a database at etcd's default quota of 2 GB
+/// doesn't.
+const BYTES_MAX: u64 = 3 << 29;
 
 /// Lets the visitor choose files or a folder, and reads them.
 pub fn choose(folder: bool, on: impl Fn(Given) + 'static) -> Option<()> {
@@ -78,7 +83,8 @@ fn path(file: &File) -> String {
     path.unwrap_or_else(|| file.name())
 }
 
-async fn read_all(files: Vec<(String, File)>, on: &impl Fn(Given)) {
+async fn read_all(mut files: Vec<(String, File)>, on: &impl Fn(Given)) {
+    files.retain(|(path, _)| !archive::is_left_over(path));
     let size = files.iter().map(|(_, file)| file.size() as u64).sum();
     if size > BYTES_MAX {
         return on(Given::Refused(Refusal::TooLarge));
@@ -86,7 +92,14 @@ async fn read_all(files: Vec<(String, File)>, on: &impl Fn(Given)) {
     let mut progress = Progress { size: Some(size), ..Progress::default() };
     let mut read = Vec::new();
     for (path, file) in files {
-        let unpacked = match read_one(path, &file, &mut progress, on).await {
+        let (before, is_gzip) = (progress.read, stream::starts_with(&file, &GZIP).await);
+        let mut one = read_one(path.clone(), &file, is_gzip, &mut progress, on).await;
+        if is_gzip && matches!(one, Err(Refusal::Engine(_))) {
+            // browsers only read plain gzip, so `unpack` gets the bytes as they are
+            progress.read = before;
+            one = read_one(path, &file, false, &mut progress, on).await;
+        }
+        let unpacked = match one {
             Ok(_) if progress.stopped.get() => return,
             Ok(one) => unpack(one, BYTES_MAX).await,
             Err(why) => Err(why),
@@ -103,11 +116,12 @@ async fn read_all(files: Vec<(String, File)>, on: &impl Fn(Given)) {
 async fn read_one(
     mut path: String,
     file: &File,
+    is_gzip: bool,
     progress: &mut Progress,
     on: &impl Fn(Given),
 ) -> Result<Named, Refusal> {
     let (mut bytes, mut stream) = (Vec::new(), file.stream());
-    if stream::starts_with(file, &GZIP).await {
+    if is_gzip {
         progress.size = None;
         stream = unpacked(&stream, "gzip").map_err(reason)?;
         path.truncate(path.trim_end_matches(".gz").len());
@@ -127,6 +141,7 @@ async fn read_one(
             break;
         }
         let at = bytes.len();
+        stream::make_room(&mut bytes, piece.length() as usize);
         bytes.resize(at + piece.length() as usize, 0);
         piece.copy_to(&mut bytes[at..]);
         if progress.read / stream::PIECE > before {

@@ -35,6 +35,7 @@ pub async fn inflated(packed: &[u8], format: &str, most: u64) -> Result<Vec<u8>,
     let reader = reader(&unpacked(&blob.stream(), format)?)?;
     let (mut bytes, mut buffer) = (Vec::new(), ArrayBuffer::new(PIECE as u32));
     while let Some(piece) = next(&reader, &buffer).await? {
+        make_room(&mut bytes, piece.length() as usize);
         bytes.extend(piece.to_vec());
         if bytes.len() as u64 > most {
             break;
@@ -42,6 +43,13 @@ pub async fn inflated(packed: &[u8], format: &str, most: u64) -> Result<Vec<u8>,
         buffer = piece.buffer();
     }
     Ok(bytes)
+}
+
+/// Lets a list grow by an eighth at a time. Doubling a large one would take more memory than a page can have.
+pub fn make_room(bytes: &mut Vec<u8>, more: usize) {
+    if bytes.capacity() - bytes.len() < more {
+        bytes.reserve_exact(more.max(bytes.len() / 8));
+    }
 }
 
 /// Returns a reader that fills the same buffer again and again, if the stream supports it. The other kind of reader allocates a

@@ -2,7 +2,7 @@
 
 use super::{stream::inflated, zip};
 use crate::{
-    files::archive::{self, Named, damaged},
+    files::archive::{self, Named, damaged, is_left_over},
     present::notice::Refusal,
 };
 
@@ -28,12 +28,6 @@ pub async fn unpack(file: Named, bytes_max: u64) -> Result<Vec<Named>, Refusal> 
     Ok(files)
 }
 
-/// Returns true for files that macOS adds to archives.
-fn is_left_over(path: &str) -> bool {
-    let name = path.rsplit('/').next().unwrap_or_default();
-    name.starts_with("._") || name == ".DS_Store"
-}
-
 /// Puts a data directory that was packed without its folder into a folder with the archive's name, so that several directories
 /// don't mix.
 fn in_folder(archive: &str, path: String) -> String {
@@ -47,7 +41,7 @@ fn in_folder(archive: &str, path: String) -> String {
 /// Returns the files in an archive, or `None` if the file isn't one.
 async fn inside(name: &str, bytes: &[u8], room: u64) -> Result<Option<Vec<Named>>, Refusal> {
     if bytes.starts_with(&GZIP) {
-        let unpacked = inflated(bytes, "gzip", room).await.map_err(|_| damaged())?;
+        let unpacked = gunzip(bytes, room).await.ok_or_else(damaged)?;
         return Ok(Some(vec![(name.trim_end_matches(".gz").into(), unpacked)]));
     }
     if !zip::is_zip(bytes) {
@@ -67,3 +61,41 @@ async fn inside(name: &str, bytes: &[u8], room: u64) -> Result<Option<Vec<Named>
     }
     Ok(Some(files))
 }
+
+/// Unpacks gzip as `gzip -d` does: it may have several parts, and zeros at its end. A browser takes exactly one part, and checks
+/// its sum. So each place at which a part may end is tried.
+async fn gunzip(mut packed: &[u8], room: u64) -> Option<Vec<u8>> {
+    let (mut all, mut failures) = (Vec::new(), 0);
+    'parts: while packed.iter().any(|byte| *byte != 0) && all.len() as u64 <= room {
+        let starts =
+            (1..packed.len()).filter(|at| packed[*at..].starts_with(&[GZIP[0], GZIP[1], DEFLATE]));
+        // a part ends with its size, which has zeros of its own
+        let last = packed.iter().rposition(|byte| *byte != 0)? + 1;
+        let ends = [1, 2, 0, 3, 4]
+            .map(|zeros| last + zeros)
+            .into_iter()
+            .filter(|end| *end <= packed.len());
+        for end in starts.chain(ends) {
+            if let Ok(part) = inflated(&packed[..end], "gzip", room - all.len() as u64).await {
+                if all.is_empty() {
+                    all = part
+                } else {
+                    all.extend(part)
+                }
+                packed = &packed[end..];
+                continue 'parts;
+            }
+            failures += 1;
+            if failures > FAILURES_MAX {
+                break;
+            }
+        }
+        return None;
+    }
+    Some(all)
+}
+
+/// The third byte of every gzip file.
+const DEFLATE: u8 = 8;
+/// The first bytes of a part may also occur by chance, about once in 16 MB.
+const FAILURES_MAX: usize = 40;

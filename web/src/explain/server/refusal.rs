@@ -14,7 +14,7 @@ pub(super) fn cites(error: &RpcError) -> &'static str {
         TooManyOps => "ErrTooManyOps",
         DuplicateKey => "ErrDuplicateKey",
         Compacted | FutureRev => "ErrCompacted",
-        MessageTooLarge { .. } | NoRangeStream => "ErrMessageTooLarge",
+        MessageTooLarge { .. } | MessageOverLimit { .. } | NoRangeStream => "ErrMessageTooLarge",
         RequestTooLarge | TooManyRequests | DeadlineExceeded => "ErrRequestTooLarge",
         TimeoutWaitAppliedIndex => "ErrTimeoutWaitAppliedIndex",
         LeaderChanged => "ErrLeaderChanged",

@@ -33,7 +33,7 @@ words! {
                 "Without a majority, no write is committed. Start the members that are down."
             ),
             MembersDown => (
-                "A member has been down or out of reach for 10 minutes.",
+                "A member has been down or out of reach for 10 minutes, or for 20 in the rules of 3.6 and later.",
                 "Bring it back or replace it before the next one fails."
             ),
             NoLeader => (
@@ -73,7 +73,7 @@ words! {
                 "Writes time out or are dropped, usually because a majority is missing."
             ),
             DatabaseGrowth => (
-                "A database has grown by over half the quota in 4 hours. The rule then waits for 10 minutes.",
+                "At its rate, a database passes the quota within 4 hours. In the rules of 3.5, it has grown by half the quota in 4 hours.",
                 "Find the client that writes so much, and check that old revisions are compacted."
             ),
             Fragmentation => (

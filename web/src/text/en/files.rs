@@ -26,13 +26,10 @@ words! {
         save: "Save the report";
         reading: "Reading…";
         stop: "Stop";
-        nothing: "There’s no saved run, no lesson, no log and no other file of etcd’s in here. A log must be in \
-            the JSON or console format of etcd 3.5 or later.";
         /// In front of the names of saved runs and lessons.
         open_text: "Open one:";
         unknown(n: usize): { 1 => "{n} other file was skipped", _ => "{n} other files were skipped" };
         refused(why: &str): "This can’t be opened: {why}";
-        too_large: "it needs more than 1 GiB of memory";
         no_room: "there isn’t enough memory left for a member with these files. Reload the page and open them first.";
         damaged(why: &str): "The database can’t be read: {why}";
 
@@ -69,7 +66,6 @@ words! {
         member: "member";
         name: "name";
         peers: "peer URLs";
-        learner: "learner";
         leases: "Leases";
         lease: "lease";
         ttl: "TTL";
@@ -116,7 +112,10 @@ words! {
         later_lines: "later lines";
         no_line: "No line matches.";
         no_rule: "There’s no rule for this line.";
-        skipped_lines(n: u64): { 1 => "{n} other line was skipped.", _ => "{n} other lines were skipped." };
-        shortened(file: &str): "{file} is very long, so only its end was read.";
+        nothing: "There’s no saved run, no lesson, no log and no other file of etcd’s in here.";
+        stray: "A line of etcd’s log has a time, a level and a message. This text begins with:";
+        no_table: "the table of known messages couldn’t be loaded. Check your connection, and try again.";
+        too_large: "it needs more than 1.5 GiB of memory. Open fewer members, or leave out their oldest files in member/wal.";
+        learner: "the row says learner";
     }
 }

@@ -26,5 +26,6 @@ words! {
         logged(member: MachineId, line: &str): "{member} logged “{line}”";
         calm(member: MachineId, back: Span): "{member} has logged no warning in the last {back}";
         calm_since_start(member: MachineId): "{member} has logged no warning after its start";
+        look_up: "What does this mean?";
     }
 }

@@ -53,8 +53,6 @@ words! {
         lesson: "Lesson";
         search: "Search, or paste a log line or an error";
         found(n: usize): { 1 => "{n} answer", _ => "{n} answers" };
-        /// Above the closest matches, if nothing fits the search.
-        close: "Nothing matches exactly. These are the closest:";
         elsewhere: "Not what you were looking for? Look in";
         documentation: "etcd’s documentation";
         forget: "Forget what I’ve read";
@@ -64,5 +62,9 @@ words! {
         /// A link to what the reader did.
         answer: "Copy my answer";
         answer_hint: "A link to this run. It shows what you did, and that you reached the goal.";
+        unknown: "I don’t know this one. Try the end of the message, which usually has the cause.";
+        as_log: "Read it as a log";
+        causes: "Likely causes";
+        to_lesson: "Open the lesson";
     }
 }

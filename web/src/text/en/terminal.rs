@@ -23,7 +23,7 @@ words! {
             "etcd stores keys and values on several machines, so you don’t lose them when a machine fails. \
              This is where you talk to the cluster. Type a command, or try one of these:";
         /// Next to a command that a click stands for.
-        echo: "(your click)";
+        echo: "(run for you)";
         seek(moment: MomentId): "go to moment {moment}";
         /// Next to a request. It leads to the request's steps.
         path: "path";

@@ -190,7 +190,8 @@ fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {
     // more than two digits need more room
     let half = size + term.len().saturating_sub(2) as f64 * 3.5;
     // a wide badge would cover the name of a small member
-    let (x, y) = if half > size.max(radius / 2.0) { (0.0, radius + size / 2.0) } else { (at, at) };
+    let above = if detail == Detail::Least { radius } else { radius + size / 2.0 };
+    let (x, y) = if half > size.max(radius / 2.0) { (0.0, above) } else { (at, at) };
     html! {
         <g class="badge" transform={format!("translate({x:.1} -{y:.1})")}>
             <rect x={(-half).to_string()} y={(-size).to_string()} width={(half * 2.0).to_string()}

@@ -64,7 +64,8 @@ fn entry(entry: &Entry) -> Option<Bytes> {
 }
 
 fn snapshot(file: &[u8]) -> Result<Vec<u8>, String> {
-    let mut snapshot = snap::decode(file).map_err(|error| error.to_string())?;
+    // a member that is killed while it writes a snapshot leaves a broken file, which every release puts aside at its start
+    let Ok(mut snapshot) = snap::decode(file) else { return Ok(file.to_vec()) };
     let tree = str::from_utf8(&snapshot.data).map_err(|error| error.to_string())?;
     let Some(lower) = v2_store_with_version(tree, |version| version.min(OLDER)) else {
         return Ok(file.to_vec());
@@ -104,6 +105,11 @@ const VERSION_KEY: &[u8] = b"clusterVersion";
 mod tests {
     use super::*;
     use crate::base::{V3_5_16, wire::put_bytes};
+
+    #[test]
+    fn a_snapshot_that_was_never_written_stays_as_it_is() {
+        assert_eq!(snapshot(b""), Ok(Vec::new()));
+    }
 
     #[test]
     fn only_what_an_older_server_does_not_know_is_changed() {

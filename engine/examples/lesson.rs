@@ -15,7 +15,7 @@ fn main() -> ExitCode {
             Ok(bytes) => match read::read(&path, &pasted::decode(&bytes)) {
                 Err(mistake) => vec![mistake.to_string()],
                 Ok(lesson) => {
-                    let untrue = play::untrue(&lesson).into_iter().map(|text| text.to_string());
+                    let untrue = play::review(&lesson).into_iter().map(|text| text.to_string());
                     untrue.chain(unknown(&lesson)).collect()
                 }
             },

@@ -30,10 +30,30 @@ fn what_lessons_say_is_true() {
     let all = lessons();
     assert!(all.len() >= 28, "there are {} lessons", all.len());
     let wrong = all.iter().flat_map(|(name, lesson)| {
-        play::untrue(lesson).into_iter().map(move |what| format!("{name:?}: {what}"))
+        play::review(lesson).into_iter().map(move |what| format!("{name:?}: {what}"))
     });
     let wrong: Vec<String> = wrong.collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// `kept_lessons/` has the lessons and the template of each release, and an exam. People still have copies of these.
+#[test]
+fn lessons_of_earlier_releases_open_without_a_warning() {
+    let kept = [include_str!("kept_lessons/b35d698.md"), include_str!("kept_lessons/5ee817bf.md")];
+    let files =
+        kept.iter().flat_map(|all| all.split("=== ").filter_map(|file| file.split_once('\n')));
+    let found: Vec<_> =
+        files.map(|(name, text)| (name, play::untrue(&read(name, text).expect(name)))).collect();
+    let warned: Vec<_> = found.iter().filter(|(_, untrue)| !untrue.is_empty()).collect();
+    assert!(found.len() == 39 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
+}
+
+#[test]
+fn a_field_with_a_capital_letter_is_named_whatever_follows_it() {
+    let text =
+        "---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## A\nLab: run until leader\nSome text.\n";
+    let mistake = read("a", text).expect_err("it's mistyped").to_string();
+    assert!(mistake.contains("write lab: in small letters"), "{mistake}");
 }
 
 /// Returns the parts of a step that are the same in every language, which is everything except its text.

@@ -99,8 +99,17 @@ impl Step {
     }
 }
 
-/// Returns the lesson's untrue statements. An empty list means that the lesson can be published.
+/// Returns the lesson's untrue statements, which every reader should know of.
 pub fn untrue(lesson: &Lesson) -> Vec<Text> {
+    check(lesson, false)
+}
+
+/// Returns the untrue statements, and advice for the lesson's author. An empty list means that the lesson can be published.
+pub fn review(lesson: &Lesson) -> Vec<Text> {
+    check(lesson, true)
+}
+
+fn check(lesson: &Lesson, advises: bool) -> Vec<Text> {
     let begun = || Timeline::new(lesson.cluster.clone());
     let (mut found, mut spent) = (Vec::new(), 0);
     let mut timeline = begun().with_room(MOMENTS_MAX);
@@ -110,7 +119,7 @@ pub fn untrue(lesson: &Lesson) -> Vec<Text> {
             timeline = begun().with_room(room);
         }
         let left = timeline.room_left();
-        let wrong = step.untrue(&mut timeline);
+        let wrong = step.untrue(&mut timeline, advises);
         if timeline.is_full() {
             found.push(text!(
                 "“{}”: this is too much for one lesson: let less time pass, or split it in two",
@@ -126,7 +135,7 @@ pub fn untrue(lesson: &Lesson) -> Vec<Text> {
 
 impl Step {
     /// Returns the untrue statements of one step. Afterwards the whole step has been played.
-    fn untrue(&self, timeline: &mut Timeline) -> Vec<Text> {
+    fn untrue(&self, timeline: &mut Timeline, advises: bool) -> Vec<Text> {
         let mut found: Vec<Text> =
             self.lab.iter().filter_map(|line| tried(timeline, line)).collect();
         let since = timeline.cursor();
@@ -136,7 +145,9 @@ impl Step {
             found.extend(predict.then.iter().filter_map(|line| tried(timeline, line)));
             found.extend(predict.untrue(timeline, since));
         }
-        found.extend(self.untrue_commands(timeline));
+        if advises {
+            found.extend(self.untrue_commands(timeline));
+        }
         if let Some(goal) = &self.goal {
             let since = timeline.cursor();
             let reached = |timeline: &mut Timeline| {
@@ -145,7 +156,7 @@ impl Step {
             if reached(timeline) {
                 found.push(text!("its goal is already reached at the start"));
             }
-            if goal.wrong.is_empty() && !goal.solution.is_empty() {
+            if advises && goal.wrong.is_empty() && !goal.solution.is_empty() {
                 let remedy = text!("write wrong: and what a student may try first");
                 found.push(text!("its goal may be too easy to reach by chance; {}", remedy));
             }
@@ -256,7 +267,7 @@ mod tests {
     fn said(cluster: &str, step: &str) -> String {
         let text =
             format!("---\ntitle: A\nminutes: 1\ncluster: {cluster} --seed=7\n---\n## A\n{step}\n");
-        untrue(&read("a", &text).expect(step)).join("\n")
+        review(&read("a", &text).expect(step)).join("\n")
     }
 
     /// Five goals that lessons once had, each with a way to reach it without understanding anything.

@@ -125,7 +125,10 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
         })?;
         let read = step.line(line, &mut list);
         read.map_err(|(what, remedy)| {
-            match lines.get(at + 1).is_some_and(|next| is_continuation(next)) {
+            // a mistyped field is the mistake, whatever follows it
+            let is_field = line.split_once(": ").is_some_and(|(name, _)| FIELDS.contains(&name));
+            let may_be_broken = is_field || mistyped(line).is_ok();
+            match may_be_broken && lines.get(at + 1).is_some_and(|next| is_continuation(next)) {
                 true => mistake(
                     at + 1,
                     what,
@@ -359,7 +362,7 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
     match FIELDS.iter().find(|known| **known == name) {
         Some(known) => Err((
             text!("this looks like {}:", known),
-            text!("write {}: and a space after it", known),
+            text!("write {}: in small letters, and a space after it", known),
         )),
         None => Ok(()),
     }

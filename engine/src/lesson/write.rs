@@ -87,7 +87,7 @@ mod tests {
         let lesson = read("mine", &text).expect(&text);
         assert_eq!(lesson.steps.len(), 4, "{text}");
         assert!(text.contains("lab: run until leader; run 1000ms; put"), "{text}");
-        assert_eq!(play::untrue(&lesson), [""; 0], "{text}");
+        assert_eq!(play::review(&lesson), [""; 0], "{text}");
         assert!(text.contains("put a \"x y\"") && text.contains("expect: answer failed"), "{text}");
     }
 }

@@ -3,7 +3,7 @@
 use engine::{
     base::{Rng, Time},
     insight::difference::MILESTONES,
-    script::{Other, Session, Twin, open, parse, run::run_in, run_line},
+    script::{Other, Session, Twin, open, parse, run::run_in, run_line, share},
     sim::{Nemesis, Scenario, What},
     timeline::Timeline,
 };
@@ -17,7 +17,81 @@ fn after(lines: &str) -> Timeline {
 
 /// Returns the same run, played from its share text without ever going back.
 fn straight(timeline: &Timeline) -> Timeline {
-    open::read(&open::write(timeline).expect("it has no files")).expect("it was just written")
+    let text = open::write(timeline).expect("it has no files");
+    let mut opening = open::Opening::new(share::from_text(&text).expect("it was just written"));
+    while !opening.replay(1000).expect("it fits") {}
+    opening.finish().0
+}
+
+/// Returns a run with many branches. Some leave at the time of another action, or between two moments of one time.
+fn bushy(seed: u64) -> Timeline {
+    let mut timeline = Timeline::new(Scenario::new(3, seed));
+    let (mut rng, mut nemesis) = (Rng::stream(seed, "bushy", 0), Nemesis::new(seed));
+    for _ in 0..20 {
+        timeline.switch(rng.below(timeline.branches().len() as u64) as usize);
+        let acts = timeline.acts();
+        let near_act = acts
+            .get(rng.below(2 * acts.len() as u64 + 1) as usize)
+            .map(|act| act.moment - rng.below(2) as u32);
+        timeline.seek(near_act.unwrap_or(rng.below(u64::from(timeline.head()) + 1) as u32));
+        for _ in 0..4 {
+            let _ = timeline.act(nemesis.next(timeline.world()));
+            if rng.chance(600) {
+                timeline.advance(timeline.now() + nemesis.pause());
+            }
+        }
+    }
+    timeline.switch(rng.below(timeline.branches().len() as u64) as usize);
+    timeline.seek(timeline.head() / 2);
+    timeline
+}
+
+fn opened(text: &str) -> (Timeline, open::Drift) {
+    let mut opening = open::Opening::parse(text).expect(text);
+    while !opening.replay(100).expect(text) {}
+    opening.finish()
+}
+
+#[test]
+fn a_share_text_has_every_branch() {
+    for seed in 0..12 {
+        let mut ours = bushy(seed);
+        let text = open::write(&ours).expect("it has no files");
+        let (mut theirs, drift) = opened(&text);
+        assert_eq!(drift, open::Drift::default(), "{text}");
+        assert_eq!((ours.branch(), ours.cursor()), (theirs.branch(), theirs.cursor()));
+        assert!(ours.branches().len() > 8 && ours.branches().len() == theirs.branches().len());
+        for (at, (one, other)) in ours.branches().iter().zip(theirs.branches()).enumerate() {
+            assert_eq!((&one.origin, one.head), (&other.origin, other.head), "{text}");
+            for timeline in [&mut ours, &mut theirs] {
+                timeline.switch(at);
+                timeline.seek(timeline.head());
+            }
+            assert_eq!((ours.acts(), ours.digest()), (theirs.acts(), theirs.digest()), "{text}");
+        }
+    }
+}
+
+#[test]
+fn branches_outlive_a_change_of_the_engine() {
+    for seed in 0..12 {
+        let ours = bushy(seed);
+        let mut tree = share::SharedTree::from_text(&open::write(&ours).expect("it has no files"))
+            .expect("it's whole");
+        tree.scenario.timings.fsync = (Time::from_ms(9), Time::from_ms(14));
+        let (mut theirs, drift) = opened(&tree.to_text());
+        assert!(drift.is_elsewhere);
+        assert_eq!(
+            theirs.acts_in_all() + drift.skipped.len(),
+            ours.acts_in_all(),
+            "none is lost without a word"
+        );
+        for at in 0..theirs.branches().len() {
+            theirs.switch(at);
+            theirs.seek(theirs.head());
+            assert_eq!(theirs.digest(), straight(&theirs).digest(), "seed {seed}, branch {at}");
+        }
+    }
 }
 
 #[test]

@@ -106,7 +106,7 @@ fn a_run_outlives_a_change_of_the_engine() {
         let lines: Vec<&str> = lines.collect();
         format!(
             "{}\nend {}\n",
-            lines.join("\n").replace("etcdscope 4", "etcdscope 3"),
+            lines.join("\n").replace("etcdscope 5", "etcdscope 3"),
             timeline.acts().len()
         )
     };
@@ -158,4 +158,21 @@ fn a_hostile_text_is_refused_before_it_is_replayed() {
     assert!(read(&far).is_err());
     let late = format!("etcdscope 3\ncluster 1\n@1 {} heal\nseek 1\nend 1", u64::MAX);
     assert!(read(&late).is_err());
+}
+
+#[test]
+fn a_second_action_at_time_zero_swallows_no_moment() {
+    let mut timeline = Timeline::new(Scenario::new(5, 1));
+    for line in ["load 20/s put --for=1s", "crash n1", "run 2s"] {
+        assert!(run_line(&mut timeline, line).ok, "{line}");
+    }
+    // the page crashed on this text, too
+    let saved = "etcdscope 4\ncluster 5 --version=3.7\n@1 0 load 20/s put --for=1s\n@2 0 crash n1\nseek 2 0\nseen 5 - 00000000\nend 2 8d80b98c";
+    let (mut opened, drift) = opened(saved, |_| {});
+    assert_eq!(drift, Drift::default());
+    opened.advance(Time::from_ms(2_000));
+    for timeline in [timeline, opened] {
+        assert!(timeline.moments().iter().zip(0..).all(|(moment, id)| moment.cause <= id));
+        assert_eq!(read(&text_of(&timeline)).expect("it's whole").digest(), timeline.digest());
+    }
 }

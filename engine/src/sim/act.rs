@@ -26,7 +26,7 @@ impl World {
             "something is due before {now}"
         );
         // events that no longer matter, such as a timer of a dead process, produce no moment
-        let noticed = self.advance(Time(now.us().saturating_sub(1)));
+        let noticed = now.us().checked_sub(1).and_then(|before| self.advance(Time(before)));
         debug_assert!(noticed.is_none(), "{noticed:?} was due before {now}");
         self.now = self.now.max(now);
         let request = self.carry_out(action);

@@ -83,6 +83,22 @@ impl Timeline {
         self.branches.open
     }
 
+    /// Returns the actions of a branch from its fork on.
+    pub fn own_acts(&self, branch: usize) -> &[Act] {
+        match self.branches.all.get(branch) {
+            Some((open, _)) if branch == self.branch() => {
+                &self.acts[self.acts.partition_point(|act| act.moment <= open.fork())..]
+            }
+            Some((_, own)) => own,
+            None => &[],
+        }
+    }
+
+    /// The number of actions on all branches together.
+    pub fn acts_in_all(&self) -> usize {
+        (0..self.branches.all.len()).map(|branch| self.own_acts(branch).len()).sum()
+    }
+
     /// How many moments are kept for the other branches.
     pub fn moments_set_aside(&self) -> usize {
         self.branches.records.iter().map(|(_, record)| record.moments.len()).sum()
@@ -147,10 +163,9 @@ impl Timeline {
 
     /// Writes down the actions and the end of the open branch.
     fn close_branch(&mut self) {
-        let (head, end) = (self.head(), self.end());
+        let (head, end, acts) = (self.head(), self.end(), self.own_acts(self.branch()).to_vec());
         let (branch, own) = &mut self.branches.all[self.branches.open];
-        *own = gather(self.acts.iter().filter(|act| act.moment > branch.fork()).cloned());
-        (branch.head, branch.end) = (head, end);
+        (branch.head, branch.end, *own) = (head, end, acts);
     }
 
     /// Moves what's recorded after the cursor to the open branch, and makes room for it.

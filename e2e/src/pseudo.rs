@@ -14,6 +14,10 @@ pub const LINK: &str = "#lang=zh";
 pub fn site() -> io::Result<PathBuf> {
     changed("pseudo-dist", |name, bytes| match name {
         "words-zh.txt" => marked(&String::from_utf8_lossy(&bytes)).into_bytes(),
+        // the page would refuse words with another checksum
+        "index.html" => {
+            String::from_utf8_lossy(&bytes).replace("sum-words-zh", "no-sum").into_bytes()
+        }
         _ => bytes,
     })
 }

@@ -70,16 +70,27 @@ pub fn example(name: &str) -> Outcome<Command> {
 pub fn texts(release: bool) -> Outcome<Vec<Text>> {
     let lessons = all()?.into_iter().map(|(of, text)| (format!("lessons-{of}"), "md", text));
     let words = words(release)?.into_iter().map(|(of, text)| (format!("words-{of}"), "txt", text));
-    Ok(lessons.chain(words).chain([crate::shell::text()?]).collect())
+    Ok(lessons.chain(words).chain([crate::shell::text()?, crate::licenses::text()?]).collect())
 }
 
-/// Writes the texts beside the page.
+/// Writes the texts beside the page, and the checksum of each into the page. An open page then notices a new deployment.
 pub fn write(staging: &Path, texts: &[Text]) -> Outcome {
+    let mut sums = String::new();
     for (name, end, text) in texts {
         let path = staging.join(format!("{name}.{end}"));
         fs::write(&path, text).map_err(|e| format!("{}: {e}", path.display()))?;
+        sums += &format!("<meta name=\"sum-{name}\" content=\"{}\">\n", fnv1a(text));
     }
-    Ok(())
+    let index = staging.join("index.html");
+    let html = fs::read_to_string(&index).map_err(|e| format!("index.html: {e}"))?;
+    let html = html.replacen("</head>", &(sums + "</head>"), 1);
+    fs::write(&index, html).map_err(|e| format!("index.html: {e}"))
+}
+
+/// FNV-1a of 64 bits, as the page computes it. The tasks don't depend on the engine, so that they start at once.
+fn fnv1a(text: &str) -> u64 {
+    let add = |sum: u64, byte| (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, add)
 }
 
 /// `cargo xtask lesson check FILE…`

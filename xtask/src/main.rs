@@ -4,6 +4,7 @@ mod bench;
 mod drills;
 mod etcd;
 mod lessons;
+mod licenses;
 mod linearize;
 mod mutants;
 mod page;
@@ -48,8 +49,11 @@ usage: cargo xtask <task> [flags]
           a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, or `--in-diff HEAD~1` for
           the code that has changed since a commit
   bench   measure the figures of docs/performance.md; add a word to pick figures by name
-  lesson  play lessons and list what isn't true in them: `cargo xtask lesson check static/lessons/en/*.md`
+  lesson  play lessons and list what isn't true, with advice: `cargo xtask lesson check static/lessons/en/*.md`
   picture record docs/put.gif, the README's animation, from the page. Needs the typeface Inter
+  monkey  click and type at random in the page, on all levels: `cargo xtask monkey --minutes 20 --seed 5`
+  licenses
+          collect the licences of the page's crates, after a change of its dependencies
   size    compare the size of the download with the budget
   setup   install the tools that the tasks need
 
@@ -83,6 +87,8 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "linearize" => linearize::judge(flags),
         "mutants" => mutants::run(flags),
         "lesson" => lessons::check(flags),
+        "licenses" => licenses::collect(),
+        "monkey" => test::monkey(flags),
         "size" => size::check(),
         "setup" => setup::everything(),
         // trunk calls this after a build

@@ -101,7 +101,7 @@ fn slim(staging: &Path) -> Outcome {
 }
 
 /// Returns the value of a flag, written `--flag value` or `--flag=value`.
-fn flag<'a>(flags: &'a [String], names: &[&str]) -> Option<&'a str> {
+pub fn flag<'a>(flags: &'a [String], names: &[&str]) -> Option<&'a str> {
     flags.iter().enumerate().find_map(|(i, flag)| match flag.split_once('=') {
         Some((name, value)) => names.contains(&name).then_some(value),
         None => names.contains(&flag.as_str()).then(|| flags.get(i + 1).map(String::as_str))?,

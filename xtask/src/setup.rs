@@ -1,7 +1,7 @@
 //! Checks which tools the tasks need, and installs the missing ones.
 //!
 //! Versions are pinned: Rust in rust-toolchain.toml, wasm-bindgen in Cargo.lock through the crate `tools`, axe-core in
-//! e2e/package-lock.json, and trunk, geckodriver and cargo-mutants below. Browsers come from the system.
+//! e2e/package-lock.json, and the others below. Browsers come from the system.
 
 use crate::etcd;
 use crate::step::{Outcome, cargo, cargo_for_all, root, run, succeeds};
@@ -21,6 +21,8 @@ const TRUNK: &str = "0.21.14";
 const GECKODRIVER: &str = "0.37.1";
 /// The version of cargo-mutants, which only `cargo xtask mutants` needs.
 const MUTANTS: &str = "27.1.0";
+/// The version of cargo-about, which only `cargo xtask licenses` needs.
+const ABOUT: &str = "0.9.3";
 /// The target for which the page is compiled.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
@@ -127,6 +129,11 @@ fn trunk() -> Outcome<PathBuf> {
 /// Installs cargo-mutants, which plants bugs.
 pub fn mutants() -> Outcome<PathBuf> {
     published("cargo-mutants", MUTANTS, &[])
+}
+
+/// Installs cargo-about, which collects licences.
+pub fn about() -> Outcome<PathBuf> {
+    published("cargo-about", ABOUT, &["--features", "cli"])
 }
 
 /// Returns a program in this version: the one on PATH, or our own copy in .tools/. Our copy is downloaded from conda-forge if it

@@ -44,6 +44,19 @@ pub fn run(words: &[String]) -> Outcome {
     report.end()
 }
 
+/// `cargo xtask monkey`: runs the test of random use for longer, and with another seed.
+pub fn monkey(flags: &[String]) -> Outcome {
+    let number = |name: &str, unless: u32| match page::flag(flags, &[name]) {
+        Some(text) => text.parse().map_err(|_| format!("{name} {text} isn't a whole number")),
+        None => Ok(unless),
+    };
+    let (minutes, seed): (u32, u32) = (number("--minutes", 20)?, number("--seed", 2)?);
+    page::dist(&Tools::ready()?, &[])?;
+    let mut test = in_a_browser(&["monkey::".into(), "--nocapture".into()])?;
+    test.env("MONKEY_MINUTES", minutes.to_string()).env("MONKEY_SEED", seed.to_string());
+    crate::step::run("use the page at random", &mut test)
+}
+
 fn run_all() -> Outcome {
     let mut report = Report::default();
     NATIVE.run(&[], &mut report);

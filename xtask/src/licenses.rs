@@ -1,0 +1,71 @@
+//! `cargo xtask licenses`: collects the licences of the crates in the page, with cargo-about. The result is committed, so that a
+//! build needs no further tool. A test fails if it lacks a crate.
+
+use crate::{
+    lessons::Text,
+    setup,
+    step::{Outcome, cargo, root, run},
+};
+use std::{fs, process::Command};
+
+/// The two programs that are shipped. Each has its list in `static/licenses`.
+const PROGRAMS: [&str; 2] = ["web", "shell"];
+
+fn list(program: &str) -> String {
+    format!("static/licenses/{program}.txt")
+}
+
+/// Rewrites the lists.
+pub fn collect() -> Outcome {
+    run("fetch the crates", cargo().args(["fetch", "--locked"]))?;
+    for program in PROGRAMS {
+        let mut about = Command::new(setup::about()?);
+        about.args(["generate", "--frozen", "--fail", "--target", setup::WASM]);
+        about.args(["--manifest-path", &format!("{program}/Cargo.toml")]);
+        about.args(["--config", "static/licenses/about.toml", "--output-file", &list(program)]);
+        run("collect licences", about.arg("static/licenses/about.hbs").current_dir(root()))?;
+    }
+    Ok(())
+}
+
+/// Returns what the page carries: our notice, our licence, and those of the crates.
+pub fn text() -> Outcome<Text> {
+    let names = ["NOTICE", "LICENSE"].map(String::from).into_iter().chain(PROGRAMS.map(list));
+    let read = |name| fs::read_to_string(root().join(&name)).map_err(|e| format!("{name}: {e}"));
+    Ok(("licenses".into(), "txt", names.map(read).collect::<Outcome<Vec<_>>>()?.join("\n\n")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_page_carries_the_licence_of_each_of_its_crates() {
+        let mut tree = cargo();
+        tree.args([
+            "tree",
+            "--locked",
+            "--package",
+            "web",
+            "--package",
+            "shell",
+            "--target",
+            setup::WASM,
+        ]);
+        let tree = tree
+            .args(["--edges", "normal,no-proc-macro", "--prefix", "none"])
+            .output()
+            .expect("cargo runs");
+        let tree = String::from_utf8_lossy(&tree.stdout);
+        // our own crates have their folder after the version
+        let theirs = tree
+            .lines()
+            .map(|line| line.trim_end_matches(" (*)"))
+            .filter(|line| line.split(' ').count() == 2);
+        let (theirs, (_, _, text)) = (theirs.collect::<Vec<_>>(), text().expect("it's there"));
+        assert!(theirs.len() > 20, "{tree}");
+        let missing: Vec<_> =
+            theirs.iter().filter(|name| !text.contains(&format!("  {name}\n"))).collect();
+        assert!(missing.is_empty(), "run `cargo xtask licenses`: {missing:?}");
+    }
+}

@@ -17,6 +17,7 @@ mod lessons;
 mod levels;
 mod member;
 mod members;
+mod monkey;
 mod opened;
 mod own_logs;
 mod packets;

@@ -7,7 +7,6 @@ use e2e::{
     story::{self, choose},
 };
 use serde_json::json;
-use std::time::Duration;
 
 /// Records every animation that the page makes. `document.getAnimations` omits animations whose element is gone, and those are
 /// the ones that the test is looking for.
@@ -63,39 +62,47 @@ async fn a_stage_of_another_size_keeps_its_packets() -> Answer {
     Ok(())
 }
 
-/// Packets move by a clock of their own. When time is paused, they're at the right place for the virtual time, at every speed.
+/// Packets move by a clock of their own, which is virtual time: paused, each is where it was plus the time that has passed, and
+/// playing, they all go on from there together, at the chosen speed.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn packets_keep_virtual_time() -> Answer {
     let (_site, browser) = flying().await?;
     for (speed, rate) in [(2, 0.01), (1, 0.005), (2, 0.01)] {
         story::speed(&browser, speed).await?;
-        browser.eval("window.lab.play()").await?;
-        browser.until(SETS_OUT).await?;
-        tokio::time::sleep(Duration::from_millis(200)).await;
-        let jumps = browser.eval(JUMPS).await?;
-        let jumps: Vec<f64> = serde_json::from_value(jumps)?;
-        assert!(!jumps.is_empty(), "packets were on their way");
-        // a slow machine may be a few frames late
-        let most = 150.0 * rate;
-        assert!(jumps.iter().all(|jump| jump.abs() < most), "{rate}: {jumps:?} virtual ms");
+        // on a busy machine, the packets may arrive between two looks; then the next ones are taken
+        browser.until(&format!("({LOOKS}).then(it => (window.looks = it).length > 1)")).await?;
+        let looks: Vec<[f64; 3]> = serde_json::from_value(browser.eval("window.looks").await?)?;
+        for [playing_rate, moved, behind] in &looks {
+            assert_eq!(*playing_rate, rate);
+            assert!((moved - looks[0][1]).abs() < 0.01, "they move together: {looks:?}");
+            assert!(behind.abs() < 0.01, "they follow virtual time: {looks:?}");
+        }
     }
     Ok(())
 }
 
-/// True when some packets have just set out. An animation takes twice as long as the packet's way.
-const SETS_OUT: &str = "[...document.querySelectorAll('.packet[data-packet]')].filter(packet =>
-    packet.getAnimations()[0]?.effect.getComputedTiming().progress < 0.1).length > 1";
-
-/// How far each packet jumps when time stops, apart from the time that passed meanwhile.
-const JUMPS: &str = "(async () => {
-    const flights = [...document.querySelectorAll('.packet[data-packet]')].map(packet => packet.getAnimations()[0]);
-    const [before, start] = [flights.map(flight => flight.currentTime), document.timeline.currentTime];
+/// Looks at the packets while paused, playing, and paused again. For each that is there all along: the rate of its animation, how
+/// far it had moved while playing, and how far it's behind virtual time at the end.
+const LOOKS: &str = "(async () => {
+    const flights = () => [...document.querySelectorAll('.packet[data-packet]')].flatMap(packet => packet.getAnimations());
+    const look = async (state) => {
+        do await new Promise(requestAnimationFrame); while (flights().some(flight => flight.playState !== state));
+        const now = window.lab.state().time_us / 1000;
+        return new Map(flights().map(flight => [flight, { at: flight.currentTime, rate: flight.playbackRate, now }]));
+    };
     window.lab.pause();
-    while (flights.some(flight => flight.playState === 'running')) await new Promise(requestAnimationFrame);
-    const passed = document.timeline.currentTime - start;
-    return flights.map((flight, at) => flight.playState === 'paused'
-        ? flight.currentTime - before[at] - passed * flight.playbackRate : 0);
+    await look('paused');
+    window.lab.run('load 200/s put --for=100ms; run 10ms');
+    const before = await look('paused');
+    window.lab.play();
+    const playing = await look('running');
+    window.lab.pause();
+    const after = await look('paused');
+    return [...before.keys()].filter(flight => playing.has(flight) && after.has(flight)).map(flight => {
+        const [a, b, c] = [before, playing, after].map(look => look.get(flight));
+        return [b.rate, b.at - a.at, (c.now - a.now) - (c.at - a.at)];
+    });
 })()";
 
 /// Opens a cluster with packets in flight, and records every animation.

@@ -1,0 +1,54 @@
+//! Random clicks and commands on all levels never break the page. The seed fixes the choices; how far the cluster's clock gets
+//! between two of them depends on the machine. `cargo xtask monkey` runs this for longer.
+
+use e2e::{
+    browser::Answer,
+    lab::led,
+    level::{PARTS, TOOLS},
+};
+use serde_json::Value;
+use std::{
+    collections::BTreeSet,
+    time::{Duration, Instant},
+};
+
+fn setting(name: &str) -> u64 {
+    std::env::var(name).map_or(1, |text| text.parse().expect("a whole number"))
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn random_use_never_breaks_the_page() -> Answer {
+    let (seed, time) =
+        (setting("MONKEY_SEED"), Duration::from_secs(60 * setting("MONKEY_MINUTES")));
+    let (_site, browser) = led(5, 7).await?;
+    let parts = PARTS.iter().map(|part| format!("inside=n1.{part}"));
+    let tools = TOOLS.iter().map(|tool| format!("tool={tool}"));
+    let others = ["", "inside=n1", "panes=lanes.terminal", "hall"].map(String::from);
+    let levels = Value::from_iter(parts.chain(tools).chain(others));
+    browser
+        .eval(&format!("window.step = ({})({seed}), 0", include_str!("../src/monkey.js")))
+        .await?;
+    let (start, mut done, mut seen) = (Instant::now(), Vec::new(), BTreeSet::new());
+    // a slow machine takes longer, and doesn't test less
+    while start.elapsed() < time || done.len() < STEPS_MIN {
+        let did = browser.eval(&format!("window.step({levels})")).await;
+        done.push(format!("{did:?}"));
+        let broken = browser
+            .eval("document.querySelector('#broken:not([hidden])')?.innerText ?? ''")
+            .await?;
+        let last = || done[done.len().saturating_sub(30)..].join("\n");
+        if did.is_err() || broken != "" {
+            let run = browser.eval("document.querySelector('#broken textarea').value").await?;
+            panic!("seed {seed}, step {}: {broken}\n{}\n{run}", done.len(), last());
+        }
+        let level =
+            browser.eval("document.querySelector('.page').className.match(/at-\\w+/)[0]").await?;
+        seen.insert(level.to_string());
+    }
+    println!("monkey: {} steps with seed {seed}", done.len());
+    assert_eq!(seen.len(), 4, "the cluster, a member, a part and a tool: {seen:?}");
+    browser.assert_quiet().await
+}
+
+const STEPS_MIN: usize = 300;

@@ -3,10 +3,13 @@
 use e2e::{
     Browser, Site,
     browser::Answer,
+    changed::changed,
     lab::{READY, led, open_link, run},
+    level::show,
     story::{choose, type_line},
 };
-use serde_json::Value;
+use serde_json::{Value, json};
+use std::{collections::BTreeSet, fs};
 
 /// Returns the menu items under "Your earlier clusters", newest first.
 async fn earlier(browser: &Browser) -> Answer<Vec<String>> {
@@ -15,6 +18,9 @@ async fn earlier(browser: &Browser) -> Answer<Vec<String>> {
         .await?;
     Ok(found.as_array().into_iter().flatten().filter_map(Value::as_str).map(String::from).collect())
 }
+
+/// True if the page can be closed without a question.
+const MAY_LEAVE: &str = "window.dispatchEvent(new Event('beforeunload', { cancelable: true }))";
 
 async fn reload(browser: &Browser, site: &Site) -> Answer {
     browser.open("about:blank").await?;
@@ -59,9 +65,8 @@ async fn an_hours_work_is_there_whatever_comes_after_it() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn work_on_ones_own_files_asks_before_it_goes() -> Answer {
     let (_site, browser) = led(1, 7).await?;
-    let asks = "window.dispatchEvent(new Event('beforeunload', { cancelable: true }))";
     run(&browser, "put a 1").await?;
-    assert_eq!(browser.eval(asks).await?, true, "what can be brought back needs no question");
+    assert_eq!(browser.eval(MAY_LEAVE).await?, true, "what can be brought back needs no question");
     choose(&browser, "Open…").await?;
     browser.eval("[...document.querySelectorAll('.dialog button')].find(it => /n1/.test(it.textContent)).click()").await?;
     let begin =
@@ -70,15 +75,207 @@ async fn work_on_ones_own_files_asks_before_it_goes() -> Answer {
     browser.eval(&format!("{begin}.click()")).await?;
     browser.until("!document.querySelector('dialog[open]')").await?;
     run(&browser, "run until leader; put b 2").await?;
-    assert_eq!(browser.eval(asks).await?, false, "the browser asks");
+    assert_eq!(browser.eval(MAY_LEAVE).await?, false, "the browser asks");
     // another cluster replaces it, but it can still be restored
     type_line(&browser, "cluster 3").await?;
     browser.until("window.lab.state().members.length === 3").await?;
     browser.until("!!document.querySelector('.notice.before button')").await?;
-    assert_eq!(browser.eval(asks).await?, false, "it would be gone with the page");
+    assert_eq!(browser.eval(MAY_LEAVE).await?, false, "it would be gone with the page");
     browser.eval("document.querySelector('.notice.before button').click()").await?;
     browser.until("window.lab.state().members.length === 1").await?;
     let answer = browser.eval("window.lab.run('get b')").await?;
     assert_eq!(answer["text"], "b\n2");
+    Ok(())
+}
+
+/// Returns what was done in the run on the stage: the lines of its text with the cluster, the actions and the branches.
+async fn work(browser: &Browser) -> Answer<BTreeSet<String>> {
+    let text = browser.eval("window.lab.text()").await?;
+    let lines = text.as_str().unwrap_or_default().lines();
+    Ok(lines.filter(|line| line.starts_with(['@', 'b', 'c'])).map(String::from).collect())
+}
+
+const ROWS: &str = "document.querySelectorAll('dialog[open] li')";
+
+/// Opens the list of all earlier runs, and returns its length.
+async fn list(browser: &Browser) -> Answer<u64> {
+    choose(browser, "All earlier clusters").await?;
+    browser.until(&format!("{ROWS}.length > 0")).await?;
+    Ok(browser.eval(&format!("{ROWS}.length")).await?.as_u64().unwrap_or(0))
+}
+
+/// Brings back a run of the open list.
+async fn bring_back(browser: &Browser, at: u64) -> Answer {
+    browser.eval(&format!("{ROWS}[{at}].querySelector('button').click()")).await?;
+    browser.until("!document.querySelector('dialog[open]')").await?;
+    opened(browser, "your cluster").await
+}
+
+async fn opened(browser: &Browser, what: &str) -> Answer {
+    let notice = "document.querySelector('.notice:not(.before)')";
+    browser.until(&format!("{notice}?.innerText.includes('Opened {what}.') === true")).await?;
+    browser.eval(&format!("{notice}?.querySelector('button').click()")).await.map(drop)
+}
+
+/// Takes one step of random work in the open tab.
+async fn work_on(browser: &Browser, site: &Site, step: u64, dice: u64) -> Answer {
+    let (what, which) = (dice % 10, dice / 10);
+    let line = match what {
+        0 | 1 => format!("run until leader; put k{step} 1"),
+        2 | 3 => format!("seek {}; loss {}%; run 300ms", which % 40, step % 9),
+        4 => format!("branch {}", 1 + which % 3),
+        5 => format!("cluster 3 --seed={step}; run until leader; put k{step} 1"),
+        6 => {
+            run(browser, "odds 3 --for=1s leader n1").await?;
+            show(browser, "odds").await?;
+            browser.until("!!document.querySelector('.bars button:enabled')").await?;
+            browser.eval("document.querySelector('.bars button:enabled').click()").await?;
+            return browser.until("!!document.querySelector('.at-cluster')").await;
+        }
+        7 => {
+            let text = browser.eval("window.lab.text()").await?;
+            let before = work(browser).await?;
+            open_link(browser, site, text.as_str().unwrap_or_default()).await?;
+            opened(browser, "the link").await?;
+            assert_eq!(work(browser).await?, before, "a link has every branch");
+            return Ok(());
+        }
+        _ => {
+            reload(browser, site).await?;
+            let all = list(browser).await?;
+            return bring_back(browser, if what == 8 { 0 } else { which % all }).await;
+        }
+    };
+    browser.eval(&format!("window.lab.run({})", Value::from(line))).await.map(drop)
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn after_random_work_in_two_tabs_every_run_is_still_there() -> Answer {
+    let (site, browser) = led(3, 7).await?;
+    run(&browser, "put base 1").await?;
+    let tabs = [browser.driver.window().await?, browser.driver.new_tab().await?];
+    browser.driver.switch_to_window(tabs[1].clone()).await?;
+    reload(&browser, &site).await?;
+    list(&browser).await?;
+    bring_back(&browser, 0).await?;
+    let (mut state, mut done) = (7_u64, BTreeSet::new());
+    for step in 0..70 {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        browser.driver.switch_to_window(tabs[(state >> 63) as usize].clone()).await?;
+        work_on(&browser, &site, step, (state >> 33) % 10_000).await?;
+        done.insert(work(&browser).await?);
+    }
+    browser.driver.switch_to_window(tabs[0].clone()).await?;
+    browser.driver.close_window().await?;
+    browser.driver.switch_to_window(tabs[1].clone()).await?;
+    reload(&browser, &site).await?;
+    // a run that was brought back goes to the top, so the last one is always one that wasn't seen yet
+    let (all, mut kept) = (list(&browser).await?, Vec::new());
+    bring_back(&browser, all - 1).await?;
+    kept.push(work(&browser).await?);
+    for _ in 1..all {
+        bring_back(&browser, list(&browser).await? - 1).await?;
+        kept.push(work(&browser).await?);
+    }
+    let has = |run: &BTreeSet<String>, line: &str| run.iter().any(|it| it.contains(line));
+    assert!(
+        all > 5 && kept.iter().any(|run| has(run, "branch 3") && has(run, "reseed")),
+        "{kept:?}"
+    );
+    for work in done {
+        assert!(kept.iter().any(|run| run.is_superset(&work)), "it's gone: {work:?}");
+    }
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_run_that_an_earlier_release_stored_comes_back() -> Answer {
+    let (site, browser) = led(3, 7).await?;
+    let stored = Value::from(include_str!("given/stored-by-5ee817bf.txt").trim_end());
+    browser.eval(&format!("localStorage.setItem('etcdscope-run-41', {stored})")).await?;
+    reload(&browser, &site).await?;
+    assert_eq!(list(&browser).await?, 1);
+    bring_back(&browser, 0).await?;
+    assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\ngold");
+    reload(&browser, &site).await?;
+    assert_eq!(list(&browser).await?, 1, "going on with a run makes no copy of it");
+    Ok(())
+}
+
+async fn warns(browser: &Browser, says: &str) -> Answer {
+    browser
+        .until(&format!(
+            "document.querySelector('.notice.bad')?.innerText.includes('{says}') === true"
+        ))
+        .await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_browser_that_keeps_nothing_gets_a_warning_and_a_question() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    let block = "for (const name of ['localStorage', 'sessionStorage'])
+        Object.defineProperty(window, name, { get() { throw new DOMException('no', 'SecurityError') } })";
+    browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": block })).await?;
+    reload(&browser, &site).await?;
+    assert_eq!(browser.eval(MAY_LEAVE).await?, true);
+    run(&browser, "crash n1").await?;
+    warns(&browser, "store anything").await?;
+    run(&browser, "cluster 3").await?;
+    assert_eq!(browser.eval(MAY_LEAVE).await?, false, "the earlier run would be gone");
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_full_browser_drops_no_run_until_the_visitor_removes_one() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    run(&browser, "put first 1; put second 2; put third 3; cluster 1").await?;
+    browser.until("localStorage.length > 0 && !!document.querySelector('.notice.before')").await?;
+    let fill = "for (let size = 1 << 22, at = 0; size >= 1; at++)
+        try { localStorage.setItem(`other${at}`, 'x'.repeat(size)) } catch { size >>= 1 }";
+    browser.eval(fill).await?;
+    run(&browser, "crash n1").await?;
+    warns(&browser, "no room").await?;
+    assert_eq!((browser.eval(MAY_LEAVE).await?, list(&browser).await?), (false.into(), 1));
+    for (answer, left) in [(false, 1), (true, 0)] {
+        let remove = format!(
+            "window.confirm = () => {answer}, {ROWS}[0].querySelector('button + button').click()"
+        );
+        browser.eval(&remove).await?;
+        browser.until(&format!("{ROWS}.length === {left}")).await?;
+    }
+    browser.until(&format!("{MAY_LEAVE} && !document.querySelector('.notice')")).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_new_deployment_offers_a_reload_and_keeps_the_run() -> Answer {
+    let folder = changed("deployed-dist", |_, bytes| bytes)?;
+    let (site, browser) = (Site::at_root(folder.clone()), Browser::start().await?);
+    for (file, needs_it) in [
+        ("words-en.txt", "location.hash = 'inside=n1'"),
+        ("words-zh.txt", "document.querySelector('.language').click()"),
+        ("lessons-en.md", "location.hash = 'lesson=01-three-machines.1'"),
+        ("shell-module.txt", "window.lab.run('echo a | cat')"),
+    ] {
+        reload(&browser, &site).await?;
+        let ours = fs::read_to_string(folder.join(file))?;
+        fs::write(folder.join(file), format!("new = A new line\n{ours}"))?;
+        run(&browser, "run until leader; put a 1").await?;
+        let before = work(&browser).await?;
+        browser.eval(needs_it).await?;
+        warns(&browser, "new version").await?;
+        assert_eq!(browser.eval("document.body.textContent.includes('A new line')").await?, false);
+        fs::write(folder.join(file), ours)?;
+        let again = "history.replaceState(null, '', '#'), window.isOld = true, document.querySelector('.outdated button').click()";
+        browser.eval(again).await?;
+        browser.until(&format!("!window.isOld && {READY}")).await?;
+        browser.eval("document.querySelector('.notice.before button').click()").await?;
+        opened(&browser, "your cluster").await?;
+        assert_eq!(work(&browser).await?, before, "{file}");
+    }
     Ok(())
 }

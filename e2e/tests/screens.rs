@@ -30,7 +30,8 @@ const BUSY: [&str; 12] = [
 ];
 
 /// Each dialog, with the buttons of the header that its own is among, and its place there.
-const DIALOGS: [(&str, &str, i32); 8] = [
+const DIALOGS: [(&str, &str, i32); 9] = [
+    ("runs", ".menu:nth-of-type(1) li button", -1),
     ("lessons", "> .pill", 0),
     ("checks", ".checks", 0),
     ("disks", ".menu:nth-of-type(2) li button", -2),
@@ -112,9 +113,13 @@ impl Inspection {
 
     async fn levels(&mut self) -> Answer {
         self.browser.eval("window.lab.pause()").await?;
+        // an earlier run, for the menu and its dialog
+        run(&self.browser, "crash n1").await?;
         for line in BUSY {
             run(&self.browser, line).await?;
         }
+        self.look("offer").await?;
+        self.browser.eval("document.querySelector('.notice.before .icon')?.click()").await?;
         self.look("cluster").await?;
         self.menus("header.top .menu, .speeds .menu").await?;
         self.dialogs().await?;

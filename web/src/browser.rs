@@ -346,7 +346,7 @@ pub fn load_language(code: &'static str, on: &Callback<Msg>) {
                 language::remember(words);
                 on.emit(Msg::Speak(words));
             }
-            None => on.emit(Msg::Tell(Notice { what: Noticed::NoWords, bad: true })),
+            None => on.emit(no_words()),
         }
     });
 }
@@ -356,7 +356,26 @@ pub fn load_all_words(on: &Callback<Msg>) {
     let on = on.clone();
     wasm_bindgen_futures::spawn_local(async move {
         let words = language::whole_english().await;
-        on.emit(words.map_or(Msg::Tell(Notice { what: Noticed::NoWords, bad: true }), Msg::Speak));
+        on.emit(words.map_or_else(no_words, Msg::Speak));
+    });
+}
+
+/// Reports that words didn't load. If a newer build is the reason, the page has a line of its own for that.
+fn no_words() -> Msg {
+    match crate::loaded::is_outdated() {
+        true => Msg::Refresh,
+        false => Msg::Tell(Notice { what: Noticed::NoWords, bad: true }),
+    }
+}
+
+/// Saves the licences of the libraries in the page.
+pub fn save_licenses(on: &Callback<Msg>) {
+    let on = on.clone();
+    wasm_bindgen_futures::spawn_local(async move {
+        match crate::loaded::text("licenses", "txt").await {
+            Some(text) => _ = dom::save("licenses.txt", &text, "text/plain"),
+            None => on.emit(no_words()),
+        }
     });
 }
 

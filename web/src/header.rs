@@ -131,9 +131,10 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
         items.push(command(on, page.add_member, Command::add_member(next, false)));
         items.push(command(on, page.add_learner, Command::add_member(next, true)));
     }
-    let runs = runs.iter().map(|(id, at, actions)| {
-        item(on, page.earlier_run(*actions, &date(*words, *at)), Msg::BringBack(Some(*id)))
-    });
+    let all = runs.first().map(|_| item(on, page.all_runs, Msg::Dialog(Some(Dialog::Runs))));
+    let runs = runs.iter().take(RUNS_LISTED);
+    let runs =
+        runs.map(|run| item(on, run_name(*words, run), Msg::BringBack(Some(run.0)))).chain(all);
     let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(page.rehearse_setups);
     let setups = setups.map(|(setup, label)| item(on, *label, Msg::Rehearse(Some(setup))));
     let rehearse = Group { title: Some(page.rehearse), items: setups.collect() };
@@ -143,6 +144,14 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
         rehearse,
         Group { title: Some(page.earlier), items: runs.collect() },
     ]
+}
+
+/// How many of the earlier runs are in the menu itself.
+const RUNS_LISTED: usize = 5;
+
+/// Returns what an earlier run is called: its time and its number of actions.
+pub(crate) fn run_name(words: Words, (_, at, actions): &(u32, f64, usize)) -> String {
+    words.page.earlier_run(*actions, &date(words, *at))
 }
 
 /// Formats day and time as usual in the page's language; `at` is in milliseconds since 1970.

@@ -1,58 +1,76 @@
-//! What the browser stores for the visitor: their last runs, each under its own key, so that no other tab and no new cluster
-//! overwrites it, and their own lesson.
+//! What the browser stores for the visitor: their runs, and their own lesson.
+//!
+//! Each run has its own key, and a tab only writes keys that it made up. When it goes on with a run that it found, the run moves
+//! to a new key. If another tab still works on the old one, that tab stores it again, and there are two runs.
 
 use crate::{
     dom,
     lab::{
         link::{pack_to_keep, unpack_kept},
-        runs::{Kept, RUNS_MAX, Run},
+        runs::{Kept, Run},
     },
 };
 use engine::base::order::sort_by_key;
-use std::cmp::Reverse;
+use std::{cmp::Reverse, rc::Rc};
 use web_sys::Storage;
 
 /// Returns the runs of earlier visits, newest first. The run that was last open in this tab comes before them.
 pub fn all() -> Vec<Kept> {
     let Some(storage) = dom::storage() else { return Vec::new() };
     let names = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok().flatten());
-    let mut kept: Vec<Kept> = names.filter_map(|name| read(&storage, &name)).collect();
-    let own = tab().and_then(|tab| tab.get_item(OWN).ok().flatten()?.parse::<u32>().ok());
-    sort_by_key(&mut kept, |kept| Reverse((Some(kept.id) == own, kept.at as u64)));
+    let mut kept: Vec<Kept> = names.filter_map(|name| read(&storage, name)).collect();
+    let own = tab().and_then(|tab| tab.get_item(OWN).ok().flatten()).map(|id| format!("{RUN}{id}"));
+    let is_own = |kept: &Kept| kept.found.as_ref().map(|(name, _)| name) == own.as_ref();
+    sort_by_key(&mut kept, |kept| Reverse((is_own(kept), kept.at as u64)));
     kept
 }
 
-/// Stores a run, and removes the oldest one if there are too many. A run that began with the visitor's own files isn't stored.
-/// Returns false if the browser has no room for the run.
-pub fn keep(kept: &Kept, is_on_stage: bool) -> bool {
-    let (Some(storage), Run::Text(text)) = (dom::storage(), &kept.run) else { return true };
-    let name = format!("{RUN}{}", kept.id);
+/// Stores a run, unless the browser has no room for it or keeps nothing at all.
+pub fn keep(kept: &mut Kept, is_on_stage: bool) {
+    let (Some(storage), Some(text)) = (dom::storage(), kept.text()) else { return };
     let text = format!("{} {}\n{}", kept.at, kept.actions, pack_to_keep(text));
-    if storage.set_item(&name, &text).is_err() {
-        return false;
+    // the run contains the one that was found, and there may not be room for both
+    let found = take_found(&storage, kept);
+    kept.is_stored = storage.set_item(&format!("{RUN}{}", kept.id), &text).is_ok();
+    if kept.is_stored {
+        kept.found = None;
+    } else if let Some(((name, _), stored)) = kept.found.as_ref().zip(found) {
+        let _ = storage.set_item(name, &stored);
     }
-    if let Some(tab) = tab().filter(|_| is_on_stage) {
+    if let Some(tab) = tab().filter(|_| is_on_stage && kept.is_stored) {
         let _ = tab.set_item(OWN, &kept.id.to_string());
     }
-    for old in all().iter().skip(RUNS_MAX) {
-        let _ = storage.remove_item(&format!("{RUN}{}", old.id));
-    }
-    true
 }
 
-fn read(storage: &Storage, name: &str) -> Option<Kept> {
-    let text = storage.get_item(name).ok()??;
-    if name == OLD {
+/// Removes a run from the storage.
+pub fn remove(kept: &Kept) {
+    let Some(storage) = dom::storage() else { return };
+    take_found(&storage, kept);
+    let _ = storage.remove_item(&format!("{RUN}{}", kept.id));
+}
+
+/// Removes the run from where it was found, unless another tab has gone on with it since. Returns what was stored there.
+fn take_found(storage: &Storage, kept: &Kept) -> Option<String> {
+    let (name, text) = kept.found.as_ref()?;
+    read(storage, name.clone()).filter(|now| now.text() == Some(text))?;
+    let stored = storage.get_item(name).ok()?;
+    storage.remove_item(name).ok().and(stored)
+}
+
+fn read(storage: &Storage, name: String) -> Option<Kept> {
+    let stored = storage.get_item(&name).ok()??;
+    let (at, actions, text) = if name == OLD {
         // an older version of the page kept only one run
-        let actions = text.lines().filter(|line| line.starts_with('@')).count();
-        return Some(Kept { id: 0, at: 0.0, actions, run: Run::Text(text.into()) });
-    }
-    let id = name.strip_prefix(RUN)?.parse().ok()?;
-    let (head, text) = text.split_once('\n')?;
-    let (at, actions) = head.split_once(' ')?;
-    // whole milliseconds
-    let at = at.parse::<u64>().ok()? as f64;
-    Some(Kept { id, at, actions: actions.parse().ok()?, run: Run::Text(unpack_kept(text)?.into()) })
+        (0, stored.lines().filter(|line| line.starts_with('@')).count(), stored)
+    } else {
+        let (head, text) = stored.split_once('\n').filter(|_| name.starts_with(RUN))?;
+        let (at, actions) = head.split_once(' ')?;
+        // whole milliseconds
+        (at.parse::<u64>().ok()?, actions.parse().ok()?, unpack_kept(text)?)
+    };
+    let text: Rc<str> = text.into();
+    let kept = Kept::new(at as f64, actions, Run::Text(text.clone()));
+    Some(Kept { found: Some((name, text)), is_stored: true, ..kept })
 }
 
 /// The storage of this tab, which survives a reload.

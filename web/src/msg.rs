@@ -127,6 +127,7 @@ pub enum Msg {
     Tell(Notice),
     /// Restore an earlier run. `None` closes the offer to restore one.
     BringBack(Option<u32>),
+    RemoveRun(u32),
     /// Store the run in the browser.
     Remember,
     /// Save the scenario and all actions as a file.
@@ -208,7 +209,7 @@ impl Msg {
             Msg::Seek(_) | Msg::SeekTime(_) | Msg::Speed(_) | Msg::PauseWhen(_) => Then::Wake,
             Msg::Run(_) | Msg::Cancel(_) | Msg::Type(..) | Msg::NewCluster(_) => Then::Keep,
             Msg::CloseTerminal(_) | Msg::Tour(_) | Msg::Lesson(_) => Then::Keep,
-            Msg::Refresh | Msg::Fragment => Then::Keep,
+            Msg::Refresh | Msg::Fragment | Msg::RemoveRun(_) => Then::Keep,
             Msg::Clear(_) | Msg::OpenTerminal | Msg::Escape => Then::Wake,
             Msg::OpenRun(..) | Msg::ShowJump => Then::Keep,
             Msg::Prompt | Msg::CancelStudy | Msg::Worker(_) => Then::Redraw,
@@ -286,6 +287,8 @@ pub enum Dialog {
     Lessons,
     /// Finds the answer to a question or an error.
     Ask,
+    /// All earlier runs.
+    Runs,
     /// The current address as a QR code.
     Qr,
     Checks,

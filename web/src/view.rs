@@ -42,6 +42,8 @@ pub struct View<'a> {
     pub runs: Vec<(u32, f64, usize)>,
     /// No more moments can be recorded.
     pub full: bool,
+    /// The site has a newer build than this page. True if a reload would lose a run.
+    pub outdated: Option<bool>,
     /// The branches, once there are two runs.
     pub branches: Option<BranchesView>,
     /// The run beside yours.

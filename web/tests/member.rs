@@ -204,7 +204,7 @@ fn a_story_uses_your_key_and_one_after_the_other_your_cluster() {
 fn your_run_comes_back_after_a_story_with_its_own_cluster() {
     let mut lab = lab(newest(5, 1));
     lab.run_to_end("run until leader; put a 1; crash n1; crash n2; crash n3");
-    let (digest, kept) = (lab.timeline().digest(), lab.to_keep().expect("it's kept").id);
+    let (digest, kept) = (lab.timeline().digest(), kept_id(&mut lab).expect("it's kept"));
     for (idea, why) in [
         (Idea::Put, Own::Cannot),
         (Idea::Purge, Own::TinySegments),
@@ -212,18 +212,25 @@ fn your_run_comes_back_after_a_story_with_its_own_cluster() {
     ] {
         assert_eq!(make(&mut lab, idea, MachineId(4)).expect("it plays").1, Some(why));
         assert!(
-            lab.to_keep().is_none() && lab.runs.list().next().is_none(),
+            kept_id(&mut lab) == Some(kept)
+                && lab.runs.all.len() == 1
+                && lab.runs.all[0].actions == 4,
             "a story is never a kept run"
         );
     }
     lab.come_back();
-    assert_eq!((lab.timeline().digest(), lab.to_keep().map(|run| run.id)), (digest, Some(kept)));
+    assert_eq!((lab.timeline().digest(), kept_id(&mut lab)), (digest, Some(kept)));
 
     // a visitor who goes on in the story's cluster can still get their run back
     make(&mut lab, Idea::Segment, MachineId(4)).expect("it plays");
     lab.run_to_end("crash n1");
     assert_eq!(lab.runs.offered, Some(kept));
-    assert!(lab.to_keep().is_some_and(|run| run.id != kept));
+    assert!(kept_id(&mut lab).is_some_and(|id| id != kept));
+}
+
+/// Writes the run down, and returns the ID that it's kept under.
+fn kept_id(lab: &mut Lab) -> Option<u32> {
+    lab.note_run().ok().and(lab.runs.now)
 }
 
 #[test]

@@ -163,10 +163,14 @@ impl App {
             }
             Msg::Tell(notice) => self.look.notice = Some(notice),
             Msg::BringBack(None) => lab.runs.offered = None,
-            Msg::BringBack(Some(id)) => match lab.bring_back(id) {
-                Some(text) => self.open(Source::Before(id), &text),
-                None => lesson::close(lab, &mut self.look),
-            },
+            Msg::BringBack(Some(id)) => {
+                self.look.dialog = None;
+                match lab.bring_back(id) {
+                    Some(text) => self.open(Source::Before(id), &text),
+                    None => lesson::close(lab, &mut self.look),
+                }
+            }
+            Msg::RemoveRun(id) => self.remove_run(id, lab),
             Msg::Save => match lab.to_share() {
                 Err(why) => self.look.notice = Some(Notice { what: why, bad: true }),
                 Ok(text) => browser::save(&text),

@@ -16,6 +16,7 @@ use crate::{
     language,
     lesson::{self, LessonMsg},
     level::{Level, Tool},
+    loaded,
     look::Look,
     member::{self, following},
     msg::{Dialog, Msg, Selection, Then},
@@ -83,6 +84,8 @@ pub struct App {
     timer: Option<Timeout>,
     /// The run will be saved soon.
     saving: Option<Timeout>,
+    /// The record that was last saved, and its number of actions.
+    saved: (u32, usize),
     /// A confirmation that will disappear by itself.
     fading: Option<(Notice, Timeout)>,
     /// A link or file that is being replayed.
@@ -133,6 +136,7 @@ impl Component for App {
             timer: None,
             fading: None,
             saving: None,
+            saved: (0, 0),
             opening: None,
             hall: hall::Hall::default(),
             told: LessonPlace::default(),
@@ -191,9 +195,6 @@ impl Component for App {
         }
         self.workers.feed(&mut self.lab.borrow_mut(), &self.on);
         let exported = self.lab.borrow_mut().exported.take();
-        if std::mem::take(&mut self.lab.borrow_mut().runs.is_new) {
-            self.lab.borrow().runs.list().take(1).for_each(|run| _ = kept::keep(run, false));
-        }
         if let Some((member, older)) = exported {
             files::save(files::disk(self.lab.borrow().timeline().world(), member, older));
         }
@@ -204,6 +205,7 @@ impl Component for App {
             Then::Redraw => self.redraw(),
             Then::Wake | Then::Keep => self.wake(),
         }
+        self.save_changes();
         self.fade();
         // load the words once each time that something opens; visitors who are offline see a notice and can try again
         let needs = !self.look.words.is_whole()
@@ -412,6 +414,7 @@ impl App {
             offered: lab.runs.offered,
             runs: lab.runs.list().map(|run| (run.id, run.at, run.actions)).collect(),
             full: timeline.is_full(),
+            outdated: loaded::is_outdated().then(|| lab.is_fleeting()),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
             twin: self.twin.clone().map(|twin| (twin, self.twin_layout.clone())),
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),

@@ -87,10 +87,11 @@ impl App {
                 let (timeline, drift) = opening.finish();
                 lab.put(timeline);
                 lesson::close(&mut lab, &mut self.look);
-                match source {
-                    Source::Before(id) => lab.is_back(id),
-                    Source::Link | Source::File(_) => lab.recognize(),
-                }
+                // a run that has lost actions doesn't replace the kept one
+                lab.is_opened(match source {
+                    Source::Before(id) => drift.skipped.is_empty().then_some(id),
+                    Source::Link | Source::File(_) => None,
+                });
                 lab.recall();
                 drop(lab);
                 if source == Source::Link {

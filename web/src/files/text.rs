@@ -26,6 +26,12 @@ pub fn start_of((_, bytes): &Named) -> Option<String> {
 
 const SHOWN: usize = 600;
 
+/// Returns true if a text begins like a shell script, or has a line that calls etcdctl.
+pub fn is_runbook(start: &str) -> bool {
+    let calls = |line: &str| line.split_whitespace().take(3).any(|word| word == "etcdctl");
+    start.starts_with("#!") || start.lines().any(calls)
+}
+
 /// Returns true for a lesson, false for a saved run.
 pub fn is_lesson(name: &str, text: &str) -> bool {
     lesson::is_one(text) || is_markdown(name) && !share::is_one(text)
@@ -41,6 +47,12 @@ const START: usize = 64 << 10;
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_runbook_is_told_from_an_error() {
+        assert!(is_runbook("#!/bin/sh\necho") && is_runbook("# step 1\n$ sudo etcdctl put a 1"));
+        assert!(!is_runbook("Error: context deadline exceeded, says my etcdctl"));
+    }
 
     #[test]
     fn a_text_is_told_by_what_is_in_it_and_a_lone_file_by_its_name_too() {

@@ -142,6 +142,9 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
 
 /// Says that no file was recognised. A text may still have an error that the search knows.
 fn nothing(words: Words, stray: Option<&str>, on: &Callback<Msg>) -> Html {
+    if stray.is_some_and(super::text::is_runbook) {
+        return html! { <p role="alert">{ words.files.runbook }</p> };
+    }
     html! {
         <>
             <p class="bad" role="alert">{ words.files.nothing }</p>

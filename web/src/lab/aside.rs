@@ -1,10 +1,9 @@
 //! A story that needs other settings plays in a cluster of its own. The visitor's run waits aside, exactly as it was, and is
 //! never put among the kept runs for that.
 
-use super::{Lab, runs::Run};
+use super::Lab;
 use crate::present::scrollback::LineKind;
 use engine::timeline::Timeline;
-use std::rc::Rc;
 
 impl Lab {
     /// Shows a story's cluster, which the command `line` starts, and lets `tell` act on it.
@@ -40,12 +39,9 @@ impl Lab {
 
     /// Makes the story's cluster the visitor's own, because they act on it. Their earlier run is kept like any that is replaced.
     pub fn adopt(&mut self) {
-        let Some(own) = self.aside.take() else { return };
-        let (actions, is_kept) = (own.timeline.acts().len(), own.has_actions() && !own.is_lent());
-        let run = is_kept.then(|| match own.to_share() {
-            Ok(text) => Run::Text(text.into()),
-            Err(_) => Run::Here(Rc::new(own.timeline)),
-        });
-        self.runs.put_away(run, actions);
+        let Some(mut own) = self.aside.take() else { return };
+        own.runs = std::mem::take(&mut self.runs);
+        own.put_away();
+        self.runs = own.runs;
     }
 }

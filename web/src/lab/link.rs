@@ -112,10 +112,10 @@ const KNOWN: &str = " --endpoints=n1 --consistency=s --prefix --rev= --lease= --
 impl Lab {
     /// Returns true if something was done to this cluster.
     pub fn has_actions(&self) -> bool {
-        !self.timeline.acts().is_empty()
+        !self.timeline.acts().is_empty() || self.timeline.acts_in_all() > 0
     }
 
-    /// Returns the whole run up to now as a text that can be opened again.
+    /// Returns the whole run, with its branches, as a text that can be opened again.
     ///
     /// # Errors
     /// The run began with the visitor's own files, or it's too long.

@@ -45,7 +45,7 @@ use engine::{
 };
 use marks::Marks;
 use playback::Playback;
-use runs::{Run, Runs};
+use runs::Runs;
 use start::before_first_election;
 pub use start::newest;
 use std::rc::Rc;
@@ -172,17 +172,12 @@ impl Lab {
     /// Replaces the timeline. Every new timeline comes through here, so the previous run can always be restored.
     fn replace(&mut self, timeline: Timeline, playing: bool) -> Rc<Timeline> {
         self.come_back();
-        let text = self.is_worth_keeping().then(|| self.to_share());
+        self.put_away();
         let new = Lab::with(self.words, timeline, playing);
         let old = std::mem::replace(self, new);
         let before = Rc::new(old.timeline);
         (self.scrollback, self.terminals, self.runs) = (old.scrollback, old.terminals, old.runs);
         self.shells = old.shells.for_new_cluster();
-        let run = text.map(|text| match text {
-            Ok(text) => Run::Text(text.into()),
-            Err(_) => Run::Here(before.clone()),
-        });
-        self.runs.put_away(run, before.acts().len());
         self.scrollback.let_go();
         self.playback.speed = old.playback.speed;
         self.playback.pause_when = old.playback.pause_when;
@@ -380,7 +375,6 @@ impl Lab {
             // a visitor who continues after a lesson makes its cluster their own
             self.lent &= self.in_lesson;
             self.adopt();
-            self.keep_future();
         }
         if let Command::WhatIf(WhatIf::Branch(_)) = command {
             return self.on_other_branch(go);

@@ -1,9 +1,9 @@
 //! The dialogs: help, symbols, lessons, rules, disks, files.
 
 use crate::{
-    VERSION,
+    VERSION, browser,
     disks::{Disks, DisksProps},
-    dom, files, lesson,
+    dom, files, header, lesson,
     msg::{Dialog, Msg},
     rules,
     stage::signs,
@@ -27,6 +27,7 @@ pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
         Some(Dialog::Ask) => {
             (view.words.lesson.ask, lesson::catalogue(view.words, &view.look.lessons, true, on))
         }
+        Some(Dialog::Runs) => (page.earlier, runs(view, on)),
         Some(Dialog::Qr) => (page.qr, qr(view)),
         Some(Dialog::Rules) => (view.words.safety.title, rules::dialog(view, on)),
         Some(Dialog::Disks) => {
@@ -43,6 +44,21 @@ pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
     html! { <ui::dialog::Dialog {title} {close} {on_close}>{ body }</ui::dialog::Dialog> }
 }
 
+/// Every earlier run, to restore or remove it.
+fn runs(view: &View, on: &Callback<Msg>) -> Html {
+    let words = view.words;
+    let rows = view.runs.iter().map(|run| {
+        html! {
+            <li>
+                <span class="grow">{ header::run_name(words, run) }</span>
+                <button onclick={send(on, Msg::BringBack(Some(run.0)))}>{ words.page.bring_back }</button>
+                <button onclick={send(on, Msg::RemoveRun(run.0))}>{ words.files.remove_run }</button>
+            </li>
+        }
+    });
+    html! { <><p>{ words.files.runs_about }</p><ul class="check-list">{ for rows }</ul></> }
+}
+
 /// The QR code, which a lecture hall full of phones can scan.
 fn qr(view: &View) -> Html {
     let page = &view.words.page;
@@ -55,6 +71,7 @@ fn qr(view: &View) -> Html {
 
 fn help(view: &View, on: &Callback<Msg>) -> Html {
     let (page, text) = (&view.words.page, &view.words.help);
+    let licenses = on.clone();
     let keys = text.keys.iter().map(|(key, what)| {
         html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *what }</dd></> }
     });
@@ -77,6 +94,7 @@ fn help(view: &View, on: &Callback<Msg>) -> Html {
             if dom::has_folder() {
                 <p><a href="etcdscope.html" download="etcdscope.html">{ text.offline }</a></p>
             }
+            <p><button onclick={move |_| browser::save_licenses(&licenses)}>{ text.licenses }</button></p>
             <p class="version">{ text.version(VERSION) }</p>
         </>
     }

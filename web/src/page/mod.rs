@@ -61,6 +61,7 @@ pub fn draw(
             tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
             { header(view, tools, on) }
             <div class="notices" aria-live="polite">
+                if let Some(is_fleeting) = view.outdated { { seldom(|| notices::outdated(view, is_fleeting)) } }
                 if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
                 if let Some(run) = view.offered.filter(|_| !in_lesson) {
                     { seldom(|| notices::before(view, run, on)) }

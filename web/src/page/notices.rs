@@ -1,10 +1,11 @@
 //! Notices about links, files and copies.
 
 use crate::{
-    msg::Msg,
+    dom,
+    msg::{Dialog, Msg},
     present::notice::{Notice, Noticed, Source, Torn},
     text::Words,
-    ui::{self, icon},
+    ui::{self, icon, send},
     view::View,
 };
 use engine::script::{open::Drift, share::RunSummary};
@@ -13,10 +14,18 @@ use yew::prelude::*;
 pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
+    let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere);
+    let mut said = noticed(view.words, what);
+    if is_link && view.twin.is_some() {
+        said = format!("{said} {}", page.shared_alone);
+    }
     html! {
         <div class={classes!("notice", bad.then_some("bad"))} role={bad.then_some("alert")}>
             { if *bad { icon::warning() } else { icon::tick() } }
-            <span>{ noticed(view.words, what) }</span>
+            <span>{ said }</span>
+            if *what == Noticed::NotKept && !view.runs.is_empty() {
+                <button onclick={send(on, Msg::Dialog(Some(Dialog::Runs)))}>{ page.all_runs }</button>
+            }
             if let Some(url) = url { <ui::by_hand::ByHand name={page.by_hand} {url} /> }
             if let Noticed::Opening { .. } = what {
                 <button onclick={on.reform(|_| Msg::Dismiss)}>{ page.stop_opening }</button>
@@ -37,6 +46,18 @@ pub(super) fn before(view: &View, run: u32, on: &Callback<Msg>) -> Html {
             <button onclick={on.reform(move |_| Msg::BringBack(Some(run)))}>{ page.bring_back }</button>
             <button class="quiet icon" aria-label={page.dismiss} title={page.dismiss}
                 onclick={on.reform(|_| Msg::BringBack(None))}>{ icon::cross() }</button>
+        </div>
+    }
+}
+
+/// Says that the site has a newer build, whose texts this page can't use.
+pub(super) fn outdated(view: &View, is_fleeting: bool) -> Html {
+    let page = &view.words.page;
+    html! {
+        <div class="notice bad outdated" role="alert">
+            { icon::warning() }
+            <span>{ page.outdated(page.after_reload[usize::from(is_fleeting)]) }</span>
+            <button onclick={|_| _ = dom::window().location().reload()}>{ page.panic_reload }</button>
         </div>
     }
 }
@@ -71,6 +92,7 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::NearlyTooLong => page.nearly_too_long.to_string(),
         Noticed::NoLink => page.no_link.to_string(),
         Noticed::NotKept => page.not_kept.to_string(),
+        Noticed::NoStorage => page.no_storage.to_string(),
         Noticed::Untrue(wrong) => page.untrue(&words.engine(wrong)),
         Noticed::NoWords => page.no_words.to_string(),
         Noticed::Copied => page.copied.to_string(),

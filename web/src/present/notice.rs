@@ -55,6 +55,8 @@ pub enum Noticed {
     NoLink,
     /// The browser has no room left to keep the run for the next visit.
     NotKept,
+    /// The browser lets the page store nothing.
+    NoStorage,
     Opening {
         source: Source,
         done: u32,

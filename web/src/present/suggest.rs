@@ -3,7 +3,7 @@
 use super::frame::Frame;
 use engine::{
     base::{MachineId, order},
-    script::Command,
+    script::{Command, token::pieces},
     sim::Action,
 };
 
@@ -21,10 +21,24 @@ pub enum Try {
 pub fn command(commands: &[&str]) -> String {
     let is_known = |line: &&&str| line.starts_with("put ") || line.starts_with("get ");
     let last = commands.iter().rev().find(is_known);
-    let written = last.and_then(|last| last.strip_prefix("put ")?.split_whitespace().next());
+    let written = last.and_then(|last| key(last.strip_prefix("put ")?));
     match written {
         Some(key) => format!("get {key}"),
         None => "put color blue".to_string(),
+    }
+}
+
+/// Returns the key among the arguments of a `put`, as it was typed.
+fn key(arguments: &str) -> Option<&str> {
+    let tokens = pieces(arguments).into_iter().next()?.ok()?.tokens;
+    let mut words = tokens.into_iter().map(|token| &arguments[token.span]);
+    loop {
+        match words.next()? {
+            // a flag's value may be the next word
+            flag if flag.starts_with('-') && !flag.contains('=') => return None,
+            flag if flag.starts_with('-') => {}
+            key => return Some(key),
+        }
     }
 }
 
@@ -75,6 +89,8 @@ mod tests {
     fn a_write_is_followed_by_a_read_of_its_key() {
         assert_eq!(command(&[]), "put color blue");
         assert_eq!(command(&["put size 7 --endpoints=n2", "heal"]), "get size");
+        assert_eq!(command(&["put \"two words\" x"]), "get \"two words\"");
+        assert_eq!(command(&["put --endpoints=n2 a\\ b x"]), "get a\\ b");
         assert_eq!(command(&["put size 7", "get size"]), "put color blue");
     }
 

@@ -117,5 +117,9 @@ words! {
         no_table: "the table of known messages couldn’t be loaded. Check your connection, and try again.";
         too_large: "it needs more than 1.5 GiB of memory. Open fewer members, or leave out their oldest files in member/wal.";
         learner: "the row says learner";
+        runs_about: "Each cluster stays in this browser, with its branches, until you remove it. One that began with your own files stays only until you close this tab.";
+        remove_run: "Remove";
+        remove_run_ask: "Remove this cluster and its branches? You can’t bring it back.";
+        runbook: "This looks like a runbook. To run it, paste its text into the terminal.";
     }
 }

@@ -62,5 +62,6 @@ words! {
             "A crash means that the machine loses its power. Everything that wasn’t synced is lost. If only \
              the process ended, it would survive.",
         ];
+        licenses: "Save the licences of this page and its libraries";
     }
 }

@@ -86,7 +86,6 @@ words! {
         };
         share: "Share";
         share_title: "Copy a link to this moment";
-        shared: "Link copied. It contains the whole run up to this moment. Nothing leaves your browser.";
         shared_here: "Link copied. It only works on this computer, because it points to a file here. To share \
             it, use More → Save as a file and send that file.";
         copied: "Copied to the clipboard.";
@@ -107,10 +106,8 @@ words! {
         lesson_title: "What’s the surprise here?";
         lesson_text: "What happens, and why? Delete the steps and lines you don’t need.";
         by_hand: "Your browser doesn’t allow copying here. Copy this link yourself:";
-        too_long: "This run is too long to save. Go back to an earlier moment and save it there.";
         nearly_too_long: "This run will soon be too long to save. Save it as a file now and continue in a new cluster.";
         no_link: "This run is too long for a link. Save it as a file and send that.";
-        not_kept: "Your browser has no room left for this run, so you’d lose it with this tab. Save it as a file.";
         kept: "Your previous cluster is still here.";
         bring_back: "Bring it back";
         record_full: "The recording is full, so the clock has stopped. Go back to an earlier moment and act \
@@ -118,7 +115,6 @@ words! {
         to_start: "To the start";
         begin_anew: "New cluster";
         stop_opening: "Stop here";
-        the_last_run: "Your cluster";
         /// A run that the visitor pasted.
         the_run: "the run";
         /// Above the runs that can be restored.
@@ -142,9 +138,6 @@ words! {
         pane_list: "Panes";
         tools: "Tools";
         ask: "Got an error?";
-        /// `error` is a sentence from the engine, or one of those below.
-        load_failed(name: &str, error: &str):
-            "{name} couldn’t be opened: {error} Your cluster hasn’t changed.";
         /// Links are more often damaged on their way than wrong from the start.
         link_torn(error: &str):
             "Part of this link is missing. Copy the whole link again. Your cluster hasn’t changed. The error: {error}";
@@ -168,5 +161,17 @@ words! {
             "This text restores what you were doing. Keep it, or add it to a bug report:";
         panic_copy: "Copy";
         panic_reload: "Reload";
+        /// After `shared`, while two runs are side by side.
+        shared_alone: "It opens without the run beside yours. Use compare again there.";
+        not_kept: "Your browser has no room left for this run, so you’d lose it with this tab. Save it as a file, or remove earlier clusters.";
+        no_storage: "Your browser doesn’t let this page store anything, so you’d lose this run with this tab. Save it as a file.";
+        outdated(then: &str): "There’s a new version of this page, and some parts won’t load until you reload. {then}";
+        /// If all runs are stored, and if one isn't.
+        after_reload: ["You can bring your cluster back afterwards.", "Your browser doesn’t keep all your work, so save it first."];
+        all_runs: "All earlier clusters…";
+        the_last_run: "your cluster";
+        load_failed(name: &str, error: &str): "Couldn’t open {name}: {error} Your cluster hasn’t changed.";
+        shared: "Link copied. It contains the whole run, with its branches. Nothing leaves your browser.";
+        too_long: "This run is too long to save, so you’d lose it with this tab. You can still download a member’s disk: More → Open…";
     }
 }

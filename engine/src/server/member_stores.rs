@@ -128,10 +128,13 @@ impl Applied {
     }
 
     /// Follows raft's configuration after a change of several members at once.
+    ///
+    /// Only such a change can turn a voter into a learner. etcd has none, so no release would ever correct a row that misses it.
     pub fn follow(&mut self, cx: &mut Cx<'_>, state: &ConfState, joining: &[Member], is_new: bool) {
+        let earlier = self.v2.clone();
         self.v2.iter_mut().for_each(|v2| v2.follow(state, joining));
         if !is_new && cx.release.reads_member_rows() {
-            return;
+            return earlier.iter().for_each(|earlier| self.replay_roles(earlier, state));
         }
         let before = self.cluster.clone();
         self.cluster.follow(state, joining);
@@ -140,8 +143,23 @@ impl Applied {
             match (before.member(member.id), after.member(member.id)) {
                 (_, None) => rows::remove_member(self.store.backend_mut(), member.id),
                 (None, _) => self.save_row(member.id),
+                (Some(old), Some(new)) if new.is_learner && !old.is_learner => {
+                    self.save_row(member.id)
+                }
                 (old, new) if old != new && old == Some(member) => self.rewrite_row(cx, member.id),
                 _ => {}
+            }
+        }
+    }
+
+    /// Writes the roles that a replayed change has given. At its start, 3.6 makes a voter of every learner that was one in the
+    /// snapshot ([`Applied::correct_learner_rows`]). If that stayed, it would judge later changes differently from the others.
+    fn replay_roles(&mut self, earlier: &Cluster, state: &ConfState) {
+        for Member { id, is_learner: was_learner, .. } in earlier.members() {
+            let is_learner = state.learners.contains(id);
+            if let Some(row) = self.cluster.member(*id).filter(|_| is_learner != *was_learner) {
+                self.cluster.carry_out(MemberChange::Updated(Member { is_learner, ..row.clone() }));
+                self.save_row(*id);
             }
         }
     }

@@ -172,3 +172,19 @@ fn a_count_counts_all_and_more_says_that_some_are_not_shown() {
         assert_eq!(printed.contains("\"more\":true"), more, "{line}: {printed}");
     }
 }
+
+#[test]
+fn keys_that_tie_stay_in_the_order_of_their_names() {
+    let mut timeline = Timeline::new(Scenario::new(1, 1));
+    assert!(run_line(&mut timeline, "run until leader").ok);
+    for number in 10..50 {
+        assert!(run_line(&mut timeline, &format!("put {number} {}", number % 2)).ok);
+    }
+    for (order, first) in [("ascend", 0), ("descend", 1)] {
+        let line = format!("get '' --prefix --keys-only --sort-by=value --order={order}");
+        let printed = run_line(&mut timeline, &line).to_string();
+        let keys = [first, 1 - first].into_iter().flat_map(|value| (10 + value..50).step_by(2));
+        let keys: Vec<String> = keys.map(|key| key.to_string()).collect();
+        assert_eq!(printed.split_whitespace().collect::<Vec<_>>(), keys);
+    }
+}

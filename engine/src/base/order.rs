@@ -20,7 +20,8 @@ pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
-fn sort_by<T>(items: &mut [T], order: impl Fn(&T, &T) -> Ordering) {
+/// Sorts a slice like `sort_by`. Equal items keep their order.
+pub fn sort_by<T>(items: &mut [T], order: impl Fn(&T, &T) -> Ordering) {
     let mut places: Vec<usize> = (0..items.len()).collect();
     sort_places(&mut places, &|one, other| order(&items[one], &items[other]));
     for start in 0..places.len() {

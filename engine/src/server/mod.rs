@@ -90,7 +90,6 @@ mod server_proposals;
 pub mod snapshot;
 mod snapshot_load;
 pub mod snapshot_transfer;
-pub mod sort;
 mod stop;
 mod timeouts;
 mod token;

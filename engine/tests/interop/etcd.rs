@@ -216,16 +216,6 @@ fn run(variable: &str, args: &[&str]) -> Run {
     (out.status.code().unwrap_or(-1), text(out.stdout), said)
 }
 
-/// Returns the minor version of Go with which etcd was built: 19 for `go1.19.8`.
-pub fn go_minor() -> u32 {
-    let program = env::var_os("ETCD").unwrap_or("etcd".into());
-    let out = Command::new(program).arg("--version").output().expect("etcd --version");
-    let text = String::from_utf8_lossy(&out.stdout).to_string();
-    let version = text.lines().find_map(|line| line.strip_prefix("Go Version: go1."));
-    let minor = version.and_then(|version| version.split('.').next()?.parse().ok());
-    minor.unwrap_or_else(|| panic!("no Go version in {text:?}"))
-}
-
 /// Returns a port that was free a moment ago.
 ///
 /// The system may give out a released port again at once, so this function returns each port only once.

@@ -1,10 +1,9 @@
 //! Sends the same requests, one after the other, to a real etcd and to a cluster of one of ours.
 //!
-//! An etcd built with a Go version before 1.24 shuffles with other random numbers when it sorts (see `server::sort`). Debian's
-//! 3.4.23 is one of them. Its answers may have equal elements in another order.
+//! etcd promises no order among keys whose sort values tie. Answers may differ in that, and in nothing else. They're counted.
 
 use super::{
-    etcd::{self, Etcd, Folder},
+    etcd::{Etcd, Folder},
     gateway::{self, Answer},
     number, random,
 };
@@ -12,13 +11,20 @@ use engine::base::MachineId;
 use engine::{
     base::{Rng, Time},
     mvcc::KeyValue,
-    server::{PutRequest, RangeResponse, Request, Response, ResponseHeader},
+    server::{PutRequest, RangeRequest, RangeResponse, Request, Response, ResponseHeader},
     sim::{ClientError, ClientId, Outcome, RequestId, Scenario, World},
 };
-use std::{collections::BTreeMap, fmt::Debug};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Debug,
+};
 
 /// More moments than any wait in these tests takes.
 const MOMENTS_MAX: u32 = 100_000;
+
+/// The answers that differ in ties, in the two tests with their default seed, beside etcd 3.4.23.
+const TIES_IN_SESSION: u64 = 1;
+const TIES_IN_SORTED: u64 = 217;
 
 /// A cluster of one of ours, and its only client.
 struct Ours {
@@ -75,8 +81,6 @@ struct Session {
     seed: u64,
     asked: u64,
     revision: i64,
-    /// True if even equal elements must have the same order.
-    exact: bool,
     /// The number of answers with equal elements in another order.
     shuffled: u64,
     /// How often each error occurred.
@@ -88,8 +92,7 @@ impl Session {
         let mut etcd = Etcd::fresh(folder.path());
         etcd.wait_until("first answer", gateway::serves);
         let (ours, refused) = (Ours::new(seed), BTreeMap::new());
-        let exact = etcd::go_minor() >= 24;
-        Session { etcd, ours, seed, asked: 0, revision: 1, exact, shuffled: 0, refused }
+        Session { etcd, ours, seed, asked: 0, revision: 1, shuffled: 0, refused }
     }
 
     /// Sends a request to both, and fails if the answers differ.
@@ -97,7 +100,7 @@ impl Session {
         let (got, want) = (self.ours.ask(request), gateway::ask(self.etcd.port, request));
         let place = format!("seed {}, request {}", self.seed, self.asked);
         let want = want.unwrap_or_else(|e| panic!("{place}: {e}"));
-        let shuffled = !self.exact && got != want && same_but_for_equals(request, &got, &want);
+        let shuffled = got != want && self.differs_only_in_ties(request, &got, &want);
         assert!(
             got == want || shuffled,
             "{place}: {}\netcd: {}\nours: {}",
@@ -111,6 +114,35 @@ impl Session {
             Ok(response) => self.revision = response.header().revision,
             Err((_, text)) => *self.refused.entry(text).or_default() += 1,
         }
+    }
+
+    /// Returns true if etcd's answer has other keys than ours only at places where their sort values tie.
+    fn differs_only_in_ties(&mut self, request: &Request, got: &Answer, want: &Answer) -> bool {
+        let (Request::Range(asked), Ok(Response::Range(got)), Ok(Response::Range(want))) =
+            (request, got, want)
+        else {
+            return false;
+        };
+        // a limit may cut through a tie, and `keys_only` hides the values
+        let whole = Request::Range(RangeRequest { limit: 0, keys_only: false, ..asked.clone() });
+        let Ok(Response::Range(all)) = self.ours.ask(&whole) else { return false };
+        let sort_value = |kv: &KeyValue| {
+            let stored = all.kvs.iter().find(|stored| stored.key == kv.key)?;
+            let value = if asked.keys_only { Default::default() } else { stored.value.clone() };
+            (*kv == KeyValue { value, ..stored.clone() }).then(|| match asked.sort_target {
+                1 => stored.version.to_be_bytes().to_vec(),
+                2 => stored.create_revision.to_be_bytes().to_vec(),
+                3 => stored.mod_revision.to_be_bytes().to_vec(),
+                4 => stored.value.to_vec(),
+                _ => stored.key.to_vec(),
+            })
+        };
+        let facts = |range: &RangeResponse| {
+            let values: Option<Vec<_>> = range.kvs.iter().map(sort_value).collect();
+            let keys: BTreeSet<_> = range.kvs.iter().map(|kv| &kv.key).collect();
+            values.map(|values| (values, keys.len(), range.header.clone(), range.count, range.more))
+        };
+        facts(got).is_some() && facts(got) == facts(want)
     }
 }
 
@@ -134,11 +166,15 @@ fn every_answer_is_that_of_a_real_etcd() {
     );
     assert!(session.revision as u64 > requests / 6, "few writes: revision {}", session.revision);
     assert!(kinds >= 6, "the requests must try everything: {:?}", session.refused);
+    assert!(
+        (seed, requests) != (1, 4000) || session.shuffled <= TIES_IN_SESSION,
+        "this count may only fall"
+    );
 }
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn equals_are_sorted_as_a_real_etcd_sorts_them() {
+fn sorted_ranges_differ_from_a_real_etcds_only_in_ties() {
     let seed = number("INTEROP_SEED", 1);
     let folder = Folder::new("sorted");
     let mut session = Session::new(&folder, seed);
@@ -154,34 +190,7 @@ fn equals_are_sorted_as_a_real_etcd_sorts_them() {
         "interop: {asked} answers equal (seed {seed}; {shuffled} but for the order of equals), many \
          of them sorted"
     );
-    assert!(shuffled < asked / 4, "a shuffle is the exception, not the rule");
-}
-
-/// Returns true if two sorted answers have the same sort keys at the same positions. Elements at the cut of a limit may differ.
-fn same_but_for_equals(request: &Request, got: &Answer, want: &Answer) -> bool {
-    let (Request::Range(request), Ok(Response::Range(got)), Ok(Response::Range(want))) =
-        (request, got, want)
-    else {
-        return false;
-    };
-    let sorted_by = |kv: &KeyValue| match request.sort_target {
-        1 => kv.version.to_be_bytes().to_vec(),
-        2 => kv.create_revision.to_be_bytes().to_vec(),
-        3 => kv.mod_revision.to_be_bytes().to_vec(),
-        // With `keys_only`, the values have been removed after sorting the keys.
-        4 => kv.value.to_vec(),
-        _ => kv.key.to_vec(),
-    };
-    let places = |kvs: &[KeyValue]| kvs.iter().map(sorted_by).collect::<Vec<_>>();
-    let rest = |range: &RangeResponse| (range.header.clone(), range.count, range.more);
-    let set = |kvs: &[KeyValue]| {
-        let mut kvs = kvs.to_vec();
-        kvs.sort_by(|a, b| a.key.cmp(&b.key));
-        kvs
-    };
-    rest(got) == rest(want)
-        && places(&got.kvs) == places(&want.kvs)
-        && (got.more || set(&got.kvs) == set(&want.kvs))
+    assert!(seed != 1 || shuffled <= TIES_IN_SORTED, "this count may only fall");
 }
 
 /// Returns a put with a value of this size, for requests near `--max-request-bytes`, which is 1.5 MiB.

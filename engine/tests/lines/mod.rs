@@ -13,6 +13,7 @@ pub mod ids;
 pub mod real;
 mod standing;
 mod streams;
+mod ties;
 
 use crate::printed_like::Known;
 use engine::{script::run_line, sim::Scenario, timeline::Timeline};
@@ -20,6 +21,10 @@ use ids::Ids;
 use real::{Cluster, Ran, with_endpoints};
 use standing::Standing;
 use streams::Stream;
+use ties::differ_only_in_ties;
+
+/// The most lines of a file that may differ in the order of keys that tie.
+const TIES_MAX: usize = 1;
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
@@ -56,18 +61,14 @@ fn the_same_of_commands_that_go_on_while_members_die() {
 fn type_all(lines: &str) {
     let mut cluster = Cluster::start();
     let mut theirs = Ids::of(&cluster.run("etcdctl member list -w json --hex").stdout);
-    // binary messages contain the term: with seed 4, n1 leads at once, and with seed 1 after one more election
-    let status = cluster.run("etcdctl endpoint status").stdout;
-    let leads = status.lines().next().is_some_and(|first| first.contains(" kB, true, "));
-    let mut timeline = Timeline::new(Scenario::new(3, if leads { 4 } else { 1 }));
-    run_line(&mut timeline, "run until leader; run 6s");
+    let mut timeline = start_ours(&cluster.run("etcdctl endpoint status").stdout);
     let mut ours = Ids::of(&run_line(&mut timeline, "member list -w json --hex").text);
     let mut known = Known::default();
     ours.0.iter().for_each(|(name, id)| known.set(name, *id));
     cluster.run(&theirs.typed("etcdctl move-leader {1}"));
     run_line(&mut timeline, &known.typed("move-leader {1}; run 1s"));
     let mut begun: Option<[Standing; 2]> = None;
-    let (mut all, mut differences, mut streams) = (0, Vec::new(), Vec::new());
+    let (mut all, mut tied, mut differences, mut streams) = (0, 0, Vec::new(), Vec::new());
     for line in lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         if let Some(keeps_running) = line.strip_prefix("%begin ") {
             let client = timeline.world().clients().map(|client| client.id + 1).max().unwrap_or(2);
@@ -111,17 +112,36 @@ fn type_all(lines: &str) {
         let stand = [theirs_stand, Standing::all(&printed.stdout(), &ours)];
         let stand = Standing::differ(&stand, &mut begun);
         differences.extend(stand.map(|stand| format!("{line}\n{stand}")));
-        let same = i32::from(output.exit()) == real.exit
-            && known.is_like(&real.stdout, &printed.stdout(), loose)
-            && known.is_like(&real.stderr, &printed.stderr(), loose);
-        if !same {
+        let is_same = known.is_like(&real.stdout, &printed.stdout(), loose);
+        let is_tied =
+            !is_same && differ_only_in_ties(&timeline, line, [&real.stdout, &printed.stdout()]);
+        tied += usize::from(is_tied);
+        if i32::from(output.exit()) != real.exit
+            || !(is_same || is_tied)
+            || !known.is_like(&real.stderr, &printed.stderr(), loose)
+        {
             let theirs = shown(real.exit, &real.stdout, &real.stderr);
             let ours = shown(output.exit().into(), &printed.stdout(), &printed.stderr());
             differences.push(format!("{line}\n  theirs {theirs}\n  ours   {ours}"));
         }
     }
-    println!("interop: etcdctl-lines: {} of {all} equal", all - differences.len());
+    report(all, tied, &differences);
+}
+
+/// Starts our cluster. Binary messages contain the term, so it must have as many elections as the real one with this status: with
+/// seed 4, n1 leads at once, and with seed 1 after one more election.
+fn start_ours(status: &str) -> Timeline {
+    let leads = status.lines().next().is_some_and(|first| first.contains(" kB, true, "));
+    let mut timeline = Timeline::new(Scenario::new(3, if leads { 4 } else { 1 }));
+    run_line(&mut timeline, "run until leader; run 6s");
+    timeline
+}
+
+fn report(all: usize, tied: usize, differences: &[String]) {
+    let equal = all - differences.len();
+    println!("interop: etcdctl-lines: {equal} of {all} equal, {tied} but for the order of ties");
     assert!(differences.is_empty(), "{}", differences.join("\n"));
+    assert!(tied <= TIES_MAX, "this count may only fall");
 }
 
 /// Runs an action on both clusters between two lines: `%kill 2`, `%start 2`, `%join 4` for a member that was added, `%wait`.

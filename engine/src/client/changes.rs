@@ -1,4 +1,4 @@
-//! Which commands, flags and usage texts each release of etcdctl and etcdutl has. The tables in [`super::commands`] have those of
+//! Which commands and flags each release of etcdctl and etcdutl has. The tables in [`super::commands`] have those of
 //! all releases.
 
 use crate::base::{Release, Text};
@@ -37,28 +37,6 @@ const FLAGS: &[(Difference, &str, &[&str])] = &[
     (Release::has_commands_of_3_7, "etcdutl", &["timeout"]),
 ];
 
-/// Parts of usage texts that later releases have changed: the old words and the new ones.
-const REWORDED: &[(Difference, &str, &str)] = &[
-    (
-        |release| !release.inherits_completion(),
-        "etcdctl snapshot status .",
-        "etcdutl snapshot status .",
-    ),
-    (
-        |release| !release.inherits_completion(),
-        "etcdctl snapshot restore .",
-        "etcdutl snapshot restore .",
-    ),
-    (Release::has_commands_of_3_6, "(default: all revisions)", "(default: latest revision)"),
-    (
-        Release::has_commands_of_3_6,
-        "xl(xLarge)",
-        "xl(xLarge). Different workload models use different configurations in terms of number of clients and expected \
-         throughput.",
-    ),
-    (Release::has_commands_of_3_7, "snapshot wih", "snapshot with"),
-];
-
 /// Returns true if a release has a command.
 pub(super) fn has_command(release: &Release, command: &str) -> bool {
     let covers = |name: &&str| {
@@ -70,12 +48,6 @@ pub(super) fn has_command(release: &Release, command: &str) -> bool {
 /// Returns true if a release has a flag that a command declares.
 pub(super) fn has_flag(release: &Release, command: &str, flag: &str) -> bool {
     FLAGS.iter().all(|(has, of, names)| has(release) || *of != command || !names.contains(&flag))
-}
-
-/// Returns a usage text in a release's words.
-pub(super) fn reworded(release: &Release, text: &str) -> String {
-    let changes = REWORDED.iter().filter(|(applies, ..)| applies(release));
-    changes.fold(text.into(), |text, (_, old, new)| text.replace(old, new))
 }
 
 /// Returns the remedy for a command or a flag that only later releases have; `None` if they don't have it either.

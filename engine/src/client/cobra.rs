@@ -3,7 +3,7 @@
 
 use super::commands::{CommandKind, Spec};
 use super::flags::{Flag, Takes};
-use super::usage::{description, examples, flag_names, flag_text};
+use super::usage::flag_names;
 use crate::base::Release;
 use crate::base::order::sort_by_key;
 
@@ -21,10 +21,10 @@ pub(super) fn help(release: &Release, spec: &Spec) -> String {
     if spec.is_etcdutl() {
         return usage(release, spec);
     }
-    let long = description(release, spec);
+    let about = [spec.short, spec.long].join("\n");
     format!(
-        "{}\n\n{}Use \"etcdctl options\" for a list of global command-line options (applies to all commands).\n",
-        if long.is_empty() { spec.short } else { long.trim_end() },
+        "{}\n\n{}\nType \"etcdctl options\" to see the flags that every command takes.\n",
+        about.trim_end(),
         usage(release, spec)
     )
 }
@@ -33,7 +33,7 @@ pub(super) fn help(release: &Release, spec: &Spec) -> String {
 pub(super) fn usage(release: &Release, spec: &Spec) -> String {
     let is_group = spec.kind == CommandKind::Group;
     let line = if is_group { format!("{} [command]", spec.path()) } else { spec.use_line() };
-    let mut out = format!("Usage:\n  {line}\n{}", examples(release, spec));
+    let mut out = format!("Usage:\n  {line}\n");
     if spec.name.is_empty() {
         for (title, words) in GROUPS {
             let is_inside = |word: &str| words.split(' ').any(|known| known == word);
@@ -43,24 +43,19 @@ pub(super) fn usage(release: &Release, spec: &Spec) -> String {
         if is_group {
             out += &format!("\nAvailable Commands:\n{}", commands(release, spec, &|_| true));
         }
-        out += &format!("\nFlags:\n{}", flags(release, spec, spec.own_flags(release)));
+        out += &format!("\nFlags:\n{}", flags(spec.own_flags(release)));
     }
     let mut inherited = spec.inherited(release);
     inherited.retain(|flag| spec.is_etcdutl() || !super::commands::GLOBAL.contains(flag));
     if !inherited.is_empty() {
-        out += &format!("\nGlobal Flags:\n{}", flags(release, spec, inherited));
-    }
-    if is_group {
-        let path = spec.path();
-        out +=
-            &format!("\nUse \"{path} [command] --help\" for more information about a command.\n");
+        out += &format!("\nGlobal Flags:\n{}", flags(inherited));
     }
     out
 }
 
 /// Returns the usage of a command in a transaction, which belongs to no program.
 pub(super) fn usage_in_txn(release: &Release, spec: &Spec) -> String {
-    let flags = flags(release, spec, spec.own_flags(release));
+    let flags = flags(spec.own_flags(release));
     format!("Usage:\n   {} {} [flags]\n\nFlags:\n{flags}\n", spec.word(), spec.arguments)
 }
 
@@ -68,20 +63,12 @@ fn commands(release: &Release, group: &Spec, is_listed: &dyn Fn(&str) -> bool) -
     let mut commands = group.children(release);
     sort_by_key(&mut commands, |spec| spec.word());
     let width = commands.iter().map(|spec| spec.word().len()).fold(NAME_WIDTH, usize::max);
-    let row = |spec: &&Spec| {
-        let (word, short) = (spec.word(), spec.short);
-        match spec.kind == CommandKind::Group && word != "snapshot" {
-            true => {
-                format!("  {word:width$} {short}. Use `etcdctl {word} --help` to see subcommands\n")
-            }
-            false => format!("  {word:width$} {short}\n"),
-        }
-    };
+    let row = |spec: &&Spec| format!("  {:width$} {}\n", spec.word(), spec.short);
     commands.iter().filter(|spec| is_listed(spec.word())).map(row).collect()
 }
 
 /// Returns a line for each flag, with its type and its default.
-pub(super) fn flags(release: &Release, spec: &Spec, mut flags: Vec<Flag>) -> String {
+pub(super) fn flags(mut flags: Vec<Flag>) -> String {
     sort_by_key(&mut flags, |flag| flag.name);
     let kind = |flag: &Flag| match flag.takes {
         Takes::Bool => "",
@@ -100,7 +87,7 @@ pub(super) fn flags(release: &Release, spec: &Spec, mut flags: Vec<Flag>) -> Str
             "[=true]" => " (default true)".into(),
             default => format!(" (default {default})"),
         };
-        format!("{:width$}{}{default}\n", cell(flag), flag_text(release, spec, flag))
+        format!("{:width$}{}{default}\n", cell(flag), flag.usage)
     };
     flags.iter().map(row).collect()
 }

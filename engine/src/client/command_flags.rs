@@ -1,4 +1,5 @@
 //! The flags of etcdctl's and etcdutl's commands in all releases, as usage shows them. [`super::command_table`] refers to these tables.
+//! Names and defaults are etcd's, and the descriptions are ours.
 
 use super::flags::{Flag, ORDERS, TARGETS, Takes};
 
@@ -21,84 +22,47 @@ const fn span(name: &'static str, default: &'static str, usage: &'static str) ->
 /// The values of `--write-out`, in the order of [`super::Format`].
 pub const FORMATS: &[&str] = &["simple", "json", "fields", "table", "protobuf"];
 
-pub(super) const HELP: Flag = Flag { short: Some('h'), ..switch("help", "") };
+pub(super) const HELP: Flag = Flag { short: Some('h'), ..switch("help", "show this text") };
 
 const WRITE_OUT: Flag = Flag {
     short: Some('w'),
     takes: Takes::OneOf(FORMATS),
-    ..text(
-        "write-out",
-        "=\"simple\"",
-        "set the output format (fields, json, protobuf, simple, table)",
-    )
+    ..text("write-out", "=\"simple\"", "how to print: simple, json, fields, table or protobuf")
 };
 const CONSISTENCY: Flag = Flag {
     takes: Takes::OneOf(&["l", "s"]),
-    ..text("consistency", "=\"l\"", "Linearizable(l) or Serializable(s)")
+    ..text("consistency", "=\"l\"", "l asks a majority first; s reads only this member")
 };
 
 /// The flags that every command has.
 pub const GLOBAL: &[Flag] = &[
     WRITE_OUT,
-    switch("hex", "print byte strings as hex encoded strings"),
-    text("endpoints", "=[127.0.0.1:2379]", "gRPC endpoints"),
-    span("command-timeout", "=5s", "timeout for short running command (excluding dial timeout)"),
-    text(
-        "cacert",
-        "=\"\"",
-        "verify certificates of TLS-enabled secure servers using this CA bundle",
-    ),
-    text("cert", "=\"\"", "identify secure client using this TLS certificate file"),
-    text("key", "=\"\"", "identify secure client using this TLS key file"),
-    text(
-        "user",
-        "=\"\"",
-        "username[:password] for authentication (prompt if password is not supplied)",
-    ),
-    text(
-        "password",
-        "=\"\"",
-        "password for authentication (if this option is used, --user option shouldn't include password)",
-    ),
+    switch("hex", "show keys and values in hexadecimal"),
+    text("endpoints", "=[127.0.0.1:2379]", "the members to ask, with commas between them"),
+    span("command-timeout", "=5s", "how long to wait for an answer"),
+    text("cacert", "=\"\"", "file of the CA that you trust"),
+    text("cert", "=\"\"", "file of your certificate"),
+    text("key", "=\"\"", "file of your private key"),
+    text("user", "=\"\"", "log in as name or name:password"),
+    text("password", "=\"\"", "the password, if --user has none"),
+    Flag { default: "[=true]", ..switch("insecure-transport", "connect without TLS") },
+    switch("insecure-skip-tls-verify", "trust any server"),
     Flag {
         default: "[=true]",
-        ..switch("insecure-transport", "disable transport security for client connections")
+        ..switch("insecure-discovery", "use members without TLS that DNS names")
     },
-    switch(
-        "insecure-skip-tls-verify",
-        "skip server certificate verification (CAUTION: this option should be enabled only for testing \
-         purposes)",
-    ),
-    Flag {
-        default: "[=true]",
-        ..switch("insecure-discovery", "accept insecure SRV records describing cluster endpoints")
-    },
-    span("dial-timeout", "=2s", "dial timeout for client connections"),
-    span("keepalive-time", "=2s", "keepalive time for client connections"),
-    span("keepalive-timeout", "=6s", "keepalive timeout for client connections"),
-    switch("debug", "enable client-side debug logging"),
+    span("dial-timeout", "=2s", "how long to wait for a connection"),
+    span("keepalive-time", "=2s", "ping a silent connection after this time"),
+    span("keepalive-timeout", "=6s", "how long to wait for the answer to a ping"),
+    switch("debug", "log what the client does"),
     Flag {
         short: Some('d'),
-        ..text(
-            "discovery-srv",
-            "=\"\"",
-            "domain name to query for SRV records describing cluster endpoints",
-        )
+        ..text("discovery-srv", "=\"\"", "find the members in this domain's SRV records")
     },
-    text("discovery-srv-name", "=\"\"", "service name to query when using DNS discovery"),
-    number(
-        "max-request-bytes",
-        "client-side request send limit in bytes (if 0, it defaults to 2.0 MiB (2 * 1024 * 1024).)",
-    ),
-    number(
-        "max-recv-bytes",
-        "client-side response receive limit in bytes (if 0, it defaults to \"math.MaxInt32\")",
-    ),
-    text(
-        "auth-jwt-token",
-        "=\"\"",
-        "JWT token used for authentication (if this option is used, --user and --password should not be set)",
-    ),
+    text("discovery-srv-name", "=\"\"", "the suffix of those records"),
+    number("max-request-bytes", "the largest request to send; 0 means 2 MiB"),
+    number("max-recv-bytes", "the largest answer to accept; 0 means 2 GiB"),
+    text("auth-jwt-token", "=\"\"", "log in with this token instead of --user"),
 ];
 
 /// The flags of [`GLOBAL`] that do something here. The others say how a real client reaches its cluster.
@@ -116,226 +80,157 @@ pub const EFFECTIVE: &[&str] = &[
 ];
 
 pub(super) const PUT: &[Flag] = &[
-    text("lease", "=\"0\"", "lease ID (in hexadecimal) to attach to the key"),
-    switch("prev-kv", "return the previous key-value pair before modification"),
-    switch("ignore-value", "updates the key using its current value"),
-    switch("ignore-lease", "updates the key using its current lease"),
+    text("lease", "=\"0\"", "delete the key when this lease ends (hexadecimal ID)"),
+    switch("prev-kv", "also print the old value"),
+    switch("ignore-value", "keep the key's value"),
+    switch("ignore-lease", "keep the key's lease"),
 ];
 pub(super) const GET: &[Flag] = &[
-    switch("prefix", "Get keys with matching prefix"),
-    switch(
-        "from-key",
-        "Get keys that are greater than or equal to the given key using byte compare",
-    ),
-    number("rev", "Specify the kv revision"),
-    number("limit", "Maximum number of results"),
+    switch("prefix", "every key that starts with <key>"),
+    switch("from-key", "every key from <key> on"),
+    number("rev", "read the past, at this revision"),
+    number("limit", "at most this many keys"),
     Flag {
         takes: Takes::OneOf(TARGETS),
-        ..text("sort-by", "=\"\"", "Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION")
+        ..text("sort-by", "=\"\"", "key, version, create, modify or value")
     },
-    Flag {
-        takes: Takes::OneOf(ORDERS),
-        ..text("order", "=\"\"", "Order of results; ASCEND or DESCEND (ASCEND by default)")
-    },
-    switch("keys-only", "Get only the keys"),
-    switch("count-only", "Get only the count"),
-    switch("print-value-only", "Only write values when using the \"simple\" output format"),
+    Flag { takes: Takes::OneOf(ORDERS), ..text("order", "=\"\"", "ascend or descend") },
+    switch("keys-only", "leave out the values"),
+    switch("count-only", "count the keys (needs -w fields)"),
+    switch("print-value-only", "leave out the keys"),
     CONSISTENCY,
-    number("min-create-rev", "Minimum create revision"),
-    number("max-create-rev", "Maximum create revision"),
-    number("min-mod-rev", "Minimum modification revision"),
-    number("max-mod-rev", "Maximum modification revision"),
-    switch("stream", "Use the RangeStream RPC"),
+    number("min-create-rev", "only keys created at this revision or later"),
+    number("max-create-rev", "only keys created at this revision or earlier"),
+    number("min-mod-rev", "only keys last changed at this revision or later"),
+    number("max-mod-rev", "only keys last changed at this revision or earlier"),
+    switch("stream", "receive the keys in chunks"),
 ];
 pub(super) const DEL: &[Flag] = &[
-    switch("prefix", "delete keys with matching prefix"),
-    switch(
-        "from-key",
-        "delete keys that are greater than or equal to the given key using byte compare",
-    ),
-    switch("prev-kv", "return deleted key-value pairs"),
-    switch("range", "delete range of keys"),
+    switch("prefix", "every key that starts with <key>"),
+    switch("from-key", "every key from <key> on"),
+    switch("prev-kv", "also print what was deleted"),
+    switch("range", "confirm that you mean a range"),
 ];
 pub(super) const MEMBER_ADD: &[Flag] = &[
-    text("peer-urls", "=\"\"", "comma separated peer URLs for the new member."),
-    switch("learner", "indicates if the new member is raft learner"),
+    text("peer-urls", "=\"\"", "where the other members reach it"),
+    switch("learner", "it gets the log, but doesn't vote yet"),
 ];
 pub(super) const MEMBER_LIST: &[Flag] = &[CONSISTENCY];
 pub(super) const MEMBER_UPDATE: &[Flag] =
-    &[text("peer-urls", "=\"\"", "comma separated peer URLs for the updated member.")];
-pub(super) const ENDPOINT: &[Flag] =
-    &[switch("cluster", "use all endpoints from the cluster member list")];
+    &[text("peer-urls", "=\"\"", "where the other members reach it")];
+pub(super) const ENDPOINT: &[Flag] = &[switch("cluster", "ask every member, not only --endpoints")];
 
-pub(super) const HASHKV: &[Flag] =
-    &[number("rev", "maximum revision to hash (default: all revisions)")];
+pub(super) const HASHKV: &[Flag] = &[number("rev", "hash up to this revision; 0 means the newest")];
 
 pub(super) const DEFRAG: &[Flag] = &[
-    switch("cluster", "use all endpoints from the cluster member list"),
-    text(
-        "data-dir",
-        "=\"\"",
-        "Optional. If present, defragments a data directory not in use by etcd.",
-    ),
+    switch("cluster", "ask every member, not only --endpoints"),
+    text("data-dir", "=\"\"", "work on a stopped member's directory instead"),
 ];
 
 pub(super) const RESTORE: &[Flag] = &[
-    text("data-dir", "=\"\"", "Path to the data directory"),
-    text("wal-dir", "=\"\"", "Path to the WAL directory (use --data-dir if none given)"),
+    text("data-dir", "=\"\"", "the directory to create"),
+    text("wal-dir", "=\"\"", "a separate directory for the log"),
     text(
         "initial-cluster",
         "=\"default=http://localhost:2380\"",
-        "Initial cluster configuration for restore bootstrap",
+        "all members of the new cluster, as name=URL",
     ),
     text(
         "initial-cluster-token",
         "=\"etcd-cluster\"",
-        "Initial cluster token for the etcd cluster during restore bootstrap",
+        "a word that makes the new cluster's IDs unique",
     ),
     text(
         "initial-advertise-peer-urls",
         "=\"http://localhost:2380\"",
-        "List of this member's peer URLs to advertise to the rest of the cluster",
+        "where the other members reach this one",
     ),
-    text("name", "=\"default\"", "Human-readable name for this member"),
-    switch(
-        "skip-hash-check",
-        "Ignore snapshot integrity hash value (required if copied from data directory)",
-    ),
+    text("name", "=\"default\"", "this member's name in --initial-cluster"),
+    switch("skip-hash-check", "accept a file without a checksum, such as a copied db"),
     Flag {
         takes: Takes::Count,
-        ..number(
-            "initial-memory-map-size",
-            "Initial memory map size of the database in bytes. It uses the default value if not defined or defined to 0",
-        )
+        ..number("initial-memory-map-size", "how many bytes of the database to map at first")
     },
-    switch(
-        "mark-compacted",
-        "Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > \
-         0, disallowed otherwise)",
-    ),
-    Flag {
-        takes: Takes::Count,
-        ..number("bump-revision", "How much to increase the latest revision after restore")
-    },
+    switch("mark-compacted", "compact at the new revision; goes with --bump-revision"),
+    Flag { takes: Takes::Count, ..number("bump-revision", "add this number to the revision") },
 ];
 
 pub(super) const TXN: &[Flag] =
-    &[Flag { short: Some('i'), ..switch("interactive", "Input transaction in interactive mode") }];
+    &[Flag { short: Some('i'), ..switch("interactive", "ask for each of the three parts") }];
 pub(super) const COMPACTION: &[Flag] =
-    &[switch("physical", "'true' to wait for compaction to physically remove all old revisions")];
+    &[switch("physical", "answer only when the old revisions are deleted")];
 pub(super) const WATCH: &[Flag] = &[
-    Flag { short: Some('i'), ..switch("interactive", "Interactive mode") },
-    switch("prefix", "Watch on a prefix if prefix is set"),
-    number("rev", "Revision to start watching"),
-    switch("prev-kv", "get the previous key-value pair before the event happens"),
-    switch("progress-notify", "get periodic watch progress notification from server"),
+    Flag {
+        short: Some('i'),
+        ..switch("interactive", "read watch and progress commands from standard input")
+    },
+    switch("prefix", "every key that starts with <key>"),
+    number("rev", "begin in the past, at this revision"),
+    switch("prev-kv", "also print the old value"),
+    switch("progress-notify", "report the revision now and then, even without events"),
 ];
-pub(super) const KEEP_ALIVE: &[Flag] = &[switch(
-    "once",
-    "Resets the keep-alive time to its original value and cobrautl.Exits immediately",
-)];
-pub(super) const TIME_TO_LIVE: &[Flag] = &[switch("keys", "Get keys attached to this lease")];
-pub(super) const LOCK: &[Flag] = &[Flag { default: "=10", ..number("ttl", "timeout for session") }];
+pub(super) const KEEP_ALIVE: &[Flag] = &[switch("once", "renew one time, then exit")];
+pub(super) const TIME_TO_LIVE: &[Flag] = &[switch("keys", "also list its keys")];
+pub(super) const LOCK: &[Flag] =
+    &[Flag { default: "=10", ..number("ttl", "seconds that the lock outlives a dead client") }];
 pub(super) const ELECT: &[Flag] =
-    &[Flag { short: Some('l'), ..switch("listen", "observation mode") }];
+    &[Flag { short: Some('l'), ..switch("listen", "print the leaders, but don't campaign") }];
 pub(super) const USER_ADD: &[Flag] = &[
     Flag {
         default: "[=true]",
-        ..switch("interactive", "Read password from stdin instead of interactive terminal")
+        ..switch("interactive", "false takes the password from standard input")
     },
-    text("new-user-password", "=\"\"", "Supply password from the command line flag"),
-    switch("no-password", "Create a user without password (CN based auth only)"),
+    text("new-user-password", "=\"\"", "the user's password"),
+    switch("no-password", "the user only logs in with a certificate"),
 ];
-pub(super) const USER_GET: &[Flag] =
-    &[switch("detail", "Show permissions of roles granted to the user")];
+pub(super) const USER_GET: &[Flag] = &[switch("detail", "also list what each role permits")];
 pub(super) const PASSWD: &[Flag] = &[Flag {
     default: "[=true]",
-    ..switch("interactive", "If true, read password from stdin instead of interactive terminal")
+    ..switch("interactive", "false takes the password from standard input")
 }];
 pub(super) const GRANT: &[Flag] = &[
-    switch("prefix", "grant a prefix permission"),
-    switch(
-        "from-key",
-        "grant a permission of keys that are greater than or equal to the given key using byte compare",
-    ),
+    switch("prefix", "every key that starts with <key>"),
+    switch("from-key", "every key from <key> on"),
 ];
 pub(super) const REVOKE: &[Flag] = &[
-    switch("prefix", "revoke a prefix permission"),
-    switch(
-        "from-key",
-        "revoke a permission of keys that are greater than or equal to the given key using byte compare",
-    ),
+    switch("prefix", "every key that starts with <key>"),
+    switch("from-key", "every key from <key> on"),
 ];
 pub(super) const PERF: &[Flag] = &[
-    text(
-        "load",
-        "=\"s\"",
-        "The performance check's workload model. Accepted workloads: s(small), m(medium), l(large), xl(xLarge)",
-    ),
-    text(
-        "prefix",
-        "=\"/etcdctl-check-perf/\"",
-        "The prefix for writing the performance check's keys.",
-    ),
-    switch("auto-compact", "Compact storage with last revision after test is finished."),
-    switch("auto-defrag", "Defragment storage after test is finished."),
+    text("load", "=\"s\"", "how hard to write: s, m, l or xl"),
+    text("prefix", "=\"/etcdctl-check-perf/\"", "where the test keys go"),
+    switch("auto-compact", "compact afterwards"),
+    switch("auto-defrag", "defragment afterwards"),
 ];
 pub(super) const MIRROR: &[Flag] = &[
-    text("prefix", "=\"\"", "Key-value prefix to mirror"),
-    number("rev", "Specify the kv revision to start to mirror"),
+    text("prefix", "=\"\"", "copy only keys that start with this"),
+    number("rev", "copy the changes from this revision on"),
     Flag {
         takes: Takes::Count,
         default: "=128",
-        ..number(
-            "max-txn-ops",
-            "Maximum number of operations permitted in a transaction during syncing updates.",
-        )
+        ..number("max-txn-ops", "at most this many changes in one transaction")
     },
-    text(
-        "dest-prefix",
-        "=\"\"",
-        "destination prefix to mirror a prefix to a different prefix in the destination cluster",
-    ),
-    switch("no-dest-prefix", "mirror key-values to the root of the destination cluster"),
-    text(
-        "dest-cert",
-        "=\"\"",
-        "Identify secure client using this TLS certificate file for the destination cluster",
-    ),
-    text("dest-key", "=\"\"", "Identify secure client using this TLS key file"),
-    text(
-        "dest-cacert",
-        "=\"\"",
-        "Verify certificates of TLS enabled secure servers using this CA bundle",
-    ),
+    text("dest-prefix", "=\"\"", "the copies start with this instead of --prefix"),
+    switch("no-dest-prefix", "the copies lose their prefix"),
+    text("dest-cert", "=\"\"", "--cert for the destination"),
+    text("dest-key", "=\"\"", "--key for the destination"),
+    text("dest-cacert", "=\"\"", "--cacert for the destination"),
     Flag {
         default: "[=true]",
-        ..switch("dest-insecure-transport", "Disable transport security for client connections")
+        ..switch("dest-insecure-transport", "--insecure-transport for the destination")
     },
-    text(
-        "dest-user",
-        "=\"\"",
-        "Destination username[:password] for authentication (prompt if password is not supplied)",
-    ),
-    text(
-        "dest-password",
-        "=\"\"",
-        "Destination password for authentication (if this option is used, --user option shouldn't include password)",
-    ),
+    text("dest-user", "=\"\"", "--user for the destination"),
+    text("dest-password", "=\"\"", "--password for the destination"),
 ];
 
 /// The flags that every command of etcdutl has.
 pub(super) const ETCDUTL: &[Flag] = &[
     WRITE_OUT,
-    span(
-        "timeout",
-        "=10s",
-        "time to wait to obtain a file lock on db file, 0 to block indefinitely",
-    ),
+    span("timeout", "=10s", "how long to wait for a locked database; 0 means forever"),
 ];
-/// etcdutl has other words for one flag of [`RESTORE`], and another default for one.
+/// etcdutl has another default for one flag of [`RESTORE`].
 pub(super) const RESTORE_WITH_ETCDUTL: &[Flag] = &[
-    text("data-dir", "=\"\"", "Path to the output data directory"),
+    RESTORE[0],
     RESTORE[1],
     RESTORE[2],
     RESTORE[3],
@@ -347,16 +242,9 @@ pub(super) const RESTORE_WITH_ETCDUTL: &[Flag] = &[
     RESTORE[9],
 ];
 pub(super) const DEFRAG_FILE: &[Flag] =
-    &[text("data-dir", "=\"\"", "Required. Defragments a data directory not in use by etcd.")];
+    &[text("data-dir", "=\"\"", "a stopped member's directory (required)")];
 pub(super) const MIGRATE: &[Flag] = &[
-    text("data-dir", "=\"\"", "Path to the etcd data dir"),
-    text(
-        "target-version",
-        "=\"\"",
-        "Target etcd version to migrate contents of data dir. Minimal value 3.5. Format \"X.Y\" for example 3.6.",
-    ),
-    switch(
-        "force",
-        "Ignore migration failure and forcefully override storage version. Not recommended.",
-    ),
+    text("data-dir", "=\"\"", "a stopped member's directory (required)"),
+    text("target-version", "=\"\"", "the storage version to write, such as 3.6 (required)"),
+    switch("force", "write that version even if the data doesn't fit it"),
 ];

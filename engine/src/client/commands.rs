@@ -21,7 +21,7 @@ pub struct Spec {
     pub arguments: &'static str,
     /// What the command does, in one line.
     pub short: &'static str,
-    /// A longer description; may be empty.
+    /// Further lines of description; may be empty.
     pub long: &'static str,
     /// The command's own flags, without `--help`.
     pub flags: &'static [Flag],

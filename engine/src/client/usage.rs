@@ -1,8 +1,8 @@
 //! Prints a command's usage, and the mistakes that cobra finds. Up to 3.6, etcdctl has a format of its own
 //! (`pkg/cobrautl/help.go`): a column is as wide as its longest cell, rounded up to a tab stop. etcdctl 3.7 and etcdutl use
-//! cobra's, which is in `cobra.rs`.
+//! cobra's, which is in `cobra.rs`. The layout is theirs, and the sentences are ours.
 
-use super::changes::{self, reworded};
+use super::changes;
 use super::cobra;
 use super::commands::{COMMANDS, CommandKind, ETCDCTL, Spec, is_command_of, suggestions};
 use super::exit::EXIT_ERROR;
@@ -15,8 +15,8 @@ use crate::base::quote::{go, lossy};
 /// Returns what `version`, `etcdutl version` or `options` prints.
 pub fn about(release: &Release, command: &str) -> String {
     if command == "options" {
-        let flags = cobra::flags(release, &ETCDCTL, ETCDCTL.declared_flags(release));
-        return format!("The following options can be passed to any command:\n\n{flags}");
+        let flags = cobra::flags(ETCDCTL.declared_flags(release));
+        return format!("Global Flags:\n{flags}");
     }
     let program = command.strip_suffix(" version").unwrap_or("etcdctl");
     format!("{program} version: {release}\nAPI version: {}\n", release.cluster_version)
@@ -95,50 +95,21 @@ fn usage_with(release: &Release, spec: &Spec, own: Vec<Flag>) -> String {
     if is_group {
         out += &format!("\nAPI VERSION:\n{indent}{}\n{gap}", release.cluster_version);
     }
-    out += &examples(release, spec);
     if is_group {
         // a tab at the start of a line is a column of its own, but spaces count for the first one
         let (before, inside) = if is_old { (indent, "") } else { ("", indent) };
         out += &format!("\nCOMMANDS:\n{}", columns(before, &commands(release, spec, inside)));
     }
-    let long = description(release, spec);
-    if !long.is_empty() {
+    if !spec.long.is_empty() {
         out += "\nDESCRIPTION:\n";
-        out.extend(long.trim_start().lines().map(|line| format!("{indent}{line}\n")));
+        out.extend(spec.long.lines().map(|line| format!("{indent}{line}\n")));
     }
-    out += &format!("\nOPTIONS:\n{}", options(release, spec, own));
+    out += &format!("\nOPTIONS:\n{}", options(own));
     let inherited = spec.inherited(release);
     if !inherited.is_empty() {
-        out += &format!("\nGLOBAL OPTIONS:\n{}", options(release, spec, inherited));
+        out += &format!("\nGLOBAL OPTIONS:\n{}", options(inherited));
     }
     out + "\n"
-}
-
-/// Returns the long description of a command; empty if it has none.
-pub(super) fn description(release: &Release, spec: &Spec) -> String {
-    let is_there = spec.name != "txn" || release.has_commands_of_3_6();
-    reworded(release, if is_there { spec.long } else { "" })
-}
-
-/// Returns the section with a command's examples; empty if it has none.
-pub(super) fn examples(release: &Release, spec: &Spec) -> String {
-    if !spec.name.starts_with("snapshot") || !release.has_commands_of_3_6() {
-        return String::new();
-    }
-    let save = "snapshot save /backup/etcd-snapshot.db";
-    let secure = "--endpoints=https://127.0.0.1:2379";
-    let text = format!(
-        "\nExamples:\n  # Save snapshot to a given file\n  etcdctl {save}\n  \n  \
-         # Get snapshot from given address and save it to file\n  \
-         etcdctl snapshot save --endpoints=127.0.0.1:3000 /backup/etcd-snapshot.db\n  \n  \
-         # Get snapshot from given address with certificates\n  \
-         etcdctl {secure} --cacert=/etc/etcd/ca.crt --cert=/etc/etcd/etcd.crt --key=/etc/etcd/etcd.key {save}\n  \n  \
-         # Get snapshot wih certain user and password\n  etcdctl --user=root --password=password123 {save}\n  \n  \
-         # Get snapshot from given address with timeout\n  etcdctl {secure} --dial-timeout=20s {save}\n  \n  \
-         # Save snapshot with desirable time format\n  \
-         etcdctl snapshot save /mnt/backup/etcd/backup_$(date +%Y%m%d_%H%M%S).db\n"
-    );
-    reworded(release, &text)
 }
 
 /// Returns the commands in a group, with their descriptions.
@@ -153,9 +124,9 @@ fn commands(release: &Release, group: &Spec, indent: &str) -> Vec<(String, Strin
     rows
 }
 
-fn options(release: &Release, spec: &Spec, mut flags: Vec<Flag>) -> String {
+fn options(mut flags: Vec<Flag>) -> String {
     sort_by_key(&mut flags, |flag| flag.name);
-    let row = |flag: &Flag| (flag_names(flag) + flag.default, flag_text(release, spec, flag));
+    let row = |flag: &Flag| (flag_names(flag) + flag.default, flag.usage.to_string());
     columns("", &flags.iter().map(row).collect::<Vec<_>>())
 }
 
@@ -163,14 +134,6 @@ fn options(release: &Release, spec: &Spec, mut flags: Vec<Flag>) -> String {
 pub(super) fn flag_names(flag: &Flag) -> String {
     let short = flag.short.map_or("    ".to_string(), |short| format!("-{short}, "));
     format!("  {short}--{}", flag.name)
-}
-
-/// Returns the description of a flag.
-pub(super) fn flag_text(release: &Release, spec: &Spec, flag: &Flag) -> String {
-    match flag.name {
-        "help" => format!("help for {}", spec.word()),
-        _ => reworded(release, flag.usage),
-    }
 }
 
 /// Formats two columns with tabs between them.

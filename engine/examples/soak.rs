@@ -54,7 +54,7 @@ fn main() -> ExitCode {
     });
     let (totals, failures, _) = *soak.done.lock().expect("a panic is caught in the run");
     println!(
-        "soak: {totals}, {failures} violations or differences; seeds {first} to {}, {:.0} s on {threads} threads",
+        "soak: {totals}; {failures} other violations or differences; seeds {first} to {}, {:.0} s on {threads} threads",
         first + runs.max(1) - 1,
         start.elapsed().as_secs_f64()
     );

@@ -3,14 +3,23 @@
 //!
 //! `FAULT_RUNS=1000 FAULT_SEED=200` changes the number of runs and the first seed.
 
+use engine::base::MachineId;
 use engine::script::soak::{Run, Totals};
+use engine::script::{open, run_line};
+use engine::{sim::Scenario, timeline::Timeline};
+use flate2::read::GzDecoder;
+
+const FIRST: u64 = 1_000_000;
+const RUNS: u64 = 300;
+/// The excused violations in these runs: early watch responses, and ignored alarms.
+const EXCUSED: [u64; 2] = [0, 0];
 
 #[test]
 fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
     let number = |name: &str, default: u64| {
         std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
     };
-    let (first, runs) = (number("FAULT_SEED", 1_000_000), number("FAULT_RUNS", 300));
+    let (first, runs) = (number("FAULT_SEED", FIRST), number("FAULT_RUNS", RUNS));
     let mut totals = Totals::default();
     for seed in first..first + runs {
         let mut run = Run::new(seed);
@@ -23,6 +32,9 @@ fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
     assert!(totals.elections > runs, "faults must force further elections");
     assert!(totals.alarms > 0 && totals.denials > 0, "quotas and users must come into play");
     assert!(totals.upgrades > 0, "releases must be mixed");
+    if (first, runs) == (FIRST, RUNS) {
+        assert_eq!([totals.excused, totals.ignored_alarms], EXCUSED, "these counts may only fall");
+    }
 }
 
 #[test]
@@ -32,8 +44,71 @@ fn runs_that_once_failed_pass() {
         (2335, "a leader that's stopping waits for a slow disk"),
         (2635, "3.6 takes a snapshot while it replays its log"),
         (6701, "a client retries just after its deadline"),
+        (901_091, "3.6 replays how a voter became a learner, and is asked to promote it"),
+        (904_141, "3.6 replays how a voter became a learner, and is asked to add a second one"),
     ];
     for (seed, story) in seeds {
         Run::new(seed).go().unwrap_or_else(|why| panic!("{story}: {why}"));
     }
+}
+
+/// `compaction 0` leads to a false `CORRUPT`, and `NOSPACE` follows. Running members obey the second alarm, and a restarted one both.
+#[test]
+fn a_run_in_which_3_5_ignores_an_alarm_is_counted() {
+    assert_eq!(Run::new(7_102_226).go().map(|totals| totals.ignored_alarms), Ok(1));
+}
+
+/// In both runs a voter becomes a learner and a member of 3.6 then replays that change. The texts keep the runs as they were, whatever
+/// their seeds give today.
+#[test]
+fn members_agree_on_the_configuration_after_two_kept_runs() {
+    let runs: [&[u8]; 2] = [
+        include_bytes!("scenarios/soak_901091.etcdscope.gz"),
+        include_bytes!("scenarios/soak_904141.etcdscope.gz"),
+    ];
+    for packed in runs {
+        let text = std::io::read_to_string(GzDecoder::new(packed)).expect("it's whole");
+        let timeline = open::read(&text).expect("it opens");
+        let servers = timeline.world().machines().filter_map(|machine| machine.server.as_ref());
+        let joined = servers.filter(|server| server.applied() > 0);
+        let configs: Vec<_> = joined.map(|server| &server.raft().raft.tracker.config).collect();
+        assert!(configs.len() >= 4 && configs.iter().all(|it| *it == configs[0]), "{configs:#?}");
+    }
+}
+
+#[test]
+fn a_voter_that_became_a_learner_stays_one_after_a_restart_with_3_6() {
+    for version in ["3.5.16", "3.5.36", "3.6.17"] {
+        let mut timeline = Timeline::new(Scenario::default());
+        for line in [
+            &format!("cluster 3 --version={version} --snapshot-count=20; campaign n1; run 6s"),
+            "load 20/s put --for=1s; run 2s; propose-conf-change n1 l3 --transition=implicit; run 1s",
+            "restart n2 --version=3.6.17; run 6s",
+        ] {
+            let output = run_line(&mut timeline, line);
+            assert!(output.ok, "{line}: {output}");
+        }
+        let world = timeline.world();
+        let server =
+            world.machine(MachineId(2)).and_then(|it| it.server.as_ref()).expect("it runs");
+        assert!(server.cluster().is_learner(world.id_at(MachineId(3))), "{version}");
+    }
+}
+
+#[test]
+fn only_events_from_before_a_forgotten_start_are_excused() {
+    let mut timeline = Timeline::new(Scenario::default());
+    for line in [
+        "cluster 3 --version=3.5.16 --snapshot-count=2 --snapshot-catchup-entries=0",
+        "run 10ms; campaign n3; run 1s; c2: watch a --rev=6 --endpoints=n1; run 300ms; isolate n1",
+        "put b 1 --endpoints=n3; put b 2 --endpoints=n3; put b 3 --endpoints=n3; heal; run 5s",
+        "put a early; run 1s",
+        "put a due; run 1s",
+        "rule watch-catch-up off; c3: watch a --rev=2 --endpoints=n1; run 1s; put a last; run 1s",
+    ] {
+        // a broken promise ends a line
+        line.split("; ").for_each(|command| drop(run_line(&mut timeline, command)));
+    }
+    let found: Vec<_> = timeline.violations().iter().map(|it| it.is_forgotten_start).collect();
+    assert_eq!(found, [true, false], "{:?}", timeline.violations());
 }

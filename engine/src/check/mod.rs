@@ -118,6 +118,8 @@ pub struct Violation {
     pub proof: Text,
     /// True if the proof names a wiped disk as the reason.
     pub names_a_wipe: bool,
+    /// True if a watch got events from before its start because its member forgot that start, as a real 3.5.16 does.
+    pub is_forgotten_start: bool,
 }
 
 impl ToText for Violation {
@@ -186,7 +188,7 @@ impl Checks {
         if self.begun != world.begun() {
             *self = Checks { begun: world.begun(), ..Checks::default() };
         }
-        let mut found = Found::new();
+        let (mut found, mut known) = (Found::new(), Found::new());
         self.damaged =
             moment.traces.iter().find_map(damages).map(|member| (member, id)).or(self.damaged);
         for member in touched(world, moment) {
@@ -223,14 +225,19 @@ impl Checks {
             self.work.observe(world, client, &mut found);
         }
         match (moment.event.client(), moment.event) {
-            (Some(client), _) => self.watches.observe(world, client, &mut found),
+            (Some(client), _) => self.watches.observe(world, client, &mut found, &mut known),
             // a line typed into a watch may create another one
             (None, Event::Act { .. }) => {
-                world.clients().for_each(|c| self.watches.observe(world, c.id, &mut found));
+                for client in world.clients() {
+                    self.watches.observe(world, client.id, &mut found, &mut known);
+                }
             }
             _ => {}
         }
-        found.into_iter().map(|broken| self.violation((id, moment.at), broken)).collect()
+        let violation = |broken| self.violation((id, moment.at), broken);
+        let known =
+            known.into_iter().map(|it| Violation { is_forgotten_start: true, ..violation(it) });
+        found.into_iter().map(violation).chain(known).collect()
     }
 
     /// Completes a proof with the lost or damaged disks that may explain it.
@@ -252,7 +259,14 @@ impl Checks {
         if let Some((member, since)) = self.damaged.filter(|_| is_about_keys) {
             reasons.push(text!("the database of {} was damaged at moment {}, and Raft doesn't protect against that", member, since));
         }
-        Violation { moment, at, property, proof: clauses(reasons), names_a_wipe }
+        Violation {
+            moment,
+            at,
+            property,
+            proof: clauses(reasons),
+            names_a_wipe,
+            is_forgotten_start: false,
+        }
     }
 }
 

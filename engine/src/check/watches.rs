@@ -3,14 +3,17 @@
 //!
 //! The changes are read from the stores, as soon as the first member has applied them. Changes that were compacted at the same
 //! moment can't be known any more, so they aren't judged.
+//!
+//! 3.5.16 breaks this promise in one known way: it forgets a watcher's start revision, and then sends events from before it. Those
+//! events are reported apart, and everything else that the watch gets is judged as usual.
 
 use super::{Found, Property, broken};
 use crate::base::small::SmallMap;
 use crate::base::{Bytes, CowTree, Text};
 use crate::client::watching;
-use crate::mvcc::{EventKind, watchable::ALL};
+use crate::mvcc::{Event, EventKind, watchable::ALL};
 use crate::server::{EtcdServer, Request, Response, WatchCreateRequest, WatchResponse};
-use crate::sim::{ClientId, Outstanding, RequestId, World};
+use crate::sim::{ClientId, Outstanding, Peer, RequestId, World};
 use std::ops::Bound;
 
 /// All changes, and how far each watch has come.
@@ -23,6 +26,9 @@ pub struct Watches {
     streams: SmallMap<(ClientId, RequestId), Stream>,
     /// The last request of each client that was looked at.
     seen: SmallMap<ClientId, RequestId>,
+    /// The start revisions that members have forgotten, by the stream on the network and the watch ID. They're kept here because
+    /// an event may arrive after its member has died.
+    forgotten_starts: SmallMap<(Peer, RequestId, i64), i64>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -49,8 +55,14 @@ struct ObservedWatch {
 }
 
 impl Watches {
-    /// Reads the new changes in a member's store.
+    /// Reads the new changes in a member's store, and the start revisions that it has forgotten.
     pub fn observe_store(&mut self, server: &EtcdServer) {
+        for (watcher, start) in server.watches().watchable().forgotten_starts() {
+            for (_, stream) in server.watches().streams().filter(|(id, _)| *id == watcher.stream) {
+                let watch = (stream.to.caller, stream.to.request, watcher.watch_id);
+                self.forgotten_starts.insert(watch, start);
+            }
+        }
         let store = server.store();
         if store.revision() <= self.read {
             return;
@@ -72,9 +84,15 @@ impl Watches {
         }
     }
 
-    /// Looks at what a client watches and has received.
+    /// Looks at what a client watches and has received. Events from before a forgotten start go to `known`.
     #[inline(never)]
-    pub fn observe(&mut self, world: &World, client: ClientId, found: &mut Found) {
+    pub fn observe(
+        &mut self,
+        world: &World,
+        client: ClientId,
+        found: &mut Found,
+        known: &mut Found,
+    ) {
         let Some(state) = world.client(client) else { return };
         let seen = self.seen.get_or_default(client);
         let new = state.requests.range(*seen + 1..);
@@ -97,7 +115,23 @@ impl Watches {
             stream.got = waiting.stream.got();
             for response in waiting.stream.arrived() {
                 let Response::Watch(response) = response else { continue };
-                if let Err(why) = stream.check(&self.changes, response) {
+                let watch = (Peer::Client(client), waiting.on_wire(), response.watch_id);
+                let start = self.forgotten_starts.get(&watch).copied().unwrap_or(0);
+                let is_early = |event: &&Event| event.kv.mod_revision < start;
+                if let Some(early) = response.events.iter().find(is_early) {
+                    let (key, revision) = (&early.kv.key, early.kv.mod_revision);
+                    broken(known, Property::Watch, || {
+                        text!(
+                            "a watch of c{} starts at revision {}, but {} forgot that and sent {} from revision {}",
+                            client,
+                            start,
+                            waiting.member,
+                            format!("{key:?}"),
+                            revision
+                        )
+                    });
+                }
+                if let Err(why) = stream.check(&self.changes, response, start) {
                     broken(found, Property::Watch, || text!("a watch of c{} {}", client, why));
                 }
             }
@@ -131,7 +165,13 @@ impl Stream {
         self.last = now.iter().map(|one| one.number).max().unwrap_or(0).max(self.last);
     }
 
-    fn check(&mut self, changes: &Changes, response: &WatchResponse) -> Result<(), Text> {
+    /// Checks a response without its events from before revision `start`.
+    fn check(
+        &mut self,
+        changes: &Changes,
+        response: &WatchResponse,
+        start: i64,
+    ) -> Result<(), Text> {
         let revision = response.header.revision;
         if response.created {
             let Some(at) = self.watches.iter().position(|watch| watch.watch_id.is_none()) else {
@@ -162,7 +202,7 @@ impl Stream {
         if response.events.is_empty() {
             return watch.check_progress(changes, revision);
         }
-        let events = response.events.iter();
+        let events = response.events.iter().filter(|event| event.kv.mod_revision >= start);
         watch.parts.extend(events.map(|e| (e.kv.mod_revision, e.kv.key.clone(), e.kind)));
         if response.fragment { Ok(()) } else { watch.check(changes) }
     }
@@ -195,7 +235,7 @@ impl ObservedWatch {
         }
         self.heard = Some(last);
         let behind = heard + 1;
-        for (revision, keys) in known(changes, &behind, &last) {
+        for (revision, keys) in between(changes, &behind, &last) {
             let got = events.iter().filter(|(at, ..)| at == revision);
             let got: Vec<_> = got.map(|(_, key, kind)| (key.clone(), *kind)).collect();
             let wanted: Vec<_> = keys.iter().filter(|(k, kind)| self.wants(k, *kind)).collect();
@@ -216,7 +256,7 @@ impl ObservedWatch {
         let Some(heard) = self.heard.filter(|heard| *heard < revision) else { return Ok(()) };
         (self.heard, self.began) = (Some(revision), None);
         let behind = heard + 1;
-        for (at, keys) in known(changes, &behind, &revision) {
+        for (at, keys) in between(changes, &behind, &revision) {
             if let Some((key, _)) = keys.iter().find(|(key, kind)| self.wants(key, *kind)) {
                 return Err(text!(
                     "got a progress notification for revision {}, but it never got {} from revision {}",
@@ -242,7 +282,7 @@ impl ObservedWatch {
 }
 
 /// The known changes from revision `first` to `last`.
-fn known<'a>(
+fn between<'a>(
     changes: &'a Changes,
     first: &'a i64,
     last: &'a i64,

@@ -28,8 +28,8 @@ pub struct Watchable {
     streams: WatchStreams,
     last_watcher: WatcherId,
     last_stream: StreamId,
-    /// True once a watcher's start revision was forgotten, so that it may get events from before it.
-    pub has_forgotten_a_start: bool,
+    /// The watchers whose start revision was forgotten, so that they may get events from before it.
+    forgotten_starts: SmallSet<WatcherId>,
 }
 
 /// Events for one watcher (etcd `eventBatch`).
@@ -159,6 +159,7 @@ impl Watchable {
             self.unsynced.remove(id, &watcher);
         }
         self.victims.remove(&id);
+        self.forgotten_starts.remove(&id);
     }
 
     /// Sends the changes that a transaction made at `revision` to the synced watchers.
@@ -257,7 +258,9 @@ impl Watchable {
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
             // 3.5.16 forgets here that a watcher may start later, and then sends it older events
             let start = if release.respects_watch_start() { watcher.min_revision } else { 0 };
-            self.has_forgotten_a_start |= watcher.min_revision > start.max(current + 1);
+            if watcher.min_revision > start.max(current + 1) {
+                self.forgotten_starts.insert(id);
+            }
             watcher.min_revision = more.unwrap_or(start.max(current + 1));
             if said && more.is_some() {
                 continue;
@@ -358,6 +361,12 @@ impl Watchable {
     /// Returns one watcher.
     pub fn watcher(&self, id: WatcherId) -> Option<&Watcher> {
         self.watchers.get(&id)
+    }
+
+    /// Returns the watchers whose start revision was forgotten, each with that revision.
+    pub fn forgotten_starts(&self) -> impl Iterator<Item = (&Watcher, i64)> {
+        let watchers = self.forgotten_starts.iter().filter_map(|id| self.watchers.get(id));
+        watchers.map(|watcher| (watcher, watcher.start_revision))
     }
 
     /// Returns all watchers, the oldest first.

@@ -3,10 +3,13 @@
 //!
 //! A run depends only on its seed, so a single number identifies it. `tests/faults.rs` and `cargo xtask soak` run the
 //! same runs. If a run fails, you can open its text in the page.
+//!
+//! Two violations don't fail a run, because a real etcd has them too. Both are counted. 3.5.16 sends a watch events from before a
+//! start revision that it has forgotten. And while there are two alarms, members of 3.5 apply different writes, which ends the run.
 
 use super::share::{Shared, to_text};
 use crate::base::{NodeId, Release, Rng, Time};
-use crate::check::{Checks, Property, Violation, states::fingerprint};
+use crate::check::{Checks, Property, states::fingerprint};
 use crate::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError};
 use crate::sim::{
     Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario,
@@ -33,6 +36,10 @@ pub struct Run {
     /// True once a member has had an alarm, and once a request has been denied.
     had_alarm: bool,
     had_denial: bool,
+    /// See [`Totals::excused`].
+    excused: u64,
+    /// True if the members have drifted apart while one of them ignored an alarm.
+    ignored_alarm: bool,
 }
 
 /// Totals for one run or for many.
@@ -51,6 +58,10 @@ pub struct Totals {
     pub denials: u64,
     /// Runs in which a member changed its release.
     pub upgrades: u64,
+    /// Responses in which 3.5.16 sent a watch events from before its start.
+    pub excused: u64,
+    /// Runs in which the members drifted apart while a member of 3.5 ignored one of two alarms.
+    pub ignored_alarms: u64,
 }
 
 impl Run {
@@ -109,6 +120,8 @@ impl Run {
             forgot: false,
             had_alarm: false,
             had_denial: false,
+            excused: 0,
+            ignored_alarm: false,
         }
     }
 
@@ -124,7 +137,7 @@ impl Run {
     pub fn go(&mut self) -> Result<Totals, String> {
         match self.faults() {
             // members that have lost data may differ, so there is nothing to compare
-            _ if self.forgot => {}
+            _ if self.forgot || self.ignored_alarm => {}
             Ok(()) if self.wipes => {}
             outcome => outcome.and_then(|()| self.heal())?,
         }
@@ -138,6 +151,8 @@ impl Run {
             alarms: self.had_alarm.into(),
             denials: self.had_denial.into(),
             upgrades: self.world.machines().any(|machine| machine.releases.len() > 1).into(),
+            excused: self.excused,
+            ignored_alarms: self.ignored_alarm.into(),
         })
     }
 
@@ -250,16 +265,15 @@ impl Run {
 
     fn observe(&mut self, moment: &Moment) -> Result<(), String> {
         self.moment += 1;
-        // 3.5.16 repeats events for a watch that continues at a member which then loads an older snapshot
-        let is_known = |violation: &Violation| {
-            let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
-            violation.property == Property::Watch
-                && servers.any(|server| server.watches().watchable().has_forgotten_a_start)
-        };
         let violations = self.checks.observe(&self.world, self.moment, moment);
-        match violations.iter().find(|violation| !is_known(violation)) {
+        self.excused += violations.iter().filter(|it| it.is_forgotten_start).count() as u64;
+        match violations.iter().find(|violation| !violation.is_forgotten_start) {
             Some(violation) => {
                 self.forgot = violation.names_a_wipe;
+                let mut servers =
+                    self.world.machines().filter_map(|machine| machine.server.as_ref());
+                self.ignored_alarm = violation.property == Property::StateMachineSafety
+                    && servers.any(EtcdServer::ignores_an_alarm);
                 Err(violation.to_string())
             }
             None => Ok(()),
@@ -403,6 +417,8 @@ impl AddAssign for Totals {
         self.alarms += other.alarms;
         self.denials += other.denials;
         self.upgrades += other.upgrades;
+        self.excused += other.excused;
+        self.ignored_alarms += other.ignored_alarms;
     }
 }
 
@@ -418,12 +434,15 @@ impl fmt::Display for Totals {
             alarms,
             denials,
             upgrades,
+            excused,
+            ignored_alarms,
         } = self;
         write!(
             f,
             "{runs} runs, {moments} moments, {elections} elections, {entries} entries, \
              {conf_changes} configuration changes, {alarms} runs with an alarm, {denials} with a denied request, \
-             {upgrades} with an upgrade"
+             {upgrades} with an upgrade; excused: {excused} early watch responses of 3.5.16, \
+             {ignored_alarms} runs in which 3.5 ignored an alarm and the members drifted apart"
         )?;
         if *forgot == 0 { Ok(()) } else { write!(f, ", {forgot} broken by a wiped disk") }
     }

@@ -97,6 +97,12 @@ impl EtcdServer {
         alarms(self.applied.store.backend())
     }
 
+    /// Returns true if the member doesn't obey one of its alarms. A running 3.5 obeys only one of two, and a restarted one both.
+    pub fn ignores_an_alarm(&self) -> bool {
+        self.release.obeys_one_alarm()
+            && self.applied.links.lack_one_of(self.applied.store.backend())
+    }
+
     /// Proposes an alarm in the name of `member_id`. A `refused` client gets its error once the alarm is applied.
     pub(super) fn raise_alarm(
         &mut self,

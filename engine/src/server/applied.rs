@@ -30,7 +30,7 @@ pub(super) struct Applied {
     pub max_learners: u64,
     /// The tokens of users. They're only in memory, so a restart or a snapshot doesn't bring them back.
     pub tokens: Tokens,
-    links: Links,
+    pub(super) links: Links,
     pub quota: Quota,
     /// The last applied entry, and its term.
     pub index: Index,

@@ -75,6 +75,12 @@ impl Links {
             (has_alarm(backend, AlarmType::Corrupt), has_alarm(backend, AlarmType::NoSpace));
         Links { corrupt, capped, is_bare: false }
     }
+
+    /// Returns true if an alarm in this database has no link.
+    pub(super) fn lack_one_of(self, backend: &Backend) -> bool {
+        let stored = Links::restored(backend);
+        (stored.corrupt && !self.corrupt) || (stored.capped && !self.capped)
+    }
 }
 
 /// One link. It passes the request on by calling the rest of the chain.

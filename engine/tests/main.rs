@@ -4,6 +4,8 @@
 //! answers of real servers have a program of their own, `conformance`.
 
 // used by several modules
+#[path = "conformance/help.rs"]
+mod help;
 mod lab;
 mod lone;
 #[path = "conformance/message_json.rs"]

@@ -14,7 +14,7 @@ mod tails;
 mod told;
 mod typing;
 
-use crate::Outcome;
+use crate::{Outcome, help::outline};
 use player::Player;
 use std::{fs, path::Path};
 
@@ -25,7 +25,9 @@ pub fn run(folder: &Path, name: &str, text: &str) -> Outcome {
     }
     let ours = crate::recorded().join("cases");
     let copy = fs::read_to_string(ours.join(name)).unwrap_or_default();
-    let is_ours = told::session(&copy).eq(told::session(text));
+    let is_same = told::session(&copy).eq(told::session(text))
+        || (!typed(text).is_empty() && typed(&copy) == typed(text));
+    let is_ours = is_same && !copy.is_empty();
     let (folder, text) = if is_ours { (&*ours, &*copy) } else { (folder, text) };
     if text.contains(tails::BEGIN) {
         return tails::run(&folder.join(name.replace(".txt", ".base.wal.gz")), text);
@@ -34,4 +36,15 @@ pub fn run(folder: &Path, name: &str, text: &str) -> Outcome {
         return Outcome::OutOfScope("words without lines: stories in tests/goldens");
     }
     Player::play_file(folder, text).1
+}
+
+/// Returns the typed lines with their results. Our copies only have the outlines of help texts.
+fn typed(text: &str) -> Vec<(String, i32, [String; 2])> {
+    let typed = told::parts(text).into_iter().filter_map(|part| match part {
+        told::Part::Typed(it) => {
+            Some((it.line, it.exit, [outline(&it.stdout), outline(&it.stderr)]))
+        }
+        told::Part::Told(..) => None,
+    });
+    typed.collect()
 }

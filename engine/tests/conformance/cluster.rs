@@ -8,6 +8,7 @@
 
 use crate::{
     Outcome,
+    aside::shown,
     transcript::{self, error_json, object, plain, response_json},
 };
 use engine::{
@@ -41,7 +42,7 @@ pub fn run(text: &str) -> Option<Outcome> {
         moved: false,
     };
     replay.pass(SETTLE);
-    let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
+    let (mut equal, mut compared, mut aside, mut differences) = (0, 0, Vec::new(), Vec::new());
     for line in &lines {
         match replay.step(line) {
             Some(Ok(())) => (equal, compared) = (equal + 1, compared + 1),
@@ -49,12 +50,12 @@ pub fn run(text: &str) -> Option<Outcome> {
                 compared += 1;
                 differences.push(format!("  seq {}: {text}", line["seq"]));
             }
-            None => left_out += 1,
+            None => aside.push(shown(why_left_out(line), &line.to_string())),
         }
     }
     let broken = replay.timeline.violations().iter().map(|violation| format!("  {violation}"));
     differences.extend(broken);
-    Some(Outcome::Compared { equal, compared, left_out, differences })
+    Some(Outcome::Compared { equal, compared, aside, differences })
 }
 
 struct Replay {
@@ -202,6 +203,16 @@ impl Replay {
 fn members_in(note: &str) -> Vec<MachineId> {
     let words = note.split(|c: char| !c.is_ascii_alphanumeric());
     words.filter_map(|word| word.strip_prefix('n')?.parse().ok().map(MachineId)).collect()
+}
+
+/// Returns the reason for a line that [`Replay::step`] has left out.
+fn why_left_out(line: &Value) -> &'static str {
+    match line["api"].as_str().unwrap_or_default() {
+        "Cluster.MemberUpdate" => "this replay doesn't update members",
+        "Cluster.MemberList" => "it shows an update that this replay left out",
+        "Cluster.MemberRemove" => "this replay only removes members that exist",
+        _ => "this replay sends no gRPC metadata",
+    }
 }
 
 /// Returns the request of a call, or `None` if the call is left out.

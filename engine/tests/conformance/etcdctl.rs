@@ -4,7 +4,7 @@
 //!
 //! The IDs of cluster and member and the term are masked in the recording and here, and so are etcdctl's log lines.
 
-use crate::Outcome;
+use crate::{Outcome, aside::shown, help::outline};
 use engine::{
     base::{MachineId, Time, V3_5_16},
     client::{Call, Invocation, Stream},
@@ -20,16 +20,16 @@ pub fn run(text: &str) -> Outcome {
     let (world, _) = World::new(&Scenario::new(1, 1), false);
     let mut shell = Shell { world, now: Time(0), clients: 0, lease: String::new() };
     shell.pass(4_000);
-    let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
+    let (mut equal, mut compared, mut aside, mut differences) = (0, 0, Vec::new(), Vec::new());
     for line in text.lines() {
         let line: Value = serde_json::from_str(line).unwrap_or_default();
         let Some(argv) = shell.words(&line["argv"]) else {
-            left_out += 1;
+            aside.push(shown("a note of the recorder, without a command", &line.to_string()));
             continue;
         };
-        // the hash covers the IDs of leases, and those depend on when the real server started
         if argv.iter().any(|word| word == b"hashkv") && !shell.lease.is_empty() {
-            left_out += 1;
+            let reason = "the hash covers the IDs of leases, which depend on the time of the start";
+            aside.push(shown(reason, &line.to_string()));
             continue;
         }
         let (code, out, err) = shell.run(&argv, &line);
@@ -37,14 +37,16 @@ pub fn run(text: &str) -> Outcome {
         // an interrupted command has no exit code in the recording
         let exit =
             line.get("exit").and_then(Value::as_u64).is_none_or(|exit| exit == u64::from(code));
-        let same = |name: &str, got: &str| line[name].as_str().map(str::trim_end) == Some(got);
+        let same = |name: &str, got: &str| {
+            line[name].as_str().map(|theirs| outline(theirs.trim_end())) == Some(outline(got))
+        };
         if exit && same("stdout", out.trim_end()) && same("stderr", err.trim_end()) {
             equal += 1;
         } else {
             differences.push(format!("  seq {}: got {code} {out:?} {err:?}", line["seq"]));
         }
     }
-    Outcome::Compared { equal, compared, left_out, differences }
+    Outcome::Compared { equal, compared, aside, differences }
 }
 
 struct Shell {

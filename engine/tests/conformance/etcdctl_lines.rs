@@ -2,31 +2,27 @@
 //! standard output, standard error and exit code are compared. Additional output of the lab is ignored, because it isn't
 //! etcdctl's. A line may differ only for a reason from a fixed list.
 
-use crate::{Outcome, printed_like::Known};
+use crate::{Outcome, aside::shown, printed_like::Known};
 use engine::{script::run_line, sim::Scenario, timeline::Timeline};
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 /// Runs the file on a new cluster.
 pub fn run(_: &str, text: &str) -> Outcome {
     let rows: Vec<Row> = text.lines().filter_map(Row::read).collect();
     let mut typist = Typist::new(&rows);
     let (mut equal, mut differences) = (0, Vec::new());
-    let mut explained: BTreeMap<&str, u64> = BTreeMap::new();
+    let mut aside = Vec::new();
     for row in &rows {
         match typist.compare(row) {
             Ok(()) => equal += 1,
             Err(difference) => match reason(row) {
-                Some(reason) => *explained.entry(reason).or_default() += 1,
+                Some(reason) => aside.push(shown(reason, &format!("{}\n{difference}", row.line))),
                 None => differences.push(format!("  {}\n{difference}", row.line)),
             },
         }
     }
-    let count: u64 = explained.values().sum();
-    println!("etcdctl-lines: {equal} of {} equal, {count} explained", rows.len());
-    explained.iter().for_each(|(reason, count)| println!("  {count:3} {reason}"));
     let compared = equal + differences.len() as u64;
-    Outcome::Compared { equal, compared, left_out: count, differences }
+    Outcome::Compared { equal, compared, aside, differences }
 }
 
 /// A line and its result.

@@ -67,7 +67,7 @@ impl Cases {
         let Cases { equal, compared, differences } = self;
         let nothing = compared == 0;
         let differences = if nothing { vec!["  nothing to compare".into()] } else { differences };
-        Outcome::Compared { equal, compared: compared.max(1), left_out: 0, differences }
+        Outcome::Compared { equal, compared: compared.max(1), aside: Vec::new(), differences }
     }
 
     pub fn same<T: PartialEq + std::fmt::Debug>(&mut self, what: &str, want: T, got: T) {

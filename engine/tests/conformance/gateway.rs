@@ -20,7 +20,7 @@ pub fn run(release: &'static Release, lines: &[Value]) -> Outcome {
             Err(text) => differences.push(format!("  seq {}: {text}", line["seq"])),
         }
     }
-    Outcome::Compared { equal, compared, left_out: 0, differences }
+    Outcome::Compared { equal, compared, aside: Vec::new(), differences }
 }
 
 fn step(session: &mut Session, line: &Value) -> Result<(), String> {

@@ -18,7 +18,7 @@ pub fn run(name: &str, text: &str, verdicts: &str) -> Outcome {
     Outcome::Compared {
         equal: is_right.into(),
         compared: 1,
-        left_out: 0,
+        aside: Vec::new(),
         differences: differences.into_iter().collect(),
     }
 }

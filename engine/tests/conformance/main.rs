@@ -3,8 +3,10 @@
 //! `CONFORMANCE_DIR` names the folder of the cases. Without it, the test uses our own recordings in `tests/recorded`, where a
 //! missing file is a failure, and other recordings in `../shared/conformance` beside the repository, if that folder exists. The
 //! output has a line for each file with the number of equal cases, and a line for each folder with the number of equal files.
-//! Cases that need a missing feature are listed and never counted. Arguments without a dash select files by a part of their name.
+//! A case that differs for a known reason is set aside: see `aside.rs`. Arguments without a dash select files by a part of their
+//! name.
 
+mod aside;
 mod calls;
 mod cases;
 mod cluster;
@@ -17,6 +19,7 @@ mod etcdctl;
 mod etcdctl_lines;
 mod fixtures;
 mod gateway;
+mod help;
 mod histories;
 mod http;
 mod interaction;
@@ -37,6 +40,7 @@ mod trouble;
 mod upgrade;
 mod wal_matrix;
 
+use aside::Ledger;
 use engine::base::{V3_5_16, V3_5_36, V3_6_17, V3_7_4};
 pub use outcome::Outcome;
 use std::{
@@ -169,9 +173,13 @@ fn main() -> ExitCode {
         all.failed += 1;
         all.different.push((why, Vec::new()));
     }
+    // the committed counts are those of our own recordings
+    let mut ledger = std::env::var_os("CONFORMANCE_DIR").is_none().then(Ledger::read);
     for (folder, run) in SUITES {
         let Some(paths) = files(&self::folder(folder)) else {
-            println!("{folder}: skipped: no such folder");
+            println!(
+                "not run: {folder}: these files aren't in the repository. CONFORMANCE_DIR names their folder"
+            );
             continue;
         };
         let mut here = Count::default();
@@ -184,7 +192,7 @@ fn main() -> ExitCode {
                 format!("{folder}/{file}")
             };
             if wanted.is_empty() || wanted.iter().any(|part| name.contains(part.as_str())) {
-                here.add(&name, outcome(&path, &file, *run));
+                here.add(&name, outcome(&path, &file, *run), ledger.as_mut());
             }
         }
         if here.files() > 0 {
@@ -198,8 +206,9 @@ fn main() -> ExitCode {
         }
         all.sum(here);
     }
-    let Count { equal, compared, passed, failed, waiting, different } = all;
-    println!("total: {equal} of {compared} ({waiting} files not compared)");
+    ledger.iter().for_each(Ledger::save);
+    let Count { equal, compared, aside, passed, failed, waiting, different } = all;
+    println!("total: {equal} of {compared}, and {aside} set aside ({waiting} files not compared)");
     print_failures(&different);
     let verdict = if failed == 0 { "ok" } else { "FAILED" };
     println!("\ntest result: {verdict}. {passed} passed; {failed} failed; {waiting} ignored");
@@ -246,16 +255,17 @@ fn outcome(path: &Path, file: &str, run: fn(&str, &str) -> Outcome) -> Outcome {
     outcome.unwrap_or_else(|why| Outcome::Compared {
         equal: 0,
         compared: 1,
-        left_out: 0,
+        aside: Vec::new(),
         differences: vec![why],
     })
 }
 
-/// Counts equal and compared cases, and files that are equal, different, or not compared.
+/// Counts cases that are equal, compared or set aside, and files that are equal, different, or not compared.
 #[derive(Default)]
 struct Count {
     equal: u64,
     compared: u64,
+    aside: u64,
     passed: u64,
     failed: u64,
     waiting: u64,
@@ -265,8 +275,8 @@ struct Count {
 
 impl Count {
     /// Counts a file, and prints its line and its differences.
-    fn add(&mut self, name: &str, outcome: Outcome) {
-        let (equal, compared, left_out, differences) = match outcome {
+    fn add(&mut self, name: &str, outcome: Outcome, ledger: Option<&mut Ledger>) {
+        let (equal, compared, aside, mut differences) = match outcome {
             Outcome::NotYet => {
                 self.waiting += 1;
                 return println!("{name}: not yet");
@@ -275,17 +285,20 @@ impl Count {
                 self.waiting += 1;
                 return println!("{name}: out of scope: {why}");
             }
-            Outcome::Compared { equal, compared, left_out, differences } => {
-                (equal, compared, left_out, differences)
+            Outcome::Compared { equal, compared, aside, differences } => {
+                (equal, compared, aside, differences)
             }
         };
-        match left_out {
-            0 => println!("{name}: {equal} of {compared}"),
-            n => println!("{name}: {equal} of {compared} ({n} left out)"),
-        }
+        println!("{name}: {equal} of {compared}");
+        let counts = aside::count(&aside);
+        counts.iter().for_each(|(reason, count)| println!("  {count:4} set aside: {reason}"));
+        let complaints = ledger.map(|ledger| ledger.check(name, &counts)).unwrap_or_default();
+        let is_equal = equal == compared && complaints.is_empty();
+        differences.extend(complaints);
+        self.aside += aside.len() as u64;
         self.equal += equal;
         self.compared += compared;
-        if equal == compared {
+        if is_equal {
             self.passed += 1;
         } else {
             self.failed += 1;
@@ -296,6 +309,7 @@ impl Count {
     fn sum(&mut self, other: Count) {
         self.equal += other.equal;
         self.compared += other.compared;
+        self.aside += other.aside;
         self.passed += other.passed;
         self.failed += other.failed;
         self.waiting += other.waiting;

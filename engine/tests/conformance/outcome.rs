@@ -13,8 +13,8 @@ pub enum Outcome {
     NotYet,
     /// The engine won't support this, for the given reason.
     OutOfScope(&'static str),
-    /// The numbers of equal cases, of compared cases and of cases that need a missing feature, and the differences as text.
-    Compared { equal: u64, compared: u64, left_out: u64, differences: Vec<String> },
+    /// The numbers of equal and of compared cases, the reason for each case that was set aside, and the differences as text.
+    Compared { equal: u64, compared: u64, aside: Vec<String>, differences: Vec<String> },
 }
 
 impl Outcome {
@@ -23,12 +23,13 @@ impl Outcome {
     pub fn and(self, other: Outcome) -> Outcome {
         match (self, other) {
             (
-                Outcome::Compared { equal, compared, left_out, mut differences },
-                Outcome::Compared { equal: e, compared: c, left_out: l, differences: more },
+                Outcome::Compared { equal, compared, mut aside, mut differences },
+                Outcome::Compared { equal: e, compared: c, aside: others, differences: more },
             ) => {
                 differences.extend(more);
-                let (equal, compared, left_out) = (equal + e, compared + c, left_out + l);
-                Outcome::Compared { equal, compared, left_out, differences }
+                aside.extend(others);
+                let (equal, compared) = (equal + e, compared + c);
+                Outcome::Compared { equal, compared, aside, differences }
             }
             (Outcome::Compared { .. }, other) => other,
             (this, _) => this,
@@ -43,7 +44,7 @@ pub fn transcript(text: &str, mut answer: impl FnMut(&Case) -> String) -> Outcom
         Ok(cases) => cases,
         Err(error) => {
             let differences = vec![error];
-            return Outcome::Compared { equal, compared: 1, left_out: 0, differences };
+            return Outcome::Compared { equal, compared: 1, aside: Vec::new(), differences };
         }
     };
     // How many lines our output is longer so far, so that both line numbers of a diff are correct.
@@ -63,7 +64,7 @@ pub fn transcript(text: &str, mut answer: impl FnMut(&Case) -> String) -> Outcom
         differences.push(format!("  line {}: {}\n{diff}", case.line, case.text));
         longer += got.lines().count() as isize - case.expected.lines().count() as isize;
     }
-    Outcome::Compared { equal, compared, left_out: 0, differences }
+    Outcome::Compared { equal, compared, aside: Vec::new(), differences }
 }
 
 /// Returns a unified diff with a few hunks. `begin` has the number of the first line on each side.

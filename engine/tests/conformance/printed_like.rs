@@ -2,6 +2,7 @@
 //! `{1}` is a member's ID in hexadecimal, `{1:decimal}` the same ID in decimal, `{cluster}` the cluster's ID, and `{e1}`, `{u1}`
 //! and `{hp1}` are addresses of a member. `*` stands for any text in one field.
 
+use crate::help::outline;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -53,7 +54,7 @@ impl Known {
 
     /// Returns true if our text matches the recorded one. With `loose`, the members may be in any order.
     pub fn is_like(&self, theirs: &str, ours: &str, loose: bool) -> bool {
-        let theirs = self.typed(theirs);
+        let (theirs, ours) = (outline(&self.typed(theirs)), &*outline(ours));
         if theirs == ours {
             return true;
         }

@@ -5,7 +5,7 @@
 mod jobs;
 mod masks;
 
-use crate::Outcome;
+use crate::{Outcome, aside::shown, help::outline};
 use engine::{base::Release, script::run_line, sim::Scenario, timeline::Timeline};
 use masks::Masks;
 use serde_json::Value;
@@ -23,7 +23,7 @@ pub fn run(name: &str, text: &str) -> Outcome {
             |row: &&mut Row| !row.line.starts_with("etcdctl ") && !row.line.starts_with("ETCDCTL_");
         rows.iter_mut().filter(is_bare).for_each(|row| row.line.insert_str(0, "etcdctl "));
     }
-    let (mut equal, mut left_out, mut differences) = (0, 0, Vec::new());
+    let (mut equal, mut aside, mut differences) = (0, Vec::new(), Vec::new());
     for rows in rows.chunk_by(|one, next| one.releases == next.releases) {
         let mut typist = Typist::new(&rows[0], first_leader(rows), "");
         for row in rows {
@@ -31,8 +31,7 @@ pub fn run(name: &str, text: &str) -> Outcome {
                 Ok(()) => equal += 1,
                 Err(difference) => match reason(row, &difference) {
                     Some(reason) => {
-                        left_out += 1;
-                        println!("  {}: {reason}", row.line);
+                        aside.push(shown(reason, &format!("{}\n{difference}", row.line)));
                     }
                     None => differences.push(format!("  {}\n{difference}", row.line)),
                 },
@@ -42,7 +41,7 @@ pub fn run(name: &str, text: &str) -> Outcome {
     if std::env::var_os("SHOW_LINES").is_some() {
         differences.iter().for_each(|difference| println!("{difference}"));
     }
-    Outcome::Compared { equal, compared: equal + differences.len() as u64, left_out, differences }
+    Outcome::Compared { equal, compared: equal + differences.len() as u64, aside, differences }
 }
 
 /// A line and its result.
@@ -196,8 +195,8 @@ impl Typist {
         for (name, theirs, ours) in
             [("stdout", &theirs.stdout, &ours.stdout), ("stderr", &theirs.stderr, &ours.stderr)]
         {
-            let [theirs, ours] =
-                [theirs, &self.masks.hide(&line, ours)].map(|text| self.masks.plain(&line, text));
+            let [theirs, ours] = [theirs, &self.masks.hide(&line, ours)]
+                .map(|text| self.masks.plain(&line, &outline(text)));
             if theirs != ours {
                 let same = theirs.chars().zip(ours.chars()).take_while(|(a, b)| a == b).count();
                 let cut = |text: &str| {

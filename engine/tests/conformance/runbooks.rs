@@ -1,5 +1,5 @@
-//! Pastes runbooks line by line, through the shell. A runbook has no recorded output, so a line counts if it succeeds, or if it
-//! fails as it would on a real cluster: etcd itself refuses the request, or the command reports a member that isn't running.
+//! Pastes runbooks line by line, through the shell. A runbook has no recorded output, so each line must succeed. If a line fails
+//! beside a real cluster too, the next line says how: `# exit 1: a part of the error`.
 
 use super::Outcome;
 use engine::{
@@ -10,6 +10,7 @@ use engine::{
 };
 use shell::Shells;
 use shell::messages::{Answer, Event, Lab, Request, Step};
+use std::fs;
 
 /// The time that a person needs to copy the next line.
 const PAUSE: &str = "run 2s";
@@ -18,26 +19,28 @@ pub fn run(name: &str, text: &str) -> Outcome {
     if !name.ends_with(".txt") {
         return Outcome::OutOfScope("not a runbook");
     }
+    // the same runbook in another folder doesn't say which lines fail
+    let copy =
+        fs::read_to_string(crate::recorded().join("runbooks").join(name)).unwrap_or_default();
+    let is_ours = copy.lines().filter(|line| failure(line).is_none()).eq(text.lines());
+    let text = if is_ours { &copy } else { text };
     let (mut timeline, mut shells) = (Timeline::new(Scenario::new(3, 7)), Shells::default());
     let (mut equal, mut differences) = (0, Vec::new());
-    for line in text.lines().filter(|line| !line.trim().is_empty()) {
+    let mut lines = text.lines().filter(|line| !line.trim().is_empty()).peekable();
+    while let Some(line) = lines.next() {
         if let Some(setup) = line.strip_prefix("# setup:") {
             let mut outputs = setup.split(";;").map(|it| script::run_line(&mut timeline, it));
             differences.extend(outputs.find(|it| !it.ok).map(|it| format!("  {line}\n{it}")));
         } else if !line.starts_with('#') {
             script::run_line(&mut timeline, PAUSE);
             let (code, shown) = paste(&mut shells, &mut timeline, line);
-            let mut down = timeline.world().machines().zip(23_791..).filter(|(it, _)| !it.is_up());
-            let next_port = 23_791 + timeline.world().members();
-            let names = |port| shown.contains(&format!("127.0.0.1:{port}"));
-            let is_real = shown.contains("Error: etcdserver: ")
-                || (line.contains("endpoint ")
-                    && (names(next_port) || down.any(|(_, it)| names(it))));
-            if code != 0 && !is_real {
-                differences.push(format!("  {line}\n{shown}"));
-                continue;
+            let (wanted, error) = lines.peek().and_then(|next| failure(next)).unwrap_or((0, ""));
+            if code == wanted && shown.contains(error) {
+                equal += 1;
+            } else {
+                differences
+                    .push(format!("  {line}\n{shown}  exit {code}, wanted {wanted} {error}"));
             }
-            equal += 1;
             if std::env::var_os("SHOW_RUNBOOKS").is_some() {
                 println!("$ {line}\n{shown}[{code}]");
             }
@@ -46,9 +49,15 @@ pub fn run(name: &str, text: &str) -> Outcome {
     Outcome::Compared {
         equal,
         compared: equal + differences.len() as u64,
-        left_out: 0,
+        aside: Vec::new(),
         differences,
     }
+}
+
+/// Reads the exit code and the error from `# exit 1: …`.
+fn failure(line: &str) -> Option<(u8, &str)> {
+    let (code, error) = line.strip_prefix("# exit ")?.split_once(": ")?;
+    Some((code.parse().ok()?, error))
 }
 
 /// Runs a line, and returns its exit code and what a terminal would show.

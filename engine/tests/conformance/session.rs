@@ -4,6 +4,7 @@
 
 use crate::{
     Outcome,
+    aside::shown,
     calls::number_after,
     election::{Candidate, waits_to_be_elected},
     http,
@@ -27,7 +28,7 @@ pub fn lines(text: &str) -> Vec<Value> {
 /// Runs one file on a new member.
 pub fn run(release: &'static Release, lines: &[Value]) -> Outcome {
     let mut session = Session::begin(release, lines);
-    let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
+    let (mut equal, mut compared, mut aside, mut differences) = (0, 0, Vec::new(), Vec::new());
     for line in lines {
         let left = why_left_out(line);
         let result = match line["names"].as_array() {
@@ -37,8 +38,7 @@ pub fn run(release: &'static Release, lines: &[Value]) -> Outcome {
         };
         match (result, left) {
             (Ok(()), Some(why)) => {
-                println!("  seq {} of the next file is left out: {why}", line["seq"]);
-                left_out += 1;
+                aside.push(shown(why, &format!("seq {}", line["seq"])));
                 continue;
             }
             (Ok(()), None) => equal += 1,
@@ -46,7 +46,7 @@ pub fn run(release: &'static Release, lines: &[Value]) -> Outcome {
         }
         compared += 1;
     }
-    Outcome::Compared { equal, compared, left_out, differences }
+    Outcome::Compared { equal, compared, aside, differences }
 }
 
 /// Returns the reason why a step can't be equal, if there is one.

@@ -34,7 +34,7 @@ fn compared(results: Vec<Result<(), String>>) -> Outcome {
     Outcome::Compared {
         equal: compared - differences.len() as u64,
         compared,
-        left_out: 0,
+        aside: Vec::new(),
         differences,
     }
 }

@@ -1,7 +1,7 @@
 //! Replays recorded starts, upgrades and downgrades. After each step, every member must have logged the same messages at the same
 //! levels, processes must have ended in the same way, and commands must have printed the same tables.
 //!
-//! A difference is only set aside for a reason from a fixed list, and the output counts each reason.
+//! A difference is only set aside for a reason from a fixed list, and each reason is counted.
 
 mod earlier;
 mod logs;
@@ -9,7 +9,7 @@ mod player;
 mod recording;
 mod tables;
 
-use crate::Outcome;
+use crate::{Outcome, aside::shown};
 use player::Player;
 use std::collections::BTreeMap;
 
@@ -28,23 +28,18 @@ pub fn run(logs: &str, tables: &str) -> Outcome {
 struct Score {
     /// For each kind of case: how many are equal, and how many differ.
     counts: BTreeMap<&'static str, (u64, u64)>,
-    /// The number of differences for each kind of case and reason.
-    aside: BTreeMap<(&'static str, &'static str), u64>,
+    /// The reason for each difference that was set aside.
+    aside: Vec<String>,
     differences: Vec<String>,
 }
 
 impl Score {
     /// Counts a case. `reason` says why it may differ, if it may.
-    fn add(
-        &mut self,
-        kind: &'static str,
-        result: Result<(), String>,
-        reason: Option<&'static str>,
-    ) {
+    fn add(&mut self, kind: &'static str, result: Result<(), String>, reason: Option<&str>) {
         let (equal, different) = self.counts.entry(kind).or_default();
         match (result, reason) {
             (Ok(()), _) => *equal += 1,
-            (Err(_), Some(reason)) => *self.aside.entry((kind, reason)).or_default() += 1,
+            (Err(difference), Some(reason)) => self.aside.push(shown(reason, &difference)),
             (Err(difference), None) => {
                 *different += 1;
                 self.differences.push(format!("  {difference}"));
@@ -55,14 +50,11 @@ impl Score {
     fn outcome(self) -> Outcome {
         for (kind, (equal, different)) in &self.counts {
             println!("  {kind}: {equal} equal, {different} different");
-            for ((_, reason), count) in self.aside.iter().filter(|((of, _), _)| of == kind) {
-                println!("    {count:4} set aside: {reason}");
-            }
         }
         let equal: u64 = self.counts.values().map(|(equal, _)| equal).sum();
         let compared = (equal + self.differences.len() as u64).max(1);
         // one text, because a wrong step is hard to understand from its first differences alone
         let differences = vec![self.differences.join("\n")];
-        Outcome::Compared { equal, compared, left_out: 0, differences }
+        Outcome::Compared { equal, compared, aside: self.aside, differences }
     }
 }

@@ -5,6 +5,7 @@
 //! log must open here. The reason itself is a matter of the server and isn't counted.
 
 use crate::Outcome;
+use crate::aside::shown;
 use engine::{
     base::wire::{Fields, Value as Wire},
     raft::message::{Entry, EntryType},
@@ -16,7 +17,7 @@ use std::collections::BTreeMap;
 /// Runs the file, which has one case on each line.
 pub fn run(_name: &str, text: &str) -> Outcome {
     let (mut equal, mut compared, mut differences) = (0, 0, Vec::new());
-    let mut left_out = 0;
+    let mut aside = Vec::new();
     for line in text.lines().filter(|line| !line.trim().is_empty()) {
         let Ok(case) = serde_json::from_str::<Value>(line) else {
             compared += 1;
@@ -27,7 +28,7 @@ pub fn run(_name: &str, text: &str) -> Outcome {
         let expected = &case["etcd_3.5.16"];
         let got = answer(&files(&case["files"]));
         if is_beyond_the_wal(&case) && got["opens"] == json!(true) {
-            left_out += 1;
+            aside.push(shown("the log opens, and etcd decides by something outside of it", name));
             continue;
         }
         compared += 1;
@@ -38,7 +39,7 @@ pub fn run(_name: &str, text: &str) -> Outcome {
             differences.push(format!("  {name}: {}", different.join("; ")));
         }
     }
-    Outcome::Compared { equal, compared, left_out, differences }
+    Outcome::Compared { equal, compared, aside, differences }
 }
 
 /// Returns true if etcd stopped, or continued, for a reason that isn't in the WAL's own log lines.

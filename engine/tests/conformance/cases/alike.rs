@@ -1,6 +1,7 @@
 //! Compares a recorded text with ours, apart from parts that differ between clusters. A recorded ID is bound to ours where it
 //! first appears, and must keep that meaning. Terms, times, sizes and pointers are masked.
 
+use crate::help::outline;
 use crate::printed_like::{json_like, masked_after, volatile};
 use engine::base::Release;
 use std::collections::BTreeMap;
@@ -56,7 +57,7 @@ impl Ids {
 
     /// Returns true if our text equals the recorded one. Lists of members and endpoints may have another order.
     pub fn text(&mut self, theirs: &str, ours: &str, is_list: bool) -> bool {
-        let (theirs, ours) = (masked(theirs, is_list), masked(ours, is_list));
+        let (theirs, ours) = (masked(&outline(theirs), is_list), masked(&outline(ours), is_list));
         let (theirs, mut ours): (Vec<&str>, Vec<&str>) =
             (theirs.lines().collect(), ours.lines().collect());
         if theirs.len() != ours.len() {

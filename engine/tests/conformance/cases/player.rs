@@ -6,7 +6,7 @@ use super::{
     told::{Head, Part, Typed, parts},
     typing,
 };
-use crate::Outcome;
+use crate::{Outcome, aside::shown};
 use engine::{
     base::MachineId,
     data_dir::Files,
@@ -65,7 +65,7 @@ impl<'a> Player<'a> {
     }
 
     fn play(&mut self, text: &str) -> Outcome {
-        let (mut equal, mut compared, mut left_out, mut differences) = (0, 0, 0, Vec::new());
+        let (mut equal, mut compared, mut aside, mut differences) = (0, 0, Vec::new(), Vec::new());
         for part in parts(text) {
             self.remember();
             let is_compared = match &part {
@@ -75,7 +75,7 @@ impl<'a> Player<'a> {
             let outcome = match &part {
                 Part::Told(name, rest) => self.told(name, rest),
                 Part::Typed(typed) if mem::take(&mut self.skips) => {
-                    left_out += 1;
+                    aside.push(shown("the case says `not here`", &typed.line));
                     continue;
                 }
                 Part::Typed(typed) => self.compare(typed),
@@ -87,7 +87,7 @@ impl<'a> Player<'a> {
             // a direction that can't be run makes the file different
             compared += u64::from(is_compared || differences.len() as u64 + equal > compared);
         }
-        Outcome::Compared { equal, compared, left_out, differences }
+        Outcome::Compared { equal, compared, aside, differences }
     }
 
     /// Records the IDs of new members, because later lines use them after a member has been removed.

@@ -26,7 +26,7 @@ pub fn run(base: &Path, text: &str) -> Outcome {
         return Outcome::Compared {
             equal,
             compared: 1,
-            left_out: 0,
+            aside: Vec::new(),
             differences: vec!["  no log".into()],
         };
     }
@@ -66,7 +66,7 @@ pub fn run(base: &Path, text: &str) -> Outcome {
             Err(why) => differences.push(format!("  {part:?}\n    {why}")),
         }
     }
-    Outcome::Compared { equal, compared, left_out: 0, differences }
+    Outcome::Compared { equal, compared, aside: Vec::new(), differences }
 }
 
 fn started(files: &Files, time: &str) -> Timeline {

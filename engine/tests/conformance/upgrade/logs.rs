@@ -62,33 +62,101 @@ const ORDERS: &[&[&str]] = &[
     ],
 ];
 
+/// Who may log a message that the other side lacks.
+#[derive(Clone, Copy)]
+enum Side {
+    Real,
+    /// Chance decides here as it does there. The two directions are counted apart.
+    Either,
+}
+
+/// In which steps a message may be on one side only.
+#[derive(Clone, Copy)]
+enum When {
+    Always,
+    /// The member itself starts in this step.
+    ItStarts,
+    /// A process starts or ends in this step or in the one before, whose last lines may come late.
+    NearStartOrStop,
+    /// The same, or a member was added and hasn't started.
+    MemberIsDown,
+}
+
 /// Messages that may be on one side only, as patterns, and the reason.
-const ASIDE: &[(&str, &str)] = &[
+const ASIDE: &[(&str, Side, When, &str)] = &[
     (
         "took too long|^trace|^request stats|heartbeat on time|^slow fdatasync",
+        Side::Real,
+        When::Always,
         "the recording machine was slow",
     ),
     (
         "^raft.node: |^n (became|is starting|received|has received|sends|\\[term|\\[logterm|no leader|stepped down)",
+        Side::Either,
+        When::NearStartOrStop,
         "who votes, and which votes arrive in time, is chance",
     ),
-    ("^closed TCP", "we only estimate whether a stream's writer has noticed that its peer is gone"),
-    ("^prober detected", "the phase of the prober's timers"),
     (
-        "TCP streaming connection|^peer became|^set message encoder|^added new remote peer|^failed to find remote peer|^failed to process Raft",
+        "^closed TCP",
+        Side::Either,
+        When::NearStartOrStop,
+        "we only estimate whether a stream's writer has noticed that its peer is gone",
+    ),
+    ("^prober detected", Side::Either, When::MemberIsDown, "the phase of the prober's timers"),
+    (
+        "^(established|lost) TCP streaming connection|^peer became|^set message encoder|^added new remote peer|^failed to find remote peer|^failed to process Raft",
+        Side::Either,
+        When::NearStartOrStop,
         "a race between a stream and the start or the end of a process",
     ),
-    ("^rejecting member add request; local", "an attempt that came too early, by the clock"),
+    (
+        "^rejecting member add request; local",
+        Side::Either,
+        When::NearStartOrStop,
+        "an attempt that came too early, by the clock",
+    ),
     (
         "^Failed to detect schema version|^failed to update storage version",
+        Side::Real,
+        When::ItStarts,
         "a race between the storage monitor and the first commit of the database",
     ),
-    ("election tick", "a race between the first tick, the replay and the connections"),
+    (
+        "election tick",
+        Side::Either,
+        When::NearStartOrStop,
+        "a race between the first tick, the replay and the connections",
+    ),
     (
         "^failed to (reach the peer URL|get version)",
-        "whether the leader's check falls into the second in which a member is down",
+        Side::Either,
+        When::MemberIsDown,
+        "whether the leader's check falls into the time in which a member is down",
     ),
 ];
+
+impl When {
+    /// Returns true if it applies to a member in the last of these steps.
+    fn holds(self, steps: &[Step], member: &str) -> bool {
+        let starts = |step: &Step, name: &str| step.starts().any(|it| it["member"] == name);
+        match self {
+            When::Always => true,
+            When::ItStarts => steps.last().is_some_and(|step| starts(step, member)),
+            When::NearStartOrStop => {
+                let mut events = steps.iter().rev().take(2).flat_map(|step| &step.events);
+                events.any(|it| ["start", "stop", "exit"].contains(&text(it, "event")))
+            }
+            When::MemberIsDown => {
+                let done = steps.iter().flat_map(|step| &step.commands).filter(|it| it["rc"] == 0);
+                let mut added = done.filter_map(|it| {
+                    text(it, "command").split_once("member add ")?.1.split(' ').next()
+                });
+                When::NearStartOrStop.holds(steps, member)
+                    || added.any(|name| !steps.iter().any(|step| starts(step, name)))
+            }
+        }
+    }
+}
 
 /// Messages that a timer of 4 or 5 s causes. The timer's phase is chance, so they may be a step earlier or later.
 const TIMED: [&str; 3] =
@@ -130,7 +198,8 @@ fn is_parting(step: &Step, member: &String, msg: &str) -> Option<&'static str> {
 
 /// The reasons why a message may be on one side only.
 struct Reasons {
-    always: Vec<(Regex, &'static str)>,
+    /// The patterns of [`ASIDE`].
+    patterns: Vec<Regex>,
     hash_check: Regex,
     quota: Regex,
     after_txn: Regex,
@@ -139,7 +208,7 @@ struct Reasons {
 impl Reasons {
     fn new() -> Reasons {
         Reasons {
-            always: ASIDE.iter().map(|(it, reason)| (pattern(it), *reason)).collect(),
+            patterns: ASIDE.iter().map(|(it, ..)| pattern(it)).collect(),
             hash_check: pattern(
                 "hash kv|hash KV|hash check|peer corruption check|peer's hash|checked hash",
             ),
@@ -148,8 +217,15 @@ impl Reasons {
         }
     }
 
-    /// Returns the reason for a message in the last of these steps. `real` has the member's recorded lines of that step.
-    fn of(&self, steps: &[Step], real: &[(String, String)], msg: &str) -> Option<&'static str> {
+    /// Returns the reason for a member's message in the last of these steps. `real` has its recorded lines of that step.
+    fn of(
+        &self,
+        steps: &[Step],
+        member: &str,
+        real: &[(String, String)],
+        line: &(String, String),
+    ) -> Option<&'static str> {
+        let (msg, is_real) = (&line.1, real.contains(line));
         let step = steps.last()?;
         let (seconds, has_stops) =
             (step.ends - step.begins, step.events.iter().any(|it| it["event"] == "stop"));
@@ -163,11 +239,11 @@ impl Reasons {
                 "whether a periodic check of hashes falls into a short step, or between two stops",
             ),
             (
-                falls_and_rises && msg.contains("storage version"),
+                is_real && falls_and_rises && msg.contains("storage version"),
                 "a race between the storage monitor and the replay of an old cluster version",
             ),
             (
-                has_txn && self.after_txn.is_match(msg),
+                is_real && has_txn && self.after_txn.is_match(msg),
                 "it follows from a transaction whose standard input isn't recorded",
             ),
             (
@@ -175,8 +251,11 @@ impl Reasons {
                 "which members reach the quota depends on unrecorded writes",
             ),
         ];
-        let always = self.always.iter().map(|(it, reason)| (it.is_match(msg), *reason));
-        always.chain(sometimes).find(|(applies, _)| *applies).map(|(_, reason)| reason)
+        let listed = ASIDE.iter().zip(&self.patterns).map(|((_, side, when, reason), pattern)| {
+            let is_its_side = is_real || matches!(side, Side::Either);
+            (is_its_side && pattern.is_match(msg) && when.holds(steps, member), *reason)
+        });
+        listed.chain(sometimes).find(|(applies, _)| *applies).map(|(_, reason)| reason)
     }
 }
 
@@ -204,11 +283,13 @@ pub fn compare(score: &mut Score, steps: &[Step], ours: &[Logged]) {
                 let is_real = real.contains(line);
                 let side = if is_real { "lacks" } else { "adds" };
                 let difference = format!("{}: {member} {side} {level} {msg}", step.name);
-                let reason = (reasons.of(&steps[..=at], &real, msg))
+                let reason = (reasons.of(&steps[..=at], member, &real, line))
                     .or_else(|| is_parting(step, member, msg).filter(|_| is_real))
                     .or_else(|| misplaced(&sides[usize::from(is_real)], at, member, line));
                 let result = (is_real && own.contains(line)).then_some(()).ok_or(difference);
-                score.add("log lines", result, reason);
+                let who = if is_real { "only etcd logs it" } else { "only we log it" };
+                let reason = reason.map(|reason| format!("{who}: {reason}"));
+                score.add("log lines", result, reason.as_deref());
             }
             compare_orders(score, &format!("{}: {member}", step.name), &real, &own);
         }

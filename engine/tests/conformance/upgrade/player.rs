@@ -32,6 +32,8 @@ pub struct Player {
     leaders: VecDeque<MachineId>,
     /// The commands of this step that haven't been typed yet.
     commands: VecDeque<Value>,
+    /// True once the recorder has sent a transaction. The recording doesn't have its text.
+    has_txn: bool,
     pub score: Score,
 }
 
@@ -51,6 +53,7 @@ impl Player {
             leader: None,
             leaders: VecDeque::new(),
             commands: VecDeque::new(),
+            has_txn: false,
             score: Score::default(),
         }
     }
@@ -99,6 +102,7 @@ impl Player {
             }
         }
         let directories = if step.restarts_first() { earlier::directories(step) } else { vec![] };
+        self.has_txn = false;
         let found: Vec<_> =
             directories.iter().map(|files| FoundDisk { files, alone: false }).collect();
         self.timeline = match found.is_empty() {
@@ -267,9 +271,10 @@ impl Player {
         let line = text(command, "command");
         let waits_for_health = line.contains("member add") || line.contains("member promote");
         let is_retried = self.commands.front().is_some_and(|next| next["command"] == line);
-        let reason = tables::reason(command).or((waits_for_health && is_retried)
+        self.has_txn |= line.ends_with(" txn");
+        let reason = tables::reason(command, self.has_txn).or((waits_for_health && is_retried)
             .then_some("an attempt that came too early, by the clock"));
-        let mut result = Err(String::new());
+        let mut result = Ok(());
         for _ in 0..if waits_for_health && command["rc"] != 1 { 10 } else { 1 } {
             // a command that may differ has no effect here if it does, but an alarm ends whichever member it names
             let before =
@@ -279,12 +284,13 @@ impl Player {
             if let Some(before) = before {
                 self.timeline = before;
             }
-            if !difference.contains("ours exit 1") || command["rc"] == 1 {
+            if !difference.text.contains("ours exit 1") || command["rc"] == 1 {
                 break;
             }
             self.line("run 1s");
         }
-        let result = result.map_err(|why| format!("{}: {line}\n{why}", step.name));
+        let reason = reason.or(result.as_ref().err().and_then(|difference| difference.reason));
+        let result = result.map_err(|why| format!("{}: {line}\n{}", step.name, why.text));
         self.score.add("tables", result, reason);
     }
 

@@ -69,42 +69,60 @@ pub fn only_looks(line: &str) -> bool {
     ["endpoint ", "member list", "curl "].iter().any(|part| line.contains(part))
 }
 
-/// Returns the reason why a command may differ.
-pub fn reason(command: &Value) -> Option<&'static str> {
+/// Returns the reason why a command may differ. `has_txn` is true if a transaction came before it.
+pub fn reason(command: &Value, has_txn: bool) -> Option<&'static str> {
     let line = text(command, "command");
     let shows_alarm = text(command, "stdout").contains("NOSPACE");
     let rules = [
         ("its standard input isn't recorded", line.ends_with(" txn")),
         (
             "it reads what the unrecorded transaction wrote",
-            line.contains("--consistency=s") || line.contains("hashkv"),
+            has_txn && (line.contains("--consistency=s") || line.contains("hashkv")),
         ),
         (
             "it shows the alarm that the unrecorded transaction caused",
-            text(command, "stdout").contains("CORRUPT"),
+            has_txn && text(command, "stdout").contains("CORRUPT"),
         ),
-        ("a watch keeps running here: see versions/lines", line.contains(" watch ")),
-        ("it reads a folder on the recorder's machine", line.contains("--data-dir")),
+        (
+            "a watch keeps running here: see versions/lines",
+            line.contains(" watch ") && command["rc"] == "timeout",
+        ),
+        ("it reads a folder on the recorder's machine", line.contains("check v2store --data-dir")),
         ("which members reach the quota depends on unrecorded writes", shows_alarm),
     ];
     rules.into_iter().find(|(_, applies)| *applies).map(|(reason, _)| reason)
 }
 
-pub fn compare(timeline: &mut Timeline, names: &mut Names, command: &Value) -> Result<(), String> {
+/// How our output differs from the recorded one.
+pub struct Difference {
+    pub text: String,
+    /// The reason why it may differ in this way, if it may.
+    pub reason: Option<&'static str>,
+}
+
+pub fn compare(
+    timeline: &mut Timeline,
+    names: &mut Names,
+    command: &Value,
+) -> Result<(), Difference> {
     let line = text(command, "command");
     if let Some(version) = command["etcdctl"].as_str() {
         run_line(timeline, &format!("etcdctl-version {version}"));
     }
-    let result = compare_line(timeline, names, line, command);
     // a client with several endpoints asks any of them, and each member has its own list
     let endpoints = line.split(' ').find_map(|word| word.strip_prefix("--endpoints="));
     let endpoints = endpoints.filter(|_| line.contains("member list")).unwrap_or_default();
+    let json: Value = serde_json::from_str(text(command, "stdout")).unwrap_or_default();
+    if let Some(asked) = json["header"]["member_id"].as_str().filter(|_| !endpoints.is_empty()) {
+        let line = line.replace(endpoints, &format!("http://{asked}:2379"));
+        return compare_line(timeline, names, &line, command);
+    }
     let mut alone = endpoints.split_terminator(',').map(|one| line.replace(endpoints, one));
-    result.or_else(|why| {
-        alone
-            .any(|line| compare_line(timeline, names, &line, command).is_ok())
-            .then_some(())
-            .ok_or(why)
+    compare_line(timeline, names, line, command).map_err(|difference| {
+        let is_another = alone.any(|line| compare_line(timeline, names, &line, command).is_ok());
+        let reason =
+            is_another.then_some("the members' lists differ, and a table doesn't say who answered");
+        Difference { reason: reason.or(difference.reason), ..difference }
     })
 }
 
@@ -113,7 +131,7 @@ fn compare_line(
     names: &mut Names,
     line: &str,
     command: &Value,
-) -> Result<(), String> {
+) -> Result<(), Difference> {
     names.learn(timeline.world());
     let output = run_line(
         timeline,
@@ -135,7 +153,25 @@ fn compare_line(
     let ours =
         shown(Some(output.exit().into()), &names.recorded(&stdout), &names.recorded(&stderr));
     let theirs = shown(command["rc"].as_u64(), text(command, "stdout"), text(command, "stderr"));
-    if ours == theirs { Ok(()) } else { Err(format!("    real {theirs}\n    ours {ours}")) }
+    let [real, own] = [text(command, "stdout"), &stdout].map(revisions);
+    if ours == theirs && own == real {
+        return Ok(());
+    }
+    let is_lower = ours == theirs && own.iter().zip(&real).all(|(own, real)| own <= real);
+    Err(Difference {
+        text: format!("    real {theirs} at {real:?}\n    ours {ours} at {own:?}"),
+        reason: is_lower
+            .then_some("only our revision is lower, because the recorder's own puts aren't listed"),
+    })
+}
+
+/// Returns the revisions in the headers of an output, in ascending order. They're compared apart from the rest.
+fn revisions(output: &str) -> Vec<u64> {
+    let numbers = output.split("\"revision\":").skip(1);
+    let numbers = numbers.filter_map(|rest| rest.split([',', '}']).next()?.trim().parse().ok());
+    let mut revisions: Vec<u64> = numbers.collect();
+    revisions.sort_unstable();
+    revisions
 }
 
 /// The columns of tables and the keys of JSON whose values are hidden.

@@ -1,5 +1,5 @@
-//! The report at the end of a test run: the last lines of each part, then each failed test with its message and the command that
-//! runs it alone.
+//! The report at the end of a test run: the last lines of each part, the suites that didn't run, then each failed test with its
+//! message and the command that runs it alone.
 
 use crate::step::{Outcome, run_lines};
 use std::process::Command;
@@ -8,6 +8,8 @@ use std::process::Command;
 #[derive(Default)]
 pub struct Report {
     summaries: Vec<(&'static str, Vec<String>)>,
+    /// The suites that didn't run, each with the way to run it.
+    not_run: Vec<String>,
     failures: Vec<String>,
 }
 
@@ -17,6 +19,9 @@ struct Failure {
     test: String,
     output: Vec<String>,
 }
+
+/// A test program begins a line with this if it leaves out a suite.
+const NOT_RUN: &str = "not run: ";
 
 /// The most lines of a failed test's output that are repeated.
 const LINES_MAX: usize = 40;
@@ -29,6 +34,8 @@ impl Report {
         let outcome = run_lines(what, tests, |line| lines.push(line.to_string()));
         let summary = lines.iter().filter(|line| is_summary(line)).cloned().collect();
         self.summaries.push((what, summary));
+        self.not_run
+            .extend(lines.iter().filter_map(|line| line.strip_prefix(NOT_RUN)).map(String::from));
         let failures = failures(&lines);
         self.failures.extend(failures.iter().map(|failure| failure.repeated(again)));
         // if no test failed, the build or a tool did, and its own message is reported
@@ -42,13 +49,20 @@ impl Report {
         self.failures.extend(outcome.err());
     }
 
+    /// Adds a suite that didn't run, and says how to run it.
+    pub fn leave_out(&mut self, what: &str, how: &str) {
+        self.not_run.push(format!("{what}: {how}"));
+    }
+
+    fn summary(&self) -> String {
+        let parts = self.summaries.iter().map(|(what, lines)| (*what, lines));
+        let parts = parts.chain([("not run", &self.not_run)]);
+        parts.map(|(what, lines)| format!("\n{what}:\n{}\n", lines.join("\n"))).collect()
+    }
+
     /// Prints the summary. The last lines say what failed.
     pub fn end(self) -> Outcome {
-        println!("\n=== summary");
-        for (what, lines) in &self.summaries {
-            println!("\n{what}:");
-            lines.iter().for_each(|line| println!("{line}"));
-        }
+        print!("\n=== summary\n{}", self.summary());
         if self.failures.is_empty() {
             return Ok(());
         }
@@ -99,9 +113,7 @@ fn failures(lines: &[String]) -> Vec<Failure> {
 
 /// Returns true for the last line of a test run, the total of the recorded answers, and the results of the comparison with etcd.
 fn is_summary(line: &str) -> bool {
-    ["test result:", "total: ", "interop: ", "etcdctl-lines: "]
-        .iter()
-        .any(|start| line.starts_with(start))
+    ["test result:", "total: ", "interop: "].iter().any(|start| line.starts_with(start))
 }
 
 #[cfg(test)]
@@ -151,6 +163,19 @@ test result: FAILED. 1 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out; 
                  \n    thread 'a::breaks' panicked at a.rs:3:5:\n    left is 1",
                 "b::breaks\n    again: cargo xtask test page b::breaks\n    Error: no browser",
             ]
+        );
+    }
+
+    #[test]
+    fn the_summary_names_the_suites_that_did_not_run() {
+        let mut report = Report::default();
+        let mut tests = Command::new("echo");
+        tests.arg("not run: histories: no such folder\ntotal: 3 of 3");
+        report.run("native", "cargo xtask test native", &mut tests);
+        report.leave_out("drills", "cargo xtask drills");
+        assert_eq!(
+            report.summary(),
+            "\nnative:\ntotal: 3 of 3\n\nnot run:\nhistories: no such folder\ndrills: cargo xtask drills\n"
         );
     }
 

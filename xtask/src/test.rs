@@ -26,6 +26,16 @@ const PAGE: Part = Part { name: "page", what: "the page in a browser", tests: in
 
 const PARTS: [Part; 4] = [NATIVE, ETCD, WEBASSEMBLY, PAGE];
 
+/// Suites that take minutes or need Go, and so have tasks of their own: what they test, their modules, and the task.
+const ELSEWHERE: [(&str, &[&str], &str); 2] = [
+    ("failures on a real cluster", &["drills::"], "cargo xtask drills"),
+    (
+        "real servers of the later releases",
+        &["interop::releases::", "interop::advice::"],
+        "cargo xtask releases",
+    ),
+];
+
 /// Runs the chosen tests, continues after a failure, and ends with a list of the failures.
 pub fn run(words: &[String]) -> Outcome {
     let Some((first, names)) = words.split_first() else { return run_all() };
@@ -41,6 +51,15 @@ pub fn run(words: &[String]) -> Outcome {
     }
     let mut report = Report::default();
     part.run(names, &mut report);
+    PARTS
+        .iter()
+        .filter(|other| other.name != part.name)
+        .for_each(|other| other.leave_out(&mut report));
+    end(report)
+}
+
+fn end(mut report: Report) -> Outcome {
+    ELSEWHERE.iter().for_each(|(what, _, task)| report.leave_out(what, task));
     report.end()
 }
 
@@ -72,19 +91,31 @@ fn run_all() -> Outcome {
             report.check(size::check());
             PAGE.run(&[], &mut report);
         }
-        failed => report.check(failed),
+        failed => {
+            report.check(failed);
+            PAGE.leave_out(&mut report);
+        }
     }
-    report.end()
+    end(report)
 }
 
 impl Part {
     fn run(&self, names: &[String], report: &mut Report) {
         match (self.tests)(names) {
-            Ok(mut tests) => {
-                report.run(self.what, &format!("cargo xtask test {}", self.name), &mut tests);
+            Ok(mut tests) => report.run(self.what, &self.command(), &mut tests),
+            Err(why) => {
+                report.check(Err(why));
+                self.leave_out(report);
             }
-            Err(why) => report.check(Err(why)),
         }
+    }
+
+    fn leave_out(&self, report: &mut Report) {
+        report.leave_out(self.what, &self.command());
+    }
+
+    fn command(&self) -> String {
+        format!("cargo xtask test {}", self.name)
     }
 }
 
@@ -100,9 +131,8 @@ fn beside_etcd(names: &[String]) -> Outcome<Command> {
     let ([etcd, etcdctl], [newer, newer_ctl]) = (etcd::debians()?, etcd::three_five()?);
     let mut tests = cargo_for_all("test");
     tests.args(["--test", "engine", "--", "--ignored", "--show-output"]);
-    // these take minutes or need Go, and have tasks of their own
-    let elsewhere = ["drills::", "interop::releases::", "interop::advice::"];
-    tests.args(elsewhere.iter().flat_map(|name| ["--skip", name])).args(names);
+    let elsewhere = ELSEWHERE.iter().flat_map(|(_, modules, _)| *modules);
+    tests.args(elsewhere.flat_map(|name| ["--skip", name])).args(names);
     tests.env("ETCD", etcd).env("ETCDCTL", etcdctl);
     tests.env("ETCD_3_5", newer).env("ETCDCTL_3_5", newer_ctl);
     Ok(tests)

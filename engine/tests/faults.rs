@@ -11,8 +11,8 @@ use flate2::read::GzDecoder;
 
 const FIRST: u64 = 1_000_000;
 const RUNS: u64 = 300;
-/// The excused violations in these runs: early watch responses, and ignored alarms.
-const EXCUSED: [u64; 2] = [0, 0];
+/// The excused violations in these runs: early watch responses, ignored alarms and raised limits.
+const EXCUSED: [u64; 3] = [0; 3];
 
 #[test]
 fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
@@ -33,7 +33,11 @@ fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
     assert!(totals.alarms > 0 && totals.denials > 0, "quotas and users must come into play");
     assert!(totals.upgrades > 0, "releases must be mixed");
     if (first, runs) == (FIRST, RUNS) {
-        assert_eq!([totals.excused, totals.ignored_alarms], EXCUSED, "these counts may only fall");
+        assert_eq!(
+            [totals.excused, totals.ignored_alarms, totals.raised_limits],
+            EXCUSED,
+            "these counts may only fall"
+        );
     }
 }
 
@@ -56,6 +60,11 @@ fn runs_that_once_failed_pass() {
 #[test]
 fn a_run_in_which_3_5_ignores_an_alarm_is_counted() {
     assert_eq!(Run::new(7_102_226).go().map(|totals| totals.ignored_alarms), Ok(1));
+}
+
+#[test]
+fn a_member_with_too_many_learners_in_its_rows_is_repaired() {
+    assert_eq!(Run::new(7_105_263).go().map(|totals| totals.raised_limits), Ok(1));
 }
 
 /// In both runs a voter becomes a learner and a member of 3.6 then replays that change. The texts keep the runs as they were, whatever

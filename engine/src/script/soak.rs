@@ -12,8 +12,8 @@ use crate::base::{NodeId, Release, Rng, Time};
 use crate::check::{Checks, Property, states::fingerprint};
 use crate::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError};
 use crate::sim::{
-    Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, RequestId, Scenario,
-    Upkeep, World,
+    Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, Replacement,
+    RequestId, Scenario, Upkeep, World,
 };
 use crate::timeline::Act;
 use std::fmt;
@@ -40,6 +40,8 @@ pub struct Run {
     excused: u64,
     /// True if the members have drifted apart while one of them ignored an alarm.
     ignored_alarm: bool,
+    /// True if the repair had to raise `--max-learners`.
+    raised_limit: bool,
 }
 
 /// Totals for one run or for many.
@@ -62,6 +64,8 @@ pub struct Totals {
     pub excused: u64,
     /// Runs in which the members drifted apart while a member of 3.5 ignored one of two alarms.
     pub ignored_alarms: u64,
+    /// Runs in which a member found too many learners in its rows, and only started with a higher `--max-learners`.
+    pub raised_limits: u64,
 }
 
 impl Run {
@@ -122,6 +126,7 @@ impl Run {
             had_denial: false,
             excused: 0,
             ignored_alarm: false,
+            raised_limit: false,
         }
     }
 
@@ -153,6 +158,7 @@ impl Run {
             upgrades: self.world.machines().any(|machine| machine.releases.len() > 1).into(),
             excused: self.excused,
             ignored_alarms: self.ignored_alarm.into(),
+            raised_limits: self.raised_limit.into(),
         })
     }
 
@@ -285,6 +291,7 @@ impl Run {
         let end = self.now + SETTLED;
         loop {
             for action in Nemesis::start_missing(&self.world) {
+                let action = self.allow_learners(action);
                 self.act(action)?;
             }
             self.advance(self.now + Time::from_ms(500))?;
@@ -294,6 +301,18 @@ impl Run {
                 Some(_) => {}
             }
         }
+    }
+
+    /// Raises `--max-learners` for a restart if the member has refused to start. 3.5.16 leaves promoted learners in its rows.
+    fn allow_learners(&mut self, action: Action) -> Action {
+        let Action::Restart { member } = action else { return action };
+        let died = self.world.machine(member).and_then(|machine| machine.died.as_deref());
+        if !died.is_some_and(|why| why.contains("too many learner members")) {
+            return action;
+        }
+        self.raised_limit = true;
+        let flags = vec![format!("max-learners={}", World::MACHINES_MAX)];
+        Action::Replace { member, how: Replacement { flags, ..Replacement::default() } }
     }
 
     /// Returns how the members of the current configuration differ; `None` if one of them is the leader and all have
@@ -419,6 +438,7 @@ impl AddAssign for Totals {
         self.upgrades += other.upgrades;
         self.excused += other.excused;
         self.ignored_alarms += other.ignored_alarms;
+        self.raised_limits += other.raised_limits;
     }
 }
 
@@ -436,13 +456,15 @@ impl fmt::Display for Totals {
             upgrades,
             excused,
             ignored_alarms,
+            raised_limits,
         } = self;
         write!(
             f,
             "{runs} runs, {moments} moments, {elections} elections, {entries} entries, \
              {conf_changes} configuration changes, {alarms} runs with an alarm, {denials} with a denied request, \
              {upgrades} with an upgrade; excused: {excused} early watch responses of 3.5.16, \
-             {ignored_alarms} runs in which 3.5 ignored an alarm and the members drifted apart"
+             {ignored_alarms} runs in which 3.5 ignored an alarm and the members drifted apart, \
+             {raised_limits} repairs with a higher --max-learners"
         )?;
         if *forgot == 0 { Ok(()) } else { write!(f, ", {forgot} broken by a wiped disk") }
     }

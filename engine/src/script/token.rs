@@ -370,8 +370,16 @@ fn piece(tokens: Vec<Token>) -> Piece {
 
 /// Returns true if bash would turn this into several words, as with `{a,b}` and `{1..3}`.
 fn has_braces(bare: &str) -> bool {
-    let inside = bare.split_once('{').and_then(|(_, rest)| rest.split_once('}'));
-    inside.is_some_and(|(inside, _)| inside.contains(',') || inside.contains(".."))
+    // for each open brace: whether it has choices so far
+    let mut open = Vec::new();
+    bare.char_indices().any(|(at, c)| {
+        if c == '{' {
+            open.push(false);
+        } else if let Some(has_choices) = open.last_mut() {
+            *has_choices |= c == ',' || bare[at..].starts_with("..");
+        }
+        c == '}' && open.pop() == Some(true)
+    })
 }
 
 fn push(c: char, bytes: &mut Vec<u8>) {
@@ -443,6 +451,8 @@ mod tests {
             ("(get a)", "(", "group"),
             ("put {a,b}", "{a,b}", "braces"),
             ("put {1..3} x", "{1..3}", "braces"),
+            ("put {a}{b,c}", "{a}{b,c}", "braces"),
+            ("put {{a},b}", "{{a},b}", "braces"),
             ("get ~/a", "~", "home"),
             ("; get a", ";", "nothing"),
             ("get a;; get b", ";", "nothing"),

@@ -3,6 +3,7 @@
 //!
 //! The shell knows nothing of the engine. It stops whenever it needs a command of the lab, and its host runs that command and
 //! resumes it with the answer. So the page can let time pass in between, and a saved run has only the expanded commands.
+//! It also stops after each slice of work, so that the page stays fluid.
 
 #[macro_use]
 mod text;
@@ -15,11 +16,14 @@ mod filters;
 #[cfg(feature = "interpreter")]
 mod jobs;
 pub mod messages;
+pub mod pasted;
 #[cfg(feature = "interpreter")]
 mod run;
 #[cfg(feature = "interpreter")]
 mod syntax;
 pub mod wanted;
+#[cfg(feature = "interpreter")]
+mod work;
 
 #[cfg(feature = "interpreter")]
 pub use jobs::Shells;

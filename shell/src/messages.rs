@@ -15,8 +15,10 @@ pub struct Request {
 pub enum Step {
     /// Starts to run a text. If `is_new`, the terminal first forgets its variables, files and machine.
     Start { terminal: usize, is_new: bool, text: String },
-    /// Continues after [`Event::Run`].
+    /// Continues after [`Event::Run`], or after a slice of work.
     Resume(Answer),
+    /// Ends the text where it is, as Ctrl+C does.
+    Stop,
 }
 
 /// What the shell has to know about the lab.
@@ -45,7 +47,7 @@ pub struct Captured {
     pub stderr: bool,
 }
 
-/// What the shell reports. The last event of a reply is `Run` or `Done`.
+/// What the shell reports. The last event of a reply is `Run` or `Done`, unless the shell has only given way after a slice of work.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Event {
     /// The next line of the text begins.
@@ -172,6 +174,7 @@ structs! {
 variants! { Step:
     0 Start { terminal, is_new, text } [terminal, is_new, text]
     1 Resume(answer) [answer]
+    2 Stop {} []
 }
 
 variants! { Event:

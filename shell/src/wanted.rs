@@ -59,7 +59,8 @@ pub fn is_wanted(words: &[&str], has_shell: bool) -> bool {
     let is_meant = match *name {
         "watch" => repeats(first),
         "export" => exports(first),
-        "rm" | "set" | "ls" => first.starts_with('-') || (has_shell && *name != "set"),
+        "set" => first.starts_with(['-', '+']),
+        "rm" | "ls" => first.starts_with('-') || has_shell,
         "unset" => has_shell || exports(first),
         "exit" | "logout" => has_shell,
         _ => name.contains('/') || NAMES.split(' ').any(|known| known == *name),

@@ -36,6 +36,11 @@ fn wrappers_choose_a_machine_and_have_their_own_variables() {
             &["n3: etcdctl get a", "etcdctl get a"],
         ),
         ("root@cp1:~# ssh -i key root@node2 sudo systemctl stop etcd", &["crash n2"]),
+        (
+            "journalctl -u etcd -n 5; kubectl -n x logs etcd-n2 --tail=7",
+            &["journal n1 --last=5", "journal n2 --last=7"],
+        ),
+        ("X=1; put city $'Z\\u00fcrich'", &["etcdctl put city Zürich"]),
         ("alias e='etcdctl -w json'\ne get a", &["etcdctl -w json get a"]),
         ("etcd --name n4 &\netcd --data-dir /new", &["start n4", "restart n1 --data-dir=/new"]),
         (

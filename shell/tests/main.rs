@@ -2,7 +2,10 @@
 
 mod bash;
 mod commands;
+#[cfg(target_os = "linux")]
+mod generated;
 mod limits;
+mod pasted;
 
 use shell::Shells;
 use shell::messages::{Answer, Event, Lab, Request, Step, Wire};
@@ -15,6 +18,9 @@ struct Ran {
     notes: Vec<String>,
     refusals: Vec<String>,
     code: u8,
+    /// How often the shell gave way, and the most work in one go, in slices.
+    pauses: usize,
+    most_work: usize,
 }
 
 /// Runs a text beside three running members. Every command of the lab prints `OK`.
@@ -26,7 +32,10 @@ fn run(text: &str) -> Ran {
     let mut step = Step::Start { terminal: 0, is_new: true, text: text.into() };
     for _ in 0..100_000 {
         let reply = shells.exchange(&Request { job: 0, lab: lab.clone(), step }.to_bytes());
-        for event in Vec::read(&mut &reply[..]).expect("the reply is whole") {
+        let events: Vec<Event> = Vec::read(&mut &reply[..]).expect("the reply is whole");
+        ran.pauses += usize::from(!matches!(events.last(), Some(Event::Run(..) | Event::Done(_))));
+        ran.most_work = ran.most_work.max(shells.last_work());
+        for event in events {
             match event {
                 Event::Line(_) | Event::Stderr(_) => {}
                 Event::Stdout(text) => ran.stdout += &text,

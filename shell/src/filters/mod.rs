@@ -2,17 +2,24 @@
 //! refused, because ignoring it would give a wrong answer.
 
 mod awk;
+mod escapes;
+mod grep;
 mod jq;
+mod jq_budget;
 mod lines;
 pub mod pattern;
 mod print;
 mod sed;
+mod sort;
 
-use crate::Text;
-pub use print::unescape;
+use crate::{Text, work};
+pub use escapes::{Escapes, unescape};
 
 /// Reads a file, or the standard input for `-`. The number says how many bytes are needed.
 pub type Read<'a> = &'a dyn Fn(&str, Option<usize>) -> Result<String, Text>;
+
+/// The most lines that a filter reads.
+const LINES_MAX: usize = 1_000_000;
 
 pub struct Output {
     pub text: String,
@@ -26,68 +33,109 @@ impl From<String> for Output {
 }
 
 /// Runs a program. Returns `None` if there is none with this name.
-pub fn run(name: &str, args: &[&str], read: Read) -> Option<Result<Output, Text>> {
+pub async fn run(name: &str, args: &[&str], read: Read<'_>) -> Option<Result<Output, Text>> {
     let text = match name {
-        "grep" | "egrep" | "fgrep" => return Some(pattern::grep(name, args, read)),
-        "jq" => return Some(jq::jq(args, read)),
-        "sed" => sed::sed(args, read),
-        "awk" => awk::awk(args, read),
-        "echo" => Ok(print::echo(args)),
-        "printf" => print::printf(args),
-        "seq" => print::seq(args),
-        "date" => Ok(print::date(args)),
+        "grep" | "egrep" | "fgrep" => return Some(grep::grep(name, args, read).await),
+        "jq" => return Some(jq::jq(args, read).await),
+        "sed" => sed::sed(args, read).await,
+        "awk" => awk::awk(args, read).await,
+        "echo" => print::echo(args),
+        "printf" => print::printf(args).await,
+        "seq" => print::seq(args).await,
+        "date" => print::date(args),
         "dd" => print::dd(args, read),
-        "base64" => print::base64(args, read),
-        "cat" => Flags::parse(name, args, "", "").and_then(|flags| input(&flags.words, read)),
-        "head" | "tail" => lines::head_or_tail(name, args, read),
-        "wc" => lines::wc(args, read),
-        "cut" => lines::cut(args, read),
-        "paste" => lines::paste(args, read),
-        "sort" => lines::sort(args, read),
-        "uniq" => lines::uniq(args, read),
-        "tr" => lines::tr(args, read),
+        "base64" => print::base64(args, read).await,
+        "cat" => Flags::parse(name, args, "", "").and_then(|flags| {
+            let mut text = String::new();
+            flags.files().iter().try_for_each(|it| push(&mut text, &read(it, None)?)).map(|()| text)
+        }),
+        "head" | "tail" => lines::head_or_tail(name, args, read).await,
+        "wc" => lines::wc(args, read).await,
+        "cut" => lines::cut(args, read).await,
+        "paste" => lines::paste(args, read).await,
+        "sort" => sort::sort(args, read).await,
+        "uniq" => lines::uniq(args, read).await,
+        "tr" => lines::tr(args, read).await,
         _ => return None,
     };
     Some(text.map(Output::from))
 }
 
-/// Reads these files, or the standard input if there are none.
+/// Reads the lines of these files, or of the standard input if there are none.
 fn input(files: &[&str], read: Read) -> Result<String, Text> {
-    if files.is_empty() { read("-", None) } else { files.iter().map(|it| read(it, None)).collect() }
+    let mut text = String::new();
+    for file in if files.is_empty() { &["-"] } else { files } {
+        if !text.is_empty() && !text.ends_with('\n') {
+            text.push('\n');
+        }
+        push(&mut text, &read(file, None)?)?;
+    }
+    Ok(text)
 }
 
-fn lines(text: &str) -> Vec<&str> {
-    text.split_terminator('\n').collect()
+async fn lines(text: &str) -> Result<Vec<&str>, Text> {
+    let mut lines = Vec::new();
+    for line in text.split_terminator('\n') {
+        work::spend(work::ITEM / 2 + line.len() / 4).await;
+        if lines.len() == LINES_MAX {
+            return Err(text!(
+                "this is more text than the shell can hold: keep it below {} lines",
+                LINES_MAX
+            ));
+        }
+        lines.push(line);
+    }
+    Ok(lines)
 }
 
 /// Joins lines, each with its line end.
-fn unlines(lines: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    lines.into_iter().fold(String::new(), |text, line| text + line.as_ref() + "\n")
+async fn unlines(lines: impl Iterator<Item = impl AsRef<str>>) -> Result<String, Text> {
+    let mut text = String::new();
+    for line in lines {
+        work::spend(work::ITEM).await;
+        push(&mut text, line.as_ref())?;
+        text.push('\n');
+    }
+    Ok(text)
 }
 
 /// Appends to an output, unless it would grow too large.
-fn push(output: &mut String, text: &str) -> Result<(), Text> {
+pub fn push(output: &mut String, text: &str) -> Result<(), Text> {
     if output.len() + text.len() > crate::run::BYTES_MAX {
         return Err(crate::run::too_large());
     }
+    work::add(text.len() / 8);
     output.push_str(text);
     Ok(())
 }
 
 /// Returns the error for something that the real program may have.
-fn unsupported(program: &str, what: &str, example: &str) -> Text {
+pub fn unsupported(program: &str, what: &str, example: &str) -> Text {
+    let what: String = what.chars().take(200).collect();
     text!("{} can't do {} here: write something like {}", program, what, example)
+}
+
+pub fn no_flag(program: &str, name: &str) -> Text {
+    text!("{} has no flag {} here: leave it out", program, name)
+}
+
+struct Given<'a> {
+    letter: char,
+    /// The flag's name as it was written, without dashes.
+    name: &'a str,
+    value: &'a str,
 }
 
 /// The flags of a program, and its other words.
 #[derive(Default)]
 pub struct Flags<'a> {
-    given: Vec<(char, &'a str)>,
+    given: Vec<Given<'a>>,
     pub words: Vec<&'a str>,
 }
 
 impl<'a> Flags<'a> {
-    /// `switches` and `valued` list the known flags, with their long names: `r=raw-output c`.
+    /// `switches` and `valued` list the known flags, with their long names: `r=raw-output c`. A flag without a letter
+    /// gets a digit: `1=color`.
     pub fn parse(
         program: &str,
         args: &[&'a str],
@@ -114,16 +162,16 @@ impl<'a> Flags<'a> {
         stops: bool,
     ) -> Result<Flags<'a>, Text> {
         let find = |name: &str| {
-            let in_list = |list: &str| {
-                list.split_whitespace()
-                    .find(|it| it.split('=').any(|it| it == name))?
-                    .chars()
-                    .next()
+            let is_meant = |flag: &&str| {
+                let skipped = usize::from(flag.len() > 1 && flag.starts_with(char::is_numeric));
+                flag.split('=').skip(skipped).any(|it| it == name)
             };
+            let in_list = |list: &str| list.split_whitespace().find(is_meant)?.chars().next();
             let found =
                 in_list(known[0]).map(|it| (it, false)).or(in_list(known[1]).map(|it| (it, true)));
-            found.ok_or_else(|| text!("{} has no flag {} here: leave it out", program, name))
+            found.ok_or_else(|| no_flag(program, name))
         };
+        let lacks_value = |name: &str| text!("{} needs a value after its flag {}", program, name);
         let (mut flags, mut args) = (Flags::default(), args.iter().copied());
         while let Some(arg) = args.next() {
             if arg == "--" || arg.len() < 2 || !arg.starts_with('-') {
@@ -135,14 +183,22 @@ impl<'a> Flags<'a> {
                 let (name, value) =
                     long.split_once('=').map_or((long, None), |(a, b)| (a, Some(b)));
                 let (letter, has_value) = find(name)?;
-                let value = value.or_else(|| has_value.then(|| args.next())?);
-                flags.given.push((letter, value.unwrap_or_default()));
+                let value = match (has_value, value) {
+                    (true, _) => value.or_else(|| args.next()).ok_or_else(|| lacks_value(name))?,
+                    (false, None) => "",
+                    (false, Some(_)) => return Err(no_flag(program, long)),
+                };
+                flags.given.push(Given { letter, name, value });
             } else {
                 for (at, c) in arg.char_indices().skip(1) {
-                    let (letter, has_value) = find(&c.to_string())?;
-                    let rest = Some(&arg[at + c.len_utf8()..]).filter(|rest| !rest.is_empty());
-                    let value = has_value.then(|| rest.or_else(|| args.next())).flatten();
-                    flags.given.push((letter, value.unwrap_or_default()));
+                    let (name, rest) = arg[at..].split_at(c.len_utf8());
+                    let (letter, has_value) = find(name)?;
+                    let value = match (has_value, rest) {
+                        (true, "") => args.next().ok_or_else(|| lacks_value(name))?,
+                        (true, _) => rest,
+                        (false, _) => "",
+                    };
+                    flags.given.push(Given { letter, name, value });
                     if has_value {
                         break;
                     }
@@ -153,15 +209,26 @@ impl<'a> Flags<'a> {
     }
 
     pub fn has(&self, letter: char) -> bool {
-        self.value(letter).is_some()
+        self.given.iter().any(|it| it.letter == letter)
     }
 
     pub fn value(&self, letter: char) -> Option<&'a str> {
         self.values(letter).pop()
     }
 
-    fn values(&self, letter: char) -> Vec<&'a str> {
-        self.given.iter().filter(|(it, _)| *it == letter).map(|(_, value)| *value).collect()
+    pub fn values(&self, letter: char) -> Vec<&'a str> {
+        self.given.iter().filter(|it| it.letter == letter).map(|it| it.value).collect()
+    }
+
+    /// Returns a flag as it was written.
+    pub fn written(&self, letter: char) -> String {
+        let name = self.given.iter().find(|it| it.letter == letter).map_or("", |it| it.name);
+        format!("{}{name}", if name.len() > 1 { "--" } else { "-" })
+    }
+
+    /// Returns the files to read, or `-` for the standard input.
+    fn files(&self) -> Vec<&'a str> {
+        if self.words.is_empty() { vec!["-"] } else { self.words.clone() }
     }
 
     pub fn number(&self, letter: char) -> Result<Option<usize>, Text> {

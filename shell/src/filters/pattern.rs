@@ -1,132 +1,184 @@
-//! Regular expressions in the forms of POSIX, and `grep`. A pattern can't refer back to its own groups.
+//! Regular expressions in the forms of POSIX, and patterns with `*`. A pattern can't refer back to its own groups.
 
-use super::{Flags, Output, Read, input, lines, unlines};
-use crate::Text;
-use regex_lite::{Regex, escape};
+use super::unsupported;
+use crate::{Text, work};
+use regex_lite::{CaptureMatches, Captures, Regex, RegexBuilder, escape};
 
-pub fn compile(pattern: &str) -> Result<Regex, Text> {
-    Regex::new(pattern).map_err(|_| {
-        text!(
-            "the shell can't read the pattern {}: check its brackets, and leave out lookarounds",
-            pattern
-        )
-    })
+/// The most bytes in a pattern, and in the program that it's compiled to.
+const PATTERN_MAX: usize = 10_000;
+const COMPILED_MAX: usize = 500_000;
+
+/// A compiled pattern. Its searches count as work.
+pub struct Pattern {
+    pub regex: Regex,
+    /// The work of searching one byte.
+    weight: usize,
 }
 
-/// Compiles a basic or an extended expression.
-pub fn regex(pattern: &str, is_extended: bool, ignores_case: bool) -> Result<Regex, Text> {
-    compile(&format!(
-        "{}{}",
-        if ignores_case { "(?i)" } else { "" },
-        translated(pattern, is_extended)
-    ))
+/// The matches in a text.
+pub struct Found<'a>(CaptureMatches<'a, 'a>);
+
+#[derive(Clone, Copy)]
+pub struct Dialect {
+    /// In a basic expression, `+?(){}|` are only special after a backslash.
+    pub is_extended: bool,
+    /// `sed` and `awk` know `\n` and `\t`, and `grep` doesn't.
+    pub has_escapes: bool,
 }
 
-/// Rewrites an expression of POSIX for regex-lite. In a basic one, `+?(){}|` are only special after a backslash.
-fn translated(pattern: &str, is_extended: bool) -> String {
-    let (mut out, mut rest) = (String::new(), pattern);
-    while let Some(c) = rest.chars().next() {
-        rest = &rest[c.len_utf8()..];
+impl Dialect {
+    pub const EXTENDED: Dialect = Dialect { is_extended: true, has_escapes: false };
+    pub const AWK: Dialect = Dialect { is_extended: true, has_escapes: true };
+}
+
+fn unreadable(pattern: &str) -> Text {
+    let shown: String = pattern.chars().take(200).collect();
+    text!(
+        "the shell can't read the pattern {}: check its brackets, and leave out lookarounds",
+        shown
+    )
+}
+
+impl Pattern {
+    /// Compiles an expression in the syntax of regex-lite.
+    pub fn new(pattern: &str) -> Result<Pattern, Text> {
+        if pattern.len() > PATTERN_MAX {
+            return Err(work::too_much());
+        }
+        let regex = RegexBuilder::new(pattern).size_limit(COMPILED_MAX).build();
+        // `a{100}` is as much work as 100 letters
+        let bound = |text: &str| text.split_once('}')?.0.rsplit(',').find_map(|n| n.parse().ok());
+        let repeats = pattern.split('{').skip(1).filter_map(bound).fold(1, usize::saturating_mul);
+        let states = pattern.len() + repeats.min(PATTERN_MAX);
+        work::add(work::STEP + states * work::ITEM);
+        Ok(Pattern { regex: regex.map_err(|_| unreadable(pattern))?, weight: 8 + states / 4 })
+    }
+
+    /// Compiles an expression of POSIX. `flags` are those of regex-lite, such as `(?i)`.
+    pub fn posix(pattern: &str, dialect: Dialect, flags: &str) -> Result<Pattern, Text> {
+        Pattern::new(&format!("{flags}{}", translated(pattern, dialect)?))
+    }
+
+    /// Compiles a pattern with `*`, `?` and `[a-z]`, between two pieces of a regular expression.
+    pub fn glob(before: &str, glob: &str, star: &str, after: &str) -> Result<Pattern, Text> {
+        let (mut out, mut signs) = (format!("(?s){before}"), glob.chars());
+        while let Some(c) = signs.next().filter(|_| out.len() <= PATTERN_MAX) {
+            let list = (c == '[').then(|| bracket(signs.as_str(), "!^", true)).flatten();
+            match (c, list) {
+                (_, Some((list, rest))) => (out, signs) = (out + &list, rest.chars()),
+                ('*', _) => out += star,
+                ('?', _) => out.push('.'),
+                ('\\', _) => out += &escape(&signs.next().unwrap_or(c).to_string()),
+                _ => out += &escape(&c.to_string()),
+            }
+        }
+        Pattern::new(&(out + after))
+    }
+
+    /// Returns the pattern for [`Pattern::glob`] that only matches this text.
+    pub fn glob_literal(text: &str) -> String {
+        let each = text.chars().map(|c| [c.is_ascii_punctuation().then_some('\\'), Some(c)]);
+        each.flatten().flatten().collect()
+    }
+
+    pub fn work(&self, text: &str) -> usize {
+        work::ITEM + text.len().saturating_mul(self.weight)
+    }
+
+    pub async fn matches(&self, text: &str) -> Result<bool, Text> {
+        work::at_once(self.work(text)).await?;
+        Ok(self.regex.is_match(text))
+    }
+
+    pub async fn search<'a>(&'a self, text: &'a str) -> Result<Found<'a>, Text> {
+        work::at_once(self.work(text)).await?;
+        Ok(Found(self.regex.captures_iter(text)))
+    }
+}
+
+impl<'a> Found<'a> {
+    pub async fn next(&mut self) -> Option<Captures<'a>> {
+        let found = self.0.next()?;
+        work::spend(work::ITEM * 4).await;
+        Some(found)
+    }
+}
+
+/// Rewrites an expression of POSIX for regex-lite.
+pub fn translated(pattern: &str, dialect: Dialect) -> Result<String, Text> {
+    let (mut out, mut signs) = (String::new(), pattern.chars());
+    // whether there is nothing yet that could be repeated, and whether the last sign repeats
+    let (mut is_at_start, mut has_repeated) = (true, false);
+    while let Some(mut c) = signs.next().filter(|_| out.len() <= PATTERN_MAX) {
+        let is_escaped = c == '\\';
+        if is_escaped {
+            c = signs.next().ok_or_else(|| unreadable(pattern))?;
+        }
+        let rest = signs.as_str();
+        let is_operator = match c {
+            '{' if dialect.is_extended => {
+                !is_escaped && rest.starts_with(|c: char| c.is_ascii_digit() || c == ',')
+            }
+            '+' | '?' | '(' | ')' | '{' | '|' => is_escaped != dialect.is_extended,
+            '*' => !is_escaped && (dialect.is_extended || !is_at_start),
+            '^' => !is_escaped && (dialect.is_extended || (is_at_start && !out.ends_with('^'))),
+            '$' if !dialect.is_extended => {
+                !is_escaped
+                    && (rest.is_empty() || rest.starts_with("\\)") || rest.starts_with("\\|"))
+            }
+            '$' | '.' | '[' => !is_escaped,
+            _ => false,
+        };
+        let repeats = is_operator && "*+?{".contains(c);
         match c {
-            '\\' => {
-                let next = rest.chars().next().unwrap_or('\\');
-                rest = rest.get(next.len_utf8()..).unwrap_or_default();
-                match next {
-                    _ if !is_extended && "+?(){}|".contains(next) => out.push(next),
-                    '<' | '>' => out += "\\b",
-                    _ if next.is_ascii_alphanumeric() => out.extend(['\\', next]),
-                    _ => out += &escape(&next.to_string()),
-                }
+            // regex-lite would read `*?` as lazy, and `(?` as a flag
+            _ if repeats && (is_at_start || has_repeated) => return Err(unreadable(pattern)),
+            '{' if is_operator => {
+                let end = if dialect.is_extended { "}" } else { "\\}" };
+                let (bounds, rest) = rest.split_once(end).ok_or_else(|| unreadable(pattern))?;
+                out.extend(["{", if bounds.starts_with(',') { "0" } else { "" }, bounds, "}"]);
+                signs = rest.chars();
             }
-            '[' => {
-                out.push('[');
-                rest = bracket(rest, &mut out);
+            '[' if is_operator => {
+                let list = bracket(rest, "^", false).ok_or_else(|| unreadable(pattern))?;
+                out += &match dialect.has_escapes {
+                    true => list.0.replace("\\\\t", "\\t").replace("\\\\n", "\\n"),
+                    false => list.0,
+                };
+                signs = list.1.chars();
             }
-            '*' if out.is_empty() => out += "\\*",
-            '{' if !rest.starts_with(|c: char| c.is_ascii_digit()) => out += "\\{",
-            _ if !is_extended && "+?(){}|".contains(c) => out.extend(['\\', c]),
-            _ => out.push(c),
+            _ if is_operator => out.push(c),
+            'w' | 'W' | 's' | 'S' | 'b' | 'B' | '<' | '>' if is_escaped => out.extend(['\\', c]),
+            'n' | 't' | 'r' if is_escaped && dialect.has_escapes => out.extend(['\\', c]),
+            _ if is_escaped && (c.is_ascii_alphanumeric() || "`'".contains(c)) => {
+                return Err(unsupported("regex", &format!("\\{c}"), "[0-9], [[:space:]], grep -P"));
+            }
+            _ => out += &escape(&c.to_string()),
         }
+        (is_at_start, has_repeated) = (is_operator && "(|^".contains(c), repeats);
     }
-    out
+    Ok(out)
 }
 
-/// Copies a list in brackets and returns the text after it. In POSIX, `[` and a first `]` are plain members of the list.
-fn bracket<'a>(text: &'a str, out: &mut String) -> &'a str {
-    let mut is_in_class = false;
-    for (at, c) in text.char_indices() {
-        let after = &text[at + c.len_utf8()..];
-        let is_first = at == usize::from(text.starts_with('^'));
-        match c {
-            '[' if after.starts_with(':') => is_in_class = true,
-            ']' if is_in_class => is_in_class = false,
-            ']' if !is_first => {
-                out.push(c);
-                return after;
+/// Reads what follows `[`. Returns the list for regex-lite, and the text after it. In POSIX, `[`, a backslash and a first `]`
+/// are plain members of the list.
+fn bracket<'a>(text: &'a str, negations: &str, has_quotes: bool) -> Option<(String, &'a str)> {
+    let list = text.strip_prefix(|c| negations.contains(c));
+    let mut out = String::from(if list.is_some() { "[^" } else { "[" });
+    let (start, mut signs) = (out.len(), list.unwrap_or(text).chars());
+    loop {
+        match signs.next()? {
+            ']' if out.len() > start => return Some((out + "]", signs.as_str())),
+            '[' if signs.as_str().starts_with(['.', '=']) => return None,
+            '[' if signs.as_str().starts_with(':') => {
+                let (name, rest) = signs.as_str().split_once(":]")?;
+                const CLASSES: &str = ":alnum :alpha :blank :cntrl :digit :graph :lower :print :punct :space :upper :xdigit";
+                out.extend(["[", CLASSES.split(' ').find(|known| *known == name)?, ":]"]);
+                signs = rest.chars();
             }
-            '\\' if after.starts_with(['t', 'n', 'd', 's', 'w']) => {}
-            '[' | ']' | '\\' | '&' | '~' => out.push('\\'),
-            _ => {}
+            '\\' if has_quotes => out += &escape(&signs.next()?.to_string()),
+            c @ ('[' | ']' | '\\' | '&' | '~') => out.extend(['\\', c]),
+            c => out.push(c),
         }
-        out.push(c);
     }
-    ""
-}
-
-/// Turns a pattern with `*` and `?` into an expression.
-pub fn from_glob(glob: &str, star: &str) -> String {
-    escape(glob).replace("\\*", star).replace("\\?", ".")
-}
-
-pub fn grep(name: &str, args: &[&str], read: Read) -> Result<Output, Text> {
-    let switches = "E=extended-regexp F=fixed-strings P=perl-regexp o=only-matching v=invert-match \
-        i=ignore-case c=count q=quiet n w x a s h =color=line-buffered";
-    let mut flags = Flags::parse(name, args, switches, "e=regexp m=max-count A B C")?;
-    let patterns = flags.scripts().into_iter().map(|pattern| match () {
-        () if name == "fgrep" || flags.has('F') => escape(pattern),
-        // what `\K` keeps is a group here
-        () if flags.has('P') => match pattern.split_once("\\K") {
-            Some((before, kept)) => format!("{before}(?<kept>{kept})"),
-            None => pattern.into(),
-        },
-        () => translated(pattern, name == "egrep" || flags.has('E')),
-    });
-    let pattern = patterns.collect::<Vec<_>>().join("|");
-    let regex = compile(&format!(
-        "{}{}",
-        if flags.has('i') { "(?i)" } else { "" },
-        match () {
-            () if flags.has('x') => format!("^(?:{pattern})$"),
-            () if flags.has('w') => format!("\\b(?:{pattern})\\b"),
-            () => pattern,
-        }
-    ))?;
-    let text = input(&flags.words, read)?;
-    let lines = lines(&text);
-    let hits = (0..lines.len()).filter(|at| regex.is_match(lines[*at]) != flags.has('v'));
-    let hits: Vec<usize> = hits.take(flags.number('m')?.unwrap_or(usize::MAX)).collect();
-    let around = flags.number('C')?;
-    let (before, after) = (flags.number('B')?.or(around), flags.number('A')?.or(around));
-    let number =
-        |at: usize, sign| if flags.has('n') { format!("{}{sign}", at + 1) } else { String::new() };
-    let (mut out, mut next) = (Vec::new(), 0);
-    for &hit in &hits {
-        if flags.has('o') {
-            let found =
-                regex.captures_iter(lines[hit]).filter_map(|it| it.name("kept").or(it.get(0)));
-            out.extend(found.filter(|it| !it.is_empty()).map(|it| number(hit, ':') + it.as_str()));
-            continue;
-        }
-        let first = hit.saturating_sub(before.unwrap_or(0)).max(next);
-        out.extend((before.or(after).is_some() && next > 0 && first > next).then(|| "--".into()));
-        next = hit.saturating_add(after.unwrap_or(0)).min(lines.len() - 1) + 1;
-        let sign = |at| if hits.binary_search(&at).is_ok() { ':' } else { '-' };
-        out.extend((first..next).map(|at| number(at, sign(at)) + lines[at]));
-    }
-    let text = match () {
-        () if flags.has('q') => String::new(),
-        () if flags.has('c') => format!("{}\n", hits.len()),
-        () => unlines(out),
-    };
-    Ok(Output { text, code: u8::from(hits.is_empty()) })
 }

@@ -1,19 +1,19 @@
 //! `sed` with the commands `s`, `p`, `d` and `q`, each for all lines or for some.
 
-use super::{Flags, Read, input, pattern, push, unsupported};
-use crate::Text;
-use regex_lite::Regex;
+use super::pattern::{Dialect, Pattern};
+use super::{Flags, Read, input, lines, push, unsupported};
+use crate::{Text, work};
 
 enum Address {
     Line(usize),
     /// `first~step`
     Every(usize, usize),
     Last,
-    Matching(Regex),
+    Matching(Pattern),
 }
 
 enum Action {
-    Replace { regex: Regex, with: String, is_global: bool, prints: bool },
+    Replace { regex: Pattern, with: String, is_global: bool, prints: bool },
     Print,
     Delete,
     Quit,
@@ -23,40 +23,52 @@ struct Rule {
     from: Option<Address>,
     to: Option<Address>,
     is_in_range: bool,
+    has_begun: bool,
     action: Action,
 }
 
-pub fn sed(args: &[&str], read: Read) -> Result<String, Text> {
+pub async fn sed(args: &[&str], read: Read<'_>) -> Result<String, Text> {
     let mut flags = Flags::parse("sed", args, "n=quiet E=r=regexp-extended", "e=expression")?;
     let script = flags.scripts().join("\n");
     let mut reader = Reader { rest: &script, is_extended: flags.has('E') };
-    let rules = reader.rules();
+    let rules = reader.rules().filter(|_| !script.is_empty() || args.contains(&""));
     let mut rules =
         rules.ok_or_else(|| unsupported("sed", &script, "sed 's/old/new/g', sed -n 2p"))?;
     let (text, mut out) = (input(&flags.words, read)?, String::new());
-    let count = text.split_inclusive('\n').count();
-    'lines: for (at, whole) in text.split_inclusive('\n').enumerate() {
-        let mut line = whole.trim_end_matches('\n').to_string();
-        let (end, mut quits) = (&whole[line.len()..], false);
+    let (lines, is_quiet) = (lines(&text).await?, flags.has('n'));
+    for (at, line) in lines.iter().enumerate() {
+        let (mut line, mut is_printed, mut quits) = (line.to_string(), !is_quiet, false);
+        let printed = out.len();
         for rule in &mut rules {
-            if !rule.selects(&line, at + 1, count) {
+            work::spend(work::ITEM).await;
+            if quits || !rule.selects(&line, at + 1, lines.len()).await? {
                 continue;
             }
             match &rule.action {
                 Action::Replace { regex, with, is_global, prints } => {
-                    let is_match = regex.is_match(&line);
-                    line = replaced(&line, regex, with, *is_global)?;
-                    if *prints && is_match {
-                        push(&mut out, &format!("{line}{end}"))?;
+                    let Some(new) = replaced(&line, regex, with, *is_global).await? else {
+                        continue;
+                    };
+                    line = new;
+                    if *prints {
+                        push(&mut out, &format!("{line}\n"))?;
                     }
                 }
-                Action::Print => push(&mut out, &format!("{line}{end}"))?,
-                Action::Delete => continue 'lines,
+                Action::Print => push(&mut out, &format!("{line}\n"))?,
+                Action::Delete => {
+                    is_printed = false;
+                    break;
+                }
                 Action::Quit => quits = true,
             }
         }
-        if !flags.has('n') {
-            push(&mut out, &(line + end))?;
+        work::spend(work::ITEM).await;
+        if is_printed {
+            push(&mut out, &(line + "\n"))?;
+        }
+        // a last line without an end doesn't get one, unless `q` prints it
+        if at + 1 == lines.len() && !text.ends_with('\n') && out.len() > printed && !quits {
+            out.pop();
         }
         if quits {
             break;
@@ -65,9 +77,20 @@ pub fn sed(args: &[&str], read: Read) -> Result<String, Text> {
     Ok(out)
 }
 
-fn replaced(line: &str, regex: &Regex, with: &str, is_global: bool) -> Result<String, Text> {
-    let (mut out, mut done) = (String::new(), 0);
-    for groups in regex.captures_iter(line).take(if is_global { usize::MAX } else { 1 }) {
+/// Returns the new line, or `None` if nothing matches.
+async fn replaced(
+    line: &str,
+    regex: &Pattern,
+    with: &str,
+    is_global: bool,
+) -> Result<Option<String>, Text> {
+    let (mut out, mut done, mut has_matched) = (String::new(), 0, false);
+    let mut found = regex.search(line).await?;
+    while (is_global || !has_matched)
+        && let Some(groups) = found.next().await
+    {
+        has_matched = true;
+        work::add(with.len() * 4);
         let Some(whole) = groups.get(0) else { continue };
         push(&mut out, &line[done..whole.start()])?;
         done = whole.end();
@@ -82,31 +105,43 @@ fn replaced(line: &str, regex: &Regex, with: &str, is_global: bool) -> Result<St
                 }
                 (_, Some('n')) => out.push('\n'),
                 (_, Some('t')) => out.push('\t'),
+                (_, Some('r')) => out.push('\r'),
                 _ => out.push(escaped.unwrap_or(sign)),
             }
         }
     }
-    Ok(out + &line[done..])
+    Ok(has_matched.then(|| out + &line[done..]))
 }
 
-impl Rule {
-    fn selects(&mut self, line: &str, number: usize, count: usize) -> bool {
-        let is_at = |address: &Address| match address {
+impl Address {
+    async fn is_at(&self, line: &str, number: usize, count: usize) -> Result<bool, Text> {
+        Ok(match self {
             Address::Line(wanted) => number == *wanted,
             Address::Every(first, step) => {
                 number >= *first && (number - first).is_multiple_of(*step)
             }
             Address::Last => number == count,
-            Address::Matching(regex) => regex.is_match(line),
-        };
-        let is_selected = self.is_in_range || self.from.as_ref().is_none_or(is_at);
-        let goes_on = match &self.to {
-            None => false,
-            Some(Address::Line(last)) => number < *last,
-            Some(to) => !self.is_in_range || !is_at(to),
-        };
-        self.is_in_range = is_selected && goes_on;
-        is_selected
+            Address::Matching(regex) => regex.matches(line).await?,
+        })
+    }
+}
+
+impl Rule {
+    async fn selects(&mut self, line: &str, number: usize, count: usize) -> Result<bool, Text> {
+        let Some(from) = &self.from else { return Ok(true) };
+        // an earlier `d` can hide the first or the last line of a range
+        let is_late = matches!((from, &self.to), (Address::Line(first), Some(_)) if number > *first && !self.has_begun);
+        let is_past = matches!(self.to, Some(Address::Line(last)) if number > last);
+        let is_selected =
+            ((self.is_in_range || is_late) && !is_past) || from.is_at(line, number, count).await?;
+        self.has_begun |= is_selected;
+        self.is_in_range = is_selected
+            && match &self.to {
+                None => false,
+                Some(Address::Line(last)) => number < *last,
+                Some(to) => !self.is_in_range || !to.is_at(line, number, count).await?,
+            };
+        Ok(is_selected)
     }
 }
 
@@ -144,7 +179,17 @@ impl Reader<'_> {
                 'q' => Action::Quit,
                 _ => return None,
             };
-            rules.push(Rule { from, to, is_in_range: false, action });
+            let is_over =
+                self.rest.trim_start_matches(' ').chars().next().is_none_or(|c| ";\n".contains(c));
+            let takes_range = from.is_some() && !matches!(action, Action::Quit);
+            let is_range_known = takes_range && !matches!(to, Some(Address::Every(..)));
+            if !is_over
+                || matches!(from, Some(Address::Line(0)))
+                || (to.is_some() && !is_range_known)
+            {
+                return None;
+            }
+            rules.push(Rule { from, to, is_in_range: false, has_begun: false, action });
         }
     }
 
@@ -153,8 +198,8 @@ impl Reader<'_> {
             return Some(Address::Last);
         }
         if self.eat('/') {
-            let regex = pattern::regex(&self.up_to('/')?, self.is_extended, false);
-            return regex.ok().map(Address::Matching);
+            let pattern = self.up_to('/')?;
+            return self.compile(&pattern, false).map(Address::Matching);
         }
         let first = self.number()?;
         Some(if self.eat('~') {
@@ -162,6 +207,13 @@ impl Reader<'_> {
         } else {
             Address::Line(first)
         })
+    }
+
+    /// An empty pattern stands for the previous one in sed, which we leave out.
+    fn compile(&self, pattern: &str, ignores_case: bool) -> Option<Pattern> {
+        let dialect = Dialect { is_extended: self.is_extended, has_escapes: true };
+        let flags = if ignores_case { "(?is)" } else { "(?s)" };
+        Pattern::posix(pattern, dialect, flags).ok().filter(|_| !pattern.is_empty())
     }
 
     fn number(&mut self) -> Option<usize> {
@@ -189,7 +241,17 @@ impl Reader<'_> {
         let rest = self.rest.trim_start_matches(['g', 'p', 'i', 'I']);
         let flags = &self.rest[..self.rest.len() - rest.len()];
         self.rest = rest;
-        let regex = pattern::regex(&pattern, self.is_extended, flags.contains(['i', 'I'])).ok()?;
+        let regex = self.compile(&pattern, flags.contains(['i', 'I']))?;
+        let mut signs = with.chars();
+        while let Some(escaped) = signs.find(|sign| *sign == '\\').and_then(|_| signs.next()) {
+            let is_group =
+                escaped.to_digit(10).is_some_and(|it| (it as usize) < regex.regex.captures_len());
+            if end == '&'
+                || (escaped.is_ascii_alphanumeric() && !is_group && !"ntr".contains(escaped))
+            {
+                return None;
+            }
+        }
         Some(Action::Replace {
             regex,
             with,

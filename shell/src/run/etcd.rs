@@ -20,6 +20,7 @@ const VALUED: &str = "--endpoints --cacert --cert --key --user --password -w --w
 
 /// Returns a word in a form that both the lab and the shell read back. `signs` need no quotes.
 pub fn quote(word: &str, signs: &str) -> String {
+    crate::work::add(word.len());
     let is_plain = |c: char| c.is_alphanumeric() || "_-+=/.,:@%".contains(c) || signs.contains(c);
     if !word.is_empty() && word.chars().all(is_plain) {
         return word.into();
@@ -57,6 +58,8 @@ impl Shell {
         }
         let (stdout, stderr) = (io.stdout != Sink::Stdout, io.stderr != Sink::Stderr);
         self.emit(Event::Run(line, Captured { stdout, stderr }));
+        self.shown.take();
+        self.answer.take();
         let answer = poll_fn(|_| self.answer.take().map_or(Poll::Pending, Poll::Ready)).await;
         self.write(&io.stderr, if stderr { &answer.stderr } else { "" })?;
         self.write(&io.stdout, if stdout { &answer.stdout } else { "" })?;

@@ -1,13 +1,14 @@
 //! Streams, redirections and files. Files only exist in the terminal's memory.
 
 use super::{BYTES_MAX, Jump, Shell, Status, too_large};
-use crate::{Text, messages::Event, syntax::Redirect};
+use crate::syntax::{Redirect, Word};
+use crate::{Text, filters, messages::Event, work};
 use std::{cell::RefCell, rc::Rc};
 
 /// The most bytes that one line can write, to all its streams together.
 const WRITTEN_MAX: usize = 32 * BYTES_MAX;
 
-/// The most bytes that the shell prints in the terminal at once.
+/// The most bytes that the shell prints in the terminal between two commands of the lab.
 const SHOWN_MAX: usize = 1 << 20;
 
 pub type Buffer = Rc<RefCell<String>>;
@@ -20,16 +21,34 @@ pub enum Sink {
     Buffer(Buffer),
 }
 
+/// The streams of a command, and its place among the commands around it.
 #[derive(Clone)]
 pub struct Io {
     pub stdin: Option<Buffer>,
     pub stdout: Sink,
     pub stderr: Sink,
+    /// True in a condition, before `&&` or `||`, and after `!`. There, `set -e` doesn't stop at a failure.
+    pub is_tested: bool,
+    /// How many loops `break` can leave.
+    pub loops: usize,
+    /// How many substitutions are around the command. `set -x` shows that.
+    pub level: usize,
 }
 
 impl Io {
     pub fn terminal() -> Io {
-        Io { stdin: None, stdout: Sink::Stdout, stderr: Sink::Stderr }
+        let (stdout, stderr) = (Sink::Stdout, Sink::Stderr);
+        Io { stdin: None, stdout, stderr, is_tested: false, loops: 0, level: 0 }
+    }
+
+    /// Returns the same streams for a condition.
+    pub fn tested(&self) -> Io {
+        Io { is_tested: true, ..self.clone() }
+    }
+
+    /// Returns the same streams for a subshell, which can't leave the loops around it.
+    pub fn apart(&self) -> Io {
+        Io { loops: 0, ..self.clone() }
     }
 
     /// Reads the rest of the standard input.
@@ -41,16 +60,19 @@ impl Io {
 impl Shell {
     pub(super) fn write(&self, sink: &Sink, text: &str) -> Status {
         self.count(text.len())?;
+        if matches!(sink, Sink::Stdout | Sink::Stderr) {
+            self.shown.borrow_mut().bytes += text.len();
+            if self.shown.borrow().bytes > SHOWN_MAX {
+                return Err(too_long_to_show().into());
+            }
+        }
         let mut events = self.events.borrow_mut();
         match (sink, events.last_mut()) {
             _ if text.is_empty() => {}
             (Sink::Null, _) => {}
-            (Sink::Buffer(buffer), _) => append(&mut buffer.borrow_mut(), text, BYTES_MAX)?,
+            (Sink::Buffer(buffer), _) => filters::push(&mut buffer.borrow_mut(), text)?,
             (Sink::Stdout, Some(Event::Stdout(shown)))
-            | (Sink::Stderr, Some(Event::Stderr(shown))) => {
-                append(shown, text, SHOWN_MAX)?;
-            }
-            _ if text.len() > SHOWN_MAX => return Err(too_long_to_show().into()),
+            | (Sink::Stderr, Some(Event::Stderr(shown))) => shown.push_str(text),
             (Sink::Stdout, _) => events.push(Event::Stdout(text.into())),
             (Sink::Stderr, _) => events.push(Event::Stderr(text.into())),
         }
@@ -61,6 +83,7 @@ impl Shell {
     pub(super) fn count(&self, bytes: usize) -> Result<(), Text> {
         let mut used = self.used.borrow_mut();
         used.bytes += bytes;
+        work::add(bytes / 8);
         if used.bytes > WRITTEN_MAX { Err(too_large()) } else { Ok(()) }
     }
 
@@ -68,13 +91,13 @@ impl Shell {
         for redirect in redirects {
             match redirect {
                 Redirect::Write { is_stderr, appends, file } => {
-                    let sink = self.open(&self.string(file, &io).await?, *appends, &io);
+                    let sink = self.open(&self.file_name(file, &io).await?, *appends, &io);
                     *(if *is_stderr { &mut io.stderr } else { &mut io.stdout }) = sink;
                 }
                 Redirect::StderrToStdout => io.stderr = io.stdout.clone(),
                 Redirect::StdoutToStderr => io.stdout = io.stderr.clone(),
                 Redirect::Read(file) => {
-                    let text = self.read_file(&self.string(file, &io).await?, None, &io)?;
+                    let text = self.read_file(&self.file_name(file, &io).await?, None, &io)?;
                     io.stdin = Some(Rc::new(text.into()));
                 }
                 Redirect::Input(word) => {
@@ -84,6 +107,16 @@ impl Shell {
             }
         }
         Ok(io)
+    }
+
+    async fn file_name(&self, word: &Word, io: &Io) -> Result<String, Jump> {
+        match &mut self.fields(std::slice::from_ref(word), io).await?[..] {
+            [name] if !name.is_empty() => Ok(std::mem::take(name)),
+            _ => {
+                Err(text!("a redirection needs exactly one file: check the variables in its name")
+                    .into())
+            }
+        }
     }
 
     pub(super) fn open(&self, name: &str, appends: bool, io: &Io) -> Sink {
@@ -118,6 +151,7 @@ impl Shell {
             }
             "/dev/zero" => "\0".repeat(length),
             "/dev/urandom" | "/dev/random" => {
+                work::add(length);
                 (0..length).map(|_| char::from(b'a' + (session.next_random() % 26) as u8)).collect()
             }
             _ => session.files.get(name).map(|file| file.borrow().clone()).ok_or_else(|| {
@@ -129,14 +163,6 @@ impl Shell {
         };
         self.count(text.len()).map(|()| text)
     }
-}
-
-fn append(to: &mut String, text: &str, most: usize) -> Result<(), Text> {
-    if to.len() + text.len() > most {
-        return Err(if most == SHOWN_MAX { too_long_to_show() } else { too_large() });
-    }
-    to.push_str(text);
-    Ok(())
 }
 
 fn too_long_to_show() -> Text {

@@ -1,21 +1,23 @@
 //! Runs parsed commands. The commands of a pipe run one after the other, and each gets the whole output of the previous one.
 
 mod arithmetic;
+mod braces;
 mod builtins;
 mod etcd;
 mod expand;
 mod io;
+mod state;
 mod test;
 mod wrappers;
 
 use crate::messages::{Answer, Event, Lab};
-use crate::syntax::{self, Command, List, Parser, Pipeline, Word};
-use crate::{Text, address::Hosts, wanted};
+use crate::syntax::{self, Command, List, Parser, Pipeline, Redirect, Word};
+use crate::{Text, address::Hosts, wanted, work};
 use io::{Buffer, Io, Sink};
 use std::cell::{Cell, RefCell};
-use std::{collections::BTreeMap, rc::Rc};
+use std::{collections::BTreeMap, pin::Pin, rc::Rc};
 
-/// The most commands that one line can run. The page stands still meanwhile.
+/// The most commands that one line can run.
 const STEPS_MAX: usize = 20_000;
 
 /// How deeply commands can call each other, counting `sh -c` and wrappers.
@@ -46,20 +48,25 @@ struct Scope {
     aliases: BTreeMap<String, String>,
     /// The member on whose machine commands run.
     machine: Option<usize>,
-    /// `set -e`
-    stops_at_failure: bool,
+    /// The letters of the options of `set` that are on, and `c` at the top of `bash -c`.
+    options: String,
+    /// `$1`, `$2` and so on.
+    arguments: Rc<[String]>,
 }
 
 #[derive(Clone, Default)]
 struct Variable {
-    value: Rc<str>,
+    /// A variable can be exported before it has a value.
+    value: Option<Rc<str>>,
     is_exported: bool,
 }
 
 /// Why the commands that follow don't run.
 enum Jump {
-    Break,
-    Continue,
+    /// Leaves this many loops.
+    Break(usize),
+    /// Continues with the loop that is this far out.
+    Continue(usize),
     Exit(u8),
     /// The shell refuses something, which ends the line.
     Refused(Text),
@@ -74,6 +81,9 @@ impl From<Text> for Jump {
 /// A command's exit code.
 type Status = Result<u8, Jump>;
 
+/// A command that is running. Futures hold the futures that they await, so without boxes they would fill the stack.
+type Call<'a> = Pin<Box<dyn Future<Output = Status> + 'a>>;
+
 /// What the current line has used so far.
 #[derive(Default)]
 struct Used {
@@ -81,6 +91,21 @@ struct Used {
     commands: usize,
     sleeps: usize,
     bytes: usize,
+}
+
+/// What the shell has printed since the last command of the lab.
+#[derive(Default)]
+struct Shown {
+    bytes: usize,
+    notes: Vec<Text>,
+}
+
+/// A change that only lasts while a command runs.
+enum Undo {
+    Subshell(Scope, Vec<Scope>),
+    Variable(String, Option<Variable>),
+    Alias(String, String),
+    Arguments(Rc<[String]>),
 }
 
 /// Runs one text.
@@ -91,7 +116,13 @@ pub struct Shell {
     pub events: RefCell<Vec<Event>>,
     pub answer: Cell<Option<Answer>>,
     used: RefCell<Used>,
+    shown: RefCell<Shown>,
     depth: Cell<usize>,
+    undo: RefCell<Vec<Undo>>,
+    /// The exit code of the last `$(…)`. A command that only sets variables has that code.
+    substituted: Cell<u8>,
+    /// True if no further line may run.
+    is_over: Cell<bool>,
 }
 
 impl Shell {
@@ -104,33 +135,79 @@ impl Shell {
     pub async fn run_text(&self, text: &str) -> u8 {
         let text = text.replace("\r\n", "\n");
         let (mut parser, mut code) = (Parser::new(&text), 0);
-        while !parser.rest.trim().is_empty() {
+        while !parser.rest.trim_start().is_empty() {
             parser.rest = wanted::without_prompt(parser.rest.trim_start());
             let start = parser.rest;
             let list = parser.line();
             let line = &start[..start.len() - parser.rest.len()];
             let tail = parser.rest.split('\n').next().filter(|_| list.is_err()).unwrap_or("");
             self.emit(Event::Line(format!("{line}{tail}").trim_end().into()));
+            // the host needs time to show each line
+            work::spend(work::SLICE / 50 + line.len()).await;
             self.used.take();
+            self.shown.take();
             let status = match &list {
+                Ok(list) if list.is_empty() => continue,
                 Ok(list) => self.list(list, &Io::terminal()).await,
                 Err(text) => Err(text.clone().into()),
             };
-            code = match status {
-                Ok(code) => code,
-                Err(Jump::Break | Jump::Continue) => 0,
-                Err(Jump::Exit(code)) => return code,
+            self.undo_to(0);
+            let ends;
+            (code, ends) = match status {
+                Ok(code) => (code, false),
+                Err(Jump::Break(_) | Jump::Continue(_)) => (0, false),
+                Err(Jump::Exit(code)) => (code, true),
                 Err(Jump::Refused(text)) => {
                     self.emit(Event::Refused(text));
-                    2
+                    (2, list.is_err() || self.has_option('e'))
                 }
             };
             self.session.borrow_mut().status = code;
-            if list.is_err() || (code != 0 && self.session.borrow().scope.stops_at_failure) {
+            if ends || self.is_over.get() {
+                if code != 0 && !parser.rest.trim().is_empty() {
+                    let _ = self.note(text!(
+                        "the shell stopped here, so the lines after this one didn't run"
+                    ));
+                }
                 break;
             }
         }
         code
+    }
+
+    /// Returns a refusal that ends the whole text.
+    fn refuse_rest(&self, why: Text) -> Jump {
+        self.is_over.set(true);
+        why.into()
+    }
+
+    /// Leaves the terminal as it was outside the commands that are running.
+    pub fn stop(&self) {
+        self.undo_to(0);
+        self.session.borrow_mut().status = 130;
+    }
+
+    /// Undoes changes until only `count` of them are left.
+    fn undo_to(&self, count: usize) {
+        let mut session = self.session.borrow_mut();
+        for undo in self.undo.borrow_mut().drain(count..).rev() {
+            match undo {
+                Undo::Subshell(scope, outer) => (session.scope, session.outer) = (scope, outer),
+                Undo::Variable(name, Some(old)) => drop(session.scope.variables.insert(name, old)),
+                Undo::Variable(name, None) => drop(session.scope.variables.remove(&name)),
+                Undo::Alias(name, text) => drop(session.scope.aliases.insert(name, text)),
+                Undo::Arguments(old) => session.scope.arguments = old,
+            }
+        }
+    }
+
+    /// Awaits a call, then undoes a change.
+    async fn undoing(&self, undo: Undo, call: Call<'_>) -> Status {
+        let count = self.undo.borrow().len();
+        self.undo.borrow_mut().push(undo);
+        let status = call.await;
+        self.undo_to(count);
+        status
     }
 
     fn emit(&self, event: Event) {
@@ -139,21 +216,23 @@ impl Shell {
 
     /// Says what the lab did instead. A loop doesn't repeat the note.
     fn note(&self, text: Text) -> Status {
-        let note = Event::Note(text);
-        if !self.events.borrow().contains(&note) {
-            self.emit(note);
+        let notes = &mut self.shown.borrow_mut().notes;
+        if !notes.contains(&text) {
+            notes.push(text.clone());
+            self.emit(Event::Note(text));
         }
         Ok(0)
     }
 
-    fn step(&self) -> Result<(), Text> {
+    async fn step(&self) -> Result<(), Text> {
+        work::spend(work::STEP).await;
         self.used.borrow_mut().steps += 1;
         if self.used.borrow().steps > STEPS_MAX { Err(too_many(STEPS_MAX)) } else { Ok(()) }
     }
 
     /// Awaits a recursive call, unless there are too many of them.
-    async fn deeper(&self, call: impl Future<Output = Status>) -> Status {
-        self.step()?;
+    async fn deeper(&self, call: Call<'_>) -> Status {
+        self.step().await?;
         if self.depth.get() >= DEPTH_MAX {
             return Err(syntax::too_deep().into());
         }
@@ -164,25 +243,36 @@ impl Shell {
     }
 
     /// Awaits a call, then undoes its changes to variables.
-    async fn subshell(&self, call: impl Future<Output = Status>) -> Status {
+    fn subshell<'a>(&'a self, call: impl Future<Output = Status> + 'a) -> Call<'a> {
+        Box::pin(self.in_subshell(Box::pin(call)))
+    }
+
+    async fn in_subshell(&self, call: Call<'_>) -> Status {
         let scope = self.session.borrow().scope.clone();
+        self.session.borrow_mut().scope.options.retain(|it| it != 'c');
+        work::add(scope.variables.len() * work::ITEM);
         let outer = std::mem::take(&mut self.session.borrow_mut().outer);
-        let status = call.await;
-        let mut session = self.session.borrow_mut();
-        (session.scope, session.outer) = (scope, outer);
+        let status = self.undoing(Undo::Subshell(scope, outer), call).await;
         if let Err(Jump::Exit(code)) = status { Ok(code) } else { status }
     }
 
     async fn script(&self, text: &str, io: &Io) -> Status {
+        work::at_once(text.len() * 8).await?;
         self.list(&Parser::new(text).all()?, io).await
     }
 
     async fn list(&self, list: &List, io: &Io) -> Status {
         let mut code = 0;
-        for pipeline in list {
-            if pipeline.needs_success.is_none_or(|needed| needed == (code == 0)) {
-                code = self.deeper(Box::pin(self.pipeline(pipeline, io))).await?;
-                self.session.borrow_mut().status = code;
+        for (at, pipeline) in list.iter().enumerate() {
+            if pipeline.needs_success.is_some_and(|needed| needed != (code == 0)) {
+                continue;
+            }
+            let decides = list.get(at + 1).is_some_and(|next| next.needs_success.is_some());
+            let io = if decides || pipeline.is_negated { &io.tested() } else { io };
+            code = self.deeper(Box::pin(self.pipeline(pipeline, io))).await?;
+            self.session.borrow_mut().status = code;
+            if code != 0 && !io.is_tested && self.has_option('e') && pipeline.fails_by_itself() {
+                return Err(Jump::Exit(code));
             }
         }
         Ok(code)
@@ -190,27 +280,43 @@ impl Shell {
 
     async fn pipeline(&self, pipeline: &Pipeline, io: &Io) -> Status {
         let (mut code, mut stdin) = (0, io.stdin.clone());
+        let before = self.session.borrow().status;
         for (at, (command, redirects)) in pipeline.commands.iter().enumerate() {
             let (pipe, is_last) = (Buffer::default(), at + 1 == pipeline.commands.len());
             let stdout = if is_last { io.stdout.clone() } else { Sink::Buffer(pipe.clone()) };
-            let io = Io { stdin, stdout, stderr: io.stderr.clone() };
-            let io = self.redirect(redirects, io).await?;
-            let call = Box::pin(self.command(command, &io));
-            code = if at == 0 && is_last { call.await? } else { self.subshell(call).await? };
+            let is_alone = at == 0 && is_last;
+            let io = Io { stdin, stdout, ..if is_alone { io.clone() } else { io.apart() } };
+            self.session.borrow_mut().status = before;
+            let call = Box::pin(self.command(command, redirects, io));
+            let last = if is_alone { call.await? } else { self.subshell(call).await? };
+            if last != 0 || !self.has_option(state::PIPEFAIL) {
+                code = last;
+            }
             stdin = Some(pipe);
         }
         Ok(if pipeline.is_negated { u8::from(code == 0) } else { code })
     }
 
-    async fn command(&self, command: &Command, io: &Io) -> Status {
-        let mut code = 0;
+    async fn command(&self, command: &Command, redirects: &[Redirect], io: Io) -> Status {
+        // a simple command expands its words before it opens its files
+        let own = if let Command::Simple(_) = command { &[] } else { redirects };
+        let (io, mut code) = (&self.redirect(own, io).await?, 0);
         match command {
-            Command::Simple(words) => return self.simple(words, io).await,
+            Command::Simple(words) => return self.simple(words, redirects, io).await,
+            Command::Test(choices) => return self.condition(choices, io).await,
             Command::Group { body, is_subshell: false } => return self.list(body, io).await,
-            Command::Group { body, .. } => return self.subshell(self.list(body, io)).await,
+            Command::Group { body, .. } => {
+                return self.subshell(self.list(body, &io.apart())).await;
+            }
+            Command::Background(body) => {
+                self.note(text!(
+                    "the shell has no background, so the command before & runs first"
+                ))?;
+                self.subshell(self.list(body, &Io { stdin: None, ..io.apart() })).await?;
+            }
             Command::If { branches, otherwise } => {
                 for (condition, body) in branches {
-                    if self.list(condition, io).await? == 0 {
+                    if self.list(condition, &io.tested()).await? == 0 {
                         return self.list(body, io).await;
                     }
                 }
@@ -218,78 +324,67 @@ impl Shell {
             }
             Command::For { name, words, body } => {
                 for value in self.fields(words, io).await? {
+                    self.trace(&["for", name, "in", &value], io)?;
                     self.set(name, &value, false);
                     let Some(last) = self.round(body, io).await? else { return Ok(0) };
                     code = last;
                 }
             }
-            Command::While { condition, is_until, body } => {
-                while (self.list(condition, io).await? == 0) != *is_until {
-                    let Some(last) = self.round(body, io).await? else { return Ok(0) };
-                    code = last;
+            Command::While { condition, is_until, body } => loop {
+                let Some(tested) = self.round(condition, &io.tested()).await? else { return Ok(0) };
+                if (tested == 0) == *is_until {
+                    break;
                 }
-            }
+                let Some(last) = self.round(body, io).await? else { return Ok(0) };
+                code = last;
+            },
         }
         Ok(code)
     }
 
-    /// Runs the body of a loop once. Returns `None` after `break`.
+    /// Runs the body or the condition of a loop once. Returns `None` after `break`.
     async fn round(&self, body: &List, io: &Io) -> Result<Option<u8>, Jump> {
-        self.step()?;
-        match self.list(body, io).await {
-            Err(Jump::Break) => Ok(None),
-            Err(Jump::Continue) => Ok(Some(0)),
+        if body.is_empty() {
+            self.step().await?;
+        }
+        match self.list(body, &Io { loops: io.loops + 1, ..io.clone() }).await {
+            Err(Jump::Break(1)) => Ok(None),
+            Err(Jump::Continue(1)) => Ok(Some(0)),
+            Err(Jump::Break(loops)) => Err(Jump::Break(loops - 1)),
+            Err(Jump::Continue(loops)) => Err(Jump::Continue(loops - 1)),
             status => status.map(Some),
         }
     }
 
-    async fn simple(&self, words: &[Word], io: &Io) -> Status {
+    async fn simple(&self, words: &[Word], redirects: &[Redirect], io: &Io) -> Status {
         let count = words.iter().take_while(|word| expand::is_assignment(word)).count();
         let (settings, words) = words.split_at(count);
+        self.substituted.set(0);
         let args = self.fields(words, io).await?;
-        let mut previous = Vec::new();
+        let before = self.undo.borrow().len();
         for word in settings {
             let setting = self.string(word, io).await?;
             let (name, value) = setting.split_once('=').unwrap_or_default();
-            let old = self.session.borrow().scope.variables.get(name).cloned();
-            previous.push((name.to_string(), old));
+            if !args.is_empty() {
+                let old = self.session.borrow().scope.variables.get(name).cloned();
+                self.undo.borrow_mut().push(Undo::Variable(name.into(), old));
+            }
+            self.trace(&[&setting], io)?;
             self.set(name, value, !args.is_empty());
         }
-        if args.is_empty() {
-            let mut parts = settings.iter().flatten();
-            let has_run = parts.any(|part| matches!(part.kind, syntax::Kind::Commands(_)));
-            return Ok(if has_run { self.session.borrow().status } else { 0 });
+        if !args.is_empty() {
+            self.trace(&args, io)?;
         }
-        let status = self.call(&args, io).await;
-        let variables = &mut self.session.borrow_mut().scope.variables;
-        for (name, old) in previous.into_iter().rev() {
-            variables.remove(&name);
-            variables.extend(old.map(|old| (name, old)));
-        }
+        let is_program = |name: &String| !builtins::BUILTINS.split(' ').any(|it| it == name);
+        let status = match self.redirect(redirects, io.clone()).await {
+            Ok(_) if args.is_empty() => Ok(self.substituted.get()),
+            Ok(io) => self.call(&args, &io).await,
+            // bash redirects in the program's own process, so an unset variable only ends that
+            Err(Jump::Exit(code)) if args.first().is_some_and(is_program) => Ok(code),
+            Err(jump) => Err(jump),
+        };
+        self.undo_to(before);
         status
-    }
-
-    fn get(&self, name: &str) -> Option<String> {
-        let mut session = self.session.borrow_mut();
-        match (name, session.scope.variables.get(name)) {
-            (_, Some(variable)) => Some(variable.value.to_string()),
-            ("?", _) => Some(session.status.to_string()),
-            ("RANDOM", _) => Some(session.next_random().to_string()),
-            ("HOSTNAME", _) => Some(format!("n{}", session.scope.machine.unwrap_or(1))),
-            _ => None,
-        }
-    }
-
-    fn set(&self, name: &str, value: &str, exports: bool) {
-        let mut session = self.session.borrow_mut();
-        let variable = session.scope.variables.entry(name.into()).or_default();
-        *variable = Variable { value: value.into(), is_exported: variable.is_exported || exports };
-    }
-
-    fn exported(&self) -> Vec<(String, String)> {
-        let session = self.session.borrow();
-        let exported = session.scope.variables.iter().filter(|(_, it)| it.is_exported);
-        exported.map(|(name, it)| (name.clone(), it.value.to_string())).collect()
     }
 }
 

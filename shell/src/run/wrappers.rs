@@ -1,25 +1,25 @@
 //! Programs that run a command somewhere else, and programs that look after a machine. Here they only choose a member.
 
-use super::{Scope, Shell, Status, io::Io};
+use super::{Scope, Shell, Status, Undo, io::Io};
+use crate::filters::{Flags, unsupported};
 use crate::wanted;
 
-/// The flags of kubectl, docker and their like that take the next word as their value.
-const CONTAINER_FLAGS: &str = "-n --namespace -c --container --context --kubeconfig -e --env -u --user \
-    -w --workdir -r --runtime-endpoint -f --file -H --host";
+/// The flags of kubectl, docker and their like. Apart from `-e`, they only say how to reach the container. The
+/// digits stand for flags that have no short form.
+const CONTAINER_SWITCHES: &str = "i=stdin=interactive t=tty T=no-TTY q=quiet 1=privileged";
+const CONTAINER_VALUES: &str = "n=namespace c=container 2=context=kubeconfig=config e=env u=user \
+    w=workdir r=runtime-endpoint f=file H=host";
+
+/// The flags of `journalctl` and `kubectl logs`. The lab follows the number of lines, and names the filters that it lacks.
+const LOG_SWITCHES: &str =
+    "f=follow p=previous t=timestamps r=reverse b=boot x e l=full q=quiet 1=no-pager=no-color";
+const LOG_VALUES: &str = "S=since=since-time U=until o=output g=grep u=unit";
+const LOG_LACKS: &str = "fptrSUog";
 
 /// The folder from which the kubelet runs static pods.
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
 
 const SHELLS: [&str; 2] = ["sh", "bash"];
-
-/// Skips the flags at the start. `valued` lists the ones that take the next word.
-fn after_flags<'a, 'b>(mut args: &'a [&'b str], valued: &str) -> &'a [&'b str] {
-    while let Some(flag) = args.first().filter(|word| word.starts_with('-')) {
-        let count = 1 + usize::from(valued.split(' ').any(|known| known == *flag));
-        args = args.get(count..).unwrap_or_default();
-    }
-    args
-}
 
 /// Returns the values of a flag, written `--flag value` or `--flag=value`.
 pub fn values<'a>(args: &[&'a str], flag: &str) -> Vec<&'a str> {
@@ -39,8 +39,9 @@ impl Shell {
                 self.container(name, args, io).await
             }
             "ssh" => {
-                let Some((host, command)) = after_flags(args, "-i -p -l -o -J -F").split_first()
-                else {
+                let flags = Flags::leading(name, args, "t T q n A C x 4 6", "i p l o J F")?;
+                let io = &Io { stdin: io.stdin.clone().filter(|_| !flags.has('n')), ..io.clone() };
+                let Some((host, command)) = flags.words.split_first() else {
                     return Err(text!("write {} and the name of a member, such as n2", name).into());
                 };
                 let (host, command) = (host.rsplit('@').next().unwrap_or(host), command.join(" "));
@@ -48,7 +49,21 @@ impl Shell {
                 self.on_host(host, &[], &words[..if command.is_empty() { 1 } else { 3 }], io).await
             }
             "systemctl" | "service" => self.service(name, args, io).await,
-            "journalctl" => self.ask(format!("journal n{}", self.machine()), io).await,
+            "journalctl" => {
+                let switches = LOG_SWITCHES.replace("p=previous t=timestamps", "");
+                let flags = Flags::parse(
+                    name,
+                    args,
+                    &switches,
+                    &format!("{LOG_VALUES} n=lines p=priority"),
+                )?;
+                if let Some(unit) =
+                    flags.values('u').iter().chain(&flags.words).find(|it| !it.contains("etcd"))
+                {
+                    return Err(unsupported(name, unit, "journalctl -u etcd").into());
+                }
+                self.journal(name, self.machine(), &flags, flags.value('n'), io).await
+            }
             "etcd" => self.server(args, io).await,
             "mkdir" | "mv" | "cp" | "rm" | "chown" | "chmod" | "cd" | "touch" | "ls" => {
                 self.files(name, args, io).await
@@ -64,53 +79,130 @@ impl Shell {
 
     /// `sudo` and `env`. Like the real one, `sudo` drops the variables unless you write `-E`.
     async fn with_settings(&self, name: &str, args: &[&str], io: &Io) -> Status {
-        if name == "sudo" && !args.contains(&"-E") {
+        let flags = match name {
+            "sudo" => Flags::leading(name, args, "E=preserve-env H n i s", "u=user g=group")?,
+            _ => Flags::leading(name, args, "i=ignore-environment", "u=unset")?,
+        };
+        if if name == "sudo" { !flags.has('E') } else { flags.has('i') } {
             self.session.borrow_mut().scope.variables.clear();
         }
-        let args = after_flags(args, "-u -g");
+        if name == "env" {
+            self.unset(&flags.values('u'))?;
+        }
+        let args = &flags.words;
         let count = args.iter().take_while(|word| wanted::assignment(word).is_some()).count();
         self.export(&args[..count])?;
         match args[count..] {
-            [] | ["su", ..] => {
+            [] if name == "env" => self.printenv(&[], io),
+            [] | ["su"] | ["su", "-"] | ["su", "root"] | ["su", "-", "root"] => {
                 self.note(text!("you can already do everything here, so {} changed nothing", name))
             }
-            _ => self.call(&args[count..], io).await,
+            _ => self.call(&args[count..], &io.apart()).await,
         }
     }
 
     async fn inner_shell(&self, name: &str, args: &[&str], io: &Io) -> Status {
-        let rest = after_flags(args, "-o");
-        let is_text = args[..args.len() - rest.len()].iter().any(|flag| flag.ends_with('c'));
-        let script = match rest.first() {
-            Some(text) if is_text => text.to_string(),
-            file => self.read_file(file.unwrap_or(&"-"), None, io)?,
+        if SHELLS.contains(&name) {
+            return self.subshell(self.new_shell(name, args, io)).await;
+        }
+        let [file, arguments @ ..] = args else {
+            return Err(unsupported(name, "-", "source FILE").into());
         };
-        if !SHELLS.contains(&name) {
+        let script = self.read_file(file, None, io)?;
+        if arguments.is_empty() {
             return self.script(&script, io).await;
         }
-        self.subshell(async {
-            self.session.borrow_mut().scope.variables.retain(|_, it| it.is_exported);
-            for (at, value) in rest.iter().skip(usize::from(is_text)).enumerate() {
-                self.set(&at.to_string(), value, false);
+        let old = self.session.borrow().scope.arguments.clone();
+        self.set_arguments(arguments);
+        self.undoing(Undo::Arguments(old), Box::pin(self.script(&script, io))).await
+    }
+
+    /// Forgets what a new shell doesn't inherit, and returns the streams for that shell.
+    fn forget(&self, io: &Io) -> Io {
+        let mut session = self.session.borrow_mut();
+        let Scope { mut variables, machine, .. } = std::mem::take(&mut session.scope);
+        variables.retain(|name, it| it.is_exported && name != "IFS");
+        (session.scope, session.status) = (Scope { variables, machine, ..Scope::default() }, 0);
+        Io { is_tested: false, level: 0, ..io.apart() }
+    }
+
+    /// Runs a text as `sh -c` does. Call it in a subshell.
+    pub(super) async fn child(&self, text: &str, io: &Io) -> Status {
+        self.script(text, &self.forget(io)).await
+    }
+
+    async fn new_shell(&self, name: &str, args: &[&str], io: &Io) -> Status {
+        let io = &self.forget(io);
+        // `-l` and `-i` read profiles, and the lab has none
+        let (given, rest) = self.options(name, args, "csli")?;
+        let rest = rest.strip_prefix(&["--"]).unwrap_or(rest);
+        let (script, own, arguments) = match rest {
+            [] if given.contains('c') => return Err(text!("write a command after {}", "-c").into()),
+            [text] if given.contains('c') => (text.to_string(), name, &[][..]),
+            [text, own, arguments @ ..] if given.contains('c') => {
+                (text.to_string(), *own, arguments)
             }
-            self.script(&script, io).await
-        })
-        .await
+            [file, arguments @ ..] if !given.contains('s') => {
+                (self.read_file(file, None, io)?, *file, arguments)
+            }
+            arguments => (io.read(), name, arguments),
+        };
+        self.session.borrow_mut().scope.options.extend(given.contains('c').then_some('c'));
+        self.set("0", own, false);
+        self.set_arguments(arguments);
+        self.script(&script, io).await
+    }
+
+    async fn journal(
+        &self,
+        name: &str,
+        member: usize,
+        flags: &Flags<'_>,
+        last: Option<&str>,
+        io: &Io,
+    ) -> Status {
+        self.left_out(name, flags, LOG_LACKS)?;
+        let last = last.map(|last| {
+            format!(" --last={}", super::etcd::quote(if last == "-1" { "all" } else { last }, ""))
+        });
+        self.ask(format!("journal n{member}{}", last.unwrap_or_default()), io).await
     }
 
     async fn container(&self, name: &str, args: &[&str], io: &Io) -> Status {
-        let rest = after_flags(args, CONTAINER_FLAGS);
-        let rest = rest.strip_prefix(&["compose"]).unwrap_or(rest);
+        // flags can come before the verb, before the container's name, and after it
+        let mut settings = Vec::new();
+        let mut after_flags = |args| {
+            let flags = Flags::leading(name, args, CONTAINER_SWITCHES, CONTAINER_VALUES)?;
+            settings.extend(flags.values('e'));
+            Ok::<_, crate::Text>(&args[args.len() - flags.words.len()..])
+        };
+        let mut rest = after_flags(args)?;
+        if let ["compose", after @ ..] = rest {
+            rest = after_flags(after)?;
+        }
         let (verb, rest) = rest.split_first().unwrap_or((&"", &[]));
-        match (*verb, after_flags(rest, CONTAINER_FLAGS)) {
+        let rest = if ["exec", "rsh"].contains(verb) { after_flags(rest)? } else { rest };
+        match (*verb, rest) {
             ("exec" | "rsh", [host, command @ ..]) => {
-                let command = after_flags(command, CONTAINER_FLAGS);
-                let flags = &args[..args.len() - command.len()];
-                let settings = [values(flags, "-e"), values(flags, "--env")].concat();
+                let command = after_flags(command)?;
                 self.on_host(host, &settings, command, io).await
             }
-            ("logs", [host, ..]) => self.ask(format!("journal n{}", self.member_of(host)), io).await,
-            ("stop" | "start" | "restart", [host, ..]) => self.control(verb, self.member_of(host), io).await,
+            ("logs", [_, ..]) => {
+                let valued = format!("{LOG_VALUES} n=namespace c=container 2=context=kubeconfig 3=tail");
+                let flags = Flags::parse(name, rest, LOG_SWITCHES, &valued)?;
+                let [host] = flags.words[..] else {
+                    return Err(text!("write {} and the name of a member, such as n2", "logs").into());
+                };
+                let short = flags.value('n').filter(|_| !["kubectl", "oc"].contains(&name));
+                self.journal(name, self.member_of(host), &flags, flags.value('3').or(short), io).await
+            }
+            ("stop" | "start" | "restart", [_, ..]) => {
+                let mut code = 0;
+                for host in Flags::parse(name, rest, "", "t=time=timeout")?.words {
+                    code = code.max(self.control(verb, self.member_of(host), io).await?);
+                }
+                Ok(code)
+            }
             _ => Err(text!(
                 "{} only has exec and logs here: type status to see the members, then {} exec n1 etcdctl …",
                 name,
@@ -156,14 +248,15 @@ impl Shell {
         }
         self.subshell(async {
             enter();
-            self.call(command, io).await
+            self.call(command, &io.apart()).await
         })
         .await
     }
 
     async fn service(&self, name: &str, args: &[&str], io: &Io) -> Status {
-        let mut words: Vec<&str> =
-            args.iter().copied().filter(|word| !word.starts_with('-')).collect();
+        let flags = Flags::parse(name, args, "q=quiet l=full 1=no-pager=now=no-block", "")?;
+        let (mut words, silent) = (flags.words.clone(), super::io::Sink::Null);
+        let stdout = if flags.has('q') { &silent } else { &io.stdout };
         if name == "service" {
             words.reverse();
         }
@@ -172,9 +265,9 @@ impl Shell {
         match words.first().copied().filter(|_| is_etcd) {
             Some(verb @ ("stop" | "start" | "restart")) => self.control(verb, member, io).await,
             Some("status" | "is-active") if self.is_running(member) => {
-                self.write(&io.stdout, "active\n")
+                self.write(stdout, "active\n")
             }
-            Some("status" | "is-active") => self.write(&io.stdout, "inactive\n").map(|_| 3),
+            Some("status" | "is-active") => self.write(stdout, "inactive\n").map(|_| 3),
             _ => self.note(text!(
                 "the lab only stops, starts and restarts etcd, so {} changed nothing",
                 name
@@ -203,11 +296,17 @@ impl Shell {
     }
 
     async fn files(&self, name: &str, args: &[&str], io: &Io) -> Status {
-        let paths = after_flags(args, "");
+        let paths: Vec<&str> = args.iter().copied().filter(|it| !it.starts_with('-')).collect();
         let is_known = |path: &str| self.session.borrow().files.contains_key(path);
         let is_manifest = |path: &str| path.contains("etcd") || path.contains('*');
-        match (name, paths) {
-            ("rm", [path]) if is_known(path) => drop(self.session.borrow_mut().files.remove(*path)),
+        if ["rm", "mv", "cp"].contains(&name) && paths.iter().any(|path| is_known(path)) {
+            // files have neither owners nor folders, so these flags change nothing
+            Flags::parse(name, args, "f=force r=R=recursive p a", "")?;
+        }
+        match (name, &paths[..]) {
+            ("rm", _) if paths.iter().any(|path| is_known(path)) => {
+                self.session.borrow_mut().files.retain(|path, _| !paths.contains(&path.as_str()));
+            }
             ("mv" | "cp", [from, to]) if is_known(from) => {
                 let text = self.read_file(from, None, io)?;
                 self.session.borrow_mut().files.retain(|path, _| name == "cp" || path != from);

@@ -5,7 +5,7 @@ mod words;
 
 use crate::{Text, wanted};
 use std::{cell::OnceCell, rc::Rc};
-pub use words::{Kind, Part, Word};
+pub use words::{Kind, Part, Variable, Word, bare, push, unknown_variable};
 
 /// How deeply commands and substitutions can be nested.
 const DEPTH_MAX: usize = 24;
@@ -23,13 +23,46 @@ pub struct Pipeline {
     pub commands: Vec<(Command, Vec<Redirect>)>,
 }
 
+impl Pipeline {
+    fn of(command: Command) -> Pipeline {
+        Pipeline { needs_success: None, is_negated: false, commands: vec![(command, Vec::new())] }
+    }
+
+    /// Returns false if the exit code only passes on that of a command inside, which `set -e` has already looked at.
+    pub fn fails_by_itself(&self) -> bool {
+        let [(command, _)] = &self.commands[..] else { return true };
+        matches!(
+            command,
+            Command::Simple(_) | Command::Test(_) | Command::Group { is_subshell: true, .. }
+        )
+    }
+}
+
 #[derive(Clone)]
 pub enum Command {
     Simple(Vec<Word>),
-    Group { body: List, is_subshell: bool },
-    If { branches: Vec<(List, List)>, otherwise: List },
-    For { name: String, words: Vec<Word>, body: List },
-    While { condition: List, is_until: bool, body: List },
+    /// `[[ ]]`: the choices between `||`, each with its conditions between `&&`.
+    Test(Vec<Vec<Vec<Word>>>),
+    /// The commands before `&`.
+    Background(List),
+    Group {
+        body: List,
+        is_subshell: bool,
+    },
+    If {
+        branches: Vec<(List, List)>,
+        otherwise: List,
+    },
+    For {
+        name: String,
+        words: Vec<Word>,
+        body: List,
+    },
+    While {
+        condition: List,
+        is_until: bool,
+        body: List,
+    },
 }
 
 #[derive(Clone)]
@@ -178,8 +211,13 @@ impl<'a> Parser<'a> {
             needs_success = match () {
                 () if self.eat("&&") => Some(true),
                 () if self.eat("||") => Some(false),
-                // nothing runs in the background, so `&` only ends a command
-                () if self.eat(";") || self.eat("&") || self.rest.starts_with('\n') => None,
+                () if self.eat("&") => {
+                    let start = list.iter().rposition(|it| it.needs_success.is_none());
+                    let body = list.split_off(start.unwrap_or(0));
+                    list.push(Pipeline::of(Command::Background(body)));
+                    None
+                }
+                () if self.eat(";") || self.rest.starts_with('\n') => None,
                 () => return Ok(list),
             };
         }
@@ -206,6 +244,7 @@ impl<'a> Parser<'a> {
             }
             word @ ("case" | "function" | "select") => return Err(unsupported(word)),
             _ if self.rest.starts_with("((") => return Err(unsupported("((")),
+            _ if self.keyword("[[") => self.test()?,
             _ if self.keyword("{") => Command::Group { body: self.until("}")?, is_subshell: false },
             _ if self.eat("(") => Command::Group { body: self.until(")")?, is_subshell: true },
             _ => return self.simple(),
@@ -251,20 +290,39 @@ impl<'a> Parser<'a> {
         Ok(Command::For { name: name.into(), words, body: self.body()? })
     }
 
+    fn test(&mut self) -> Result<Command, Text> {
+        let (mut choices, mut all, mut words) = (Vec::new(), Vec::new(), Vec::new());
+        loop {
+            while self.newline()? {}
+            let is_over = self.keyword("]]");
+            let is_choice = is_over || self.eat("||");
+            if is_choice || self.eat("&&") {
+                all.push(std::mem::take(&mut words));
+                choices.extend(is_choice.then(|| std::mem::take(&mut all)));
+                if is_over {
+                    return Ok(Command::Test(choices));
+                }
+                continue;
+            }
+            let signs = if words.last().and_then(bare) == Some("=~") { "|()" } else { "<>" };
+            match self.word(signs)? {
+                Some(word) => words.push(word),
+                None if self.rest.is_empty() => return Err(missing("]]")),
+                None => return Err(self.unexpected()),
+            }
+        }
+    }
+
     fn simple(&mut self) -> Result<(Command, Vec<Redirect>), Text> {
         let mut ahead = self.rest.split_whitespace();
         let signs = own_signs(ahead.next().unwrap_or(""), ahead.next().unwrap_or(""));
-        let is_test = self.peek() == "[[";
         let (mut words, mut redirects) = (Vec::new(), Vec::new());
         loop {
             if !signs.contains('>') && self.redirect(&mut redirects)? {
                 continue;
             }
-            let is_inside = is_test && words.last().and_then(words::bare) != Some("]]");
             match self.word(signs)? {
                 Some(word) => words.push(word),
-                None if is_inside && self.eat("&&") => words.push(vec![Part::quoted("-a")]),
-                None if is_inside && self.eat("||") => words.push(vec![Part::quoted("-o")]),
                 None if self.rest.starts_with("()") => return Err(unsupported("function")),
                 None if !words.is_empty() || !redirects.is_empty() => break,
                 None if self.rest.is_empty() => {
@@ -283,7 +341,22 @@ impl<'a> Parser<'a> {
             "<<", "<",
         ];
         self.blanks();
-        let Some(sign) = SIGNS.into_iter().find(|sign| self.eat(sign)) else { return Ok(false) };
+        let start = self.rest;
+        let sign = SIGNS.into_iter().find(|sign| self.eat(sign));
+        let after = self.rest.trim_start_matches(|c: char| c.is_ascii_digit());
+        let is_other_stream = match sign {
+            Some(sign) => sign.contains(">&") && (after != self.rest || after.starts_with('-')),
+            None => after.starts_with(['<', '>']),
+        };
+        if is_other_stream {
+            let shown = start.split_whitespace().next().unwrap_or(start);
+            return Err(crate::filters::unsupported(
+                "bash",
+                shown,
+                "> FILE, 2> FILE, 2>&1, < FILE",
+            ));
+        }
+        let Some(sign) = sign else { return Ok(false) };
         if sign.contains(">&") {
             let joins = sign == "2>&1";
             all.push(if joins { Redirect::StderrToStdout } else { Redirect::StdoutToStderr });

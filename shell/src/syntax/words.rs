@@ -1,7 +1,8 @@
 //! Parses words: quotes, variables and substitutions.
 
-use super::{List, Parser, missing};
-use crate::{Text, filters::unescape};
+use super::{Command, List, Parser, Redirect, missing};
+use crate::filters::{Escapes, unescape, unsupported};
+use crate::{Text, wanted};
 
 pub type Word = Vec<Part>;
 
@@ -15,14 +16,20 @@ pub struct Part {
 #[derive(Clone)]
 pub enum Kind {
     Text(String),
-    /// `$name`, or `${name:-word}` with another operator. The operator of `${#name}` is `length`.
-    Variable {
-        name: String,
-        operator: &'static str,
-        word: Word,
-    },
+    /// `$name`
+    Name(String),
+    Variable(Variable),
     Commands(List),
     Arithmetic(Word),
+}
+
+/// `${name}`, `${name:-word}` or `${name/word/new}`. The operator of `${#name}` is `length`.
+#[derive(Clone, Default)]
+pub struct Variable {
+    pub name: String,
+    pub operator: &'static str,
+    pub word: Word,
+    pub new: Word,
 }
 
 impl Part {
@@ -40,11 +47,25 @@ pub fn bare(word: &Word) -> Option<&str> {
     word.first().filter(|part| word.len() == 1 && !part.is_quoted)?.text()
 }
 
-fn push(word: &mut Word, c: char, is_quoted: bool) {
+pub fn unknown_variable(name: &str) -> Text {
+    text!("this shell has no ${}: write its value instead", name)
+}
+
+pub fn push(word: &mut Word, c: char, is_quoted: bool) {
     match word.last_mut() {
         Some(Part { kind: Kind::Text(text), is_quoted: was }) if *was == is_quoted => text.push(c),
         _ => word.push(Part { kind: Kind::Text(c.into()), is_quoted }),
     }
+}
+
+/// Returns true if `~` stands for the home folder after this start of a word.
+fn can_have_home(word: &Word) -> bool {
+    let typed = |part: &Part| part.text().filter(|_| !part.is_quoted).map(String::from);
+    let Some(first) = word.first() else { return true };
+    typed(first).as_deref().and_then(wanted::assignment).is_some_and(|(_, value)| {
+        (value.is_empty() && word.len() == 1)
+            || word.last().and_then(typed).is_some_and(|it| it.ends_with(':'))
+    })
 }
 
 impl<'a> Parser<'a> {
@@ -73,7 +94,22 @@ impl<'a> Parser<'a> {
                 Some('\\') if self.eat("\n") => {}
                 Some('\\') => push(&mut word, self.next().unwrap_or('\\'), true),
                 Some('$') if self.eat("'") => {
-                    word.push(Part::quoted(&unescape(self.up_to('\'', true)?)));
+                    word.push(Part::quoted(&unescape(self.up_to('\'', true)?, Escapes::Quotes)?));
+                }
+                Some('$') if self.rest.starts_with('"') => {}
+                Some('~') if can_have_home(&word) => {
+                    let ends =
+                        |rest: &str| rest.is_empty() || rest.starts_with('/') || is_end(rest);
+                    let mut users = ["root", "+", "-"].into_iter();
+                    if users.any(|user| self.rest.strip_prefix(user).is_some_and(ends)) {
+                        return Err(unsupported("bash", "~root, ~+, ~-", "~/FILE"));
+                    }
+                    match ends(self.rest) {
+                        true => {
+                            word.push(Part { kind: Kind::Name("HOME".into()), is_quoted: true })
+                        }
+                        false => push(&mut word, '~', false),
+                    }
                 }
                 Some(c) => self.expansion(c, false, &mut word)?,
             }
@@ -95,11 +131,15 @@ impl<'a> Parser<'a> {
 
     /// Reads a text in double quotes, or all of a here-document.
     pub(super) fn quoted(&mut self, end: Option<char>) -> Result<Word, Text> {
-        let mut word = vec![Part::quoted("")];
+        let mut word = Vec::new();
         loop {
             match self.next() {
+                // empty quotes still make a word
+                c if c == end && word.is_empty() => return Ok(vec![Part::quoted("")]),
                 c if c == end => return Ok(word),
-                None => return Err(missing("\"")),
+                None => return Err(missing(&end.unwrap_or('"').to_string())),
+                Some('"') if end == Some('}') => word.extend(self.quoted(Some('"'))?),
+                Some('\\') if end == Some('}') && self.eat("\"") => push(&mut word, '"', true),
                 Some('\\') if self.eat("\n") => {}
                 Some('\\') if self.rest.starts_with(['$', '`', '\\', end.unwrap_or('$')]) => {
                     push(&mut word, self.next().unwrap_or('\\'), true);
@@ -113,10 +153,15 @@ impl<'a> Parser<'a> {
     fn expansion(&mut self, c: char, is_quoted: bool, word: &mut Word) -> Result<(), Text> {
         let kind = match c {
             '`' => {
-                let text = self.up_to('`', true)?.replace("\\`", "`");
+                let (mut text, mut signs) =
+                    (String::new(), self.up_to('`', true)?.chars().peekable());
+                let is_special = |c: &char| "$`\\".contains(*c) || (is_quoted && *c == '"');
+                while let Some(c) = signs.next() {
+                    text.push(signs.next_if(|next| c == '\\' && is_special(next)).unwrap_or(c));
+                }
                 Some(Kind::Commands(self.inner(&text).all()?))
             }
-            '$' => self.nested(Self::dollar)?,
+            '$' => self.nested(|parser| parser.dollar(is_quoted))?,
             _ => None,
         };
         match kind {
@@ -126,7 +171,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    fn dollar(&mut self) -> Result<Option<Kind>, Text> {
+    fn dollar(&mut self, is_quoted: bool) -> Result<Option<Kind>, Text> {
         if self.eat("((") {
             let (start, mut open) = (self.rest, 2);
             while open > 0 {
@@ -138,26 +183,67 @@ impl<'a> Parser<'a> {
             return Ok(Some(Kind::Arithmetic(self.inner(text).quoted(None)?)));
         }
         if self.eat("(") {
-            return Ok(Some(Kind::Commands(self.until(")")?)));
+            let mut list = self.until(")")?;
+            // `$(< FILE)` is short for `$(cat FILE)`
+            if let [pipeline] = &mut list[..]
+                && let [(Command::Simple(words), redirects)] = &mut pipeline.commands[..]
+                && let ([], [Redirect::Read(_)]) = (&words[..], &redirects[..])
+            {
+                words.push(vec![Part::quoted("cat")]);
+            }
+            return Ok(Some(Kind::Commands(list)));
         }
-        if !self.eat("{") {
-            let name = Some(self.name()).filter(|name| !name.is_empty());
-            return Ok(name.map(|name| Kind::Variable { name, operator: "", word: Vec::new() }));
+        if self.eat("{") {
+            return self.variable(is_quoted).map(|variable| Some(Kind::Variable(variable)));
         }
-        const OPERATORS: [&str; 11] =
-            [":-", ":=", ":+", ":?", "-", "##", "#", "%%", "%", "//", "/"];
-        let (is_length, name) = (self.eat("#"), self.name());
-        let operator = OPERATORS.into_iter().find(|operator| self.eat(operator));
-        let word = self.unquoted(&|rest| rest.starts_with('}'))?;
-        if !self.eat("}") || name.is_empty() || (operator.is_none() && !word.is_empty()) {
-            return Err(text!("write a variable like this: {}", "${NAME}, ${NAME:-default}"));
+        match self.rest.chars().next() {
+            Some('[') => Err(unsupported("bash", "$[…]", "$((…))")),
+            Some(sign @ ('!' | '-')) => Err(unknown_variable(&sign.to_string())),
+            Some(digit @ '0'..='9') => Ok(self.next().map(|_| Kind::Name(digit.into()))),
+            _ => Ok(Some(self.name()).filter(|name| !name.is_empty()).map(Kind::Name)),
         }
-        let operator = if is_length { "length" } else { operator.unwrap_or_default() };
-        Ok(Some(Kind::Variable { name, operator, word }))
+    }
+
+    /// Reads what follows `${`.
+    fn variable(&mut self, is_quoted: bool) -> Result<Variable, Text> {
+        const OPERATORS: [&str; 16] = [
+            ":-", ":=", ":+", ":?", "-", "=", "+", "?", "##", "#", "%%", "%", "//", "/#", "/%", "/",
+        ];
+        let wrong = || text!("write a variable like this: {}", "${NAME}, ${NAME:-default}");
+        let is_length = !self.rest.starts_with("#}") && self.eat("#");
+        let name = self.name();
+        let operator =
+            OPERATORS.into_iter().find(|operator| self.eat(operator)).unwrap_or_default();
+        let is_name = wanted::is_name(&name);
+        let is_list = ["@", "*"].contains(&name.as_str());
+        if name.is_empty()
+            || (is_length && !operator.is_empty())
+            || (is_list && (is_length || !operator.is_empty()))
+            || (operator.ends_with('=') && !is_name)
+            || (operator.is_empty() && !self.rest.starts_with('}'))
+        {
+            return Err(wrong());
+        }
+        let operator = if is_length { "length" } else { operator };
+        let mut variable = Variable { name, operator, ..Variable::default() };
+        if is_quoted && operator.ends_with(['-', '=', '+', '?']) {
+            variable.word = self.quoted(Some('}'))?;
+            return Ok(variable);
+        }
+        let (start, replaces) = (self.rest.len(), operator.starts_with('/'));
+        // after `//`, a slash at the start belongs to the pattern
+        let is_slash =
+            |rest: &str| rest.starts_with('/') && (operator != "//" || rest.len() < start);
+        variable.word =
+            self.unquoted(&|rest| rest.starts_with('}') || (replaces && is_slash(rest)))?;
+        if self.eat("/") {
+            variable.new = self.unquoted(&|rest| rest.starts_with('}'))?;
+        }
+        if self.eat("}") { Ok(variable) } else { Err(wrong()) }
     }
 
     fn name(&mut self) -> String {
-        let is_special = self.rest.starts_with(|c: char| c.is_ascii_digit() || "?@".contains(c));
+        let is_special = self.rest.starts_with(['?', '@', '*', '#', '$']);
         let end = self.rest.find(|c: char| c != '_' && !c.is_ascii_alphanumeric());
         let (name, rest) =
             self.rest.split_at(if is_special { 1 } else { end.unwrap_or(self.rest.len()) });

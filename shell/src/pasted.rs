@@ -1,0 +1,122 @@
+//! Removes what gets copied along with commands: prompts, and characters that can't be seen. Quotes and here-documents hold
+//! values, so their characters stay as they are and are only named.
+
+use crate::wanted::without_prompt;
+
+/// A pasted text as a person would have typed it.
+#[derive(Default)]
+pub struct Cleaned {
+    pub text: String,
+    /// The invisible characters that were removed or became plain spaces.
+    pub removed: Vec<char>,
+    /// The invisible characters that stay, because they're part of a value.
+    pub kept: Vec<char>,
+}
+
+/// What is open at the end of a line.
+#[derive(Default)]
+struct Open {
+    /// The quote, with `$` for `$'…'`.
+    quote: Option<char>,
+    /// The word that ends a here-document.
+    document: Option<String>,
+    is_continued: bool,
+}
+
+pub fn clean(text: &str) -> Cleaned {
+    let (mut cleaned, mut open) = (Cleaned::default(), Open::default());
+    // bash prints its second prompt right below the first, which tells it from a redirection
+    let mut prompt_column = None;
+    for whole in text.split_inclusive('\n') {
+        let is_value = open.quote.is_some() || open.document.is_some();
+        let is_start = !is_value && !open.is_continued;
+        // a prompt can have invisible characters too, and it can only be at the start
+        let head = whole.chars().take(HEAD_MAX).filter(|c| !is_empty(*c));
+        let head: String = head.map(|c| if is_space(c) { ' ' } else { c }).collect();
+        let bare = head.trim_start_matches([' ', '\t']);
+        let column = head.len() - bare.len();
+        let rest = match bare.strip_prefix('>').filter(|_| prompt_column == Some(column)) {
+            Some(rest) if rest.trim().is_empty() || rest.starts_with(' ') => {
+                rest.strip_prefix(' ').unwrap_or(rest)
+            }
+            _ if is_start => {
+                let rest = if bare.trim_end() == "$" { &bare[1..] } else { without_prompt(bare) };
+                prompt_column = (rest != bare).then_some(column);
+                if rest == bare { &head } else { rest }
+            }
+            _ => &head,
+        };
+        let mut line = whole;
+        for _ in head[..head.len() - rest.len()].chars() {
+            let mut signs = line.trim_start_matches(is_empty).chars();
+            signs.next();
+            line = signs.as_str();
+        }
+        cleaned.add(line, &mut open);
+    }
+    cleaned
+}
+
+/// A prompt ends within this many characters.
+const HEAD_MAX: usize = 200;
+
+impl Cleaned {
+    fn add(&mut self, line: &str, open: &mut Open) {
+        let is_document = open.document.is_some();
+        open.document.take_if(|end| line.trim() == end);
+        let (mut before, mut is_escaped, mut is_comment) = (' ', false, false);
+        let (start, mut document_at) = (self.text.len(), None);
+        for (at, mut c) in line.char_indices() {
+            // between the letters of other scripts and of emoji, joiners can be seen
+            let joins = matches!(c, '\u{200c}' | '\u{200d}')
+                && !before.is_ascii()
+                && line[at + c.len_utf8()..].starts_with(|next: char| !next.is_ascii());
+            if (is_space(c) || is_empty(c)) && !joins {
+                let stays = is_document || open.quote.is_some();
+                let named = if stays { &mut self.kept } else { &mut self.removed };
+                if !named.contains(&c) && !is_comment {
+                    named.push(c);
+                }
+                match (stays, is_space(c)) {
+                    (true, _) => {}
+                    (false, true) => c = ' ',
+                    (false, false) => continue,
+                }
+            }
+            self.text.push(c);
+            if c == '\r' || c == '\n' || is_document || is_comment {
+                continue;
+            }
+            match (open.quote, c) {
+                _ if std::mem::take(&mut is_escaped) => {}
+                (None | Some('"' | '$'), '\\') => is_escaped = true,
+                (None, '\'') if before == '$' => open.quote = Some('$'),
+                (None, '\'' | '"') => open.quote = Some(c),
+                (Some('\'' | '$'), '\'') | (Some('"'), '"') => open.quote = None,
+                (None, '#') => is_comment = matches!(before, ' ' | '\t' | ';'),
+                (None, '<') if before == '<' => {
+                    let is_word = self.text[start..].ends_with("<<<");
+                    document_at = (!is_word).then_some(self.text.len());
+                }
+                _ => {}
+            }
+            before = c;
+        }
+        open.is_continued = is_escaped;
+        if let Some(at) = document_at {
+            let word = self.text[at..].trim_start_matches(['-', ' ', '\'', '"', '\\']);
+            let end = word.split(|c: char| c.is_whitespace() || "'\";|&<>)".contains(c)).next();
+            open.document = end.filter(|end| !end.is_empty()).map(String::from);
+        }
+    }
+}
+
+/// Returns true for characters that look like a space and aren't one.
+fn is_space(c: char) -> bool {
+    !c.is_ascii() && c.is_whitespace()
+}
+
+/// Returns true for characters without a width: soft hyphens, zero-width spaces, joiners, and marks for the direction of text.
+fn is_empty(c: char) -> bool {
+    matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
+}

@@ -77,3 +77,43 @@ async fn the_shell_is_only_loaded_for_a_line_that_needs_it() -> Answer {
     browser.until(is_loaded).await?;
     browser.assert_quiet().await
 }
+
+/// Notes the longest time between two turns of a timer, which is how long the page was blocked.
+const WATCH_BLOCKS: &str = "(() => { let last = performance.now(); window.longest = 0; window.turns = 0; \
+    setInterval(() => { const now = performance.now(); window.longest = Math.max(window.longest, now - last); \
+    last = now; window.turns += 1; }, 4); return true; })()";
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn long_lines_give_way_and_end_with_ctrl_c_or_are_refused() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    pane(&browser, "terminal").await?;
+    browser.eval(WATCH_BLOCKS).await?;
+    let nested = format!("jq -n '[0,1,2,3,4,5,6,7,8,9] as $a | {}", "$a[] as $x | ".repeat(8));
+    let running = "document.querySelectorAll('.terminal .pending').length";
+    for (line, is_refused) in [
+        ("while true; do seq 1 100000 | sort | wc -l; done", false),
+        (&format!("{nested}$x' | wc -l"), false),
+        (&format!("{nested}empty'"), true),
+        ("echo 1 | jq '\"x\" * 2000000000 | length'", true),
+        ("run 1h", false),
+        ("odds 10000 leader n1 | cat", false),
+    ] {
+        let input = browser.driver.find(By::Css(".prompt input")).await?;
+        input.send_keys(Key::Control + "l").await?;
+        input.send_keys(line).await?;
+        browser.eval("window.longest = 0, window.turns = 0").await?;
+        input.send_keys(Key::Enter + "").await?;
+        if is_refused {
+            browser.until(&shows("too much work")).await?;
+        } else {
+            browser.until(&format!("{running} == 1 && window.turns > 30")).await?;
+            input.send_keys(Key::Control + "c").await?;
+            browser.until(&shows("stopped before it was over")).await?;
+        }
+        browser.until(&format!("{running} == 0")).await?;
+        // a busy machine makes this longer, so it's only reported
+        println!("{} ms: {line}", browser.eval("Math.round(window.longest)").await?);
+    }
+    browser.assert_quiet().await
+}

@@ -94,3 +94,123 @@ fn a_loop_fills_the_quota_and_the_run_can_still_be_saved() {
     }
     assert!(lab.to_share().is_ok());
 }
+
+/// Wakes the lab as the page does, one slice at a time, until no line has work left. Returns the number of slices.
+fn work(lab: &mut Lab) -> usize {
+    (0..10_000).position(|_| lab.wake(0.0, || true).is_none()).expect("the work ends")
+}
+
+fn shown(lab: &Lab) -> String {
+    lab.scrollback.lines_of(FIRST).map(|line| format!("{}\n", line.text)).collect()
+}
+
+fn paste(lab: &mut Lab, text: &str) {
+    lab.type_line(FIRST, text);
+    for _ in 0..4 {
+        work(lab);
+        lab.run_to_end("run 3s");
+    }
+    assert!(lab.owed().is_empty(), "the commands don't end");
+}
+
+#[test]
+fn a_runbook_stops_at_its_guards() {
+    for (fault, sign) in [("crash n2", "unhealthy cluster"), ("heal", "PREFIX: unbound variable")] {
+        let mut lab = led();
+        lab.run_to_end(&format!("put a 1; put b 2; {fault}; run 3s"));
+        paste(&mut lab, include_str!("runbooks/runbook-pipefail.sh"));
+        assert!(shown(&lab).contains(sign) && !shown(&lab).contains("went on"), "{}", shown(&lab));
+        assert_eq!(lab.run_to_end("echo $?").to_string(), "1");
+        assert_eq!(keys(&mut lab), "a b");
+    }
+}
+
+#[test]
+fn runbooks_paste_with_prompts_and_invisible_characters() {
+    for (text, sign) in [
+        (include_str!("runbooks/runbook-comment-then-prompt.txt"), "OK"),
+        (include_str!("runbooks/runbook-second-prompt.txt"), "OK"),
+        ("put city\u{200b} Bern", "U+200B"),
+        ("put a 'b\u{a0}'\n  $ put city Bern", "keeps them: U+00A0"),
+    ] {
+        let mut lab = led();
+        paste(&mut lab, text);
+        assert!(shown(&lab).contains(sign), "{}", shown(&lab));
+        assert_eq!(lab.run_to_end("get city --print-value-only").to_string(), "Bern");
+    }
+    let mut lab = led();
+    paste(&mut lab, include_str!("runbooks/runbook-nbsp.txt"));
+    assert_eq!(shown(&lab).matches("Finished defragmenting").count(), 2, "{}", shown(&lab));
+}
+
+#[test]
+fn long_lines_give_way_and_keep_their_order() {
+    for (line, end) in [
+        ("seq 50000 | sort | wc -l", "50000"),
+        ("for i in {1..99}; do heal; done", "heal"),
+        ("sleep 300", "run 300s"),
+    ] {
+        let mut lab = led();
+        lab.type_line(FIRST, line);
+        lab.type_line(FIRST, "echo next");
+        assert!(lab.owed().len() == 1 && work(&mut lab) > 5, "{line}");
+        assert!(shown(&lab).ends_with(&format!("{end}\necho next\nnext\n")), "{}", shown(&lab));
+    }
+}
+
+#[test]
+fn a_run_in_slices_ends_like_one_that_runs_at_once() {
+    let (mut typed, mut scripted) = (led(), led());
+    typed.type_line(FIRST, "run 300001ms; crash n1");
+    assert!(work(&mut typed) > 5 && scripted.run_to_end("run 300001ms; crash n1").ok);
+    assert_eq!(typed.to_share(), scripted.to_share());
+}
+
+#[test]
+fn ctrl_c_stops_long_work_and_leaves_its_subshells() {
+    for work_line in
+        ["while true; do seq 100000 | sort; done", "sleep 3000", "odds 10000 leader n1 | cat"]
+    {
+        let mut lab = led();
+        lab.type_line(FIRST, &format!("x=outer; (x=inner; {work_line}); put late 1"));
+        assert!(lab.wake(0.0, || true).is_some(), "{work_line}");
+        lab.cancel(lab.owed()[0].block);
+        assert!(lab.owed().is_empty() && lab.open_study().is_none() && work(&mut lab) == 0);
+        assert_eq!(lab.run_to_end("echo $? $x").to_string(), "130 outer");
+        assert_eq!(keys(&mut lab), "");
+    }
+}
+
+#[test]
+fn a_pipe_gets_the_answer_of_the_workers() {
+    let mut lab = led();
+    lab.type_line(FIRST, "odds 4 --for=1s leader n1 | tr a-z A-Z");
+    let mut worker = engine::script::study::Worker::default();
+    assert_eq!(lab.open_study().map(|study| study.progress()), Some(0));
+    while let Some((batch, request)) = lab.open_study().and_then(|study| study.next_batch()) {
+        lab.take_answer(batch, &worker.answer(&request));
+    }
+    work(&mut lab);
+    let typed = shown(&lab);
+    let report = lab.run_to_end("odds 4 --for=1s leader n1").to_string();
+    assert!(typed.contains(&report.to_uppercase()) && !typed.contains(&report), "{typed}");
+}
+
+#[test]
+fn ctrl_c_stops_a_loop_that_has_moved_on_since_it_was_drawn() {
+    let mut lab = led();
+    lab.type_line(FIRST, "while true; do heal; done");
+    let drawn = lab.owed()[0].block;
+    lab.wake(0.0, || true);
+    assert_ne!(lab.owed()[0].block, drawn);
+    lab.cancel(drawn);
+    assert!(lab.owed().is_empty());
+}
+
+#[test]
+fn a_guard_also_holds_for_the_text_that_is_pasted_next() {
+    let mut lab = led();
+    paste(&mut lab, "set -e");
+    paste(&mut lab, "put a 1\nlease revoke 1\nput b 2");
+    assert_eq!(keys(&mut lab), "a");
+}

@@ -12,8 +12,17 @@ use engine::{base::Time, insight::story::Story, script, sim::MomentId};
 
 impl Lab {
     /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
-    /// call this again, or `None` while paused. `busy` returns true when it's time to stop early, and the number is then 0.
+    /// call this again, or `None` if it's paused and no line has work left. `busy` returns true when it's time to stop early, and
+    /// the number is then 0.
     pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
+        let played = self.play_until(room_ms, &busy);
+        let was_waiting = !self.shells.parked.is_empty();
+        // a line that has continued may have started a request, which is due before the time that we had
+        let worked = self.work(&busy).or(was_waiting.then_some(FRAME_MS));
+        played.into_iter().chain(worked).reduce(f64::min)
+    }
+
+    fn play_until(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
         if !self.playback.playing {
             return None;
         }

@@ -13,6 +13,7 @@ pub mod playback;
 mod printing;
 pub mod runs;
 pub mod shell;
+mod slices;
 mod start;
 mod typed;
 mod what_if;
@@ -342,8 +343,7 @@ impl Lab {
             self.deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
-        // a shell needs the answer of a study at once, for its next command
-        self.session.has_workers = then.job.is_none();
+        self.session.has_workers = true;
         match self.watched(block, &command, |session, timeline| {
             script::run::start_in(session, timeline, &command)
         }) {

@@ -1,7 +1,7 @@
 //! What the lab prints in the terminals: commands, answers and mistakes, each in its block. Also lists the answers that are still
 //! to come.
 
-use super::{Lab, typed::UnderWay};
+use super::{Lab, slices::Parked, typed::UnderWay};
 use crate::present::{
     headline::USUAL,
     news::News,
@@ -169,10 +169,12 @@ impl Lab {
 
     /// Ctrl+C: ends the command of this block without its answer.
     pub fn cancel(&mut self, block: Block) {
+        let block = self.current_block(block);
+        self.stop_parked(&|its| its == block);
         let of = |under_way: &&mut UnderWay| under_way.block == block;
         if let Some(under_way) = self.waiting.iter_mut().find(of) {
             // otherwise a loop would just start its next round
-            under_way.then.job = None;
+            self.shells.stop(under_way.then.job.take());
             let end = end_of(under_way);
             self.run(end);
         }
@@ -191,6 +193,7 @@ impl Lab {
             return;
         }
         self.terminals.retain(|open| *open != terminal);
+        self.stop_parked(&|block| block.terminal == terminal);
         self.scrollback.clear(terminal);
         self.shells.close(terminal);
         let its_own = |under_way: &mut UnderWay| under_way.block.terminal == terminal;
@@ -241,7 +244,7 @@ impl Lab {
                 then: then.lines.iter().flatten().cloned().collect(),
             }
         });
-        owed.collect()
+        owed.chain(self.shells.parked.iter().map(Parked::owed)).collect()
     }
 
     /// Returns a span of virtual time as text, and the real time that it takes if that differs.

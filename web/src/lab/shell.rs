@@ -1,7 +1,7 @@
 //! Runs the lines that need a shell. The shell expands them into commands of the lab, and each of these runs like a typed one and
 //! has its own block in the terminal. `docs/shell.md` has the whole picture.
 
-use super::Lab;
+use super::{Lab, slices::Parked};
 use crate::present::scrollback::{Block, FIRST, LineKind, TerminalId};
 use crate::shell_module::{self, Module};
 use engine::{
@@ -12,7 +12,7 @@ use engine::{
     text,
 };
 use shell::messages::{self, Answer, Captured, Event, Request, Step, Wire};
-use shell::wanted;
+use shell::{pasted, wanted};
 
 /// The most characters of an expanded command that the terminal shows.
 const ECHO_MAX: usize = 400;
@@ -23,9 +23,22 @@ pub(super) struct Shells {
     module: Option<Module>,
     /// The terminals whose shell may have variables, or may be on a member's machine.
     used: Vec<TerminalId>,
+    /// The terminals in which `set -e` may be on. Their shell has to see a whole text, to stop in the middle of it.
+    guarded: Vec<TerminalId>,
     jobs: usize,
     /// The phrases that the shell has said. A [`Text`] needs them for as long as the page lives.
     phrases: Vec<&'static str>,
+    /// The commands that have given way to the page.
+    pub parked: Vec<Parked>,
+}
+
+/// Why the shell has stopped.
+pub(super) enum Resumed {
+    /// It needs the answer of this command.
+    Asks(String),
+    /// It has done a slice of work, and has more.
+    GivesWay,
+    Over,
 }
 
 /// A text that the shell is running.
@@ -37,14 +50,14 @@ pub(super) struct Job {
     step: Step,
     captured: Captured,
     /// The latest block of the job. The shell's own output goes there.
-    block: Option<Block>,
+    pub block: Option<Block>,
     /// The typed line, until its first command has run.
     line: String,
 }
 
 /// Starts to load the shell if a text that is being typed looks as if it will need it.
 pub fn prepare_for(text: &str) {
-    if is_wanted(wanted::without_prompt(text), false) {
+    if is_wanted(&pasted::clean(text).text, false) {
         shell_module::prepare();
     }
 }
@@ -65,12 +78,13 @@ fn is_wanted(text: &str, has_shell: bool) -> bool {
 impl Shells {
     /// A new cluster comes with new shells, so that old variables can't change what a lesson does.
     pub fn for_new_cluster(self) -> Shells {
-        Shells { used: Vec::new(), ..self }
+        Shells { used: Vec::new(), guarded: Vec::new(), parked: Vec::new(), ..self }
     }
 
     /// Returns true if only the shell can split a text into commands.
     pub fn must_read(&self, terminal: TerminalId, text: &str) -> bool {
         is_wanted(text, self.used.contains(&terminal))
+            || (self.guarded.contains(&terminal) && script::commands(text).len() > 1)
     }
 
     pub fn close(&mut self, terminal: TerminalId) {
@@ -79,10 +93,24 @@ impl Shells {
 
     pub fn start(&mut self, terminal: TerminalId, text: String) -> Job {
         let is_new = !self.used.contains(&terminal);
+        if is_new {
+            self.guarded.retain(|guarded| *guarded != terminal);
+        }
+        if text.contains("set -") && !self.guarded.contains(&terminal) {
+            self.guarded.push(terminal);
+        }
         let step = Step::Start { terminal: terminal as usize, is_new, text };
         self.jobs += 1;
         let (captured, line) = Default::default();
         Job { id: self.jobs, terminal, step, captured, block: None, line }
+    }
+
+    /// Ends a job, so that its terminal leaves the subshells that the job was in.
+    pub fn stop(&mut self, job: Option<Job>) {
+        if let Some(job) = job {
+            let _ =
+                self.exchange(&Request { job: job.id, lab: Default::default(), step: Step::Stop });
+        }
     }
 
     fn exchange(&mut self, request: &Request) -> Result<Vec<Event>, Text> {
@@ -179,17 +207,16 @@ impl Lab {
             let mut words = token::pieces(text).into_iter().flatten().flat_map(|it| it.tokens);
             words.all(|word| str::from_utf8(&word.bytes).is_ok())
         };
-        is_wanted(text, has_shell)
+        self.shells.must_read(terminal, text)
             || (has_shell && script::commands(text).into_iter().any(is_request) && is_text())
     }
 
-    /// Lets the shell continue, and prints what it says. Returns the command that it asks for, or `None` if the job is over.
-    /// `outputs` collects what is printed.
+    /// Lets the shell continue, and prints what it says. `outputs` collects what is printed.
     pub(super) fn resume(
         &mut self,
         job: &mut Job,
         mut outputs: Option<&mut Vec<Output>>,
-    ) -> Option<String> {
+    ) -> Resumed {
         let step = std::mem::replace(&mut job.step, Step::Resume(Answer::default()));
         let request = Request { job: job.id, lab: facts(self.timeline.world()), step };
         let mut print = |lab: &mut Lab, job: &mut Job, output: Output| {
@@ -201,7 +228,9 @@ impl Lab {
             outputs.iter_mut().for_each(|outputs| outputs.push(output.clone()));
         };
         let events = self.shells.exchange(&request);
-        let events = events.map_err(|why| print(self, job, Output::failed(why))).ok()?;
+        let Ok(events) = events.map_err(|why| print(self, job, Output::failed(why))) else {
+            return Resumed::Over;
+        };
         self.shells.close(job.terminal);
         self.shells.used.push(job.terminal);
         for event in events {
@@ -220,16 +249,16 @@ impl Lab {
                 }
                 Event::Run(line, captured) => {
                     job.captured = captured;
-                    return Some(line);
+                    return Resumed::Asks(line);
                 }
                 Event::Done(code) => {
                     job.step = Step::Resume(Answer { code, ..Answer::default() });
-                    break;
+                    return Resumed::Over;
                 }
             };
             print(self, job, printed_output(Printed { parts: vec![part], code: 0 }));
         }
-        None
+        Resumed::GivesWay
     }
 
     /// Begins the block of a command that the shell asks for. Returns the block, and the line as it's shown.
@@ -272,7 +301,12 @@ impl Lab {
     /// Runs a text in the shell and lets virtual time pass until it's over. The exit code is the shell's.
     pub(super) fn run_shell_to_end(&mut self, text: String) -> Output {
         let (mut job, mut outputs) = (self.shells.start(FIRST, text), Vec::new());
-        while let Some(line) = self.resume(&mut job, Some(&mut outputs)) {
+        loop {
+            let line = match self.resume(&mut job, Some(&mut outputs)) {
+                Resumed::Asks(line) => line,
+                Resumed::GivesWay => continue,
+                Resumed::Over => break,
+            };
             outputs.push(match script::parse_in(self.timeline.world(), &line) {
                 Err(mistake) => self.refuse_expanded(&mut job, &mistake),
                 Ok(command) => {

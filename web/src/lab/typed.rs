@@ -3,15 +3,17 @@
 //! needed to fix what the others wait for. While the clock is paused, you can't wait for an answer before you type on, so a
 //! client's requests wait for each other, and everything else waits behind those.
 
-use super::{Lab, shell::Job};
+use super::Lab;
+use super::shell::{Job, Resumed};
+use super::slices::{MOMENTS_AT_ONCE, Rest};
 use crate::present::scrollback::{Block, LineKind, TerminalId};
 use engine::{
     script::{self, Command, ParseError, print, run::Waiting},
-    sim::Action,
+    sim::{Action, MomentId},
     text,
     timeline::Act,
 };
-use shell::wanted::without_prompt;
+use shell::pasted::{self, Cleaned};
 use std::collections::VecDeque;
 
 /// A command that hasn't run yet.
@@ -97,10 +99,30 @@ impl Lab {
     }
 
     /// Splits text that was typed or pasted into commands. A text that needs the shell stays in one piece.
-    pub(super) fn split(&self, terminal: TerminalId, text: &str) -> Typed {
-        // people copy the prompt along with examples from a manual
-        let bare: Vec<&str> = text.lines().map(without_prompt).collect();
-        let bare = if without_prompt(text) != text { bare.join("\n") } else { text.to_string() };
+    pub(super) fn split(&mut self, terminal: TerminalId, text: &str) -> Typed {
+        let Cleaned { text: bare, removed, kept } = match text.len() > script::parse::LINE_MAX {
+            true => Cleaned { text: text.into(), ..Cleaned::default() },
+            false => pasted::clean(text),
+        };
+        let names = |signs: &[char]| {
+            signs
+                .iter()
+                .map(|sign| format!("U+{:04X}", u32::from(*sign)))
+                .collect::<Vec<_>>()
+                .join(", ")
+        };
+        if !removed.is_empty() {
+            let note = text!(
+                "invisible characters were removed or became plain spaces: {}",
+                names(&removed)
+            );
+            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+        }
+        if !kept.is_empty() {
+            let note =
+                text!("a quoted text has invisible characters, and keeps them: {}", names(&kept));
+            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+        }
         let lines = match self.shells.must_read(terminal, &bare) {
             true => [Ok(bare)].into(),
             false => script::commands(&bare).into_iter().map(|it| it.map(str::to_string)).collect(),
@@ -110,6 +132,16 @@ impl Lab {
 
     /// Appends commands to the last ones in the same terminal that they have to wait for. Returns false if they may start now.
     pub(super) fn queue(&mut self, commands: &mut Typed) -> bool {
+        let needs_shell = |line: &String| self.needs_shell(commands.terminal, line);
+        // a parked shell lets actions on the cluster pass, because it may never end
+        let waits = commands.lines.iter().flatten().any(needs_shell);
+        let mut parked = self.shells.parked.iter_mut().map(|parked| &mut parked.then);
+        if let Some(ahead) =
+            parked.rfind(|it| it.terminal == commands.terminal && (waits || it.job.is_none()))
+        {
+            ahead.lines.append(&mut commands.lines);
+            return true;
+        }
         let (is_paused, timeline) = (!self.playback.playing, &self.timeline);
         // another client is another program, so it doesn't wait for this one's answer
         let first = commands.lines.front().and_then(|line| self.parse(line.as_ref().ok()?).ok()?);
@@ -158,28 +190,38 @@ impl Lab {
         }
     }
 
-    /// Runs typed commands until one has to wait for its answer.
+    /// Runs typed commands until one has to wait for its answer, or until it's time to give way.
     pub(super) fn run_typed(&mut self, mut commands: Typed) {
-        let terminal = commands.terminal;
-        while let Some(line) = self.next_line(&mut commands) {
-            let parsed = match line {
-                Ok(line) => {
-                    let parsed = self.parse(&line);
-                    parsed.map(|command| (line, command))
-                }
-                Err(mistake) => Err(mistake),
-            };
-            match parsed {
-                Ok((line, Some(command))) => {
-                    let then = commands.take();
-                    match self.carry_out(PendingCommand { command, line, typed: true, then }) {
-                        Some(then) => commands = then,
-                        None => return,
+        let (terminal, mut work) = (commands.terminal, 0);
+        while !commands.is_empty() {
+            let line = match &mut commands.job {
+                _ if work >= MOMENTS_AT_ONCE => return self.give_way(commands),
+                Some(job) => match self.resume(job, None) {
+                    Resumed::Asks(line) => Ok(line),
+                    Resumed::GivesWay => return self.give_way(commands),
+                    Resumed::Over => {
+                        (commands.job, work) = (None, work + TYPED_WORK);
+                        continue;
                     }
+                },
+                None => match commands.lines.pop_front() {
+                    Some(Ok(text)) if self.needs_shell(terminal, &text) => {
+                        commands.job = Some(self.shells.start(terminal, text));
+                        continue;
+                    }
+                    Some(line) => line,
+                    None => return,
+                },
+            };
+            work += if commands.job.is_some() { EXPANDED_WORK } else { TYPED_WORK };
+            match line.and_then(|line| Ok((self.parse(&line)?, line))) {
+                Ok((Some(command), line)) => {
+                    let (before, is_run) = (self.timeline.cursor(), is_run(&command));
+                    let Some(then) = self.begin_typed(command, line, commands) else { return };
+                    commands = then;
+                    work += if is_run { self.timeline.cursor().saturating_sub(before) } else { 0 };
                 }
-                Ok((line, None)) => {
-                    let _ = self.echo(terminal, &line, true);
-                }
+                Ok((None, line)) => _ = self.echo(terminal, &line, true),
                 Err(mistake) => match &mut commands.job {
                     Some(job) => drop(self.refuse_expanded(job, &mistake)),
                     None => self.point_at(terminal, &mistake),
@@ -188,22 +230,35 @@ impl Lab {
         }
     }
 
-    /// Returns the next command of the lab: one that the shell asks for, or else the next typed one.
-    fn next_line(&mut self, commands: &mut Typed) -> Option<Result<String, ParseError>> {
-        loop {
-            if let Some(line) = commands.job.as_mut().and_then(|job| self.resume(job, None)) {
-                return Some(Ok(line));
-            }
-            commands.job = None;
-            match commands.lines.pop_front()? {
-                Ok(text) if self.needs_shell(commands.terminal, &text) => {
-                    commands.job = Some(self.shells.start(commands.terminal, text));
-                }
-                line => return Some(line),
-            }
+    fn give_way(&mut self, commands: Typed) {
+        let newest = || Some(self.scrollback.lines_of(commands.terminal).last()?.block);
+        let block = commands.job.as_ref().and_then(|job| job.block).or_else(newest);
+        let block = block.unwrap_or_else(|| self.echo(commands.terminal, "", true));
+        self.park(commands, block, Rest::Nothing);
+    }
+
+    /// Starts a command. Returns the commands behind it if they may start now.
+    fn begin_typed(&mut self, command: Command, line: String, mut then: Typed) -> Option<Typed> {
+        if let Command::Run(span) = command {
+            let block = match &mut then.job {
+                Some(job) => self.echo_expanded(job, &line).0,
+                None => self.echo(then.terminal, &line, true),
+            };
+            return self.run_slice(self.timeline.now() + span, MOMENTS_AT_ONCE, block, then);
         }
+        let studies = self.studies;
+        let then = self.carry_out(PendingCommand { command, line, typed: true, then })?;
+        // the answer of a study goes to the shell, and not straight to the terminal
+        let is_awaited = then.job.is_some() && self.studies != studies;
+        let Some(block) = self.study_block.take_if(|_| is_awaited) else { return Some(then) };
+        self.park(then, block, Rest::Study(self.studies));
+        None
     }
 }
+
+/// The work of a typed command and of one that the shell asks for, in moments.
+const TYPED_WORK: MomentId = 50;
+const EXPANDED_WORK: MomentId = 1_000;
 
 /// The most moments that pass in front of a `run`. A command may wait for ever.
 const MOMENTS_AHEAD: u32 = 20_000;

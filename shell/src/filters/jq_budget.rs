@@ -16,7 +16,7 @@ use std::cell::Cell;
 pub const EXHAUSTED: i32 = i32::MIN;
 
 /// The work of one term of a filter, and of one value inside another.
-const TERM: usize = 40;
+const TERM: usize = 120;
 const VALUE: usize = 20;
 
 /// The functions that take the same time for every input, or only run other filters.

@@ -51,7 +51,7 @@ impl Pattern {
         let repeats = pattern.split('{').skip(1).filter_map(bound).fold(1, usize::saturating_mul);
         let states = pattern.len() + repeats.min(PATTERN_MAX);
         work::add(work::STEP + states * work::ITEM);
-        Ok(Pattern { regex: regex.map_err(|_| unreadable(pattern))?, weight: 8 + states / 4 })
+        Ok(Pattern { regex: regex.map_err(|_| unreadable(pattern))?, weight: 20 + states / 4 })
     }
 
     /// Compiles an expression of POSIX. `flags` are those of regex-lite, such as `(?i)`.

@@ -152,7 +152,11 @@ impl Shell {
             "/dev/zero" => "\0".repeat(length),
             "/dev/urandom" | "/dev/random" => {
                 work::add(length);
-                (0..length).map(|_| char::from(b'a' + (session.next_random() % 26) as u8)).collect()
+                let mut letters = vec![b'a'; length];
+                for letter in &mut letters {
+                    *letter += (session.next_random() % 26) as u8;
+                }
+                String::from_utf8(letters).unwrap_or_default()
             }
             _ => session.files.get(name).map(|file| file.borrow().clone()).ok_or_else(|| {
                 text!(

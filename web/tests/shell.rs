@@ -193,7 +193,7 @@ fn a_pipe_gets_the_answer_of_the_workers() {
     work(&mut lab);
     let typed = shown(&lab);
     let report = lab.run_to_end("odds 4 --for=1s leader n1").to_string();
-    assert!(typed.contains(&report.to_uppercase()) && !typed.contains(&report), "{typed}");
+    assert!(typed.contains(&report.to_ascii_uppercase()) && !typed.contains(&report), "{typed}");
 }
 
 #[test]

@@ -28,6 +28,8 @@ pub struct Watchable {
     streams: WatchStreams,
     last_watcher: WatcherId,
     last_stream: StreamId,
+    /// True once a watcher's start revision was forgotten, even if that watcher is gone.
+    pub has_forgotten_a_start: bool,
     /// The watchers whose start revision was forgotten, so that they may get events from before it.
     forgotten_starts: SmallSet<WatcherId>,
 }
@@ -260,6 +262,7 @@ impl Watchable {
             let start = if release.respects_watch_start() { watcher.min_revision } else { 0 };
             if watcher.min_revision > start.max(current + 1) {
                 self.forgotten_starts.insert(id);
+                self.has_forgotten_a_start = true;
             }
             watcher.min_revision = more.unwrap_or(start.max(current + 1));
             if said && more.is_some() {

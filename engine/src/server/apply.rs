@@ -11,8 +11,7 @@ use super::failure::Failure;
 use super::messages::*;
 use super::quota::Quota;
 use super::rpc::{Request, Response, logged, served};
-use super::{Fatal, RpcError, Trace, range_stream, trace};
-use crate::base::order;
+use super::{Fatal, RpcError, Trace, range_stream, sort, trace};
 use crate::base::{Index, Release, Sink, Time, V3_5_16};
 use crate::lease::{self, LeaseId, Lessor};
 use crate::mvcc::{
@@ -281,19 +280,19 @@ fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) -> Result<(), Fatal> {
         _ => return Ok(()),
     }
     let descend = request.sort_order == SORT_DESCEND;
-    let compare = |a: &KeyValue, b: &KeyValue| {
+    let less = |a: &KeyValue, b: &KeyValue| {
         let (a, b) = if descend { (b, a) } else { (a, b) };
         match request.sort_target {
-            SORT_VERSION => a.version.cmp(&b.version),
-            SORT_CREATE => a.create_revision.cmp(&b.create_revision),
-            SORT_MOD => a.mod_revision.cmp(&b.mod_revision),
-            SORT_VALUE => a.value.cmp(&b.value),
-            _ => a.key.cmp(&b.key),
+            SORT_VERSION => a.version < b.version,
+            SORT_CREATE => a.create_revision < b.create_revision,
+            SORT_MOD => a.mod_revision < b.mod_revision,
+            SORT_VALUE => a.value < b.value,
+            _ => a.key < b.key,
         }
     };
-    // The store reads in key order, and keys that tie stay in it. etcd promises no order among them.
+    // The store reads in key order, and keys that tie stay in it.
     if descend || request.sort_target != SORT_KEY {
-        order::sort_by(kvs, compare);
+        sort::sort(kvs, less);
     }
     Ok(())
 }

@@ -90,6 +90,7 @@ mod server_proposals;
 pub mod snapshot;
 mod snapshot_load;
 pub mod snapshot_transfer;
+pub mod sort;
 mod stop;
 mod timeouts;
 mod token;

@@ -7,7 +7,7 @@ use crate::base::quote::lossy;
 use crate::base::{Bytes, base64, bcrypt, order};
 use crate::server::apply::Applier;
 use crate::server::messages::*;
-use crate::server::{Request, Response, RpcError, trace};
+use crate::server::{Request, Response, RpcError, sort, trace};
 
 /// Builds a response from its fields other than the header.
 macro_rules! respond {
@@ -245,7 +245,7 @@ impl Applier<'_> {
             Some(old) => old.perm_type = new.perm_type,
             None => {
                 all.push(new.clone());
-                order::sort_by(all, |a, b| a.key.cmp(&b.key));
+                sort::sort(all, |a, b| a.key < b.key);
             }
         }
         self.save_role(&role);

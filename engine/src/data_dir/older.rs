@@ -64,8 +64,11 @@ fn entry(entry: &Entry) -> Option<Bytes> {
 }
 
 fn snapshot(file: &[u8]) -> Result<Vec<u8>, String> {
-    // a member that is killed while it writes a snapshot leaves a broken file, which every release puts aside at its start
-    let Ok(mut snapshot) = snap::decode(file) else { return Ok(file.to_vec()) };
+    // a member that is killed while it writes a snapshot leaves an empty file, which etcd puts aside at its start
+    if file.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut snapshot = snap::decode(file).map_err(|error| error.to_string())?;
     let tree = str::from_utf8(&snapshot.data).map_err(|error| error.to_string())?;
     let Some(lower) = v2_store_with_version(tree, |version| version.min(OLDER)) else {
         return Ok(file.to_vec());

@@ -28,6 +28,12 @@ fn leader_gets(signal: &str, cause: Cause) {
     assert!(Command::new("sh").args(["-c", &kill]).status().expect("a shell").success());
     let next = || (0..3).filter(|at| *at != old).find(is_leader);
     servers[(old + 1) % 3].wait_until("a new leader", |_| next().is_some());
+    // a freeze only shows when a peer's stream times out, some seconds after the election
+    let has_timed_out =
+        |line: &str| line.contains("lost TCP streaming") && line.contains("i/o timeout");
+    servers[(old + 1) % 3].wait_until("a timeout", |_| {
+        cause != Cause::Silent || (0..3).any(|at| log(at).lines().any(has_timed_out))
+    });
 
     let files: Vec<_> = (0..3).map(|at| (format!("{at}.log"), log(at).into_bytes())).collect();
     let incident = Incident::read(&files).expect("they are logs");

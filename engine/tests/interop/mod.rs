@@ -27,6 +27,7 @@ mod shrink;
 mod snapshots;
 mod store;
 mod store_random;
+mod ties;
 mod users;
 mod wal_file;
 

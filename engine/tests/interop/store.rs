@@ -1,5 +1,5 @@
 //! Random sessions with every operation of a store, on a real etcd 3.5.16 and on ours. Every answer, every event of a watch from
-//! the past and every hash must be the same. Each session continues from the one before it and ends with a compaction. One in ten
+//! the past and every hash must be the same, apart from keys that tie in a sorted range. Each session continues from the one before it and ends with a compaction. One in ten
 //! begins with a restart of both.
 
 use super::{
@@ -8,6 +8,7 @@ use super::{
     number,
     shrink::shrunk,
     store_random,
+    ties::differ_only_in_ties,
 };
 use engine::{
     base::{MachineId, Rng, Time},
@@ -144,6 +145,7 @@ fn every_answer_of_a_store_is_that_of_a_real_etcd() {
     let (mut etcd, mut ours) = (Etcd::fresh_3_5(folder.path()), Ours::new(&Scenario::new(1, 1)));
     etcd.wait_until("first answer", gateway::serves);
     let (mut revision, mut asked, mut refused, mut heard) = (1, 0, 0, 0);
+    let mut tied = 0;
     // the requests since both last started from scratch
     let mut requests: Vec<Request> = Vec::new();
     for seed in first..first + sessions {
@@ -169,9 +171,11 @@ fn every_answer_of_a_store_is_that_of_a_real_etcd() {
             };
             let want = gateway::ask(etcd.port, &request).expect("it answers").map(comparable);
             let got = ours.ask(&request);
+            let is_tied = is_tied(&request, &got, &want);
+            tied += u64::from(is_tied);
             requests.push(request);
             assert!(
-                got == want,
+                got == want || is_tied,
                 "seed {seed}, request {step}\netcd: {}\nours: {}\n{}",
                 short(&want),
                 short(&got),
@@ -196,10 +200,15 @@ fn every_answer_of_a_store_is_that_of_a_real_etcd() {
     }
     println!(
         "interop: {sessions} sessions equal (seeds {first} to {}), {asked} answers, {refused} of them \
-         refusals, {heard} events of watches; revision {revision}",
+         refusals, {tied} with ties in another order, {heard} events of watches; revision {revision}",
         first + sessions - 1
     );
     assert!(refused > 0 && heard > 0, "a session tries everything");
+    assert!((first, sessions) != (1, 40) || tied <= TIED, "this count may only fall");
+}
+
+fn is_tied(request: &Request, got: &Answer, want: &Answer) -> bool {
+    matches!((got, want), (Ok(got), Ok(want)) if differ_only_in_ties(request, got, want))
 }
 
 /// Returns the shortest session that still ends in a different answer, as commands for the lab. Both sides start empty.
@@ -211,7 +220,8 @@ fn script(requests: &[Request]) -> String {
         etcd.wait_until("first answer", gateway::serves);
         requests.iter().any(|request| {
             let want = gateway::ask(etcd.port, request).expect("it answers").map(comparable);
-            ours.ask(request) != want
+            let got = ours.ask(request);
+            got != want && !is_tied(request, &got, &want)
         })
     };
     if !differs(requests) {
@@ -224,6 +234,8 @@ fn script(requests: &[Request]) -> String {
 
 /// The number of recent requests in which to look for the cause of a difference.
 const REMEMBERED: usize = 600;
+/// The answers that differ in ties, with the default seeds.
+const TIED: u64 = 3;
 const TRIES: usize = 60;
 const REQUESTS: u64 = 60;
 const REQUESTS_BEFORE_THE_END: u64 = REQUESTS - 1;

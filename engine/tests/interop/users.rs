@@ -1,16 +1,18 @@
 //! Random sessions with users, alarms and a small quota, on a real etcd 3.5.16 and on ours. Both get the same JSON through their
-//! gateways, and every answer must be the same. Only the put that's refused first may differ, because the sizes of the files do.
+//! gateways, and every answer must be the same. Only the put that's refused first may differ, because the sizes of the files do,
+//! and the order of keys that tie in a sorted range.
 
 use super::{
     etcd::{Etcd, Folder},
     gateway, number,
     store::Ours,
     store_random,
+    ties::differ_only_in_ties,
 };
 use engine::{
     base::{Rng, base64::STANDARD},
     client::gateway::path_of,
-    server::{Quota, Request},
+    server::{Quota, Request, Response},
     sim::Scenario,
 };
 use serde_json::{Value, json};
@@ -26,6 +28,8 @@ struct Pair {
     revision: i64,
     /// How often each answer came: `ok`, or an error's message.
     seen: BTreeMap<String, u64>,
+    /// How many answers had keys that tie in another order.
+    tied: u64,
     /// The last requests, for the message of a failure.
     recent: Vec<String>,
 }
@@ -36,7 +40,8 @@ impl Pair {
         scenario.upkeep.quota = Quota(QUOTA);
         let (folder, ours) = (Folder::new("users"), Ours::new(&scenario));
         let (tokens, seen, recent) = Default::default();
-        let mut pair = Pair { folder, etcd: None, ours, tokens, revision: 1, seen, recent };
+        let mut pair =
+            Pair { folder, etcd: None, ours, tokens, revision: 1, seen, tied: 0, recent };
         pair.start();
         pair
     }
@@ -85,7 +90,9 @@ impl Pair {
         let verdict = want["message"].as_str().unwrap_or("ok");
         self.recent.drain(..self.recent.len().saturating_sub(60));
         self.recent.push(format!("{user}: {path} {:.300} -> {verdict}", body.to_string()));
-        assert!(want == got, "{}\netcd: {want}\nours: {got}", self.recent.join("\n"));
+        let is_tied = want != got && verdict == "ok" && is_tied(path, body, &got, &want);
+        self.tied += u64::from(is_tied);
+        assert!(want == got || is_tied, "{}\netcd: {want}\nours: {got}", self.recent.join("\n"));
         *self.seen.entry(verdict.into()).or_default() += 1;
         self.revision = self.revision.max(gateway::number(&want["header"]["revision"]));
     }
@@ -155,6 +162,19 @@ impl Pair {
         std::thread::sleep(std::time::Duration::from_millis(if side == 0 { 120 } else { 0 }));
         self.ours.pass(120, |_| {});
     }
+}
+
+fn is_tied(path: &str, body: &Value, got: &Value, want: &Value) -> bool {
+    let (request, read): (_, fn(&Value) -> Response) = match path {
+        "kv/range" => {
+            (Request::Range(gateway::message(body)), |it| Response::Range(gateway::message(it)))
+        }
+        "kv/txn" => {
+            (Request::Txn(gateway::message(body)), |it| Response::Txn(gateway::message(it)))
+        }
+        _ => return false,
+    };
+    differ_only_in_ties(&request, &read(got), &read(want))
 }
 
 fn base64(text: &str) -> String {
@@ -288,7 +308,11 @@ fn users_alarms_and_a_small_quota_answer_as_in_a_real_etcd() {
         (0..REQUESTS).for_each(|_| step(&mut pair, &mut rng, is_full));
         pair.repair();
     }
-    println!("interop: {sessions} sessions with users equal; answers: {:#?}", pair.seen);
+    let Pair { tied, seen, .. } = &pair;
+    println!(
+        "interop: {sessions} sessions with users equal, {tied} answers with ties in another order; answers: {seen:#?}"
+    );
+    assert!((first, sessions) != (1, 60) || *tied <= TIED, "this count may only fall");
     for wanted in [
         "ok",
         NO_SPACE,
@@ -300,6 +324,8 @@ fn users_alarms_and_a_small_quota_answer_as_in_a_real_etcd() {
     }
 }
 
+/// The answers that differ in ties, with the default seeds.
+const TIED: u64 = 1;
 const QUOTA: i64 = 600_000;
 const NO_SPACE: &str = "etcdserver: mvcc: database space exceeded";
 /// More keys than puts are needed to fill the quota.

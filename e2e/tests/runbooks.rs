@@ -52,7 +52,8 @@ async fn a_full_database_is_seen_everywhere_and_repaired_by_the_runbook() -> Ans
         ("curl -s http://127.0.0.1:2379/health", "NOSPACE"),
         ("journal n1 --last=all", "NOSPACE"),
         ("metrics n1 | grep quota", "etcd_server_quota_backend_bytes"),
-        ("alerts", "QuotaLowSpace"),
+        // alerts only see the full database after the next scrape
+        ("run 3s; alerts", "QuotaLowSpace"),
     ] {
         let output = run(&browser, line).await?;
         assert!(output.contains(sign), "{line}: {output}");

@@ -11,8 +11,8 @@ use flate2::read::GzDecoder;
 
 const FIRST: u64 = 1_000_000;
 const RUNS: u64 = 300;
-/// The excused violations in these runs: early watch responses, ignored alarms and raised limits.
-const EXCUSED: [u64; 3] = [0; 3];
+/// The excused violations in these runs: early watch responses, ignored alarms, raised limits and wiped disks.
+const EXCUSED: [u64; 4] = [0; 4];
 
 #[test]
 fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
@@ -34,7 +34,7 @@ fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
     assert!(totals.upgrades > 0, "releases must be mixed");
     if (first, runs) == (FIRST, RUNS) {
         assert_eq!(
-            [totals.excused, totals.ignored_alarms, totals.raised_limits],
+            [totals.excused, totals.ignored_alarms, totals.raised_limits, totals.forgot],
             EXCUSED,
             "these counts may only fall"
         );
@@ -65,6 +65,18 @@ fn a_run_in_which_3_5_ignores_an_alarm_is_counted() {
 #[test]
 fn a_member_with_too_many_learners_in_its_rows_is_repaired() {
     assert_eq!(Run::new(7_105_263).go().map(|totals| totals.raised_limits), Ok(1));
+}
+
+/// n1 is removed, added again and wiped. It asks n2 for its ID, but n2 has missed both changes and gives it the old one.
+#[test]
+fn a_replaced_member_that_gets_its_old_id_from_a_lagging_peer_is_named_as_the_cause() {
+    let packed: &[u8] = include_bytes!("scenarios/soak_7229777.etcdscope.gz");
+    let text = std::io::read_to_string(GzDecoder::new(packed)).expect("it's whole");
+    let timeline = open::read(&text).expect("it opens");
+    let broken = timeline.violations().first().expect("a broken promise");
+    assert!(broken.names_a_wipe, "{broken}");
+    assert!(broken.proof.to_string().contains("n1 voted for n2 in term 5"), "{broken}");
+    assert_eq!(Run::new(7_229_777).go().map(|totals| totals.forgot), Ok(1));
 }
 
 /// In both runs a voter becomes a learner and a member of 3.6 then replays that change. The texts keep the runs as they were, whatever

@@ -12,7 +12,7 @@ use crate::raft::log::EntryId;
 use crate::server::EtcdServer;
 use crate::sim::{Machine, MomentId, World};
 
-/// The disks that were lost although their members weren't removed.
+/// The disks that were lost.
 #[derive(Clone, Debug, Default)]
 pub struct Forgotten {
     lost: Vec<Lost>,

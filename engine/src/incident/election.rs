@@ -68,9 +68,19 @@ fn explain(incident: &Incident, loss: &Loss<'_>) -> Option<Finding> {
     // a handshake fails at both ends, and either may log it
     let subject =
         if cause == Cause::Certificate { &incident.members[best.member].name } else { &name };
-    let why = match member.is_none() && cause == Cause::Unknown {
-        true => text!("Add the log of {} to see why.", name),
-        false => cause.sentence(subject, best),
+    let has_ended =
+        loss.missed.is_some() && lines[noticed..].iter().all(|it| Some(it.member) != member);
+    let why = if cause != Cause::Unknown {
+        cause.sentence(subject, best)
+    } else if member.is_none() {
+        text!("Add the log of {} to see why.", name)
+    } else if has_ended {
+        // a connection to a frozen process stays open and may log nothing, but a log that was filtered looks the same
+        text!(
+            "Its log ends, and no line shows that it closed its connections. If no lines were left out, it froze, was cut off, or its machine went away."
+        )
+    } else {
+        cause.sentence(subject, best)
     };
     let then = match loss.elected.map(|at| &lines[at]) {
         Some(line) => {

@@ -464,9 +464,8 @@ impl fmt::Display for Totals {
              {conf_changes} configuration changes, {alarms} runs with an alarm, {denials} with a denied request, \
              {upgrades} with an upgrade; excused: {excused} early watch responses of 3.5.16, \
              {ignored_alarms} runs in which 3.5 ignored an alarm and the members drifted apart, \
-             {raised_limits} repairs with a higher --max-learners"
-        )?;
-        if *forgot == 0 { Ok(()) } else { write!(f, ", {forgot} broken by a wiped disk") }
+             {raised_limits} repairs with a higher --max-learners, {forgot} runs broken by a wiped disk"
+        )
     }
 }
 

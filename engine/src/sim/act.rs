@@ -136,11 +136,10 @@ impl World {
     /// Replaces a member's disk with an empty one.
     fn wipe(&mut self, member: MachineId, state: ClusterState) {
         let (initial_cluster, moment) = (self.initial_cluster(member), self.moment);
-        let id = self.member_at(member);
-        let is_member = self.cluster().is_none_or(|cluster| !cluster.is_removed(id));
         let machine = self.machine_mut(member);
         let bytes = machine.disk.paths("").map(|path| machine.disk.durable(path)).sum();
-        if is_member && bytes > 0 {
+        // even a member that was removed can come back: a new process takes its ID from the first peer that answers, which may lag
+        if bytes > 0 {
             machine.forgot = Some(moment);
         }
         machine.wipe(state, initial_cluster);

@@ -27,8 +27,7 @@ pub struct Machine {
     pub died: Option<String>,
     /// When its clock ticks next.
     pub next_tick: Time,
-    /// When the disk was replaced with an empty one although its member wasn't removed. Everything that member had promised is
-    /// lost.
+    /// When the disk was replaced with an empty one. Everything that its member had promised is lost.
     pub forgot: Option<MomentId>,
     /// The disk's content isn't part of the cluster's history. It comes from a saved snapshot or from elsewhere, or its member
     /// continues alone.

@@ -4,8 +4,8 @@ use super::etcd::{Etcd, Folder, free_url};
 use engine::incident::{Cause, Incident};
 use std::{fs, process::Command};
 
-/// Starts three servers, sends a signal to the leader, and waits for the next leader. Checks that the logs name this cause.
-fn leader_gets(signal: &str, cause: Cause) {
+/// Starts three servers, sends a signal to the leader, and waits for the next leader. Checks that the logs name this cause, in these words.
+fn leader_gets(signal: &str, cause: Cause, words: &str) {
     let folder = Folder::new(&format!("logs-{signal}"));
     let peers = ["n1", "n2", "n3"].map(|name| (name, free_url()));
     let cluster = peers.each_ref().map(|(name, url)| format!("{name}={url}")).join(",");
@@ -37,6 +37,7 @@ fn leader_gets(signal: &str, cause: Cause) {
     let all = format!("{:#?}", incident.findings);
     assert_eq!(loss.map(|loss| loss.cause), Some(cause), "{all}");
     let headline = incident.headline();
+    assert!(headline.contains(words), "{headline}");
     assert!(
         headline.starts_with(&format!("The cluster lost its leader, {}.", names[old])),
         "{all}"
@@ -55,12 +56,12 @@ fn role(text: &str) -> Option<&str> {
 #[test]
 #[ignore = "needs a real etcd: cargo xtask test"]
 fn the_logs_name_a_leader_that_was_killed() {
-    leader_gets("KILL", Cause::ProcessEnded);
+    leader_gets("KILL", Cause::ProcessEnded, "process");
 }
 
 #[test]
 #[ignore = "needs a real etcd: cargo xtask test"]
-fn the_logs_name_a_leader_that_is_frozen_and_guess_no_cause() {
-    // at the election, no connection has ended or timed out yet, so no line shows a cause
-    leader_gets("STOP", Cause::Unknown);
+fn the_logs_name_a_leader_that_is_frozen() {
+    // at the election, no connection has ended or timed out yet, so only the lack of lines shows the cause
+    leader_gets("STOP", Cause::Unknown, "If no lines were left out, it froze");
 }

@@ -26,6 +26,7 @@ pub mod commands;
 pub mod curl;
 mod dial;
 mod etcdutl;
+pub mod example;
 pub mod exit;
 pub mod file;
 pub mod flags;

@@ -1,7 +1,8 @@
-//! Parses the commands that keep running into a [`Task`]: `watch`, `lock`, `elect`, `lease keep-alive`, and two of
-//! the lab's own. Follows `etcdctl/ctlv3/command/{watch,lock,elect,lease}_command.go`. The code that runs them is in
+//! Parses the commands that keep running into a [`Task`]: `watch`, `lock`, `elect`, `lease keep-alive`, and those of
+//! the lab. Follows `etcdctl/ctlv3/command/{watch,lock,elect,lease}_command.go`. The code that runs them is in
 //! [`super::program`].
 
+use super::example::Example;
 use super::exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE, EXIT_ERROR};
 use super::flags::{ArgError, ErrorStyle, Words};
 use super::go_int::go_int;
@@ -39,6 +40,8 @@ pub enum Task {
     CheckPerf { prefix: Bytes, rate: u64, clients: u32, compacts: bool, defragments: bool },
     /// Copies the keys with one prefix to another prefix, and then every change.
     Mirror { from: Bytes, to: Bytes },
+    /// Runs a program of the course. `me` is its name for itself.
+    Example { example: Example, me: String },
 }
 
 impl Task {
@@ -47,6 +50,9 @@ impl Task {
         match self {
             Task::CheckPerf { prefix, .. } | Task::Mirror { from: prefix, .. } => {
                 Request::Range(super::program::all_keys(prefix))
+            }
+            Task::Example { example, .. } => {
+                Request::Range(super::program::all_keys(&example.prefix().as_str().into()))
             }
             Task::Watch { create, .. } => {
                 let says = vec![WatchSay::Create(create.clone())];

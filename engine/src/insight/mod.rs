@@ -15,7 +15,8 @@
 //!   [`fate`] says what has become of a write without an answer, and [`dropped`] what a member gives up. [`spans`] keeps what
 //!   lasts (each member's state, open requests) and [`faults`] what was done to links and clocks, so no part of the past has to
 //!   be read from its start. [`journal`] has the lines that each member would have logged.
-//!   [`monitor`] has its metrics, and the alerts that would have fired.
+//!   [`monitor`] has its metrics, and the alerts that would have fired. [`programs`] compares what the example programs
+//!   believe with what etcd holds.
 //!
 //! Nothing here changes the cluster, and no member sees any of it. Results are values: enums with the numbers that were compared,
 //! each with its sentence. The terminal's `why` and `path` print them ([`crate::script`]), and the page translates them.
@@ -36,6 +37,7 @@ pub mod lease;
 pub mod member_log;
 pub mod monitor;
 pub mod path;
+pub mod programs;
 pub mod read;
 mod reason;
 pub mod rehearsal;

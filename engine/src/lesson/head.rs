@@ -56,7 +56,8 @@ pub(super) fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
     let apart = field("apart").is_ok_and(|(_, said)| said == "yes");
     let answers = field("answers").map_or(Vec::new(), |(_, said)| parts(said));
     let (name, title, steps) = (name.into(), title.into(), Vec::new());
-    Ok(Lesson { name, title, minutes, answers, cluster, apart, steps })
+    let topic = field("topic").map_or("", |(_, said)| said).into();
+    Ok(Lesson { name, title, topic, minutes, answers, cluster, apart, steps })
 }
 
 /// Reads the number that decides the order of the answers.

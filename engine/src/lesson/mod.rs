@@ -4,9 +4,13 @@
 //! perhaps a question whose answers are [clauses](Clause), or a goal made of them. [`play`] goes to a step, and finds statements
 //! in a lesson that aren't true.
 
+pub mod course;
+mod guess;
 mod head;
 pub mod play;
 pub mod read;
+#[cfg(test)]
+mod read_tests;
 mod write;
 
 pub use head::is_one;
@@ -21,6 +25,8 @@ pub struct Lesson {
     /// The name of its file, without the extension.
     pub name: String,
     pub title: String,
+    /// Its subject in a word or two, for the course. It may be empty.
+    pub topic: String,
     /// The time to read it.
     pub minutes: u64,
     /// Questions, messages and alerts that the lesson answers. A search finds the lesson by them.
@@ -58,6 +64,12 @@ pub struct Step {
     pub lab: Vec<String>,
     /// The panel to show, and the member it belongs to.
     pub show: Option<(String, Option<MachineId>)>,
+    /// The steps of a story that the member's map shows before and after the bet, by the names of their kinds.
+    pub story_steps: [Option<String>; 2],
+    /// The lessons of a chapter, or the steps of a part of the class.
+    pub made_of: Vec<String>,
+    /// Where earlier releases had this step, such as `16-leases.3`.
+    pub old_addresses: Vec<String>,
     /// Clauses that must hold here, because the text relies on them.
     pub expect: Vec<Clause>,
     pub predict: Option<Predict>,

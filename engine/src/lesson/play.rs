@@ -2,6 +2,7 @@
 
 use super::{Demo, Lesson, Piece, Predict, Step};
 use crate::base::Text;
+use crate::insight::story::Story;
 use crate::script::{self, Clause, Command, WhatIf, help};
 use crate::sim::MomentId;
 use crate::timeline::Timeline;
@@ -141,9 +142,12 @@ impl Step {
         let since = timeline.cursor();
         let expected = self.expect.iter().filter(|clause| !holds(timeline, clause, 0));
         found.extend(expected.map(|clause| text!("`{}` isn't true", clause)));
+        found.extend(self.missing_story(timeline, 0));
         if let Some(predict) = &self.predict {
             found.extend(predict.then.iter().filter_map(|line| tried(timeline, line)));
             found.extend(predict.untrue(timeline, since));
+            found.extend(self.missing_story(timeline, 1));
+            found.extend(predict.giveaway().filter(|_| advises));
         }
         if advises {
             found.extend(self.untrue_commands(timeline));
@@ -183,6 +187,21 @@ impl Step {
 }
 
 impl Step {
+    /// Returns the story and its step that the map shows, before the bet or after it.
+    pub fn story(&self, timeline: &Timeline, is_after: bool) -> Option<(Story, usize)> {
+        let member = self.show.as_ref().and_then(|(_, member)| *member);
+        Story::with_step(timeline, self.story_steps[usize::from(is_after)].as_ref()?, member)
+    }
+
+    fn missing_story(&self, timeline: &mut Timeline, which: usize) -> Option<Text> {
+        let name = self.story_steps[which].as_ref().filter(|_| !timeline.is_full())?;
+        // the search may read all that's recorded
+        timeline.spend(timeline.cursor());
+        self.story(timeline, which == 1)
+            .is_none()
+            .then(|| text!("no story has had the step {} yet", name))
+    }
+
     /// Returns the commands in the running text that can't be typed as they stand. Those of a paragraph run one after the other,
     /// on a copy of the cluster.
     fn untrue_commands(&self, timeline: &mut Timeline) -> Vec<Text> {

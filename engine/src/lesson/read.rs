@@ -38,6 +38,10 @@
 //! An entry in the table of known messages begins with `etcd says:`, and has `likely causes: one :: another`, `first command:` and
 //! perhaps `see lesson: 02-one-slow-disk`.
 //!
+//! `story step: committed` shows that step of the newest story that has one. Below a question, it's the step for the result.
+//!
+//! `made of:` and `old address:` refer to other lessons; see [`super::course`].
+//!
 //! `quiet: yes` stops the page from reporting broken promises while the step is open. Use it where they are the answer.
 //!
 //! With `shuffle: 4` in the head, the answers of each question come in a random order that depends on the number.
@@ -50,6 +54,7 @@ use super::{Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Ste
 use crate::base::pasted::{plain, typed};
 use crate::base::{Rng, Text, ToText};
 use crate::client::value::{Wrong, node};
+use crate::insight::story::Kind;
 use crate::script::{Clause, Command, commands, parse};
 
 /// The longest text that can be read, in bytes.
@@ -63,8 +68,8 @@ pub const PANELS: [&str; 17] = [
     "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
     "clients", "metrics", "alerts", "users", "versions", "odds", "history",
 ];
-/// More names that a step can show: a member's map, and the close-ups whose names in addresses aren't in [`PANELS`].
-pub const VIEWS: [&str; 5] = ["inside", "log", "database", "key-index", "watchers"];
+/// More names that a step can show: a member's map, and the views whose names in addresses aren't in [`PANELS`].
+pub const VIEWS: [&str; 6] = ["inside", "log", "database", "key-index", "watchers", "programs"];
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -193,7 +198,7 @@ impl Step {
                 return self.item(item, right, *list);
             }
         }
-        if self.advice(line)? {
+        if self.advice(line)? || self.reference(line)? {
             return Ok(());
         }
         let known = line.split_once(": ").filter(|(name, _)| FIELDS.contains(name));
@@ -252,6 +257,23 @@ impl Step {
             }
             (Some(("first command", rest)), Some(advice)) => advice.command = paragraph(rest)?,
             (Some(("see lesson", rest)), Some(advice)) => advice.lesson = rest.into(),
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Reads a line that refers to a story or to other lessons, and returns false for any other.
+    fn reference(&mut self, line: &str) -> Result<bool, Wrong> {
+        match line.split_once(": ") {
+            Some(("story step", name)) if Kind::is_name(name) => {
+                self.story_steps[usize::from(self.predict.is_some())] = Some(name.into());
+            }
+            Some(("story step", name)) => {
+                let remedy = text!("write one such as arrives, committed or applied");
+                return Err((text!("no story has a step called {}", name), remedy));
+            }
+            Some(("made of", rest)) => self.made_of.extend(parts(rest)),
+            Some(("old address", rest)) => self.old_addresses.extend(parts(rest)),
             _ => return Ok(false),
         }
         Ok(true)
@@ -381,7 +403,7 @@ fn shown(text: &str) -> Result<(String, Option<crate::base::MachineId>), Wrong> 
 }
 
 /// Splits a line into pieces: `**strong**`, `` `code` ``, `{term}`.
-fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
+pub(super) fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
     let (mut pieces, mut rest) = (Vec::new(), line);
     let marks = [
         ("**", "**", Piece::Strong as fn(String) -> Piece),
@@ -408,89 +430,7 @@ fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
 }
 
 /// Parses `leaders|leader` or `leader`.
-fn term(inside: String) -> Piece {
+pub(super) fn term(inside: String) -> Piece {
     let (text, of) = inside.split_once('|').unwrap_or((&inside, &inside));
     Piece::Term { text: text.into(), of: of.into() }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const HEAD: &str = "---\ntitle: A\nminutes: 5\ncluster: 3 --seed=7\n---\n";
-
-    #[test]
-    fn a_line_is_read_in_pieces() {
-        let plain = |text: &str| Piece::Plain(text.into());
-        assert_eq!(
-            paragraph("**Two** say `get a` to {n1}.").unwrap(),
-            [
-                Piece::Strong("Two".into()),
-                plain(" say "),
-                Piece::Code("get a".into()),
-                plain(" to "),
-                term("n1".into()),
-                plain("."),
-            ]
-        );
-    }
-
-    #[test]
-    fn what_other_programs_put_before_it_is_no_mistake() {
-        let text = format!("\u{feff}\n\n{HEAD}## A\nexpect: key a = \"b c\"\n");
-        let lesson = read("a", &text).expect("it is a lesson");
-        assert_eq!(lesson.steps[0].expect[0].to_string(), "key a = \"b c\"");
-    }
-
-    #[test]
-    fn answers_are_shuffled_by_the_number_in_the_head() {
-        let question =
-            "## A\npredict: What?\n+ leader :: 1 :: 1\n- split :: 2 :: 2\n- broken :: 3 :: 3\n";
-        let order = |head: &str| {
-            let lesson = read("a", &format!("{head}{question}{question}{question}")).expect(head);
-            let questions = lesson.steps.iter().flat_map(|step| &step.predict);
-            let texts = questions.flat_map(|predict| &predict.choices).flat_map(|it| &it.text);
-            texts.map(Piece::text).collect::<String>()
-        };
-        assert_eq!(order(HEAD), "123123123");
-        let shuffled =
-            |seed: u64| order(&HEAD.replace("title", &format!("shuffle: {seed}\ntitle")));
-        assert_eq!(shuffled(1), shuffled(1));
-        assert!((1..9).any(|seed| shuffled(seed) != shuffled(seed + 1)));
-    }
-
-    #[test]
-    fn a_mistake_has_its_line_and_a_remedy() {
-        let wrong = [
-            ("", 1),
-            ("---\ntitle: A\n---\n", 3),
-            ("text", 6),
-            ("## A\nlab: crsh n1", 7),
-            ("## A\nexpect: king n1", 7),
-            ("## A\nshow: cellar", 7),
-            ("## A\npredict: What?\n- leader :: yes", 8),
-            ("## A\n- leader :: yes", 7),
-            ("## A\nhint: no", 7),
-            ("## A\ndemo: cluster 3", 7),
-            ("## A\nreal life: slow", 7),
-            ("## A\nreal life: slow :: `get a` :: wait :: javascript:alert(1)", 7),
-            ("## A\nLab: crash n1", 7),
-            ("## A\nexpect：leader", 7),
-            ("## A\ngoal:now", 7),
-            ("## A\nan `open end", 7),
-        ];
-        for (text, line) in wrong {
-            let text = if line > 3 { format!("{HEAD}{text}") } else { text.to_string() };
-            let mistake = read("a", &text).expect_err(&text);
-            assert_eq!(mistake.line, line, "{text}: {mistake}");
-            assert!(!mistake.remedy.is_empty(), "{mistake}");
-        }
-        let marks = "- leader :: one leads\n".repeat(ITEMS_MAX + 1);
-        let mistake =
-            read("a", &format!("{HEAD}## A\ngoal: Do it.\n{marks}")).expect_err("too many");
-        assert_eq!(mistake.line, 8 + ITEMS_MAX);
-        let long = format!("{HEAD}## A\n{}", "x".repeat(BYTES_MAX));
-        assert!(read("a", &long).is_err());
-        assert!(read("a", &format!("{HEAD}{}", "## A\n".repeat(STEPS_MAX + 1))).is_err());
-    }
 }

@@ -1,12 +1,15 @@
 //! Clauses are statements about a world that are true or false. `expect` and the lessons check them, and visitors bet
 //! on them. All of them use this one small language, its parser and its evaluation.
 
+use super::command::TERMINAL;
 use super::goal;
 use super::quoted::quote;
 use super::scenario::{VERSIONS, release};
-use super::value::number;
+use super::value::{client, number};
 use crate::base::{MachineId, Release};
+use crate::client::example::{Example, Recipe};
 use crate::client::value::{Wrong, node};
+use crate::sim::ClientId;
 use std::fmt;
 
 /// A statement that is true or false.
@@ -45,6 +48,10 @@ pub enum Clause {
     Changed(String),
     /// `answered`: no client is waiting for an answer. Streams don't count.
     Answered,
+    /// `prints blue`, `prints blue at c2`: this text is in the output of a client's last command, or of one that's running.
+    Prints { text: String, client: ClientId },
+    /// `fails cache a`, `works cache a`: this program is running, and some copy of it is wrong about etcd, or none is.
+    Fails { example: Example, fails: bool },
 }
 
 /// The role that a member believes it has, if it's running.
@@ -127,6 +134,7 @@ pub(super) fn next(words: &[&str], members: Vec<String>) -> Vec<String> {
         ["key", _] => names(&["=", "gone"]),
         ["version", _] => names(&["="]),
         ["key", _, "gone"] | ["key" | "version", _, "=", _] => names(&["at"]),
+        ["fails" | "works", rest @ ..] => programs(rest),
         ["answer"] => names(&["ok", "failed"]),
         ["happened"] => goal::decisions().into_iter().collect(),
         [figure, rest @ ..] if figures.contains(figure) => match rest {
@@ -139,8 +147,18 @@ pub(super) fn next(words: &[&str], members: Vec<String>) -> Vec<String> {
     }
 }
 
+/// Returns the words that can follow these words in the name of a program.
+pub(super) fn programs(words: &[impl AsRef<str>]) -> Vec<String> {
+    let names = match words {
+        [] => &Recipe::NAMES[..],
+        [name] => Recipe::named(name.as_ref()).map_or(&[][..], Example::sides),
+        _ => &[],
+    };
+    names.iter().map(|name| name.to_string()).collect()
+}
+
 /// The words that a clause can begin with, in addition to the figures.
-const BEGINNINGS: [&str; 17] = [
+const BEGINNINGS: [&str; 20] = [
     "leader",
     "no-leader",
     "leaders",
@@ -158,6 +176,9 @@ const BEGINNINGS: [&str; 17] = [
     "happened",
     "changed",
     "answered",
+    "prints",
+    "fails",
+    "works",
 ];
 
 impl Clause {
@@ -195,6 +216,16 @@ impl Clause {
             },
             ["changed", key] => Clause::Changed(key.to_string()),
             ["answered"] => Clause::Answered,
+            ["prints", text] => Clause::Prints { text: text.to_string(), client: TERMINAL },
+            ["prints", text, "at", name] => Clause::Prints {
+                text: text.to_string(),
+                client: client(name).map_err(|wrong| (3, wrong))?,
+            },
+            [how @ ("fails" | "works"), recipe, side] => {
+                let recipe = Recipe::named(recipe).map_err(|wrong| (1, wrong))?;
+                let example = Example::named(recipe, side).map_err(|wrong| (2, wrong))?;
+                Clause::Fails { example, fails: *how == "fails" }
+            }
             ["split"] => Clause::Split(true),
             ["whole"] => Clause::Split(false),
             ["answer", "ok"] => Clause::Answer(true),
@@ -283,6 +314,12 @@ impl fmt::Display for Clause {
             Clause::Broken(broken) => f.write_str(if *broken { "broken" } else { "kept" }),
             Clause::Changed(key) => write!(f, "changed {}", quoted(key)),
             Clause::Answered => f.write_str("answered"),
+            Clause::Prints { text, client: TERMINAL } => write!(f, "prints {}", quoted(text)),
+            Clause::Prints { text, client } => write!(f, "prints {} at c{client}", quoted(text)),
+            Clause::Fails { example, fails } => {
+                let how = if *fails { "fails" } else { "works" };
+                write!(f, "{how} {} {}", example.recipe.name(), example.side_name())
+            }
             Clause::Says(text) => write!(f, "says {}", words(text)),
             Clause::Logged(text) => write!(f, "logged {}", words(text)),
             Clause::Happened { name, member: None } => write!(f, "happened {name}"),
@@ -330,6 +367,10 @@ mod tests {
             "kept",
             "says context deadline exceeded",
             "logged found conflict at index",
+            "prints blue",
+            "prints blue at c2",
+            "fails cache a",
+            "works discovery caller",
             "happened conflict-found",
             "happened became-leader n2",
         ];
@@ -387,6 +428,7 @@ mod tests {
             "version color = 1",
             "revision = 2",
             "answer ok",
+            "prints OK",
             "happened became-leader",
             "logged became leader at term",
         ] {
@@ -399,6 +441,9 @@ mod tests {
             "revision > 2 on n1",
             "answer failed",
             "says deadline",
+            "prints blue",
+            "prints OK at c2",
+            "works cache a",
             "logged found conflict",
             "split",
         ] {

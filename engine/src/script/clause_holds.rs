@@ -6,10 +6,12 @@ use super::goal::{self, leader};
 use crate::base::{MachineId, NOWHERE, Sink, decisions::kebab};
 use crate::insight::journal::read::{Filter, newest};
 use crate::insight::journal::{Setting, lines};
+use crate::insight::programs;
 use crate::mvcc::Trace::{KeyPut, Tombstoned};
 use crate::mvcc::{KeyRange, KeyValue, RangeOptions};
 use crate::raft::Role;
 use crate::server::{self, EtcdServer};
+use crate::sim::client::Client;
 use crate::sim::{Moment, MomentId, Trace, What, World};
 use crate::timeline::Timeline;
 
@@ -82,6 +84,14 @@ impl Clause {
                 last.and_then(|(_, outcome)| outcome.as_ref().err())
                     .is_some_and(|error| error.to_string().contains(text))
             }
+            Clause::Prints { text, client } => {
+                world.client(*client).is_some_and(|it| prints(it, text))
+            }
+            Clause::Fails { example, fails } => {
+                let mut copies = programs::all(world);
+                copies.retain(|it| it.example == *example);
+                !copies.is_empty() && copies.iter().any(|it| it.fails) == *fails
+            }
             Clause::Broken(_)
             | Clause::Logged(_)
             | Clause::Happened { .. }
@@ -117,6 +127,11 @@ impl Clause {
             },
         }
     }
+}
+
+fn prints(client: &Client, text: &str) -> bool {
+    let running = client.commands().filter_map(|(_, running)| running.printed());
+    running.chain(client.last_printed()).any(|printed| printed.shown().contains(text))
 }
 
 fn changed_key(trace: &Trace) -> Option<&[u8]> {

@@ -195,6 +195,7 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
             names.members().into_iter().chain(who).chain(clients).collect()
         }
         "why" => why(before, names),
+        "program" => clause::programs(&before[1..]),
         "expect" | "breakpoint" => clause(1),
         "odds" | "decided" => {
             clause(before.iter().position(|word| Clause::begins(word)).unwrap_or(place))

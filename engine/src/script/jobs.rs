@@ -88,7 +88,9 @@ pub(super) fn standing(world: &World, client: ClientId, command: RequestId) -> O
     let client = world.client(client)?;
     let (_, running) = client.commands().find(|(number, _)| *number == command)?;
     let printed = running.printed()?;
-    let waits = client.requests_of(command).all(|r| r.request.is_stream() && r.stream.got() > 0);
+    let is_example = running.program().is_some_and(|it| it.example().is_some());
+    let waits = is_example
+        || client.requests_of(command).all(|r| r.request.is_stream() && r.stream.got() > 0);
     waits.then(|| printed.clone())
 }
 

@@ -31,6 +31,7 @@ mod load;
 mod logs;
 pub mod member_action;
 pub mod metrics;
+mod only_if;
 pub mod open;
 pub mod output;
 pub mod parse;

@@ -83,7 +83,7 @@ pub const LINE_MAX: usize = 8 << 20;
 pub const STEPS_MAX: u64 = 1_000_000;
 
 /// The commands of a client that aren't etcdctl's.
-const OF_CLIENTS: [&str; 4] = ["curl", "load", "work", "register"];
+const OF_CLIENTS: [&str; 6] = ["curl", "load", "work", "register", "program", "only-if"];
 
 /// Flags of `run`.
 pub const RUN: &[Flag] = &[flag("limit", Takes::Text)];
@@ -139,6 +139,8 @@ impl Args<'_> {
             "curl" => return self.curl(sender, None),
             "work" => return self.work(sender),
             "register" => return self.register(sender),
+            "program" => return self.program(sender),
+            "only-if" => return self.only_if(sender),
             _ => {}
         }
         self.at += 1;

@@ -221,6 +221,14 @@ verbs! {
         "SERVICE ADDRESS [--ttl=SECONDS]";
         "register a service, which disappears when its client stops: watch SERVICE/ --prefix";
         "register web 10.0.0.1:80";
+    Faults "program";
+        "discovery|cache|election|lock|queue|transfer a|b";
+        "start a program of the course; one version has a common mistake, and Tools → Programs shows both";
+        "program cache a";
+    Faults "only-if";
+        "mod|create|version|value KEY = VALUE then REQUEST [and REQUEST] [else REQUEST]";
+        "send a txn, written on one line";
+        "only-if version door = 0 then put door mine else get door";
     Faults "restart";
         "MEMBER [--version=RELEASE] [--ETCD-FLAG=VALUE] [--without=ETCD-FLAG] [--force-new-cluster] [--data-dir=DIR] | all";
         "start a member from its disk; with --version or a flag of etcd, a running one is stopped cleanly first; with \

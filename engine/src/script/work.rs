@@ -1,5 +1,5 @@
-//! `work job --takes=2s` and `register web 10.0.0.1:80`: programs that use etcd as real applications do. etcdctl has
-//! no such commands.
+//! `work job --takes=2s`, `register web 10.0.0.1:80` and `program cache a`: programs that use etcd as real applications do.
+//! etcdctl has no such commands.
 
 use super::command::Command;
 use super::error::ParseError;
@@ -8,6 +8,7 @@ use super::value::bounded;
 use crate::base::Time;
 use crate::base::quote::lossy;
 use crate::client::Call;
+use crate::client::example::{Example, Recipe};
 use crate::client::flags::{Flag, Takes, Words, flag};
 use crate::client::task::{LOCK_TTL, Task};
 use crate::sim::ClientId;
@@ -49,6 +50,16 @@ impl Args<'_> {
             client,
             call: Box::new(Call::of_program("register", &self.rest(), task)),
         })
+    }
+
+    pub(super) fn program(&mut self, client: ClientId) -> Result<Command, ParseError> {
+        self.at += 1;
+        let words = self.rest();
+        let recipe = self.take("PROGRAM", Recipe::named)?;
+        let example = self.take("VERSION", |side| Example::named(recipe, side))?;
+        self.end()?;
+        let task = Task::Example { example, me: format!("c{client}") };
+        Ok(Command::Call { client, call: Box::new(Call::of_program("program", &words, task)) })
     }
 
     fn ttl(&self, words: &Words) -> Result<i64, ParseError> {

@@ -332,6 +332,11 @@ impl Client {
         self.printed.iter().rev().find(|(of, _)| *of == command).map(|(_, printed)| printed)
     }
 
+    /// The output of the command that ended last.
+    pub fn last_printed(&self) -> Option<&Printed> {
+        self.printed.back().map(|(_, printed)| printed)
+    }
+
     /// Returns true while this command is running.
     pub fn is_running(&self, command: RequestId) -> bool {
         self.commands.contains_key(&command)

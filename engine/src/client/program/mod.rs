@@ -4,9 +4,11 @@
 //! A program is a value. It receives events ([`ProgramEvent`]) and returns the actions that it wants ([`ClientEffect`]); the
 //! simulated client carries them out. etcd's store has no locks: a lock is a key with a lease, and the order in which
 //! such keys were created decides who holds it. Once you know that, you can read `mutex.rs` and build other recipes
-//! from the same parts. `worker.rs` and `service.rs` are two examples that etcdctl doesn't have.
+//! from the same parts. `worker.rs` and `service.rs` are two that etcdctl doesn't have, and `example.rs` has the
+//! programs of the course.
 
 mod election;
+mod example;
 mod exec;
 mod keep_alive;
 mod lock;
@@ -20,6 +22,7 @@ mod wait_deletes;
 mod watch;
 mod worker;
 
+pub use example::{Running, SUM};
 pub use worker::Written;
 
 use self::session::Session;
@@ -93,6 +96,7 @@ enum Part {
     Register(service::Service),
     CheckPerf(perf::CheckPerf),
     Mirror(mirror::Mirror),
+    Example(Box<Running>),
 }
 
 /// What a part of a program needs to print, and to end the program.
@@ -154,6 +158,7 @@ impl Program {
                 perf::CheckPerf::new(prefix, (rate, clients), (compacts, defragments)),
             ),
             Task::Mirror { from, to } => Part::Mirror(mirror::Mirror::new(from, to)),
+            Task::Example { example, me } => Part::Example(Box::new(Running::new(example, me))),
             Task::Observe { name } => Part::Observe(election::Observe::new(name)),
             Task::Work { lock, ttl, takes } => Part::Work(worker::Worker::new(lock, ttl, takes)),
             Task::Register { service, address, ttl } => {
@@ -175,6 +180,7 @@ impl Program {
             Part::Register(service) => service.start(now),
             Part::CheckPerf(check) => check.start(),
             Part::Mirror(mirror) => mirror.start(),
+            Part::Example(example) => example.start(now),
         }
     }
 
@@ -200,6 +206,7 @@ impl Program {
             Part::Register(service) => service.handle(event, out),
             Part::CheckPerf(check) => check.handle(event, out),
             Part::Mirror(mirror) => mirror.handle(event, out),
+            Part::Example(example) => example.handle(&event, now),
         }
     }
 
@@ -211,7 +218,11 @@ impl Program {
     /// Returns true if Ctrl+C ends the program at once. Otherwise the program has to clean up first.
     pub fn dies_at_once(&self) -> bool {
         match &self.part {
-            Part::Watch(_) | Part::KeepAlive(_) | Part::Observe(_) | Part::Mirror(_) => true,
+            Part::Watch(_)
+            | Part::KeepAlive(_)
+            | Part::Observe(_)
+            | Part::Mirror(_)
+            | Part::Example(_) => true,
             Part::Lock(lock) => lock.is_young(),
             Part::Campaign(campaign) => campaign.is_young(),
             Part::Work(_) | Part::Register(_) | Part::CheckPerf(_) => false,
@@ -221,6 +232,11 @@ impl Program {
     /// For a program that works under a lock: the last number that it wrote while it believed that it held the lock.
     pub fn written(&self) -> Option<&Written> {
         if let Part::Work(worker) = &self.part { worker.written() } else { None }
+    }
+
+    /// For an example program: its state.
+    pub fn example(&self) -> Option<&Running> {
+        if let Part::Example(example) = &self.part { Some(example) } else { None }
     }
 
     /// Puts earlier output before the program's own.

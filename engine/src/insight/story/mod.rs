@@ -137,11 +137,33 @@ impl Story {
         teller.end()
     }
 
+    /// Returns the newest story that has had a step of this [kind](Kind::name) by now, and the place of that step.
+    pub fn with_step(
+        timeline: &Timeline,
+        kind: &str,
+        member: Option<MachineId>,
+    ) -> Option<(Story, usize)> {
+        let cursor = timeline.cursor();
+        let stories = (1..=cursor).rev().filter_map(|id| Story::at(timeline, id));
+        stories.filter(|it| member.is_none_or(|id| id == it.member)).take(STORIES_MAX).find_map(
+            |story| {
+                let at = story
+                    .steps
+                    .iter()
+                    .position(|it| it.moment <= cursor && it.kind.name() == kind)?;
+                Some((story, at))
+            },
+        )
+    }
+
     /// Returns the place of the last step up to a moment.
     pub fn step_at(&self, moment: MomentId) -> Option<usize> {
         self.steps.iter().rposition(|step| step.moment <= moment)
     }
 }
+
+/// How many stories are searched for a step.
+const STORIES_MAX: usize = 300;
 
 /// Returns the story of a crash, a snapshot or a full segment.
 fn of_disk(timeline: &Timeline, id: MomentId) -> Option<Story> {

@@ -1,0 +1,79 @@
+//! Tests of the reader of lessons.
+
+use super::Piece;
+use super::read::*;
+
+const HEAD: &str = "---\ntitle: A\nminutes: 5\ncluster: 3 --seed=7\n---\n";
+
+#[test]
+fn a_line_is_read_in_pieces() {
+    let plain = |text: &str| Piece::Plain(text.into());
+    assert_eq!(
+        paragraph("**Two** say `get a` to {n1}.").unwrap(),
+        [
+            Piece::Strong("Two".into()),
+            plain(" say "),
+            Piece::Code("get a".into()),
+            plain(" to "),
+            term("n1".into()),
+            plain("."),
+        ]
+    );
+}
+
+#[test]
+fn what_other_programs_put_before_it_is_no_mistake() {
+    let text = format!("\u{feff}\n\n{HEAD}## A\nexpect: key a = \"b c\"\n");
+    let lesson = read("a", &text).expect("it is a lesson");
+    assert_eq!(lesson.steps[0].expect[0].to_string(), "key a = \"b c\"");
+}
+
+#[test]
+fn answers_are_shuffled_by_the_number_in_the_head() {
+    let question =
+        "## A\npredict: What?\n+ leader :: 1 :: 1\n- split :: 2 :: 2\n- broken :: 3 :: 3\n";
+    let order = |head: &str| {
+        let lesson = read("a", &format!("{head}{question}{question}{question}")).expect(head);
+        let questions = lesson.steps.iter().flat_map(|step| &step.predict);
+        let texts = questions.flat_map(|predict| &predict.choices).flat_map(|it| &it.text);
+        texts.map(Piece::text).collect::<String>()
+    };
+    assert_eq!(order(HEAD), "123123123");
+    let shuffled = |seed: u64| order(&HEAD.replace("title", &format!("shuffle: {seed}\ntitle")));
+    assert_eq!(shuffled(1), shuffled(1));
+    assert!((1..9).any(|seed| shuffled(seed) != shuffled(seed + 1)));
+}
+
+#[test]
+fn a_mistake_has_its_line_and_a_remedy() {
+    let wrong = [
+        ("", 1),
+        ("---\ntitle: A\n---\n", 3),
+        ("text", 6),
+        ("## A\nlab: crsh n1", 7),
+        ("## A\nexpect: king n1", 7),
+        ("## A\nshow: cellar", 7),
+        ("## A\npredict: What?\n- leader :: yes", 8),
+        ("## A\n- leader :: yes", 7),
+        ("## A\nhint: no", 7),
+        ("## A\ndemo: cluster 3", 7),
+        ("## A\nreal life: slow", 7),
+        ("## A\nreal life: slow :: `get a` :: wait :: javascript:alert(1)", 7),
+        ("## A\nLab: crash n1", 7),
+        ("## A\nexpect：leader", 7),
+        ("## A\ngoal:now", 7),
+        ("## A\nan `open end", 7),
+    ];
+    for (text, line) in wrong {
+        let text = if line > 3 { format!("{HEAD}{text}") } else { text.to_string() };
+        let mistake = read("a", &text).expect_err(&text);
+        assert_eq!(mistake.line, line, "{text}: {mistake}");
+        assert!(!mistake.remedy.is_empty(), "{mistake}");
+    }
+    let marks = "- leader :: one leads\n".repeat(ITEMS_MAX + 1);
+    let mistake = read("a", &format!("{HEAD}## A\ngoal: Do it.\n{marks}")).expect_err("too many");
+    assert_eq!(mistake.line, 8 + ITEMS_MAX);
+    let long = format!("{HEAD}## A\n{}", "x".repeat(BYTES_MAX));
+    assert!(read("a", &long).is_err());
+    assert!(read("a", &format!("{HEAD}{}", "## A\n".repeat(STEPS_MAX + 1))).is_err());
+}

@@ -43,6 +43,7 @@ mod linearizable;
 mod lines;
 mod links;
 mod odds;
+mod programs;
 mod quorum_twin;
 mod raft_flow_control;
 mod raft_log;

@@ -56,17 +56,19 @@ views! {
     Alerts "alerts",
     History "history",
     Odds "odds",
+    Programs "programs",
     Users "users",
     Versions "versions",
 }
 
 impl Tool {
     /// The lines of the Tools menu, each with its halves. A line opens its first half.
-    pub const MENU: [&[Tool]; 6] = [
+    pub const MENU: [&[Tool]; 7] = [
         &[Tool::Clients, Tool::History],
         &[Tool::Journal],
         &[Tool::Metrics, Tool::Alerts],
         &[Tool::Odds],
+        &[Tool::Programs],
         &[Tool::Users],
         &[Tool::Versions],
     ];
@@ -102,6 +104,7 @@ impl Tool {
             Tool::Alerts => Tab::Alerts,
             Tool::History => Tab::History,
             Tool::Odds => Tab::Odds,
+            Tool::Programs => Tab::Programs,
             Tool::Users => Tab::Users,
             Tool::Versions => Tab::Versions,
         }

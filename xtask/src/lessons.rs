@@ -70,7 +70,10 @@ pub fn example(name: &str) -> Outcome<Command> {
 pub fn texts(release: bool) -> Outcome<Vec<Text>> {
     let lessons = all()?.into_iter().map(|(of, text)| (format!("lessons-{of}"), "md", text));
     let words = words(release)?.into_iter().map(|(of, text)| (format!("words-{of}"), "txt", text));
-    Ok(lessons.chain(words).chain([crate::shell::text()?, crate::licenses::text()?]).collect())
+    Ok(lessons
+        .chain(words)
+        .chain([crate::shell::text()?, crate::licenses::text()?, crate::programs::text()?])
+        .collect())
 }
 
 /// Writes the texts beside the page, and the checksum of each into the page. An open page then notices a new deployment.

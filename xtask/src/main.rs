@@ -9,6 +9,7 @@ mod linearize;
 mod mutants;
 mod page;
 mod policy;
+mod programs;
 mod releases;
 mod repack;
 mod report;
@@ -44,6 +45,8 @@ usage: cargo xtask <task> [flags]
           To run only some: `cargo xtask drills disk learner`
   releases
           build real servers of etcd 3.5.36, 3.6.17 and 3.7.4, and start them from the engine's exports. Needs Go
+  programs
+          run the Go programs of the course against a real etcd: the wrong ones must fail. Needs Go
   sources find every function that the page cites in the source of each release, and rewrite the links. Needs Go
   mutants plant small bugs in the engine, one at a time, and list the ones that no test finds. All of them take
           a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, or `--in-diff HEAD~1` for
@@ -82,6 +85,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "picture" => bench::picture(&Tools::ready()?),
         "drills" => drills::run_all(flags),
         "releases" => releases::check(),
+        "programs" => programs::check(),
         "sources" => sources::check(),
         "soak" => soak::run_many(flags),
         "linearize" => linearize::judge(flags),

@@ -4,15 +4,20 @@
 
 use crate::etcd;
 use crate::step::{Outcome, cargo_for_all, root, run, succeeds};
-use std::{fs, path::Path, process::Command};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
 
 /// The releases that the engine knows, without 3.5.16, which `cargo xtask test` starts.
 const VERSIONS: [&str; 3] = ["3.5.36", "3.6.17", "3.7.4"];
 
+const FOLDER: &str = ".tools/releases";
 const SERVER: &str = "go.etcd.io/etcd/server/v3";
 
 pub fn check() -> Outcome {
-    let folder = root().join(".tools/releases");
+    let folder = root().join(FOLDER);
     for version in VERSIONS {
         build(version, &folder.join(version))?;
     }
@@ -32,6 +37,13 @@ pub fn check() -> Outcome {
         "real servers start from our exports, and follow our advice",
         tests.env("ETCD_RELEASES", folder),
     )
+}
+
+/// Returns the server of the newest release, which is built if it isn't there.
+pub fn newest() -> Outcome<PathBuf> {
+    let [.., version] = VERSIONS;
+    let folder = root().join(FOLDER).join(version);
+    build(version, &folder).map(|()| folder.join("etcd"))
 }
 
 /// Builds a server into `folder`, unless it's there.
@@ -59,7 +71,7 @@ fn build(version: &str, folder: &Path) -> Outcome {
 }
 
 /// Returns Go in a folder, with a low priority where the system has `nice`.
-fn go(folder: &Path) -> Command {
+pub fn go(folder: &Path) -> Command {
     let has_nice = succeeds(Command::new("nice").args(["go", "version"]));
     let mut go = Command::new(if has_nice { "nice" } else { "go" });
     go.args(has_nice.then_some("go")).current_dir(folder);

@@ -39,6 +39,13 @@ pub struct Lesson {
 }
 
 impl Lesson {
+    /// Returns true for the step that leaves the cluster to the reader: the last one, or the one with the box for operators.
+    pub fn is_free(&self, step: usize) -> bool {
+        let it = &self.steps[step];
+        let is_end = step + 1 == self.steps.len() || it.real_life.is_some() && it.predict.is_none();
+        is_end && it.goal.is_none()
+    }
+
     /// Returns all terms that the texts of this lesson refer to.
     pub fn terms(&self) -> Vec<&str> {
         let terms = self

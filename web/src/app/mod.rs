@@ -325,7 +325,7 @@ impl App {
         self.drawn_at = dom::clock_ms();
         self.show_linked();
         tour::look_around(&mut self.lab.borrow_mut(), &mut self.look);
-        lesson::look_around(&self.lab.borrow(), &mut self.look);
+        lesson::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         following::look_around(&mut self.lab.borrow_mut(), &mut self.look);
         lesson::rewind_story(&mut self.lab.borrow_mut(), &mut self.look);
         self.hall.fit(self.look.presenting);

@@ -14,6 +14,7 @@ pub(crate) mod journal;
 mod metrics;
 mod metrics_chart;
 mod odds;
+mod programs;
 mod users;
 pub mod versions;
 mod why;
@@ -35,6 +36,7 @@ use crate::{
         journal::JournalView,
         metrics::MetricsView,
         odds::OddsView,
+        programs::ProgramsView,
         seldom,
         users::UsersView,
         versions::VersionsView,
@@ -63,6 +65,7 @@ pub enum Tab {
     Users,
     Versions,
     Odds,
+    Programs,
     History,
 }
 
@@ -77,6 +80,7 @@ pub enum Panel {
     Users(Rc<UsersView>),
     Versions(Rc<VersionsView>),
     Odds(Rc<OddsView>),
+    Programs(Rc<ProgramsView>),
     History(Rc<HistoryView>),
     /// The process is down. This tab would show its memory, which is gone.
     Down,
@@ -113,6 +117,7 @@ impl Panel {
             }),
             Tab::Versions => seldom(|| Panel::Versions(read.versions.view(timeline))),
             Tab::Odds => seldom(|| Panel::Odds(Rc::new(OddsView::new(timeline, study)))),
+            Tab::Programs => seldom(|| Panel::Programs(Rc::new(ProgramsView::new(world, options)))),
             Tab::History => {
                 seldom(|| Panel::History(read.history.view(timeline, &options.history_key)))
             }
@@ -138,6 +143,7 @@ impl Panel {
             Panel::Users(view) => draw::<users::UsersPanel, _>(view, props),
             Panel::Versions(view) => draw::<versions::VersionsPanel, _>(view, props),
             Panel::Odds(view) => draw::<odds::OddsPanel, _>(view, props),
+            Panel::Programs(view) => draw::<programs::ProgramsPanel, _>(view, props),
             Panel::History(view) => draw::<history::HistoryPanel, _>(view, props),
             Panel::Down => html! { <p class="empty">{ words.inspect.down }</p> },
         }
@@ -228,6 +234,7 @@ impl Seen<'_> {
             Tab::Users => users::answer(self),
             Tab::Versions => versions::answer(self),
             Tab::Odds => odds::answer(self),
+            Tab::Programs => programs::answer(self),
             Tab::History => history::answer(self),
         })
     }

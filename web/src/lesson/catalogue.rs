@@ -1,17 +1,18 @@
-//! The catalogue of lessons, experiments, messages and glossary terms, with a search. Only this device knows which lessons were
-//! read.
+//! The catalogue: the course, the collections of experiments, messages and terms, and a search.
 
 use super::{
     LessonMsg, Lessons,
+    course::Course,
+    progress::{self, Progress},
     results::{entry, results},
 };
 use crate::{
     dom, language,
     msg::{Dialog, Msg},
     text::Words,
-    ui::{icon, send, set},
+    ui::{send, set},
 };
-use engine::lesson::Lesson;
+use engine::lesson::{Lesson, course::CLASS};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -36,10 +37,8 @@ pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>
 struct CatalogueProps {
     words: Words,
     all: Rc<Vec<Rc<Lesson>>>,
-    #[prop_or_default]
     asks: bool,
     /// The text that the search begins with.
-    #[prop_or_default]
     asked: String,
     on: Callback<Msg>,
 }
@@ -58,83 +57,95 @@ fn Catalogue(CatalogueProps { words, all, asks, asked, on }: &CatalogueProps) ->
             sought.set(event.target_unchecked_into::<HtmlInputElement>().value());
         })
     };
-    let shelf = use_state(|| None::<String>);
-    let shelves = all
-        .iter()
-        .filter(|lesson| lesson.apart)
-        .map(|one| (Some(one.name.clone()), one.title.clone(), one.steps.len()));
+    let (shelf, progress) = (use_state(|| None::<String>), use_state(Progress::load));
+    let is_searching = !sought.trim().is_empty();
+    let seek = html! {
+        <input type="text" role="searchbox" class="seek" value={(*sought).clone()} {oninput}
+            aria-label={text.search} placeholder={text.search} />
+    };
+    let course = Course { words: *words, all, progress: &progress, on };
+    let shown = match all.iter().find(|lesson| Some(&lesson.name) == shelf.as_ref()) {
+        _ if is_searching => results(*words, all, &sought, on),
+        _ if *asks => html! {
+            <p><button onclick={send(on, Msg::Dialog(Some(Dialog::Files)))}>{ text.ask_files }</button></p>
+        },
+        Some(collection) => entries(*words, all, collection, on),
+        None => course.contents(),
+    };
+    if *asks {
+        return html! { <div class="library">{ seek }{ shown }</div> };
+    }
+    html! {
+        <div class={classes!("course", is_searching.then_some("searching"))}>
+            <aside>
+                <h3>{ text.motto }</h3>
+                <p>{ text.about }</p>
+                { course.way_on() }
+                { seek }
+                { shelves(*words, all, &shelf) }
+                { extras(*words, all, &progress, on) }
+            </aside>
+            <div class="library">{ shown }</div>
+        </div>
+    }
+}
+
+/// The buttons that choose between the lessons and each collection.
+fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<String>>) -> Html {
+    let collections = all.iter().filter(|lesson| lesson.is_collection());
+    let collections =
+        collections.map(|it| (Some(it.name.clone()), it.title.clone(), it.steps.len()));
     let lessons = all.iter().filter(|lesson| !lesson.apart).count();
-    let first = std::iter::once((None, text.all.to_string(), lessons));
-    let shelves = first.chain(shelves).map(|(name, title, count)| {
-        let is_open = *shelf == name;
-        let onclick = set(&shelf, name);
+    let first = std::iter::once((None, words.lesson.all.to_string(), lessons));
+    let shelves = first.chain(collections).map(|(name, title, count)| {
+        let is_open = **shelf == name;
         html! {
-            <button class="shelf" aria-pressed={is_open.to_string()} {onclick}>
+            <button class="shelf" aria-pressed={is_open.to_string()} onclick={set(shelf, name)}>
                 { title }<small>{ count }</small>
             </button>
         }
     });
-    let open_shelf = all.iter().find(|lesson| Some(&lesson.name) == shelf.as_ref());
-    html! {
-        <div class="library">
-            <input type="text" role="searchbox" class="seek" value={(*sought).clone()} {oninput}
-                aria-label={text.search} placeholder={text.search} />
-            if !sought.trim().is_empty() {
-                { results(*words, all, &sought, on) }
-            } else if *asks {
-                <p>
-                    <button onclick={send(on, Msg::Dialog(Some(Dialog::Files)))}>{ text.ask_files }</button>
-                </p>
-            } else {
-                <div class="shelves">{ for shelves }</div>
-                { match open_shelf {
-                    Some(collection) => entries(*words, all, collection, on),
-                    None => html! { <Questions words={*words} all={all.clone()} {on} /> },
-                } }
-                if dom::has_folder() {
-                    <p class="row">
-                        { on_paper(*words, "index", text.on_paper) }
-                        { on_paper(*words, "teachers", words.print.teachers) }
-                    </p>
-                }
-            }
-        </div>
+    html! { <div class="shelves">{ shelves.collect::<Html>() }</div> }
+}
+
+/// The ways to the class and to the pages on paper, and the button that forgets the reader's progress.
+fn extras(
+    words: Words,
+    all: &[Rc<Lesson>],
+    progress: &UseStateHandle<Progress>,
+    on: &Callback<Msg>,
+) -> Html {
+    let (text, mut links) = (&words.lesson, Vec::new());
+    let mut button = |label: &'static str, onclick| {
+        links.push(html! { <button class="link" {onclick}>{ label }</button> })
+    };
+    if let Some(class) = all.iter().find(|lesson| lesson.name == CLASS) {
+        button(text.class, open(class, 0, on));
     }
+    if **progress != Progress::default() {
+        let progress = progress.clone();
+        button(
+            text.forget,
+            Callback::from(move |_| {
+                progress::forget();
+                progress.set(Progress::default());
+            }),
+        );
+    }
+    let pages = [(CLASS, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
+    links.extend(
+        pages
+            .iter()
+            .filter(|_| dom::has_folder())
+            .map(|(name, label)| on_paper(words, name, label)),
+    );
+    html! { <p class="row">{ links }</p> }
 }
 
 /// A link to a page without scripts, which is in the same folder as this page.
 pub(super) fn on_paper(words: Words, name: &str, label: &'static str) -> Html {
     let href = format!("lessons/{}/{name}.html", language::short(words.code()));
     html! { <a {href} target="_blank" rel="noopener">{ label }</a> }
-}
-
-/// The lessons with their questions, and which were read.
-#[component]
-fn Questions(CatalogueProps { words, all, on, .. }: &CatalogueProps) -> Html {
-    let (text, known) = (&words.lesson, use_state(read));
-    let rows = all.iter().filter(|lesson| !lesson.apart).map(|lesson| {
-        let about = html! {
-            <>
-                { text.minutes(lesson.minutes) }
-                if known.contains(&lesson.name) { { " · " }{ icon::tick() }{ text.read } }
-            </>
-        };
-        row(&lesson.title, about, open(lesson, 0, on))
-    });
-    let forget = {
-        let known = known.clone();
-        Callback::from(move |_: MouseEvent| {
-            keep(&[]);
-            known.set(Vec::new());
-        })
-    };
-    html! {
-        <>
-            <p>{ text.about }</p>
-            <ol class="catalogue">{ for rows }</ol>
-            if !known.is_empty() { <button class="quiet" onclick={forget}>{ text.forget }</button> }
-        </>
-    }
 }
 
 /// The entries of a collection: experiments, messages or terms.
@@ -145,30 +156,6 @@ fn entries(words: Words, all: &[Rc<Lesson>], collection: &Rc<Lesson>, on: &Callb
     html! { <ul class="catalogue">{ for entries }</ul> }
 }
 
-fn open(lesson: &Rc<Lesson>, step: usize, on: &Callback<Msg>) -> Callback<MouseEvent> {
+pub(super) fn open(lesson: &Rc<Lesson>, step: usize, on: &Callback<Msg>) -> Callback<MouseEvent> {
     send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), step)))
 }
-
-fn row(title: &str, about: Html, onclick: Callback<MouseEvent>) -> Html {
-    html! { <li><button {onclick}><b>{ title.to_string() }</b><small>{ about }</small></button></li> }
-}
-
-/// Remembers that this lesson was read to its end.
-pub(super) fn remember(name: &str) {
-    let mut read = read();
-    if !read.iter().any(|known| known == name) {
-        read.push(name.to_string());
-    }
-    keep(&read);
-}
-
-fn keep(read: &[String]) {
-    dom::store(KEY, &read.join(" "));
-}
-
-fn read() -> Vec<String> {
-    let stored = dom::stored(KEY);
-    stored.unwrap_or_default().split_whitespace().map(str::to_string).collect()
-}
-
-const KEY: &str = "etcdscope-lessons";

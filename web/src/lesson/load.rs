@@ -2,7 +2,7 @@
 
 use super::LessonMsg;
 use crate::{language, loaded, msg::Msg, text::Words};
-use engine::lesson::{Lesson, read::read};
+use engine::lesson::{Lesson, course::arrange, read::read};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
@@ -16,10 +16,11 @@ pub(super) fn load(words: Words, on: &Callback<Msg>) {
     });
 }
 
-/// Reads the lessons of a file. Each begins with a line that has its name.
+/// Reads the lessons of a file, in the order of the course. Each begins with a line that has its name.
 pub(super) fn lessons(text: &str) -> Vec<Rc<Lesson>> {
     let parts = text.split(BEGIN).skip(1).filter_map(|part| part.split_once('\n'));
-    parts.filter_map(|(name, text)| read(name, text).ok()).map(Rc::new).collect()
+    let all = parts.filter_map(|(name, text)| read(name, text).ok());
+    arrange(all.collect()).into_iter().map(Rc::new).collect()
 }
 
 /// Comes before a lesson's name; `cargo xtask hook` writes it.

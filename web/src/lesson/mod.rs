@@ -3,6 +3,7 @@
 
 mod catalogue;
 mod clicker;
+mod course;
 mod demo;
 mod light;
 mod load;
@@ -10,6 +11,7 @@ mod outcome;
 mod panel;
 mod pieces;
 mod place;
+mod progress;
 mod results;
 mod search;
 #[cfg(test)]
@@ -67,6 +69,8 @@ pub struct Lessons {
     wanted: Option<place::Place>,
     /// The text of the lesson that came in that link.
     sent: Option<String>,
+    /// The task in that link was done with “Show me”.
+    was_shown: bool,
     /// The link leads to a lesson only, without a run.
     is_alone: bool,
     /// The reader's place before they looked something up. Their cluster [waits](Lab::parked).
@@ -202,6 +206,12 @@ impl Reading {
         }
     }
 
+    fn keep_place(&self) {
+        if self.is_ours && !self.lesson.apart {
+            progress::reach(&self.lesson.name, self.step);
+        }
+    }
+
     /// Returns true while the cluster shows the outcome of the reader's question.
     pub fn is_shown(&self) -> bool {
         self.outcome.is_some()
@@ -219,7 +229,7 @@ impl Reading {
 
     /// Returns true for an exercise, and for the last step, which has things to try.
     pub fn needs_prompt(&self) -> bool {
-        self.step().goal.is_some() || !self.lesson.apart && self.step + 1 == self.lesson.steps.len()
+        self.step().goal.is_some() || !self.lesson.apart && self.lesson.is_free(self.step)
     }
 
     pub fn step(&self) -> &Step {
@@ -284,7 +294,7 @@ pub fn change(msg: LessonMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>
         LessonMsg::Next => {
             let next = lessons.next();
             if let Some(reading) = &lessons.open {
-                catalogue::remember(&reading.lesson.name);
+                progress::finish(&reading.lesson.name);
             }
             next.into_iter().for_each(|lesson| open(lesson, 0, lab, look));
         }
@@ -338,11 +348,11 @@ fn own(name: String, text: &str, lab: &mut Lab, look: &mut Look, on: &Callback<M
 /// Opens a lesson. If the reader is only looking something up, their place and their cluster are kept for later.
 fn open(lesson: Rc<Lesson>, step: usize, lab: &mut Lab, look: &mut Look) {
     let before = look.lessons.open.take();
-    if !lesson.apart {
+    if !lesson.is_collection() {
         (look.lessons.left, lab.parked) = (None, None);
     }
     let is_elsewhere = before.as_ref().is_some_and(|it| it.lesson.name != lesson.name);
-    let looks_up = lesson.apart && is_elsewhere && look.lessons.left.is_none();
+    let looks_up = lesson.is_collection() && is_elsewhere && look.lessons.left.is_none();
     let cluster = go(lesson, step, lab, look);
     if looks_up {
         (look.lessons.left, lab.parked) = (before, Some(cluster));
@@ -384,6 +394,7 @@ fn turn(step: usize, lab: &mut Lab, look: &mut Look) {
                     .open
                     .take()
                     .map(|it| Reading::begun(lesson.clone(), step, it.is_ours, lab));
+                look.lessons.open.iter().for_each(Reading::keep_place);
                 look.close_step();
                 look.show_step(&lesson.steps[step]);
                 lab.play();
@@ -395,7 +406,7 @@ fn turn(step: usize, lab: &mut Lab, look: &mut Look) {
     if embed::is_on() {
         return; // a frame in another page has nothing else to show
     }
-    catalogue::remember(&lesson.name);
+    progress::finish(&lesson.name);
     leave(lab, look);
 }
 
@@ -404,7 +415,8 @@ fn turn(step: usize, lab: &mut Lab, look: &mut Look) {
 fn is_left_to_the_reader(lessons: &Lessons, step: usize) -> bool {
     lessons.open.as_ref().is_some_and(|reading| {
         let next = &reading.lesson.steps[step];
-        reading.is_done() && reading.step + 1 == step && next.lab.is_empty() && next.goal.is_none()
+        let is_plain = next.lab.is_empty() && next.goal.is_none() && next.story_steps[0].is_none();
+        reading.is_done() && reading.step + 1 == step && is_plain
     })
 }
 
@@ -412,7 +424,7 @@ fn is_left_to_the_reader(lessons: &Lessons, step: usize) -> bool {
 /// exercise, it starts with the reader's first action. Returns the previous cluster.
 fn go(lesson: Rc<Lesson>, step: usize, lab: &mut Lab, look: &mut Look) -> Rc<Timeline> {
     let (timeline, began) = play::scene(&lesson, step);
-    let is_free = lesson.steps[step].goal.is_none() && step + 1 == lesson.steps.len();
+    let is_free = lesson.is_free(step);
     let before = lab.turn_to(timeline.with_room(MOMENTS_MAX), &lesson.steps[step].lab, is_free);
     // a rule that an earlier scene broke isn't news
     lab.excused = began;
@@ -423,6 +435,8 @@ fn go(lesson: Rc<Lesson>, step: usize, lab: &mut Lab, look: &mut Look) -> Rc<Tim
     let reading = Reading::begun(lesson, step, is_ours, lab);
     look_at(&reading, look);
     look.lessons.term = None;
+    outcome::show_story(reading.step(), false, lab, look);
+    reading.keep_place();
     look.lessons.open = Some(reading);
     before
 }

@@ -1,9 +1,14 @@
 //! What comes of a step: the result of its bet, and the parts of its goal that are reached.
 
 use crate::{
-    embed, lab::Lab, lanes::LanesMsg, level::Level, look::Look, msg::Pane, present::lanes::Window,
+    embed, lab::Lab, lanes::LanesMsg, level::Level, look::Look, member::following, msg::Pane,
+    present::lanes::Window,
 };
-use engine::{base::Time, lesson::play, timeline::MOMENTS_MAX};
+use engine::{
+    base::Time,
+    lesson::{Step, play},
+    timeline::MOMENTS_MAX,
+};
 
 /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
 pub(super) fn see(lab: &mut Lab, look: &mut Look) {
@@ -14,15 +19,20 @@ pub(super) fn see(lab: &mut Lab, look: &mut Look) {
     let Some(predict) = reading.step().predict.clone() else { return };
     let mut timeline = play::at(&reading.lesson, reading.step);
     let (since, from) = (timeline.cursor(), timeline.now());
+    let start = reading.step().story(&timeline, false).map(|(story, at)| story.steps[at].moment);
     predict.then.iter().for_each(|line| play::run(&mut timeline, line));
     let came = predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since));
-    reading.outcome = Some((timeline.cursor(), came.collect()));
-    let (end, until) = (timeline.cursor(), timeline.now());
+    let (step, until) = (reading.step().clone(), timeline.now());
+    // a story plays from the step before the bet to the one after it
+    let story = step.story(&timeline, true);
+    let end = story.as_ref().map_or(timeline.cursor(), |(story, at)| story.steps[*at].moment);
+    let start = start.unwrap_or(since).min(end);
+    reading.outcome = Some((end, came.collect()));
     lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
-    lab.seek(since);
+    lab.seek(start);
     lab.replay(end, SHOWN_MS);
-    let step = reading.step().clone();
     look.open_for_step(&step);
+    story.into_iter().for_each(|(story, _)| following::pin(story, lab, look));
     // the lanes show all of it, if there's room for them below the cluster
     if look.level != Level::Cluster || look.presenting || embed::is_on() {
         return;
@@ -36,7 +46,7 @@ pub(super) fn see(lab: &mut Lab, look: &mut Look) {
 const SHOWN_MS: f64 = 4000.0;
 
 /// Marks the answers once the reader has seen the outcome.
-fn mark_answers(lab: &Lab, look: &mut Look) {
+fn mark_answers(lab: &mut Lab, look: &mut Look) {
     let Some(reading) = &mut look.lessons.open else { return };
     let (cursor, head) = (lab.timeline().cursor(), lab.timeline().head());
     if let Some((_, came)) = reading.outcome.take_if(|(end, _)| cursor >= *end || head < *end) {
@@ -46,6 +56,15 @@ fn mark_answers(lab: &Lab, look: &mut Look) {
         look.lanes.change(LanesMsg::Follow);
         // the story was read when the replay began, so it doesn't know how its request ended
         look.inside.story = None;
+        show_story(&step, true, lab, look);
+    }
+}
+
+/// Goes to the step of a story that a lesson's step names, before its bet or after it.
+pub(super) fn show_story(step: &Step, is_after: bool, lab: &mut Lab, look: &mut Look) {
+    if let Some((story, at)) = step.story(lab.timeline(), is_after) {
+        following::pin(story, lab, look);
+        following::go(at, lab, look);
     }
 }
 
@@ -70,7 +89,7 @@ pub(super) fn solve(lab: &mut Lab, look: &mut Look) {
 }
 
 /// Marks the answers and the parts of the goal that are reached by now.
-pub fn look_around(lab: &Lab, look: &mut Look) {
+pub fn look_around(lab: &mut Lab, look: &mut Look) {
     mark_answers(lab, look);
     let Some(reading) = &mut look.lessons.open else { return };
     let Some(goal) = &reading.lesson.steps[reading.step].goal else { return };

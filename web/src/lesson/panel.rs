@@ -52,7 +52,7 @@ fn Panel(props: &PanelProps) -> Html {
         move |_| page.cast().iter().for_each(keep_keyboard)
     });
     // in our own collections, readers look up a single step instead of reading one after the other
-    let is_looked_up = lesson.apart && reading.is_ours;
+    let is_looked_up = lesson.is_collection() && reading.is_ours;
     let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
         <section class={classes!("lesson", reading.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
@@ -73,7 +73,7 @@ fn Panel(props: &PanelProps) -> Html {
                 { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
                 { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
                 { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
-                if let Some(next) = next.as_ref().filter(|_| reading.step + 1 == lesson.steps.len()) {
+                if let Some(next) = next.as_ref().filter(|_| reading.step + 1 == lesson.steps.len() || lesson.is_free(reading.step)) {
                     <button class="door next-lesson" onclick={say(LessonMsg::Next)}>
                         <b>{ text.next_lesson }</b>{ " " }<span>{ next }</span>{ icon::arrow() }
                     </button>
@@ -279,6 +279,7 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
             <h3>{ still(&goal.text) }</h3>
             <ul>{ for marks }</ul>
             <p role="status">{ text.done(reached, all) }</p>
+            if reading.is_solved { <p class="waits shown">{ text.was_shown }</p> }
             if reading.waits { <p class="waits">{ text.stopped }</p> }
             if !done {
                 // a copy for an exam has neither hint nor solution

@@ -8,7 +8,10 @@ use crate::{
     look::Look,
     msg::{Dialog, Msg},
 };
-use engine::{lesson::read::read, sim::MomentId};
+use engine::{
+    lesson::{course::moved, read::read},
+    sim::MomentId,
+};
 use std::rc::Rc;
 use yew::Callback;
 
@@ -18,6 +21,9 @@ pub(super) type Place = (String, usize, [Option<MomentId>; 2]);
 
 /// Comes before the place in a link.
 const PLACE: &str = "&lesson=";
+
+/// Says in a link that the task was done with “Show me”.
+const SHOWN: &str = "&shown";
 
 /// A link has this name for the visitor's own lesson, and a part with the same name for its text.
 const OWN: &str = "own";
@@ -54,7 +60,8 @@ impl Lessons {
             Some((_, text, _)) => (OWN, format!("&{OWN}={}", link::to_fragment(text))),
             None => (&*it.lesson.name, String::new()),
         };
-        format!("{PLACE}{name}.{}.{}{reached}{text}", it.step + 1, it.since)
+        let shown = if it.is_solved { SHOWN } else { "" };
+        format!("{PLACE}{name}.{}.{}{reached}{shown}{text}", it.step + 1, it.since)
     }
 
     /// Returns a link to the same step with its own cluster, or `None` for a lesson from the visitor's own file.
@@ -96,7 +103,7 @@ pub fn begin_at(link: &str, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) 
 /// Continues the lesson that was open when this link to a run was made, if there was one.
 pub fn follow(link: &str, look: &mut Look, on: &Callback<Msg>) {
     (look.lessons.wanted, look.lessons.is_alone) = (place_of(link), false);
-    look.lessons.sent = sent_in(link);
+    (look.lessons.sent, look.lessons.was_shown) = (sent_in(link), link.contains(SHOWN));
     if look.lessons.wanted.is_some() {
         on.emit(Msg::Lesson(LessonMsg::Load));
     }
@@ -106,7 +113,7 @@ pub fn follow(link: &str, look: &mut Look, on: &Callback<Msg>) {
 /// reached.
 pub(super) fn read_on(lab: &mut Lab, look: &mut Look) {
     let lessons = &mut look.lessons;
-    let Some(((name, step, [since, reached]), all)) =
+    let Some(((name, mut step, [since, reached]), all)) =
         lessons.wanted.take().zip(lessons.all.as_ref())
     else {
         return;
@@ -118,7 +125,11 @@ pub(super) fn read_on(lab: &mut Lab, look: &mut Look) {
             lessons.own = Some(text.into());
             Some(Rc::new(lesson))
         }
-        None => all.iter().find(|lesson| lesson.name == name).cloned(),
+        None => all.iter().find(|lesson| lesson.name == name).cloned().or_else(|| {
+            let (lesson, at) = all.iter().find_map(|it| Some((it, moved(it, &name, step)?)))?;
+            step = at;
+            Some(lesson.clone())
+        }),
     };
     // the lesson may have had more steps when the link was made
     let step = step.min(found.as_ref().map_or(0, |lesson| lesson.steps.len() - 1));
@@ -129,7 +140,11 @@ pub(super) fn read_on(lab: &mut Lab, look: &mut Look) {
         found => {
             lessons.open = found.map(|lesson| {
                 let begun = Reading::begun(lesson, step, is_ours, lab);
-                Reading { since: since.unwrap_or(begun.since), ..begun }
+                Reading {
+                    since: since.unwrap_or(begun.since),
+                    is_solved: lessons.was_shown,
+                    ..begun
+                }
             });
             // go to the moment of success, because later actions may have undone it
             reached.into_iter().for_each(|moment| lab.seek(moment));

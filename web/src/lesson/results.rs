@@ -51,12 +51,12 @@ fn result(
     if found.lesson.apart {
         return entry(words, all, (&found.lesson, found.step), Some(&found.sentence), is_open, on);
     }
-    let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), 0)));
+    let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), found.step)));
     html! {
         <button {onclick}>
             <b>{ found.title().to_string() }</b>
             <small>{ found.sentence.clone() }</small>
-            <small class="kind">{ words.lesson.lesson }{ " · " }{ words.lesson.minutes(found.lesson.minutes) }</small>
+            <small class="kind">{ words.lesson.lesson }{ " · " }{ words.lesson.step(found.step + 1, &found.lesson.steps[found.step].title) }</small>
         </button>
     }
 }

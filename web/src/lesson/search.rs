@@ -136,6 +136,7 @@ fn places(lesson: &Rc<Lesson>) -> Vec<SearchText<'_>> {
     let place = |step, title: &str, answers: &[String], texts: &[Step]| {
         let names: Vec<String> = answers
             .iter()
+            .chain(texts.iter().filter(|_| !lesson.apart).flat_map(|step| &step.answers))
             .map(String::as_str)
             .chain([title])
             .map(str::to_ascii_lowercase)
@@ -148,7 +149,7 @@ fn places(lesson: &Rc<Lesson>) -> Vec<SearchText<'_>> {
     if !lesson.apart {
         return vec![place(0, &lesson.title, &lesson.answers, &lesson.steps)];
     }
-    let steps = lesson.steps.iter().enumerate();
+    let steps = lesson.steps.iter().enumerate().filter(|_| lesson.is_collection());
     steps
         .map(|(at, step)| place(at, &step.title, &step.answers, std::slice::from_ref(step)))
         .collect()
@@ -189,23 +190,35 @@ impl SearchText<'_> {
         50 * (anywhere + near) + self.names.iter().map(of_name).max().unwrap_or(0)
     }
 
+    /// Returns the hit with the step that fits best: one that's listed as the answer, or else the one with the best sentence.
     fn found(&self, asked: &[(&String, usize)]) -> SearchHit {
-        let steps = match self.lesson.apart {
-            true => &self.lesson.steps[self.step..=self.step],
-            false => &self.lesson.steps[..],
-        };
-        let texts = steps.iter().flat_map(|step| &step.text).map(plain);
-        let sentences: Vec<String> = texts.flat_map(|text| sentences(&text)).collect();
-        let worth = |sentence: &&String| {
-            let known = words_of(&sentence.to_ascii_lowercase());
+        let worth = |text: &String| {
+            let known = words_of(&text.to_ascii_lowercase());
             let fits =
                 asked.iter().filter(|(word, _)| known.iter().any(|known| alike(known, word)));
             fits.map(|(_, worth)| worth).sum::<usize>()
         };
-        // the first of the best sentences
-        let best = sentences.iter().rev().max_by_key(worth);
-        let (lesson, step) = (self.lesson.clone(), self.step);
-        SearchHit { lesson, step, sentence: best.cloned().unwrap_or_default(), is_exact: false }
+        let (lesson, mut best) = (self.lesson.clone(), None);
+        let mut hit =
+            SearchHit { lesson, step: self.step, sentence: String::new(), is_exact: false };
+        // a question about the whole lesson leads to its start
+        let of_lesson = self.lesson.answers.iter().chain([&self.lesson.title]).map(worth).max();
+        for (at, step) in self.lesson.steps.iter().enumerate() {
+            let named = step.answers.iter().map(worth).max().max(of_lesson.filter(|_| at == 0));
+            let texts = step.text.iter().filter(|_| !self.lesson.apart || at == self.step);
+            for sentence in texts.flat_map(|text| sentences(&plain(text))) {
+                let own = worth(&sentence);
+                let fit = Some((
+                    named.unwrap_or(0).max(own),
+                    step.answers.iter().map(worth).max().unwrap_or(0),
+                    own,
+                ));
+                if fit > best {
+                    (best, hit.step, hit.sentence) = (fit, at, sentence);
+                }
+            }
+        }
+        hit
     }
 }
 

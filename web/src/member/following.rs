@@ -247,6 +247,11 @@ fn open<'a>(story: Story, resumes: bool, lab: &Lab, look: &'a mut Look) -> &'a m
     look.inside.story.insert(Following { story, done: 0, own: None, seen, resumes })
 }
 
+/// Opens a story for a lesson, which decides what the playhead does.
+pub fn pin(story: Story, lab: &Lab, look: &mut Look) {
+    open(story, false, lab, look);
+}
+
 /// Goes to a step. If it hasn't happened yet, time runs until it does.
 pub fn go(step: usize, lab: &mut Lab, look: &mut Look) {
     let Some(open) = &mut look.inside.story else { return };

@@ -23,6 +23,7 @@ pub mod notice;
 pub mod odds;
 pub mod pages;
 pub mod path;
+pub mod programs;
 pub mod queues;
 pub mod scrollback;
 pub mod start;

@@ -25,6 +25,7 @@ words! {
             Users => "Users",
             Versions => "Versions",
             Odds => "Odds",
+            Programs => "Programs",
             History => "History",
         };
         term: "term";
@@ -45,7 +46,7 @@ words! {
             Leases => "Leases",
         };
         /// The lines of the Tools menu.
-        tools: ["Clients and history", "Journal", "Metrics and alerts", "Odds", "Users", "Versions"];
+        tools: ["Clients and history", "Journal", "Metrics and alerts", "Odds", "Programs", "Users", "Versions"];
         unused: "not in use";
     }
 }

@@ -10,12 +10,20 @@ words! {
         /// The title of the dialog that answers questions, and a way to the files of a real etcd.
         ask: "Got an error?";
         ask_files: "Or open a data directory…";
-        about: "Each lesson starts with something that went wrong. The cluster runs beside it, so you can \
-            check every answer.";
+        motto: "Learn etcd by watching it work.";
+        about: "Each lesson starts with a surprise. You bet on what happens, and then a cluster shows you. Read them in \
+            order, or start anywhere.";
+        in_chapter(chapter: usize, step: usize, all: usize): "Chapter {chapter} · step {step} of {all}";
+        start: "Start";
+        go_on: "Continue";
+        all_read: "You’ve read every lesson.";
+        at_step(step: usize): "step {step}";
+        short(minutes: u64): "{minutes} min";
+        class: "Give a class";
+        notes: "Notes for the class";
         loading: "Loading…";
         lost: "The lessons didn’t load. Your network may be slow or down.";
         again: "Try again";
-        minutes(n: u64): { 1 => "{n} minute", _ => "{n} minutes" };
         read: "read";
         place(step: usize, all: usize): "{step} of {all}";
         left(minutes: u64): { 1 => "about {minutes} minute left", _ => "about {minutes} minutes left" };
@@ -41,6 +49,8 @@ words! {
         done(reached: usize, all: usize): "{reached} of {all}";
         hint: "Hint";
         solution: "Show me";
+        /// On a task that was done with “Show me”, also in the link to it.
+        was_shown: "Solved with “Show me”";
         run: "Run this";
         /// The title of the box for operators, and its parts.
         real_life: "When this goes wrong in real life";

@@ -21,6 +21,7 @@ mod operands;
 mod page;
 mod pages;
 mod print;
+mod programs;
 mod raft;
 mod safety;
 mod signs;
@@ -68,6 +69,7 @@ crate::groups! {
         metrics: metrics::MetricsWords,
         alerts: alerts::AlertsWords,
         users: users::UsersWords,
+        programs: programs::ProgramsWords,
         versions: versions::VersionsWords,
         what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,

@@ -6,17 +6,18 @@ use serde_json::Value;
 /// The close-ups, by their names in addresses, in the order of their menu.
 pub const PARTS: [&str; 7] = ["raft", "log", "wal", "database", "key-index", "watchers", "leases"];
 /// The lines of the Tools menu, each with its halves.
-pub const TOOL_MENU: [&[&str]; 6] = [
+pub const TOOL_MENU: [&[&str]; 7] = [
     &["clients", "history"],
     &["journal"],
     &["metrics", "alerts"],
     &["odds"],
+    &["programs"],
     &["users"],
     &["versions"],
 ];
 /// The tools and their halves, by their names in addresses.
-pub const TOOLS: [&str; 8] =
-    ["clients", "history", "journal", "metrics", "alerts", "odds", "users", "versions"];
+pub const TOOLS: [&str; 9] =
+    ["clients", "history", "journal", "metrics", "alerts", "odds", "programs", "users", "versions"];
 
 /// Clicks an element, which may be part of a picture or of a closed menu, and waits until the page is drawn.
 pub async fn tap(browser: &Browser, selector: &str) -> Answer {

@@ -27,8 +27,8 @@ async fn opened(language: &str) -> Answer<(Site, Browser)> {
 async fn a_newcomer_finds_their_way() -> Answer {
     let (site, browser) = opened("en").await?;
     click(&browser, "Lessons").await?;
-    browser.until("!!document.querySelector('.catalogue button')").await?;
-    browser.eval("document.querySelector('.catalogue button').click()").await?;
+    browser.until("!!document.querySelector('.way-on button')").await?;
+    browser.eval("document.querySelector('.way-on button').click()").await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     let has = |what: &str| format!("!!document.querySelector('{what}')");
     while browser.eval(&has(".lesson .dot:last-child[aria-current]")).await? == false {

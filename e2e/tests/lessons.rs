@@ -10,8 +10,8 @@ use serde_json::json;
 
 /// Returns the titles in the open catalogue.
 async fn titles(browser: &Browser) -> Answer<Vec<String>> {
-    browser.until("document.querySelectorAll('.catalogue b').length > 0").await?;
-    let titles = "[...document.querySelectorAll('.catalogue b')].map(title => title.innerText)";
+    browser.until("document.querySelectorAll('.chapters li b').length > 0").await?;
+    let titles = "[...document.querySelectorAll('.chapters li b')].map(title => title.textContent)";
     Ok(serde_json::from_value(browser.eval(titles).await?)?)
 }
 
@@ -60,8 +60,8 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
         assert!(steps > 3, "{title} has {steps} steps");
         reach(&browser, "Lessons", "Tab").await?;
         let read = format!(
-            "[...document.querySelectorAll('.catalogue button')]
-                .some(it => it.innerText.startsWith({title:?}) && it.innerText.endsWith('read'))"
+            "[...document.querySelectorAll('.chapters button')]
+                .some(it => it.textContent.startsWith({title:?}) && it.textContent.endsWith('read'))"
         );
         browser.until(&read).await?;
     }
@@ -103,7 +103,7 @@ async fn the_way_on_is_always_in_sight() -> Answer {
         browser.viewport(viewport).await?;
         browser.eval("document.querySelector('header.top [title=Lessons]').click()").await?;
         let titles = titles(&browser).await?;
-        browser.eval("document.querySelector('.catalogue button').click()").await?;
+        browser.eval("document.querySelector('.chapters button').click()").await?;
         browser.until("!!document.querySelector('.lesson')").await?;
         let next = "Object.values(document.querySelector('.lesson nav .primary').getBoundingClientRect().toJSON()).map(Math.round)";
         let place = browser.eval(next).await?;
@@ -169,7 +169,7 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     run(&browser, "put precious work").await?;
     click(&browser, "Lessons").await?;
     titles(&browser).await?;
-    browser.eval("document.querySelector('.catalogue button').click()").await?;
+    browser.eval("document.querySelector('.chapters button').click()").await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     browser.eval("window.lab.pause()").await?;
     let down = "window.lab.state().members.filter(member => !member.alive).length";
@@ -193,7 +193,7 @@ async fn what_a_reader_had_outlives_every_lesson() -> Answer {
     for lesson in [0, 2] {
         click(&browser, "Lessons").await?;
         titles(&browser).await?;
-        let open = format!("document.querySelectorAll('.catalogue button')[{lesson}].click()");
+        let open = format!("document.querySelectorAll('.chapters button')[{lesson}].click()");
         browser.eval(&open).await?;
         browser.until("!!document.querySelector('.lesson')").await?;
         // a new cluster within a lesson doesn't replace it either
@@ -204,7 +204,7 @@ async fn what_a_reader_had_outlives_every_lesson() -> Answer {
     }
     // and neither do changes within a lesson, when the page is reloaded
     click(&browser, "Lessons").await?;
-    browser.eval("document.querySelector('.catalogue button').click()").await?;
+    browser.eval("document.querySelector('.chapters button').click()").await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     run(&browser, "isolate n1").await?;
     browser.eval("{ delete window.lab; location.reload() }").await?;
@@ -310,7 +310,7 @@ async fn lessons_that_do_not_arrive_are_asked_for_again() -> Answer {
     browser.until("!!document.querySelector('dialog[open] [role=alert]')").await?;
     browser.cdp("Network.setBlockedURLs", json!({ "urls": [] })).await?;
     browser.eval("document.querySelector('dialog [role=alert] button').click()").await?;
-    browser.until("document.querySelectorAll('dialog[open] .catalogue b').length > 5").await
+    browser.until("document.querySelectorAll('dialog[open] .chapters li b').length > 5").await
 }
 
 /// A link to a missing step opens the lesson's last step, and a link to a missing lesson opens the catalogue.
@@ -321,7 +321,7 @@ async fn a_link_to_what_is_not_there_leads_near_it() -> Answer {
     browser.open(&format!("{}#lesson=07-taken-back.99", site.url)).await?;
     browser.until("!!document.querySelector('.lesson .dot:last-child[aria-current]')").await?;
     browser.eval("location.hash = '#lesson=no-such-lesson.1'").await?;
-    browser.until("!!document.querySelector('dialog[open] .catalogue')").await?;
+    browser.until("!!document.querySelector('dialog[open] .chapters')").await?;
     browser.assert_quiet().await
 }
 
@@ -353,7 +353,7 @@ async fn a_link_leads_to_the_same_step() -> Answer {
     let (site, browser) = led(5, 7).await?;
     click(&browser, "Lessons").await?;
     titles(&browser).await?;
-    browser.eval("document.querySelectorAll('.catalogue button')[1].click()").await?;
+    browser.eval("document.querySelectorAll('.chapters button')[1].click()").await?;
     click(&browser, "Next").await?;
     browser.eval("window.lab.pause()").await?;
     run(&browser, "put color pink --endpoints=n1").await?;

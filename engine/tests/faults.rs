@@ -50,6 +50,7 @@ fn runs_that_once_failed_pass() {
         (6701, "a client retries just after its deadline"),
         (901_091, "3.6 replays how a voter became a learner, and is asked to promote it"),
         (904_141, "3.6 replays how a voter became a learner, and is asked to add a second one"),
+        (7_311_119, "the member with the full database has no client URL in `member list`"),
     ];
     for (seed, story) in seeds {
         Run::new(seed).go().unwrap_or_else(|why| panic!("{story}: {why}"));

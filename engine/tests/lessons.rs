@@ -6,7 +6,7 @@ use engine::lesson::{Lesson, Step, play, read::read};
 use std::{collections::BTreeMap, fs, path::Path};
 
 /// Returns the lessons by language and name.
-fn lessons() -> BTreeMap<(String, String), Lesson> {
+pub fn lessons() -> BTreeMap<(String, String), Lesson> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/lessons");
     let files = |folder: &Path| -> Vec<_> {
         let entries = fs::read_dir(folder).expect("the lessons are there").flatten();
@@ -58,7 +58,8 @@ fn a_field_with_a_capital_letter_is_named_whatever_follows_it() {
 
 /// Returns the parts of a step that are the same in every language, which is everything except its text.
 fn bones(step: &Step) -> String {
-    let Step { term, lab, show, expect, .. } = step;
+    let Step { term, lab, show, expect, story_steps, made_of, old_addresses, .. } = step;
+    let references = (story_steps, made_of, old_addresses);
     let predict = step.predict.as_ref().map(|predict| {
         let choices = predict.choices.iter().map(|it| format!("{} {}", it.right, it.clause));
         (choices.collect::<Vec<_>>(), &predict.then)
@@ -68,7 +69,7 @@ fn bones(step: &Step) -> String {
         (marks.collect::<Vec<_>>(), &goal.solution, &goal.wrong)
     });
     let demo = step.demo.as_ref().map(|demo| &demo.lab);
-    format!("{term:?} {lab:?} {show:?} {expect:?} {predict:?} {goal:?} {demo:?}")
+    format!("{term:?} {lab:?} {show:?} {expect:?} {predict:?} {goal:?} {demo:?} {references:?}")
 }
 
 #[test]

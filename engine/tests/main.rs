@@ -19,6 +19,7 @@ mod alerts;
 mod branches;
 mod claims;
 mod corruption;
+mod course;
 mod data_dir;
 mod data_dir_answers;
 mod digests;

@@ -6,6 +6,7 @@ mod html;
 #[path = "print/lesson.rs"]
 mod lesson;
 
+use engine::lesson::course::{COURSE, arrange};
 use engine::lesson::{Lesson, read::read};
 use html::{Page, escape};
 use std::{fs, path::Path, process::ExitCode};
@@ -46,15 +47,19 @@ fn all(folder: &Path) -> Result<usize, String> {
         let place = folder.join(short);
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
         let lessons = lessons(&sources.join("static/lessons").join(short))?;
-        for one in &lessons {
-            write(&place, &one.name, &lesson::page(words, short, one))?;
+        for one in lessons.iter().filter(|it| it.name != COURSE) {
+            let page = lesson::page(words, short, one);
+            // a lesson that was renamed stays at its old address too
+            let old = one.steps.iter().flat_map(|step| &step.old_addresses);
+            let old = old.filter_map(|address| address.strip_suffix(".1"));
+            old.chain([&*one.name]).try_for_each(|name| write(&place, name, &page))?;
         }
         write(
             &place,
             "teachers",
             &teachers(words, &text(&format!("static/teachers/{short}.md"))?),
         )?;
-        write(&place, "index", &index(words, &lessons))?;
+        write(&place, "index", &index(words, &arrange(lessons.clone())))?;
         let template = sources.join("static/teachers/template.md");
         fs::copy(template, place.join("template.md")).map_err(|error| error.to_string())?;
         count += lessons.len() + 2;
@@ -107,7 +112,8 @@ fn index(words: Words, lessons: &[Lesson]) -> Page {
     page.add(&format!("<p>{}</p>", escape(text.about)));
     let list = |page: &mut Page, apart: bool| {
         page.add("<ol>");
-        for lesson in lessons.iter().filter(|lesson| lesson.apart == apart) {
+        for lesson in lessons.iter().filter(|lesson| lesson.apart == apart && lesson.name != COURSE)
+        {
             let (name, title) = (&lesson.name, escape(&lesson.title));
             page.add(&format!("<li><a href=\"{name}.html\">{title}</a></li>"));
         }

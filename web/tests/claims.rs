@@ -255,10 +255,10 @@ fn the_past_a_full_recording_and_an_alarm_have_their_headlines() {
 
 #[test]
 fn a_rule_that_a_lesson_breaks_on_purpose_does_not_hold() {
-    let text = include_str!("../../static/lessons/en/21-raft-in-2013.md");
+    let text = include_str!("../../static/lessons/en/21-goraft.md");
+    let (_, text) = text.split_once("## The same restart").expect("the step");
     let line = |name| text.lines().find_map(|line| line.strip_prefix(name)).expect(name);
-    let mut lab =
-        after(&format!("cluster {}; {}; {}", line("cluster: "), line("lab: "), line("then: ")));
+    let mut lab = after(&format!("{}; {}", line("lab: "), line("then: ")));
     lab.run_to_end("run 1s");
     let elections = elections(lab.timeline());
     assert!(

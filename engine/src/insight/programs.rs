@@ -62,13 +62,13 @@ pub fn all(world: &World) -> Vec<Seen> {
 pub fn trial(world: &World, recipe: Recipe) -> [String; 2] {
     let lines = match recipe {
         Recipe::Discovery => {
-            ["{c2}c3: program discovery caller; run 2s", "{cut}run 8s; heal; run 8s"]
+            ["{c2}c3: program discovery caller; run 2s", "isolate c2; run 8s; heal; run 8s"]
         }
         Recipe::Cache => [
             "put config/mode slow; {c2}run 1s",
-            "{cut}run 18s; put config/mode safe; put config/mode fast; compaction {revision}; heal; run 8s",
+            "isolate c2; run 18s; put config/mode safe; put config/mode fast; compaction {revision}; heal; run 8s",
         ],
-        Recipe::Election => ["{c2}run 1s; {c3}run 1s", "{cut}run 9s; heal; run 1s"],
+        Recipe::Election => ["{c2}run 1s; {c3}run 1s", "isolate c2; run 9s; heal; run 1s"],
         Recipe::Lock => ["{c2}run 400ms; {c3}run 200ms", "pause c2; run 8s; resume c2; run 1s"],
         Recipe::Queue => [
             "put jobs-a/1 x; put jobs-a/2 x; put jobs-a/3 x; put jobs-b/1 x; put jobs-b/2 x; put jobs-b/3 x",
@@ -76,19 +76,13 @@ pub fn trial(world: &World, recipe: Recipe) -> [String; 2] {
         ],
         Recipe::Transfer => ["put bank-a/ann 100; put bank-b/ann 100", "{c2}{c3}run 2s"],
     };
-    let (mut cut, mut revision, name) = (String::new(), 0, recipe.name());
-    for machine in world.machines() {
-        cut += &format!("cut c2 <-> {}; ", machine.id);
-        revision = revision.max(machine.server.as_ref().map_or(0, |it| it.store().revision()));
-    }
+    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
+    let (revision, name) =
+        (servers.map(|it| it.store().revision()).max().unwrap_or(1), recipe.name());
     let both = |client| format!("{client}: program {name} a; {client}: program {name} b; ");
     // the compaction comes after two more writes
-    let gaps = [
-        ("{c2}", both("c2")),
-        ("{c3}", both("c3")),
-        ("{cut}", cut),
-        ("{revision}", (revision + 2).to_string()),
-    ];
+    let gaps =
+        [("{c2}", both("c2")), ("{c3}", both("c3")), ("{revision}", (revision + 2).to_string())];
     lines
         .map(|line| gaps.iter().fold(line.to_string(), |line, (gap, text)| line.replace(gap, text)))
 }

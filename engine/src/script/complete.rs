@@ -190,7 +190,7 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
             if place == 1 =>
         {
             let who = Who::NAMED.iter().filter(|_| MemberAction::named(verb).is_some());
-            let clients = clients.filter(|_| ["pause", "resume"].contains(&verb));
+            let clients = clients.filter(|_| ["pause", "resume", "isolate"].contains(&verb));
             let who = who.map(|(name, _)| name.to_string());
             names.members().into_iter().chain(who).chain(clients).collect()
         }

@@ -11,7 +11,7 @@ use crate::client::Call;
 use crate::client::flags::{Flag, Takes, Words, flag};
 use crate::client::value::{Wrong, node};
 use crate::server::ClusterState;
-use crate::sim::{Action, Machine, Peer, World};
+use crate::sim::{Action, ClientId, Machine, Peer, World};
 use std::fmt;
 
 const PEER: &str = "PEER";
@@ -37,6 +37,8 @@ pub enum Who {
     Leader,
     /// All members for which the action makes sense at the moment.
     All,
+    /// Only for `isolate`: the links between this client and every member.
+    Client(ClientId),
 }
 
 impl MemberAction {
@@ -107,7 +109,11 @@ impl Who {
 
 impl fmt::Display for Who {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(Who::NAMED[*self as usize].0)
+        match self {
+            Who::Leader => f.write_str("leader"),
+            Who::All => f.write_str("all"),
+            Who::Client(client) => write!(f, "c{client}"),
+        }
     }
 }
 
@@ -120,7 +126,8 @@ pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
     if let Some(action) = client(text).ok().and_then(of_client) {
         return Ok(Command::Act(action));
     }
-    match Who::named(text) {
+    let cut_off = client(text).ok().filter(|_| action == MemberAction::Isolate).map(Who::Client);
+    match Who::named(text).or(cut_off) {
         Some(who) => Ok(Command::Member { action, who }),
         None => node(text).map(|member| Command::Act(action.action(member))),
     }
@@ -264,6 +271,12 @@ impl Args<'_> {
 pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Action>, Text> {
     let members: Vec<MachineId> = match who {
         Who::Leader => goal::leader(world).or(world.leader()).into_iter().collect(),
+        Who::Client(client) => {
+            let link = |it: &Machine| {
+                Command::link(LinkAction::Cut, Peer::Client(client), Peer::Member(it.id))
+            };
+            return Ok(world.machines().flat_map(|machine| link(machine).actions()).collect());
+        }
         Who::All => {
             let serving: Vec<MachineId> = world.serving().collect();
             let fits =

@@ -316,8 +316,8 @@ verbs! {
         "split the network: each member only reaches its own group";
         "partition n1 n2 | n3 n4 n5";
     Network "isolate";
-        "MEMBER";
-        "cut a member off from all others";
+        "MEMBER | CLIENT";
+        "cut a member off from the other members, or a client from all of them";
         "isolate n1";
     Network "heal" => Heal {};
         "";

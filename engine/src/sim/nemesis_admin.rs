@@ -31,12 +31,19 @@ impl Nemesis {
             .machines()
             .filter_map(|machine| Some(machine.server.as_ref()?.store().revision()));
         let compaction = format!("compaction {} --physical", revisions.max().unwrap_or(1));
+        // `--cluster` would miss a member whose row has no client URL, as after an upgrade from 3.5.16
+        let running: Vec<String> =
+            world.machines().filter(|it| it.is_up()).map(|it| it.id.to_string()).collect();
+        let defrag = format!(
+            "defrag --endpoints={}",
+            if running.is_empty() { "n1".into() } else { running.join(",") }
+        );
         let lines = [
             "--user=root:r auth disable",
             "alarm disarm",
             "del big --prefix",
             &compaction,
-            "defrag --cluster",
+            &defrag,
             "alarm disarm",
         ];
         lines.map(|line| call(OPERATOR, line)).into()

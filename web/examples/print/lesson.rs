@@ -42,7 +42,12 @@ pub fn page(words: Words, language: &str, lesson: &Lesson) -> Page {
     let about: String = lesson.steps[0].text.iter().flatten().map(Piece::text).collect();
     let mut page = Page::new(words.code(), &lesson.title, &about);
     let live = |step: usize| {
-        format!("../../index.html#lesson={}.{}&amp;lang={language}", lesson.name, step + 1)
+        // each part of the class begins after the steps of the parts before it
+        let (step, mode) = match lesson.name == engine::lesson::course::CLASS {
+            true => (lesson.steps[..step].iter().map(|part| part.made_of.len()).sum(), "&amp;hall"),
+            false => (step, ""),
+        };
+        format!("../../index.html#lesson={}.{}&amp;lang={language}{mode}", lesson.name, step + 1)
     };
     page.add(&format!("<p><a href=\"{}\">{}</a></p>", live(0), escape(text.live)));
     let (mut answers, mut questions) = (String::new(), 0);

@@ -348,7 +348,7 @@ mod tests {
             ("en", "what is etcd?", "etcd"),
             ("zh", "谁是领导者", "领导者（Leader）"),
             ("zh", "什么是WAL？", "预写日志（WAL）"),
-            ("zh", "quorum", "法定人数（quorum）"),
+            ("zh", "quorum", "多数派（quorum）"),
             ("en", "quor", ""),
             ("en", "frobnicate", ""),
             ("en", "make me a sandwich", ""),

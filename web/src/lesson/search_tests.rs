@@ -1,7 +1,7 @@
 //! "Got an error?" with the lessons that come with the page.
 
 use super::{search::search, table};
-use engine::lesson::{Lesson, Piece, read::read};
+use engine::lesson::{Lesson, Piece, course::arrange, read::read};
 use std::{fs, path::PathBuf, rc::Rc};
 
 fn root() -> PathBuf {
@@ -15,9 +15,32 @@ pub(super) fn shipped(language: &str) -> Vec<Rc<Lesson>> {
     paths.sort();
     let lesson = |path: &PathBuf| {
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
-        Rc::new(read(&name, &fs::read_to_string(path).expect("a text")).expect("a lesson"))
+        read(&name, &fs::read_to_string(path).expect("a text")).expect("a lesson")
     };
-    paths.iter().map(lesson).collect()
+    arrange(paths.iter().map(lesson).collect()).into_iter().map(Rc::new).collect()
+}
+
+#[test]
+fn a_name_from_etcds_source_finds_the_lesson_and_the_step() {
+    for language in ["en", "zh"] {
+        let all = shipped(language);
+        let deleted = if language == "en" {
+            "when is a WAL segment deleted"
+        } else {
+            "WAL 段文件什么时候删除"
+        };
+        for (text, address) in [
+            ("keyIndex", "18-generations.2"),
+            ("ReadIndex", "06-reading.1"),
+            (deleted, "25-segments.4"),
+            ("WithRequireLeader", "27-a-cache.4"),
+        ] {
+            let hits = search(&all, text).into_iter().take(2);
+            let found: Vec<_> =
+                hits.map(|it| format!("{}.{}", it.lesson.name, it.step + 1)).collect();
+            assert!(found.iter().any(|it| it == address), "{text}: {found:?}");
+        }
+    }
 }
 
 /// Returns the title and the first paragraph of the first result.

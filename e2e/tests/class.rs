@@ -1,0 +1,161 @@
+//! The course's page, its programs, the class, and homework with a teacher's own lesson.
+
+use e2e::{
+    Browser, Scheme, Site,
+    browser::Answer,
+    lab::{READY, led, run},
+    level::show,
+    sight::{HALL, SETTLED},
+    story::click,
+};
+use serde_json::Value;
+use std::fs;
+
+fn has(what: &str) -> String {
+    format!("!!document.querySelector('{what}')")
+}
+
+fn says(what: &str, text: &str) -> String {
+    format!(
+        "[...document.querySelectorAll('{what}')].some(it => it.textContent.includes({}))",
+        Value::from(text)
+    )
+}
+
+async fn opened(site: &Site, address: &str) -> Answer<Browser> {
+    let browser = Browser::start().await?;
+    browser.open(&format!("{}{address}", site.url)).await?;
+    browser.until(READY).await?;
+    Ok(browser)
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_remote_gives_the_whole_class_and_shows_every_result() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.viewport(HALL.0).await?;
+    browser.prefers(Scheme::Light, true).await?;
+    browser.open(&format!("{}#lesson=class&hall", site.url)).await?;
+    browser.until(&has("[data-present] .lesson")).await?;
+    let notes = fs::read_to_string(e2e::root().join("static/lessons/en/class.md"))?;
+    let parts = notes.lines().filter_map(|line| line.strip_prefix("made of: "));
+    let steps = parts.flat_map(|part| part.split('|')).count();
+    let place = "[[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
+        !!document.querySelector('.see'), !!document.querySelector('.choice-row.true')]";
+    let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
+    for _ in 0..4 * steps {
+        let now = browser.eval(&format!("{SETTLED}.then(() => {place})")).await?;
+        let (step, is_bet, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
+        if step == 0 {
+            break;
+        }
+        assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+        seen.push(step);
+        bets.extend(is_bet.then_some(step));
+        results.extend(is_result.then_some(step));
+        browser.press("PageDown").await?;
+    }
+    [&mut seen, &mut bets, &mut results].into_iter().for_each(Vec::dedup);
+    assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
+    assert!(bets == results && bets.len() > 20, "{bets:?} and {results:?}");
+    browser.until("!document.querySelector('.lesson')").await?;
+    browser.assert_quiet().await
+}
+
+/// Clicks a button that copies a link, and returns the link's part after the page's address.
+async fn copied(browser: &Browser, button: &str) -> Answer<String> {
+    browser
+        .eval(
+            "{ window.link = ''; navigator.clipboard.writeText = async text => { link = text; }; }",
+        )
+        .await?;
+    click(browser, button).await?;
+    browser.until("!!window.link").await?;
+    Ok(browser.eval("new URL(link).hash").await?.as_str().unwrap_or_default().into())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn homework_on_a_teachers_own_lesson_comes_back_with_its_ticks() -> Answer {
+    let lesson = "---\ntitle: Homework\nminutes: 5\ncluster: 3 --seed=7\n---\n## Miss a write\n\
+        lab: run until leader; run 1s\ngoal: Let n2 miss a write.\n- key size = 7 at n1 :: n1 has it\n\
+        - key size gone at n2 :: n2 doesn't\nsolution: isolate n2; put size 7 --endpoints=n1; run 200ms\n";
+    let site = Site::start();
+    let teacher = opened(&site, "").await?;
+    let drop = format!(
+        "{{ const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([{}], 'mine.md'));
+            dispatchEvent(new DragEvent('drop', {{ dataTransfer }})); }}",
+        Value::from(lesson)
+    );
+    teacher.eval(&drop).await?;
+    teacher.until(&has(".goal")).await?;
+    let homework = copied(&teacher, "Share").await?;
+    for is_shown in [false, true] {
+        let student = opened(&site, &homework).await?;
+        student
+            .until(&format!(
+                "{} && {}",
+                says(".lesson header", "Homework"),
+                has(".goal:not(.done)")
+            ))
+            .await?;
+        if is_shown {
+            click(&student, "Show me").await?;
+        } else {
+            run(&student, "crash n2; restart n2; isolate n2; put size 7 --endpoints=n1; run 200ms")
+                .await?;
+        }
+        student.until(&has(".goal.done")).await?;
+        let answer = copied(&student, "Copy my answer").await?;
+        teacher.open("about:blank").await?;
+        teacher.open(&format!("{}{answer}", site.url)).await?;
+        teacher
+            .until(&format!("{} && {}", says(".lesson header", "Homework"), has(".goal.done")))
+            .await?;
+        assert_eq!(teacher.eval(&says(".goal", "Solved with “Show me”")).await?, is_shown);
+        student.assert_quiet().await?;
+    }
+    teacher.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() -> Answer {
+    let site = Site::start();
+    let browser = opened(&site, "#lesson=04-deleted.3").await?;
+    browser.until(&has(".lesson")).await?;
+    browser.open("about:blank").await?;
+    browser.open(&site.url).await?;
+    click(&browser, "Lessons").await?;
+    browser.until(&says(".way-on", "Chapter 2 · step 3 of 5")).await?;
+    browser.until(&says(".chapters details[open]", "Keys have a past")).await?;
+    browser.assert_no_barriers("the course").await?;
+    click(&browser, "Continue").await?;
+    browser.until("location.hash === '#lesson=04-deleted.3'").await?;
+    click(&browser, "Lessons").await?;
+    browser.until(&has(".seek")).await?;
+    browser.eval("document.querySelector('.seek').focus()").await?;
+    browser.driver.active_element().await?.send_keys("when is a WAL segment deleted").await?;
+    browser.until(&says(".catalogue li:first-child", "When a segment is deleted")).await?;
+    browser.eval("document.querySelector('.catalogue button').click()").await?;
+    browser.until("location.hash === '#lesson=25-segments.4'").await?;
+    browser.eval("location.hash = '#lesson=16-leases.3'").await?;
+    browser.until(&says(".lesson h2", "Xline")).await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn two_buttons_show_a_programs_mistake_in_your_own_cluster() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    show(&browser, "programs").await?;
+    click(&browser, "1. Set it up").await?;
+    browser.until(&says(".beliefs", "web/a = c2, web/b = c2")).await?;
+    browser.until("document.querySelectorAll('.programs .here').length === 2").await?;
+    assert_eq!(browser.eval(&says(".programs .here", "for range alive")).await?, true);
+    click(&browser, "2. Cut c2 off for 8 s").await?;
+    browser.until(&says(".say h1", "program A on c2 believes isn’t true")).await?;
+    browser.until(&says(".programs section:nth-child(2) .beliefs", "web/b = c2")).await?;
+    browser.assert_no_barriers("programs").await?;
+    browser.assert_quiet().await
+}

@@ -2,14 +2,17 @@
 //!
 //! Brotli finds more repetitions if similar functions are next to each other and use the same numbers for their locals.
 
-use std::{cmp::Reverse, convert::Infallible};
+use std::{cmp::Reverse, collections::BTreeMap, convert::Infallible};
 use wasm_encoder::{
     CodeSection, FunctionSection, ImportSection, MemArg, Module,
     reencode::{self, Reencode},
 };
-use wasmparser::{FunctionBody, Operator, Parser, Payload, TypeRef};
+use wasmparser::{FunctionBody, Operator, Parser, Payload, TypeRef, ValType};
 
 type Outcome<T = ()> = Result<T, reencode::Error<Infallible>>;
+
+/// How many locals of each type a function declares.
+type Locals = Vec<(u32, ValType)>;
 
 /// Returns the smaller program, and the old names of its imports. Import number `n` is now called `import_name(n)`.
 pub fn repack(program: &[u8]) -> Outcome<(Vec<u8>, Vec<String>)> {
@@ -126,8 +129,10 @@ impl Reencode for Writer<'_> {
         _: wasmparser::CodeSectionReader,
     ) -> Outcome {
         for function in std::mem::take(&mut self.functions) {
-            let mut new = self.new_function_with_parsed_locals(&function.body)?;
-            for operator in function.with_renumbered_locals()? {
+            let (groups, operators) = function.with_renumbered_locals()?;
+            let groups = groups.into_iter().map(|(count, kind)| Ok((count, self.val_type(kind)?)));
+            let mut new = wasm_encoder::Function::new(groups.collect::<Outcome<Vec<_>>>()?);
+            for operator in operators {
                 new.instruction(&self.instruction(operator)?);
             }
             out.function(&new);
@@ -137,27 +142,47 @@ impl Reencode for Writer<'_> {
 }
 
 impl<'a> Function<'a> {
-    /// Returns the instructions. Among the locals of each type, those that are used most often get the lowest numbers.
-    fn with_renumbered_locals(&self) -> Outcome<Vec<Operator<'a>>> {
+    /// Returns the declarations of the locals, and the instructions. Among the locals of each type, those that are used most often
+    /// get the lowest numbers. Unused locals fill the gaps, so that each type begins at the same number in most functions.
+    fn with_renumbered_locals(&self) -> Outcome<(Locals, Vec<Operator<'a>>)> {
         let mut operators =
             self.body.get_operators_reader()?.into_iter().collect::<Result<Vec<_>, _>>()?;
-        let mut numbers: Vec<u32> = (0..self.parameters).collect();
-        let mut uses = std::collections::BTreeMap::<u32, (usize, Reverse<usize>)>::new();
+        let mut uses = BTreeMap::<u32, (usize, Reverse<usize>)>::new();
         for (at, local) in operators.iter_mut().filter_map(local_of).enumerate() {
             uses.entry(*local).or_insert((0, Reverse(at))).0 += 1;
         }
+        let (mut numbers, mut groups) = (Vec::from_iter(0..self.parameters), Vec::new());
+        let mut next = self.parameters;
         for group in self.body.get_locals_reader()? {
-            let first = numbers.len() as u32;
-            let mut locals: Vec<u32> = (first..first + group?.0).collect();
-            numbers.extend(&locals);
+            let (count, kind) = group?;
+            let old = numbers.len() as u32..numbers.len() as u32 + count;
+            numbers.extend(old.clone());
+            let mut locals: Vec<u32> = old.filter(|local| uses.contains_key(local)).collect();
             locals.sort_by_key(|local| Reverse(uses.get(local)));
-            (first..).zip(locals).for_each(|(new, old)| numbers[old as usize] = new);
+            let first = next.max(if kind == ValType::I64 { FIRST_I64 } else { FIRST_LOCAL });
+            if !locals.is_empty() {
+                (first..).zip(&locals).for_each(|(new, old)| numbers[*old as usize] = new);
+                declare(&mut groups, first - next, ValType::I32);
+                declare(&mut groups, locals.len() as u32, kind);
+                next = first + locals.len() as u32;
+            }
         }
         operators
             .iter_mut()
             .filter_map(local_of)
             .for_each(|local| *local = numbers[*local as usize]);
-        Ok(operators)
+        Ok((groups, operators))
+    }
+}
+
+/// Few functions have more parameters than this. The most used local, which is the frame pointer, then has one number everywhere.
+const FIRST_LOCAL: u32 = 7;
+const FIRST_I64: u32 = 40;
+
+fn declare(groups: &mut Locals, count: u32, kind: ValType) {
+    match groups.last_mut() {
+        Some((before, of)) if *of == kind => *before += count,
+        _ => groups.extend((count > 0).then_some((count, kind))),
     }
 }
 
@@ -182,7 +207,7 @@ mod tests {
         let before = b"\x02\x0a\x01\x01m\x04long\0\0\x03\x03\x02\0\0\x07\x05\x01\x01e\0\x01\
             \x0a\x11\x02\x0a\x01\x02\x7f\x20\x01\x21\x01\x10\x02\x0b\x04\0\x10\0\x0b\0\x05\x04name";
         let after = b"\x02\x08\x01\x01m\x02f0\0\0\x03\x03\x02\0\0\x07\x05\x01\x01e\0\x02\
-            \x0a\x11\x02\x04\0\x10\0\x0b\x0a\x01\x02\x7f\x20\0\x21\0\x10\x01\x0b";
+            \x0a\x11\x02\x04\0\x10\0\x0b\x0a\x01\x08\x7f\x20\x07\x21\x07\x10\x01\x0b";
         let (program, imports) = repack(&[start, before].concat()).unwrap();
         assert_eq!(program, [start, after].concat());
         assert_eq!(imports, ["long"]);

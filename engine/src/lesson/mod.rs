@@ -102,6 +102,11 @@ pub struct Advice {
 }
 
 impl Step {
+    /// Returns true if the lesson says which steps of a story are shown.
+    pub fn tells_story(&self) -> bool {
+        self.story_steps != [None, None]
+    }
+
     /// Returns all paragraphs of this step.
     pub fn paragraphs(&self) -> impl Iterator<Item = &Paragraph> {
         let predict = self.predict.iter().flat_map(|predict| {

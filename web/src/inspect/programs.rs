@@ -71,7 +71,7 @@ fn version(words: Words, view: &ProgramsView, side: Side, files: &str) -> Html {
         <section>
             <h3>
                 { words.programs.program(&letter(example)) }
-                <small class="verdict">{ if example.is_wrong() { wrong } else { right } }</small>
+                <small class="judged">{ if example.is_wrong() { wrong } else { right } }</small>
             </h3>
             <ol translate="no">{ lines.collect::<Html>() }</ol>
             { beliefs(words, view, side) }

@@ -76,7 +76,7 @@ fn Catalogue(CatalogueProps { words, all, asks, asked, on }: &CatalogueProps) ->
         return html! { <div class="library">{ seek }{ shown }</div> };
     }
     html! {
-        <div class={classes!("course", is_searching.then_some("searching"))}>
+        <div class={classes!("syllabus", is_searching.then_some("searching"))}>
             <aside>
                 <h3>{ text.motto }</h3>
                 <p>{ text.about }</p>

@@ -9,8 +9,8 @@ pub(super) fn click(is_forward: bool, lab: &mut Lab, look: &mut Look) {
     let Some(reading) = look.lessons.open.clone() else { return };
     let story = look.inside.story.as_ref().filter(|_| look.level == Level::Member);
     // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
-    let is_told = reading.step().story_steps != [None, None];
-    let has_more = !is_told && story.is_some_and(|it| it.done < it.story.steps.len());
+    let has_more =
+        !reading.step().tells_story() && story.is_some_and(|it| it.done < it.story.steps.len());
     let done = story.map_or(0, |it| it.done);
     let has_solution = reading.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
     let is_unsolved = has_solution && !reading.is_done() && !reading.is_solved;
@@ -33,7 +33,7 @@ pub fn rewind_story(lab: &mut Lab, look: &mut Look) {
     let has_story = look.presenting && look.level == Level::Member && look.inside.story.is_some();
     let is_due = |it: &&mut Reading| {
         has_story
-            && it.step().story_steps == [None, None]
+            && !it.step().tells_story()
             && !it.is_rewound
             && !it.is_undecided()
             && it.step().goal.is_none()

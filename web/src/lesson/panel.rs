@@ -55,7 +55,7 @@ fn Panel(props: &PanelProps) -> Html {
     let is_looked_up = lesson.is_collection() && reading.is_ours;
     let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
-        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"))} aria-label={lesson.title.clone()}>
+        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"), step.tells_story().then_some("tells-story"))} aria-label={lesson.title.clone()}>
             <header>
                 <b>{ lesson.title.clone() }</b>
                 if !is_looked_up { { place(*words, reading) } }

@@ -51,6 +51,7 @@ fn runs_that_once_failed_pass() {
         (901_091, "3.6 replays how a voter became a learner, and is asked to promote it"),
         (904_141, "3.6 replays how a voter became a learner, and is asked to add a second one"),
         (7_311_119, "the member with the full database has no client URL in `member list`"),
+        (7_404_230, "seven members catch up with one entry in each round trip"),
     ];
     for (seed, story) in seeds {
         Run::new(seed).go().unwrap_or_else(|why| panic!("{story}: {why}"));

@@ -7,6 +7,9 @@ use std::fs;
 
 const FOLDER: &str = "programs";
 const NAMES: [&str; 6] = ["Discovery", "Cache", "Election", "Lock", "Queue", "Transfer"];
+/// A narrow stage keeps the lines with these pieces.
+const MAIN: [&str; 9] =
+    ["for ", "Grant(", "Put(", "KeepAlive(", "Get(", "Campaign(", "Lock(", "read(", "lead("];
 /// A block of one statement is shown on one line if it then has at most this many characters.
 const WIDTH: usize = 48;
 
@@ -20,7 +23,7 @@ pub fn check() -> Outcome {
 }
 
 /// Returns the bodies of both versions of each program, with as many lines each. A line begins with `*` if the other version
-/// doesn't have it, and with a space otherwise.
+/// doesn't have it, with `+` if both have it and it's one of the [`MAIN`] ones, and with a space otherwise.
 pub fn text() -> Outcome<Text> {
     let mut text = String::new();
     for name in NAMES {
@@ -86,7 +89,8 @@ fn beside(one: &[String], other: &[String]) -> [String; 2] {
         for ((text, line), takes) in texts.iter_mut().zip([one.get(a), other.get(b)]).zip(takes) {
             let line = line.filter(|_| takes).map_or("", String::as_str);
             let differs = !is_same && !["", "}"].contains(&line.trim());
-            *text += &format!("{}{line}\n", if differs { '*' } else { ' ' });
+            let plain = if MAIN.iter().any(|piece| line.contains(piece)) { '+' } else { ' ' };
+            *text += &format!("{}{line}\n", if differs { '*' } else { plain });
         }
         (a, b) = (a + usize::from(takes[0]), b + usize::from(takes[1]));
     }

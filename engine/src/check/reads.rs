@@ -73,6 +73,7 @@ impl Reads {
         }
         if let Event::Act { request: Some((client, _)), .. }
         | Event::Load { client, .. }
+        | Event::Wake { client, .. }
         | Event::Deliver { to: Peer::Client(client), .. }
         | Event::Timeout { client, .. } = moment.event
         {

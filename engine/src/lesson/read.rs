@@ -420,7 +420,15 @@ pub(super) fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
         if at > 0 {
             pieces.push(Piece::Plain(rest[..at].to_string()));
         }
-        pieces.push(make(inside[..end].to_string()));
+        // bold text may have a term or a command in it
+        let parts = (*open == "**").then(|| paragraph(&inside[..end]).ok()).flatten();
+        match parts {
+            Some(parts) => pieces.extend(parts.into_iter().map(|part| match part {
+                Piece::Plain(text) => Piece::Strong(text),
+                Piece::Strong(_) | Piece::Code(_) | Piece::Term { .. } => part,
+            })),
+            None => pieces.push(make(inside[..end].to_string())),
+        }
         rest = &inside[end + close.len()..];
     }
     if !rest.is_empty() {

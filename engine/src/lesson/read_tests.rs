@@ -22,6 +22,16 @@ fn a_line_is_read_in_pieces() {
 }
 
 #[test]
+fn bold_text_may_have_a_term_in_it() {
+    let strong = |text: &str| Piece::Strong(text.into());
+    assert_eq!(
+        paragraph("**Ask {n1}.**").unwrap(),
+        [strong("Ask "), term("n1".into()), strong(".")]
+    );
+    assert_eq!(paragraph("**a { b**").unwrap(), [strong("a { b")]);
+}
+
+#[test]
 fn what_other_programs_put_before_it_is_no_mistake() {
     let text = format!("\u{feff}\n\n{HEAD}## A\nexpect: key a = \"b c\"\n");
     let lesson = read("a", &text).expect("it is a lesson");

@@ -288,7 +288,8 @@ impl Run {
 
     /// Lets time pass until all members agree.
     fn settle(&mut self) -> Result<(), String> {
-        let end = self.now + SETTLED;
+        let is_throttled = self.scenario.max_size_per_msg <= LITTLE;
+        let end = self.now + if is_throttled { SETTLED_SLOWLY } else { SETTLED };
         loop {
             for action in Nemesis::start_missing(&self.world) {
                 let action = self.allow_learners(action);
@@ -477,6 +478,8 @@ const LITTLE: u64 = 100;
 const FAULTS: Time = Time::from_ms(20_000);
 /// How long the members may take to agree after the faults.
 const SETTLED: Time = Time::from_ms(40_000);
+/// The same with small messages, of which each round trip may carry only one entry.
+const SETTLED_SLOWLY: Time = Time::from_ms(160_000);
 /// The number of attempts to write at the end. One of them must succeed.
 const LAST_PUTS: RequestId = 4;
 /// The client that writes at the end.

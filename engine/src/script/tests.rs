@@ -33,7 +33,8 @@ fn every_example_in_help_is_a_command_that_prints_as_it_is_written() {
     for entry in help::entries() {
         let command =
             super::parse::parse_for_any(entry.example).expect(entry.example).expect(entry.example);
-        assert_eq!(command.to_string(), entry.example);
+        // `only-if` is another way to write `txn`, and is kept as that
+        assert_eq!(command.to_string() == entry.example, entry.name != "only-if", "{command}");
         assert!(help::details(entry).contains(entry.example));
     }
 }

@@ -63,8 +63,12 @@ fn version(words: Words, view: &ProgramsView, side: Side, files: &str) -> Html {
     let example = Example { recipe: view.recipe, side };
     let (wrong, right) = words.programs.verdict(view.recipe);
     let lines = code(files, example, &view.running).into_iter().map(|line| {
-        let CodeLine { text, differs, clients } = line;
-        let class = classes!(differs.then_some("differs"), (!clients.is_empty()).then_some("here"));
+        let CodeLine { text, differs, is_main, clients } = line;
+        let class = classes!(
+            differs.then_some("differs"),
+            is_main.then_some("main"),
+            (!clients.is_empty()).then_some("here")
+        );
         html! { <li {class}><code>{ text }</code><small>{ clients }</small></li> }
     });
     html! {

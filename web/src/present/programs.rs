@@ -32,6 +32,8 @@ pub struct CodeLine {
     /// It's empty where only the other version has a line.
     pub text: String,
     pub differs: bool,
+    /// A narrow stage shows it, too.
+    pub is_main: bool,
     /// The clients that are at this line.
     pub clients: String,
 }
@@ -42,8 +44,13 @@ pub fn code(files: &str, example: Example, running: &[Seen]) -> Vec<CodeLine> {
     let head = format!("=== {} {version}", example.recipe.name());
     let mut lines = Vec::new();
     for line in files.lines().skip_while(|line| *line != head).skip(1) {
-        let Some((mark @ (" " | "*"), text)) = line.split_at_checked(1) else { break };
-        lines.push(CodeLine { text: text.into(), differs: mark == "*", clients: String::new() });
+        let Some((mark @ (" " | "*" | "+"), text)) = line.split_at_checked(1) else { break };
+        lines.push(CodeLine {
+            text: text.into(),
+            differs: mark == "*",
+            is_main: mark != " ",
+            clients: String::new(),
+        });
     }
     for it in running.iter().filter(|it| it.example == example && !it.line.code().is_empty()) {
         if let Some(line) = lines.iter_mut().find(|line| line.text.contains(it.line.code())) {

@@ -70,7 +70,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("incident", &["base", "insight"]),
-    ("lesson", &["script", "timeline", "sim", "client", BELOW_SERVER]),
+    ("lesson", &["script", "insight", "timeline", "sim", "client", BELOW_SERVER]),
 ];
 
 /// Stands for everything that the server may import.

@@ -35,7 +35,10 @@ async fn a_remote_gives_the_whole_class_and_shows_every_result() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.viewport(HALL.0).await?;
     browser.prefers(Scheme::Light, true).await?;
-    browser.open(&format!("{}#lesson=class&hall", site.url)).await?;
+    browser.open(&site.url).await?;
+    click(&browser, "Lessons").await?;
+    browser.until(&has(".syllabus a")).await?;
+    browser.eval("document.querySelector('.syllabus a').click()").await?;
     browser.until(&has("[data-present] .lesson")).await?;
     let notes = fs::read_to_string(e2e::root().join("static/lessons/en/class.md"))?;
     let parts = notes.lines().filter_map(|line| line.strip_prefix("made of: "));

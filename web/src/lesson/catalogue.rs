@@ -83,7 +83,7 @@ fn Catalogue(CatalogueProps { words, all, asks, asked, on }: &CatalogueProps) ->
                 { course.way_on() }
                 { seek }
                 { shelves(*words, all, &shelf) }
-                { extras(*words, all, &progress, on) }
+                { extras(*words, &progress) }
             </aside>
             <div class="library">{ shown }</div>
         </div>
@@ -109,28 +109,17 @@ fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<Strin
 }
 
 /// The ways to the class and to the pages on paper, and the button that forgets the reader's progress.
-fn extras(
-    words: Words,
-    all: &[Rc<Lesson>],
-    progress: &UseStateHandle<Progress>,
-    on: &Callback<Msg>,
-) -> Html {
-    let (text, mut links) = (&words.lesson, Vec::new());
-    let mut button = |label: &'static str, onclick| {
-        links.push(html! { <button class="link" {onclick}>{ label }</button> })
-    };
-    if let Some(class) = all.iter().find(|lesson| lesson.name == CLASS) {
-        button(text.class, open(class, 0, on));
-    }
+fn extras(words: Words, progress: &UseStateHandle<Progress>) -> Html {
+    let text = &words.lesson;
+    let class = format!("#lesson={CLASS}{}&{}", language::place(words), crate::address::HALL);
+    let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
     if **progress != Progress::default() {
         let progress = progress.clone();
-        button(
-            text.forget,
-            Callback::from(move |_| {
-                progress::forget();
-                progress.set(Progress::default());
-            }),
-        );
+        let onclick = Callback::from(move |_| {
+            progress::forget();
+            progress.set(Progress::default());
+        });
+        links.push(html! { <button class="link" {onclick}>{ text.forget }</button> });
     }
     let pages = [(CLASS, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
     links.extend(

@@ -85,7 +85,12 @@ pub fn open_link(link: &str, lab: &mut Lab, look: &mut Look) -> Option<()> {
     let level = look.level;
     open(Story::at(lab.timeline(), id.parse().ok()?)?, false, lab, look);
     look.level = if level.has_member() { level } else { Level::Member };
-    go(step.checked_sub(1)?, lab, look);
+    let (here, step) = (lab.timeline().cursor(), step.checked_sub(1)?);
+    go(step, lab, look);
+    // time may have gone on after that step
+    if look.inside.story.as_ref()?.story.step_at(here) == Some(step) {
+        lab.seek(here);
+    }
     Some(())
 }
 

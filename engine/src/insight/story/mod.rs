@@ -144,16 +144,12 @@ impl Story {
         member: Option<MachineId>,
     ) -> Option<(Story, usize)> {
         let cursor = timeline.cursor();
-        let stories = (1..=cursor).rev().filter_map(|id| Story::at(timeline, id));
-        stories.filter(|it| member.is_none_or(|id| id == it.member)).take(STORIES_MAX).find_map(
-            |story| {
-                let at = story
-                    .steps
-                    .iter()
-                    .position(|it| it.moment <= cursor && it.kind.name() == kind)?;
-                Some((story, at))
-            },
-        )
+        let stories = (1..=cursor).rev().filter_map(|id| Story::at(timeline, id)).take(STORIES_MAX);
+        stories.filter(|it| member.is_none_or(|id| id == it.member)).find_map(|story| {
+            let at =
+                story.steps.iter().position(|it| it.moment <= cursor && it.kind.name() == kind)?;
+            Some((story, at))
+        })
     }
 
     /// Returns the place of the last step up to a moment.

@@ -120,11 +120,7 @@ fn judge(world: &World, program: &Running, rivals: &[&Running]) -> (Text, Text, 
             let holds = first.map_or(text!("There's no leader."), |kv| {
                 text!("{} is the leader.", lossy(&kv.value))
             });
-            let believes = match program.line {
-                Line::Lead => text!("I'm the leader."),
-                line if is_over(line) => text!("I've stopped."),
-                _ => text!("I'm waiting for my turn."),
-            };
+            let believes = without_turn(program.line).unwrap_or(text!("I'm the leader."));
             let is_first = first.is_some_and(|kv| kv.key == program.own_key());
             (believes, holds, program.line == Line::Lead && !is_first)
         }
@@ -170,15 +166,19 @@ fn lock(world: &World, program: &Running, now: &[KeyValue]) -> (Text, Text, bool
     let is_first = now.iter().min_by_key(|kv| kv.create_revision).is_some_and(|kv| kv.key == key);
     let holds =
         if is_first { text!("It has the lock.") } else { text!("It doesn't have the lock.") };
-    match program.line {
-        Line::Session | Line::Lock => (text!("I'm waiting for my turn."), holds, false),
-        line if is_over(line) => (text!("I've stopped."), holds, false),
-        _ => (text!("I have the lock."), holds, !is_first),
+    match without_turn(program.line) {
+        Some(believes) => (believes, holds, false),
+        None => (text!("I have the lock."), holds, !is_first),
     }
 }
 
-fn is_over(line: Line) -> bool {
-    matches!(line, Line::Close | Line::Ended)
+/// Returns what a program in an election or at a lock believes, unless it believes that it's its turn.
+fn without_turn(line: Line) -> Option<Text> {
+    let is_waiting = matches!(line, Line::Session | Line::Campaign | Line::Proclaim | Line::Lock);
+    let is_over = matches!(line, Line::Close | Line::Ended);
+    is_waiting
+        .then(|| text!("I'm waiting for my turn."))
+        .or(is_over.then(|| text!("I've stopped.")))
 }
 
 /// Returns the keys with a prefix in the member that is furthest ahead, at a revision or now. `None` if that can't be read.

@@ -3,7 +3,8 @@
 use crate::html::{Page, escape};
 use engine::{
     base::Time,
-    insight::spans::Spans,
+    client::example::{Example, Side},
+    insight::{programs, spans::Spans},
     lesson::{Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, play},
     script::run_line,
     sim::MomentId,
@@ -118,6 +119,34 @@ fn figures(page: &mut Page, words: Words, lesson: &Lesson, at: usize) {
     page.add(&close_up(words, &timeline, &lesson.steps[at]));
     page.add(&lanes(words, &timeline, since));
     page.add("</div>");
+    if at == 0 {
+        page.add(&code(words, &timeline));
+    }
+}
+
+/// Returns the Go code of the programs that are running, without the names that tell which one is wrong.
+fn code(words: Words, timeline: &Timeline) -> String {
+    let Some(recipe) = programs::all(timeline.world()).first().map(|it| it.example.recipe) else {
+        return String::new();
+    };
+    let path = format!("{}/../programs/{}.go", env!("CARGO_MANIFEST_DIR"), recipe.name());
+    let file = std::fs::read_to_string(path).expect("each program has its file");
+    let figures = [Side::A, Side::B].map(|side| {
+        let example = Example { recipe, side };
+        let head =
+            format!("func {recipe:?}{}(", if example.is_wrong() { "Wrong" } else { "Right" });
+        let lines = file.lines().skip_while(|line| !line.starts_with(&head)).skip(1);
+        let body: Vec<String> = lines
+            .take_while(|line| *line != "}")
+            .map(|line| line[1..].replace('\t', "  "))
+            .collect();
+        let name = words.programs.program(&example.side_name().to_uppercase());
+        format!(
+            "<figure><figcaption>{name}</figcaption><pre>{}</pre></figure>",
+            escape(&body.join("\n"))
+        )
+    });
+    format!("<div class=\"figures\">{}</div>", figures.concat())
 }
 
 /// Returns the cluster at the start of a step, before the step's own commands run.

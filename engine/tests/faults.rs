@@ -52,6 +52,7 @@ fn runs_that_once_failed_pass() {
         (904_141, "3.6 replays how a voter became a learner, and is asked to add a second one"),
         (7_311_119, "the member with the full database has no client URL in `member list`"),
         (7_404_230, "seven members catch up with one entry in each round trip"),
+        (7_506_701, "the power fails while a snapshot from the leader is being synced"),
     ];
     for (seed, story) in seeds {
         Run::new(seed).go().unwrap_or_else(|why| panic!("{story}: {why}"));
@@ -61,7 +62,10 @@ fn runs_that_once_failed_pass() {
 /// `compaction 0` leads to a false `CORRUPT`, and `NOSPACE` follows. Running members obey the second alarm, and a restarted one both.
 #[test]
 fn a_run_in_which_3_5_ignores_an_alarm_is_counted() {
-    assert_eq!(Run::new(7_102_226).go().map(|totals| totals.ignored_alarms), Ok(1));
+    // in the second run, the difference only shows after a later restart
+    for seed in [7_102_226, 7_506_470] {
+        assert_eq!(Run::new(seed).go().map(|totals| totals.ignored_alarms), Ok(1), "{seed}");
+    }
 }
 
 #[test]

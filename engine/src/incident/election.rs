@@ -70,6 +70,8 @@ fn explain(incident: &Incident, loss: &Loss<'_>) -> Option<Finding> {
         if cause == Cause::Certificate { &incident.members[best.member].name } else { &name };
     let has_ended =
         loss.missed.is_some() && lines[noticed..].iter().all(|it| Some(it.member) != member);
+    // a line that was cut may have lost the error of a connection
+    let has_ended = has_ended && !lines.iter().any(|line| line.is_cut);
     let why = if cause != Cause::Unknown {
         cause.sentence(subject, best)
     } else if member.is_none() {

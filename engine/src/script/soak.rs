@@ -36,9 +36,11 @@ pub struct Run {
     /// True once a member has had an alarm, and once a request has been denied.
     had_alarm: bool,
     had_denial: bool,
+    /// True once a member of 3.5 has obeyed only one of two alarms.
+    had_ignored_alarm: bool,
     /// See [`Totals::excused`].
     excused: u64,
-    /// True if the members have drifted apart while one of them ignored an alarm.
+    /// True if the members have drifted apart after one of them ignored an alarm.
     ignored_alarm: bool,
     /// True if the repair had to raise `--max-learners`.
     raised_limit: bool,
@@ -124,6 +126,7 @@ impl Run {
             forgot: false,
             had_alarm: false,
             had_denial: false,
+            had_ignored_alarm: false,
             excused: 0,
             ignored_alarm: false,
             raised_limit: false,
@@ -195,8 +198,10 @@ impl Run {
 
     /// Notes whether there's an alarm, and whether a client's last request was denied.
     fn note_refusals(&mut self) {
-        let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
-        self.had_alarm |= servers.any(|server| !server.alarms().is_empty());
+        for server in self.world.machines().filter_map(|machine| machine.server.as_ref()) {
+            self.had_alarm |= !server.alarms().is_empty();
+            self.had_ignored_alarm |= server.ignores_an_alarm();
+        }
         let mut outcomes = self.world.clients().filter_map(|client| client.last());
         self.had_denial |= outcomes.any(|(_, outcome)| {
             matches!(outcome, Err(ClientError::Rpc(RpcError::PermissionDenied)))
@@ -276,10 +281,10 @@ impl Run {
         match violations.iter().find(|violation| !violation.is_forgotten_start) {
             Some(violation) => {
                 self.forgot = violation.names_a_wipe;
-                let mut servers =
-                    self.world.machines().filter_map(|machine| machine.server.as_ref());
-                self.ignored_alarm = violation.property == Property::StateMachineSafety
-                    && servers.any(EtcdServer::ignores_an_alarm);
+                // a restarted member replays entries that the others applied while they ignored the alarm
+                self.note_refusals();
+                self.ignored_alarm =
+                    violation.property == Property::StateMachineSafety && self.had_ignored_alarm;
                 Err(violation.to_string())
             }
             None => Ok(()),

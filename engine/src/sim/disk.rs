@@ -217,7 +217,10 @@ impl Disk {
     /// Returns true if sectors may reach the disk in any order. A process that creates or renames a file has already synced its
     /// earlier writes, for example a snapshot before the record that names it.
     pub fn may_tear(&self) -> bool {
-        self.journal.is_empty()
+        // another file's fsync may have made the snapshot's name durable, but not its bytes
+        let is_unsynced =
+            |path: &str| path.ends_with(".snap") && self.durable(path) < self.written(path);
+        self.journal.is_empty() && !self.paths(snap::DIR).any(is_unsynced)
     }
 
     /// Flips bits of one byte, in the cache and on the disk (bit rot).

@@ -24,6 +24,18 @@ fn what_was_not_synced_is_lost() {
 }
 
 #[test]
+fn nothing_tears_while_a_snapshot_with_a_durable_name_is_being_synced() {
+    let (mut disk, path) = (Disk::default(), snap::name(5, 86));
+    disk.apply(&append(&path, "snapshot"));
+    let point = disk.begin_sync(&path).unwrap();
+    disk.apply(&append(snap::DB, "pages"));
+    disk.apply(&sync(snap::DB));
+    assert!(!disk.may_tear(), "the record that names it isn't written yet");
+    disk.finish_sync(point);
+    assert!(disk.may_tear());
+}
+
+#[test]
 fn a_sync_covers_what_was_written_before_it_was_called() {
     let mut disk = Disk::default();
     disk.apply(&append("a", "one"));

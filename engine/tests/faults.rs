@@ -62,7 +62,7 @@ fn runs_that_once_failed_pass() {
 /// `compaction 0` leads to a false `CORRUPT`, and `NOSPACE` follows. Running members obey the second alarm, and a restarted one both.
 #[test]
 fn a_run_in_which_3_5_ignores_an_alarm_is_counted() {
-    // in the second run, the difference only shows after a later restart
+    // in the second run, the difference only shows in the repair
     for seed in [7_102_226, 7_506_470] {
         assert_eq!(Run::new(seed).go().map(|totals| totals.ignored_alarms), Ok(1), "{seed}");
     }

@@ -36,11 +36,9 @@ pub struct Run {
     /// True once a member has had an alarm, and once a request has been denied.
     had_alarm: bool,
     had_denial: bool,
-    /// True once a member of 3.5 has obeyed only one of two alarms.
-    had_ignored_alarm: bool,
     /// See [`Totals::excused`].
     excused: u64,
-    /// True if the members have drifted apart after one of them ignored an alarm.
+    /// True if the members have drifted apart while one of them ignored an alarm.
     ignored_alarm: bool,
     /// True if the repair had to raise `--max-learners`.
     raised_limit: bool,
@@ -126,7 +124,6 @@ impl Run {
             forgot: false,
             had_alarm: false,
             had_denial: false,
-            had_ignored_alarm: false,
             excused: 0,
             ignored_alarm: false,
             raised_limit: false,
@@ -143,11 +140,10 @@ impl Run {
     /// # Errors
     /// The promise that was broken, or how the members differ.
     pub fn go(&mut self) -> Result<Totals, String> {
-        match self.faults() {
-            // members that have lost data may differ, so there is nothing to compare
-            _ if self.forgot || self.ignored_alarm => {}
-            Ok(()) if self.wipes => {}
-            outcome => outcome.and_then(|()| self.heal())?,
+        let outcome = self.faults().and_then(|()| if self.wipes { Ok(()) } else { self.heal() });
+        // members that have lost data or ignored an alarm may differ, also when they restart in the repair
+        if !self.forgot && !self.ignored_alarm {
+            outcome?;
         }
         Ok(Totals {
             runs: 1,
@@ -198,10 +194,8 @@ impl Run {
 
     /// Notes whether there's an alarm, and whether a client's last request was denied.
     fn note_refusals(&mut self) {
-        for server in self.world.machines().filter_map(|machine| machine.server.as_ref()) {
-            self.had_alarm |= !server.alarms().is_empty();
-            self.had_ignored_alarm |= server.ignores_an_alarm();
-        }
+        let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
+        self.had_alarm |= servers.any(|server| !server.alarms().is_empty());
         let mut outcomes = self.world.clients().filter_map(|client| client.last());
         self.had_denial |= outcomes.any(|(_, outcome)| {
             matches!(outcome, Err(ClientError::Rpc(RpcError::PermissionDenied)))
@@ -281,10 +275,10 @@ impl Run {
         match violations.iter().find(|violation| !violation.is_forgotten_start) {
             Some(violation) => {
                 self.forgot = violation.names_a_wipe;
-                // a restarted member replays entries that the others applied while they ignored the alarm
-                self.note_refusals();
-                self.ignored_alarm =
-                    violation.property == Property::StateMachineSafety && self.had_ignored_alarm;
+                let mut servers =
+                    self.world.machines().filter_map(|machine| machine.server.as_ref());
+                self.ignored_alarm = violation.property == Property::StateMachineSafety
+                    && servers.any(EtcdServer::ignores_an_alarm);
                 Err(violation.to_string())
             }
             None => Ok(()),

@@ -140,7 +140,7 @@ fn code(words: Words, timeline: &Timeline) -> String {
             .take_while(|line| *line != "}")
             .map(|line| line[1..].replace('\t', "  "))
             .collect();
-        let name = words.programs.program(&example.side_name().to_uppercase());
+        let name = words.programs.program(&example.side_name().to_ascii_uppercase());
         format!(
             "<figure><figcaption>{name}</figcaption><pre>{}</pre></figure>",
             escape(&body.join("\n"))

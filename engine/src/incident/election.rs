@@ -68,21 +68,16 @@ fn explain(incident: &Incident, loss: &Loss<'_>) -> Option<Finding> {
     // a handshake fails at both ends, and either may log it
     let subject =
         if cause == Cause::Certificate { &incident.members[best.member].name } else { &name };
-    let has_ended =
-        loss.missed.is_some() && lines[noticed..].iter().all(|it| Some(it.member) != member);
+    let has_ended = lines[noticed..].iter().all(|line| Some(line.member) != member);
     // a line that was cut may have lost the error of a connection
-    let has_ended = has_ended && !lines.iter().any(|line| line.is_cut);
-    let why = if cause != Cause::Unknown {
-        cause.sentence(subject, best)
-    } else if member.is_none() {
-        text!("Add the log of {} to see why.", name)
-    } else if has_ended {
+    let is_silent = has_ended && loss.missed.is_some() && !lines.iter().any(|line| line.is_cut);
+    let why = match (cause, member) {
+        (Cause::Unknown, None) => text!("Add the log of {} to see why.", name),
         // a connection to a frozen process stays open and may log nothing, but a log that was filtered looks the same
-        text!(
+        (Cause::Unknown, Some(_)) if is_silent => text!(
             "Its log ends, and no line shows that it closed its connections. If no lines were left out, it froze, was cut off, or its machine went away."
-        )
-    } else {
-        cause.sentence(subject, best)
+        ),
+        _ => cause.sentence(subject, best),
     };
     let then = match loss.elected.map(|at| &lines[at]) {
         Some(line) => {

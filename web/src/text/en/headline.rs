@@ -120,7 +120,7 @@ words! {
         try_heal: "reconnect the network";
         doors: [
             ("Take the tour", "six stops, two minutes"),
-            ("Lessons", "each starts with something that went wrong"),
+            ("Lessons", "each starts with a surprise"),
         ];
     }
 }

@@ -1,5 +1,5 @@
 // When the program breaks, be it by a mistake of ours or because no memory is left, this shows the card that says so and offers
-// what the visitor was doing. The program has written the card beforehand (web/src/panic.rs): none of it may run any more.
+// what the visitor was doing. The program has written the card beforehand (web/src/browser/panic.rs): none of it may run any more.
 (() => {
   window.showBroken = (said) => {
     const card = document.getElementById('broken');

@@ -2,8 +2,8 @@
 
 use engine::{
     base::pasted,
-    client::value::node,
-    lesson::{Lesson, play, read},
+    etcd::etcdctl::parse::value::node,
+    lab::lesson::{Lesson, play, read},
 };
 use std::{fs, process::ExitCode};
 

@@ -1,6 +1,6 @@
 //! `cargo xtask linearize FILE…` starts this. It exits with 1 if a history isn't linearizable, and with 2 if it can't tell.
 
-use engine::history::{Operation, Verdict, brief, by_key, judge, read};
+use engine::sim::history::{Operation, Verdict, brief, by_key, judge, read};
 use std::process::ExitCode;
 
 fn main() -> ExitCode {

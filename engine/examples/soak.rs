@@ -6,9 +6,14 @@
     reason = "whoever runs the runs has a clock and threads; what runs has neither"
 )]
 
-use engine::script::soak::{Run, Totals};
-use engine::script::study::Plan;
-use engine::{base::base64, server::Rule};
+use engine::{
+    base::encoding::base64,
+    etcd::server::Rule,
+    lab::script::study::{
+        Plan,
+        soak::{Run, Totals},
+    },
+};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
 use std::sync::Mutex;
@@ -118,7 +123,7 @@ fn smallest(rule: Rule, seeds: std::ops::Range<u64>) -> ExitCode {
     );
     println!(
         "http://127.0.0.1:8080/#{}{}",
-        engine::script::open::LINK_KEY,
+        engine::lab::script::share::open::LINK_KEY,
         base64::URL.encode(smallest.text().as_bytes())
     );
     ExitCode::SUCCESS

@@ -2,11 +2,12 @@
 
 use engine::{
     base::{MachineId, Time},
-    insight::monitor::{Alert, AlertRule, Monitor, Subject, alarms},
-    script::{metrics, run_line},
-    server::{AlarmType, Quota},
-    sim::{Event, Scenario},
-    timeline::Timeline,
+    etcd::server::{AlarmType, Quota},
+    lab::{
+        insight::monitor::{Alert, AlertRule, Monitor, Subject, alarms},
+        script::{commands::metrics, run_line},
+    },
+    sim::{Event, Scenario, timeline::Timeline},
 };
 
 const N1: MachineId = MachineId(1);

@@ -2,10 +2,16 @@
 
 use engine::{
     base::{Rng, Time},
-    insight::difference::MILESTONES,
-    script::{Other, Session, Twin, open, parse, run::run_in, run_line, share},
-    sim::{Nemesis, Scenario, What},
-    timeline::Timeline,
+    lab::{
+        insight::difference::MILESTONES,
+        script::{
+            Other, Session, Twin, parse,
+            run::run_in,
+            run_line,
+            share::{self, open},
+        },
+    },
+    sim::{Nemesis, Scenario, What, timeline::Timeline},
 };
 
 fn after(lines: &str) -> Timeline {

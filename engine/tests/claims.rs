@@ -2,19 +2,20 @@
 
 use engine::{
     base::{MachineId, Time},
-    insight::{
+    etcd::{
+        raft::{
+            self,
+            trace::{Election, Role},
+        },
+        server::{self, trace::Fsync},
+    },
+    lab::insight::{
         Fact,
         fate::Fate,
-        leader::no_leader,
         path::{begun, follow},
+        why::leader::no_leader,
     },
-    raft::{
-        self,
-        trace::{Election, Role},
-    },
-    server::{self, trace::Fsync},
-    sim::{Event, Moment, MomentId, Nemesis, Peer, Scenario, Trace, What},
-    timeline::Timeline,
+    sim::{Event, Moment, MomentId, Nemesis, Peer, Scenario, Trace, What, timeline::Timeline},
 };
 use std::collections::BTreeMap;
 

@@ -1,6 +1,9 @@
 //! The checks that compare the members' keys.
 
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 
 fn output(lines: &str) -> String {
     run_line(&mut Timeline::new(Scenario::default()), lines).to_string()

@@ -1,8 +1,12 @@
 //! The course as a whole: its chapters, its bets, its old addresses, and the class that's made of its steps.
 
 use super::lessons::lessons;
-use engine::lesson::course::{CLASS, COURSE, arrange, moved};
-use engine::lesson::{Choice, Lesson, Piece, Predict, play, read::read};
+use engine::lab::lesson::{
+    Choice, Lesson, Piece, Predict,
+    course::{CLASS, COURSE, arrange, moved},
+    play,
+    read::read,
+};
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 

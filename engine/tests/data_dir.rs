@@ -1,15 +1,15 @@
 //! The report on a data directory says the same as the running member, and names the place of any damage.
 
 use engine::{
-    backend::{Backend, Bucket, schema},
     base::{Bytes, MachineId},
-    data_dir::{Files, Report, Start, for_3_4, gather},
-    mvcc::{KeyValue, Revision},
-    script::{report, run_line},
-    sim::Scenario,
-    snap,
-    timeline::Timeline,
-    wal,
+    etcd::{
+        backend::{Backend, Bucket, schema},
+        data_dir::{Files, Report, Start, for_3_4, gather},
+        mvcc::{KeyValue, Revision},
+        snap, wal,
+    },
+    lab::script::{commands::report, run_line},
+    sim::{Scenario, timeline::Timeline},
 };
 use proptest::prelude::*;
 
@@ -127,7 +127,7 @@ fn files_find_their_places() {
     assert_eq!(gathered.unknown, ["backup/notes.txt"]);
 
     // a database is recognised by its bytes, and a saved one ends with its hash
-    let sum = engine::base::sha256::sha256(&db);
+    let sum = engine::base::hash::sha256::sha256(&db);
     for (sum, agrees) in [(sum.to_vec(), Some(true)), (vec![7; 32], Some(false)), (vec![], None)] {
         let saved = [db.clone(), sum].concat();
         let gathered = gather([("monday.backup".to_string(), saved)]);

@@ -2,10 +2,9 @@
 
 use engine::{
     base::{MachineId, Outcome},
-    data_dir::{Comparison, Report},
-    script::{report, run_line},
-    sim::Scenario,
-    timeline::Timeline,
+    etcd::data_dir::{Comparison, Report},
+    lab::script::{commands::report, run_line},
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Runs lines on a new cluster and returns the report on each member.

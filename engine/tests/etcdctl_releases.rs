@@ -1,7 +1,10 @@
 //! Which release of etcdctl runs a command, and what recordings can't show of it.
 
-use engine::script::{run_line, share};
-use engine::{base::Time, sim::Scenario, timeline::Timeline};
+use engine::{
+    base::Time,
+    lab::script::{run_line, share},
+    sim::{Scenario, timeline::Timeline},
+};
 
 fn started(version: &str) -> Timeline {
     let mut timeline = Timeline::new(Scenario::default());

@@ -1,10 +1,15 @@
 //! Lets the power fail at every failpoint, in every phase of a busy run, on each kind of member. The member starts again, no
 //! promise may be broken, and all members must agree in the end.
 
-use engine::base::{MachineId, Time};
-use engine::check::{Checks, states::fingerprint};
-use engine::script::parse;
-use engine::sim::{Action, Failpoint, Moment, Nemesis, Scenario, What, World, trace};
+use engine::{
+    base::{MachineId, Time},
+    lab::script::parse,
+    sim::{
+        Action, Failpoint, Moment, Nemesis, Scenario, What, World,
+        check::{Checks, states::fingerprint},
+        trace,
+    },
+};
 use std::collections::BTreeMap;
 
 /// The phases, one on each line. In the fourth, `n3` falls so far behind that it gets a snapshot. `fill` writes more rows than a

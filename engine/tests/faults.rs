@@ -3,10 +3,15 @@
 //!
 //! `FAULT_RUNS=1000 FAULT_SEED=200` changes the number of runs and the first seed.
 
-use engine::base::MachineId;
-use engine::script::soak::{Run, Totals};
-use engine::script::{open, run_line};
-use engine::{sim::Scenario, timeline::Timeline};
+use engine::{
+    base::MachineId,
+    lab::script::{
+        run_line,
+        share::open,
+        study::soak::{Run, Totals},
+    },
+    sim::{Scenario, timeline::Timeline},
+};
 use flate2::read::GzDecoder;
 
 const FIRST: u64 = 1_000_000;

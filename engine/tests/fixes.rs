@@ -1,7 +1,10 @@
 //! `docs/fixes.md` is true. Each block is typed with the releases in the list below it. An output that an item quotes must come from
 //! its release, and not from the other one.
 
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 
 /// Types a block with another release in its first line, and returns the output.
 fn output(block: &str, release: &str) -> String {

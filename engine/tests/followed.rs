@@ -2,15 +2,18 @@
 
 use engine::{
     base::{MachineId, Time},
-    insight::{
-        dropped::{ClientOutcome, dropped},
-        path::{Path, StepKind, begun, begun_at, follow, run_to_next_step},
+    etcd::{
+        raft::{self, trace::Log},
+        server::{self, EntryData, Request},
     },
-    raft::{self, trace::Log},
-    script, server,
-    server::{EntryData, Request},
-    sim::{ClientError, MomentId, Scenario, What},
-    timeline::Timeline,
+    lab::{
+        insight::{
+            dropped::{ClientOutcome, dropped},
+            path::{Path, StepKind, begun, begun_at, follow, run_to_next_step},
+        },
+        script,
+    },
+    sim::{ClientError, MomentId, Scenario, What, timeline::Timeline},
 };
 
 fn led(members: u64) -> (Timeline, MachineId) {

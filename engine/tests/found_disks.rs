@@ -3,12 +3,13 @@
 
 use engine::{
     base::{MachineId, Sink},
-    data_dir::Files,
-    raft::message::HardState,
-    script::{open, run_line},
-    sim::{Disk, FoundDisk, Scenario},
-    timeline::Timeline,
-    wal::{self, Metadata, Wal},
+    etcd::{
+        data_dir::Files,
+        raft::message::HardState,
+        wal::{self, Metadata, Wal},
+    },
+    lab::script::{run_line, share::open},
+    sim::{Disk, FoundDisk, Scenario, timeline::Timeline},
 };
 
 /// Returns a cluster with snapshots, a compacted log, a lease, deletions, and entries that aren't in the database yet.

@@ -4,9 +4,10 @@
 //! comments, and `<n4>` stands for the ID of the member at n4. If a command prints nothing, the output is `ok`. Output with empty
 //! lines is enclosed in two `----` lines. `UPDATE=1 cargo test` writes the current output into the files.
 
-use engine::script::{Command, parse, run_line, with_ids};
-use engine::sim::Scenario;
-use engine::timeline::Timeline;
+use engine::{
+    lab::script::{Command, parse, run_line, with_ids},
+    sim::{Scenario, timeline::Timeline},
+};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 

@@ -2,11 +2,12 @@
 
 use engine::{
     base::MachineId,
-    incident::{Cause, Incident, is_log},
-    insight::spans::MemberState,
-    script::run_line,
-    sim::Scenario,
-    timeline::Timeline,
+    lab::{
+        incident::{Cause, Incident, is_log},
+        insight::spans::MemberState,
+        script::run_line,
+    },
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Runs lines on a new cluster, in which `{leader}` and `{follower}` are members. Returns the timeline and these two.

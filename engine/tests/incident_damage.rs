@@ -2,10 +2,14 @@
 
 use engine::{
     base::{MachineId, Outcome, Release, Rng},
-    incident::{Cause, Cause::*, Incident},
-    script::run_line,
-    sim::Scenario,
-    timeline::Timeline,
+    lab::{
+        incident::{
+            Cause::{self, *},
+            Incident,
+        },
+        script::run_line,
+    },
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Each fault: its commands, words that only a line about it has, and the causes that are true of it.

@@ -2,18 +2,24 @@
 
 use engine::{
     base::{MachineId, Time},
-    insight::{
-        Answer, Fact, Missing, Question, answer,
-        causes::causes,
-        leader::{Standing, standing},
-        path::{Path, PathStep, StepKind, begun, follow},
-        questions,
-        voters::Half,
+    etcd::{
+        raft::{self, trace::Role},
+        server,
     },
-    raft::{self, trace::Role},
-    script, server,
-    sim::{Action, Event, Moment, Scenario, Trace, What},
-    timeline::Timeline,
+    lab::{
+        insight::{
+            Answer, Fact, Missing, Question, answer,
+            causes::causes,
+            path::{Path, PathStep, StepKind, begun, follow},
+            questions,
+            why::{
+                leader::{Standing, standing},
+                voters::Half,
+            },
+        },
+        script,
+    },
+    sim::{Action, Event, Moment, Scenario, Trace, What, timeline::Timeline},
 };
 
 fn led(lines: &str) -> (Timeline, MachineId) {

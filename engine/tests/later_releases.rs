@@ -1,6 +1,9 @@
 //! Behaviour that changed after 3.5.16, each with the last answer before it and the first one after it.
 
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 
 /// Runs lines on a new cluster of a version, and returns what the last one printed.
 fn last(version: &str, lines: &str) -> String {

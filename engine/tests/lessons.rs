@@ -1,8 +1,10 @@
 //! Plays every lesson. Its statements about the cluster must be true, its goals must be reachable, and it must be the same in
 //! every language.
 
-use engine::client::value::node;
-use engine::lesson::{Lesson, Step, play, read::read};
+use engine::{
+    etcd::etcdctl::parse::value::node,
+    lab::lesson::{Lesson, Step, play, read::read},
+};
 use std::{collections::BTreeMap, fs, path::Path};
 
 /// Returns the lessons by language and name.

@@ -1,11 +1,11 @@
 //! Requests at the size limits. Larger ones are refused with etcd's message, those just below the limit succeed, and the cluster
 //! continues.
 
-use engine::base::MachineId;
-use engine::base::{Bytes, Time};
-use engine::server::{PutRequest, Request, RpcError};
-use engine::sim::{Action, ClientError, Scenario};
-use engine::timeline::Timeline;
+use engine::{
+    base::{Bytes, MachineId, Time},
+    etcd::server::{PutRequest, Request, RpcError},
+    sim::{Action, ClientError, Scenario, timeline::Timeline},
+};
 
 /// etcd `DefaultMaxRequestBytes`.
 const REQUEST_BYTES_MAX: usize = 1024 * 1024 * 3 / 2;

@@ -2,10 +2,12 @@
 
 use engine::{
     base::{Bytes, Rng},
-    history::{Kind, Operation, Value, Verdict, by_key, judge, read},
-    script::run_line,
-    sim::{Nemesis, Scenario},
-    timeline::Timeline,
+    lab::script::run_line,
+    sim::{
+        Nemesis, Scenario,
+        history::{Kind, Operation, Value, Verdict, by_key, judge, read},
+        timeline::Timeline,
+    },
 };
 
 const STEPS: u64 = 1_000_000;
@@ -170,7 +172,7 @@ fn the_clients_of_a_faulty_cluster_see_a_linearizable_history() {
         let mut nemesis = Nemesis::new(seed);
         for _ in 0..120 {
             let action = nemesis.next(timeline.world());
-            if !matches!(action.request(), Some(engine::server::Request::Range(read)) if read.serializable)
+            if !matches!(action.request(), Some(engine::etcd::server::Request::Range(read)) if read.serializable)
             {
                 let _ = timeline.act(action);
             }

@@ -2,10 +2,9 @@
 //! dropped, delayed, and partitioned from its receiver.
 
 use crate::lab::{Lab, arrives};
-use engine::base::MachineId;
 use engine::{
-    base::Time,
-    server::{MemberAddRequest, ReadMode, Request, peer_url},
+    base::{MachineId, Time},
+    etcd::server::{MemberAddRequest, ReadMode, Request, peer_url},
     sim::{Action, ClientError, Event, Loss, Moment, Packet, PacketKind, Peer, Scenario},
 };
 use std::collections::BTreeMap;
@@ -235,7 +234,7 @@ fn all_is_lost_where_chance_takes_all_and_clients_are_spared() {
     let mut lab = Lab::led(&Scenario::new(3, 1));
     let [follower, _] = lab.followers();
     lab.act(Action::Loss { per_mille: 1000 });
-    let put = engine::server::PutRequest { key: "a".into(), ..Default::default() };
+    let put = engine::etcd::server::PutRequest { key: "a".into(), ..Default::default() };
     lab.request(1, follower, Request::Put(put));
     let end = lab.world.now() + Time::from_ms(1_000);
     let (mut lost, mut came) = (0, 0);

@@ -2,12 +2,11 @@
 
 use engine::{
     base::Time,
-    script::{
+    lab::script::{
         Clause, Command, WhatIf, parse, run_line,
         study::{Study, Worker},
     },
-    sim::Scenario,
-    timeline::Timeline,
+    sim::{Scenario, timeline::Timeline},
 };
 
 fn story(flags: &str, lines: &str) -> Timeline {
@@ -143,12 +142,12 @@ fn a_histogram_counts_every_run_once_and_knows_the_election_timeout() {
 
 #[test]
 fn in_lesson_24_red_is_lost_when_the_switch_burns() {
-    let lesson = engine::lesson::read::read(
+    let lesson = engine::lab::lesson::read::read(
         "24",
         include_str!("../../static/lessons/en/24-the-last-copy.md"),
     )
     .expect("a lesson");
-    let timeline = engine::lesson::play::at(&lesson, 2);
+    let timeline = engine::lab::lesson::play::at(&lesson, 2);
     let study = study(&timeline, "decided key color = red");
     let report = study.report(&timeline).to_string();
     assert!(

@@ -1,9 +1,13 @@
 //! The example programs: with its fault, a wrong version fails often and a right one never.
 
-use engine::client::example::{Example, Recipe, Side};
-use engine::insight::programs;
-use engine::script::{commands, run_line};
-use engine::{sim::Scenario, timeline::Timeline};
+use engine::{
+    etcd::etcdctl::example::{Example, Recipe, Side},
+    lab::{
+        insight::programs,
+        script::{commands, run_line},
+    },
+    sim::{Scenario, timeline::Timeline},
+};
 use std::{fs, path::Path};
 
 const SEEDS: u64 = 200;

@@ -1,6 +1,6 @@
 //! Compares quorums with a naive implementation that tries every index and every outcome of the open votes.
 
-use engine::raft::quorum::{Joint, Majority, VoteResult};
+use engine::etcd::raft::tracker::quorum::{Joint, Majority, VoteResult};
 use proptest::prelude::*;
 
 /// Returns the highest index that a majority has acknowledged, by trying every index.

@@ -2,7 +2,7 @@
 //! unanswered appends, what moves it, and how a follower recovers after its window was lost.
 
 use crate::lone::{Lone, from};
-use engine::raft::{Config, Message, MessageType, ProgressState};
+use engine::etcd::raft::{Config, Message, MessageType, ProgressState};
 
 const WINDOW: u64 = 4;
 

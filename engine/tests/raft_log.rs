@@ -3,9 +3,11 @@
 
 use engine::{
     base::{Index, Sink, Term},
-    raft::{
+    etcd::raft::{
         EntryId, Fault, MemoryStorage, RaftError, RaftLog, Snapshot, SnapshotMetadata,
-        StorageError, Trace, codec::entry_size, message::Entry, unstable::Unstable,
+        StorageError, Trace,
+        log::unstable::Unstable,
+        message::{Entry, codec::entry_size},
     },
 };
 use std::rc::Rc;

@@ -4,7 +4,7 @@
 use crate::lone::{Lone, append, from, group};
 use engine::{
     base::{Digest, Index, Term},
-    raft::{Config, HardState, MemoryStorage, Message, MessageType, Role},
+    etcd::raft::{Config, HardState, MemoryStorage, Message, MessageType, Role},
 };
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,12 +1,14 @@
 //! Properties that always hold: configurations after random changes, and the window of appends compared with a plain queue. After
 //! etcd-io/raft confchange/quick_test.go and tracker/inflights_test.go. Quorums have a file of their own.
 
-use engine::raft::{
+use engine::etcd::raft::{
     ConfChangeSingle, ConfChangeType,
-    confchange::{Changer, restore},
-    inflights::Inflights,
-    quorum::{Joint, VoteResult},
-    tracker::{GroupConfig, ProgressTracker},
+    tracker::{
+        GroupConfig, ProgressTracker,
+        confchange::{Changer, restore},
+        inflights::Inflights,
+        quorum::{Joint, VoteResult},
+    },
 };
 use proptest::{collection::vec, prelude::*};
 use std::collections::{BTreeSet, VecDeque};
@@ -184,7 +186,7 @@ proptest! {
             let empty = ProgressTracker::new(10, 0);
             let (config, progress) = restore(&empty, 5, &tracker.conf_state()).unwrap();
             prop_assert_eq!(&config, &tracker.config);
-            let members = |progress: &[(u64, engine::raft::Progress)]| -> Vec<(u64, bool)> {
+            let members = |progress: &[(u64, engine::etcd::raft::Progress)]| -> Vec<(u64, bool)> {
                 progress.iter().map(|(id, pr)| (*id, pr.is_learner)).collect()
             };
             prop_assert_eq!(members(&progress), members(&tracker.progress));

@@ -2,10 +2,12 @@
 //! after `advance`. After etcd-io/raft rawnode_test.go and read_only_test.go.
 
 use crate::lone::{self, Lone, append, from, group};
-use engine::base::{Bytes, message::encode};
-use engine::raft::{
-    ConfChange, ConfChangeType, Config, MemoryStorage, Message, MessageType, RawNode,
-    ReadOnlyOption, Ready, Role,
+use engine::{
+    base::{Bytes, encoding::message::encode},
+    etcd::raft::{
+        ConfChange, ConfChangeType, Config, MemoryStorage, Message, MessageType, RawNode,
+        ReadOnlyOption, Ready, Role,
+    },
 };
 
 fn plain(_: &mut Config) {}
@@ -174,7 +176,7 @@ fn reader(voters: u64, learner: Option<u64>, change: impl FnOnce(&mut Config)) -
 fn change_members(leader: &mut Lone, change_type: ConfChangeType, node_id: u64, voters: u64) {
     let change = ConfChange { change_type, node_id, ..ConfChange::default() };
     let data = Bytes::from(encode(&change));
-    leader.node.propose_entry(engine::raft::EntryType::ConfChange, data).unwrap();
+    leader.node.propose_entry(engine::etcd::raft::EntryType::ConfChange, data).unwrap();
     leader.work();
     let last = leader.node.raft.raft_log.last_index();
     for id in 2..=voters {
@@ -208,7 +210,8 @@ fn confirmed(leader: &mut Lone) -> Vec<String> {
     }
     let ready = leader.node.ready();
     leader.node.advance().unwrap();
-    let name = |state: &engine::raft::ReadState| String::from_utf8_lossy(&state.context).into();
+    let name =
+        |state: &engine::etcd::raft::ReadState| String::from_utf8_lossy(&state.context).into();
     ready.read_states.iter().map(name).collect()
 }
 
@@ -294,7 +297,7 @@ fn a_read_sees_what_was_committed_when_it_came() {
         .node
         .step(Message {
             term: leader.node.raft.term,
-            entries: vec![engine::raft::Entry { data: "r".into(), ..Default::default() }],
+            entries: vec![engine::etcd::raft::Entry { data: "r".into(), ..Default::default() }],
             ..from(MessageType::ReadIndex, 2)
         })
         .unwrap();
@@ -352,7 +355,7 @@ fn a_deposed_leader_forgets_the_reads_that_waited() {
 fn a_member_that_starts_again_wants_its_disk_to_know_nothing_new() {
     let mut storage = MemoryStorage::from_snapshot(group(3, 0, 0));
     storage.append(&lone::log(1, &[1, 1])).unwrap();
-    storage.set_hard_state(engine::raft::HardState { term: 2, vote: 3, commit: 1 });
+    storage.set_hard_state(engine::etcd::raft::HardState { term: 2, vote: 3, commit: 1 });
     let mut member = Lone::started(storage, plain);
     let ready = member.node.ready();
     assert!(ready.hard_state.is_none() && ready.entries.is_empty() && !ready.must_sync);

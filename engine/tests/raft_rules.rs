@@ -1,9 +1,8 @@
 //! Raft's rules, with one test for each claim. If a rule can be turned off, the test shows what goes wrong without it.
 
-use engine::base::message::decode;
 use engine::{
-    base::{Bytes, Digest, Rng},
-    raft::{
+    base::{Bytes, Digest, Rng, encoding::message::decode},
+    etcd::raft::{
         ConfChange, Config, Entry, EntryType, Fault, HardState, MemoryStorage, Message,
         MessageType, Peer, ProgressState, RaftError, RawNode, Role, Trace, trace,
     },

@@ -1,7 +1,7 @@
 //! Followers that need compacted entries, after etcd-io/raft raft_snap_test.go, and followers that receive a snapshot.
 
 use crate::lone::{Lone, append, from, group};
-use engine::raft::{
+use engine::etcd::raft::{
     ConfState, Message, MessageType, ProgressState, Role, Snapshot, SnapshotMetadata, Trace, trace,
 };
 use std::rc::Rc;

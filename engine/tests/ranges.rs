@@ -1,10 +1,9 @@
 //! `get` with every option that affects its output.
 
 use engine::{
-    script::{Command, parse, run_line},
-    server::{DeleteRangeRequest, PutRequest, RangeRequest, Request},
-    sim::Scenario,
-    timeline::Timeline,
+    etcd::server::{DeleteRangeRequest, PutRequest, RangeRequest, Request},
+    lab::script::{Command, parse, run_line},
+    sim::{Scenario, timeline::Timeline},
 };
 
 fn asks(line: &str) -> Request {

@@ -1,12 +1,10 @@
 //! Linearizable reads at a member. A read waits for a round that started after the read arrived.
 
 use crate::lab::Lab;
-use engine::base::MachineId;
 use engine::{
-    check::Property,
-    raft::MessageType,
-    server::ReadMode,
-    sim::{Action, Event, PacketKind, Peer, Scenario},
+    base::MachineId,
+    etcd::{raft::MessageType, server::ReadMode},
+    sim::{Action, Event, PacketKind, Peer, Scenario, check::Property},
 };
 
 fn member(id: MachineId) -> Peer {

@@ -1,12 +1,17 @@
 //! The rehearsal of an upgrade: its advice leads to the newest release, and its record notices each mistake.
 
-use engine::base::{MachineId, Release};
-use engine::data_dir::{Comparison, Report};
-use engine::insight::rehearsal::{Advice, Record, Setup};
-use engine::insight::upgrade::Upgrade;
-use engine::script::{run_line, with_ids};
-use engine::sim::{Machine, Scenario};
-use engine::timeline::Timeline;
+use engine::{
+    base::{MachineId, Release},
+    etcd::data_dir::{Comparison, Report},
+    lab::{
+        insight::{
+            rehearsal::{Advice, Record, Setup},
+            upgrade::Upgrade,
+        },
+        script::{run_line, with_ids},
+    },
+    sim::{Machine, Scenario, timeline::Timeline},
+};
 
 fn type_line(timeline: &mut Timeline, line: &str) {
     let line = with_ids(timeline.world(), line);

@@ -5,7 +5,10 @@
 //! commit, while a commit without changes leaves the root page as it is here. The growth of the file depends on which writes
 //! share a commit, because a released page is free only after the next commit. On the real etcd it was in the range of [`GROWN`].
 
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 use std::ops::RangeInclusive;
 
 const GROWN: RangeInclusive<u64> = 2_445_312..=2_854_912;

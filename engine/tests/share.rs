@@ -1,11 +1,16 @@
 //! A share text restores the same world, and an invalid one does no harm.
 
-use engine::base::Time;
-use engine::script::open::{Drift, Opening, read, write};
-use engine::script::run_line;
-use engine::script::share::{RunSummary, from_text};
-use engine::sim::{Nemesis, Scenario};
-use engine::timeline::Timeline;
+use engine::{
+    base::Time,
+    lab::script::{
+        run_line,
+        share::{
+            RunSummary, from_text,
+            open::{Drift, Opening, read, write},
+        },
+    },
+    sim::{Nemesis, Scenario, timeline::Timeline},
+};
 
 /// Runs a world with every kind of action.
 fn eventful(seed: u64, until: Time) -> Timeline {
@@ -154,7 +159,8 @@ fn actions_that_do_not_fit_are_named_and_left_out() {
 
 #[test]
 fn a_hostile_text_is_refused_before_it_is_replayed() {
-    let far = format!("etcdscope 3\ncluster 9\nseek {}\nend 0", engine::timeline::MOMENTS_MAX + 1);
+    let far =
+        format!("etcdscope 3\ncluster 9\nseek {}\nend 0", engine::sim::timeline::MOMENTS_MAX + 1);
     assert!(read(&far).is_err());
     let late = format!("etcdscope 3\ncluster 1\n@1 {} heal\nseek 1\nend 1", u64::MAX);
     assert!(read(&late).is_err());

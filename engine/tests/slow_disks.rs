@@ -4,7 +4,7 @@
 use crate::lab::Lab;
 use engine::{
     base::{MachineId, Time},
-    server::EtcdServer,
+    etcd::server::EtcdServer,
     sim::{Action, Scenario},
 };
 

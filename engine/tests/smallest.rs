@@ -1,8 +1,8 @@
 //! Each safety rule is there for a reason, and a short run shows it.
 
 use engine::{
-    script::{open, study::Plan},
-    server::Rule,
+    etcd::server::Rule,
+    lab::script::{share::open, study::Plan},
 };
 
 fn first_20_failures_shrink(rules: &[Rule]) {

@@ -1,14 +1,17 @@
 //! The files that a member needs to start again, and the messages of a real etcd if one is missing or damaged. The cases were
 //! tried with 3.4.23 and 3.5.16.
 
-use engine::base::MachineId;
-use engine::base::{DiskOp, Rng, Time, V3_5_16};
-use engine::server::{
-    ClusterState, EtcdServer, Member, Output, PutRequest, ReadMode, Request, Rules, ServerConfig,
-    Upkeep, cluster_id,
+use engine::{
+    base::{DiskOp, MachineId, Rng, Time, V3_5_16},
+    etcd::{
+        server::{
+            ClusterState, EtcdServer, Member, Output, PutRequest, ReadMode, Request, Rules,
+            ServerConfig, Upkeep, cluster_id,
+        },
+        snap,
+    },
+    sim::{Action, Scenario, World},
 };
-use engine::sim::{Action, Scenario, World};
-use engine::snap;
 use std::collections::BTreeMap;
 
 type Files = BTreeMap<String, Vec<u8>>;
@@ -109,8 +112,8 @@ fn without_a_database_a_snapshot_is_of_no_use() {
 #[test]
 fn a_database_older_than_the_snapshot_is_none() {
     let old = with(|files| {
-        let mut earlier = engine::backend::Backend::default();
-        engine::backend::schema::set_consistent_index(&mut earlier, 20, 2);
+        let mut earlier = engine::etcd::backend::Backend::default();
+        engine::etcd::backend::schema::set_consistent_index(&mut earlier, 20, 2);
         files.insert(snap::DB.into(), earlier.encode().to_vec());
     });
     assert!(old.as_ref().is_err_and(|why| why.contains("snapshot file doesn't exist")), "{old:?}");

@@ -1,10 +1,14 @@
 //! Every crash point of a snapshot. After each moment at which a member writes, sends or installs a snapshot, that member crashes
 //! and later starts again. No promise may be broken, and all members must agree in the end.
 
-use engine::base::{MachineId, Time};
-use engine::check::{Checks, states::fingerprint};
-use engine::server::{PutRequest, Request};
-use engine::sim::{Action, Moment, Scenario, World};
+use engine::{
+    base::{MachineId, Time},
+    etcd::server::{PutRequest, Request},
+    sim::{
+        Action, Moment, Scenario, World,
+        check::{Checks, states::fingerprint},
+    },
+};
 
 #[test]
 fn a_crash_at_any_moment_of_a_snapshot_loses_nothing() {

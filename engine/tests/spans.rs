@@ -1,12 +1,14 @@
 //! The spans of a run match the state of its processes and clients at every moment.
 
-use engine::base::Time;
-use engine::insight::spans::{FLIGHT, MemberState, Spans};
-use engine::raft::Role;
-use engine::script::parse;
-use engine::server::Fatal;
-use engine::sim::{Action, Event, Machine, Nemesis, Scenario};
-use engine::timeline::Timeline;
+use engine::{
+    base::Time,
+    etcd::{raft::Role, server::Fatal},
+    lab::{
+        insight::spans::{FLIGHT, MemberState, Spans},
+        script::parse,
+    },
+    sim::{Action, Event, Machine, Nemesis, Scenario, timeline::Timeline},
+};
 
 fn wild(seed: u64, seconds: u64, mut each: impl FnMut(&mut Timeline)) -> Timeline {
     let mut timeline = Timeline::new(Scenario::new(5, seed));

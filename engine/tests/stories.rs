@@ -2,10 +2,11 @@
 
 use engine::{
     base::MachineId,
-    insight::story::{Kind, Story},
-    script::run::run_line,
-    sim::Scenario,
-    timeline::Timeline,
+    lab::{
+        insight::story::{Kind, Story},
+        script::run::run_line,
+    },
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Runs `before`, `line` and `after` in a cluster that n3 leads, and returns the story that `line` begins.
@@ -23,7 +24,7 @@ fn kinds(story: &Story) -> Vec<Kind> {
     story.steps.iter().map(|step| step.kind).collect()
 }
 
-fn at(story: &Story, kind: Kind) -> &engine::insight::story::Step {
+fn at(story: &Story, kind: Kind) -> &engine::lab::insight::story::Step {
     story.steps.iter().find(|step| step.kind == kind).unwrap_or_else(|| panic!("{story:#?}"))
 }
 

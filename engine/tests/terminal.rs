@@ -1,11 +1,16 @@
 //! An etcdctl command that takes several requests, as the page's terminal runs it. While time plays, the world sends each request
 //! at the moment at which the last answer arrives, even if no page is watching.
 
-use engine::script::open::{read, write};
-use engine::script::run::{finish, is_finished};
-use engine::script::{Started, Waiting, parse, run_line, start};
-use engine::sim::{Scenario, What, trace};
-use engine::timeline::Timeline;
+use engine::{
+    lab::script::{
+        Started, Waiting, parse,
+        run::{finish, is_finished},
+        run_line,
+        share::open::{read, write},
+        start,
+    },
+    sim::{Scenario, What, timeline::Timeline, trace},
+};
 
 /// More moments than any command in these tests takes.
 const MOMENTS_MAX: u32 = 100_000;

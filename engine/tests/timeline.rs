@@ -1,12 +1,11 @@
 //! A timeline restores its past, bit for bit.
 
-use engine::base::MachineId;
-use engine::base::Time;
-use engine::insight::causes::causes;
-use engine::script::run_line;
-use engine::server::{PutRequest, Request};
-use engine::sim::{Action, Event, Nemesis, Scenario};
-use engine::timeline::Timeline;
+use engine::{
+    base::{MachineId, Time},
+    etcd::server::{PutRequest, Request},
+    lab::{insight::causes::causes, script::run_line},
+    sim::{Action, Event, Nemesis, Scenario, timeline::Timeline},
+};
 
 fn eventful(seed: u64) -> Timeline {
     let mut timeline = Timeline::new(Scenario::new(5, seed));

@@ -1,13 +1,14 @@
 //! The checks of a timeline have the same knowledge after every seek, however it was made. They know nothing about moments that a
 //! fork has discarded.
 
-use engine::base::MachineId;
 use engine::{
-    base::Time,
-    check::{Property, Violation},
-    script::run_line,
-    sim::{Action, MomentId, Scenario},
-    timeline::Timeline,
+    base::{MachineId, Time},
+    lab::script::run_line,
+    sim::{
+        Action, MomentId, Scenario,
+        check::{Property, Violation},
+        timeline::Timeline,
+    },
 };
 
 /// n3 is the leader and is isolated from the other members, but not from its clients, and no rule makes it step down. n1 becomes

@@ -1,9 +1,13 @@
 //! The timers of a process: when they end, and that they end together with their request.
 
-use engine::base::{MachineId, Time};
-use engine::raft::MessageType;
-use engine::server::{PutRequest, RangeRequest, Request};
-use engine::sim::{Action, Due, Event, PacketKind, Peer, Scenario, World};
+use engine::{
+    base::{MachineId, Time},
+    etcd::{
+        raft::MessageType,
+        server::{PutRequest, RangeRequest, Request},
+    },
+    sim::{Action, Due, Event, PacketKind, Peer, Scenario, World},
+};
 
 const SEED: u64 = 7;
 const FOREVER: Time = Time::from_ms(60_000);

@@ -2,10 +2,11 @@
 
 use engine::{
     base::MachineId,
-    insight::journal::{self, Setting},
-    script::run_line,
-    sim::Scenario,
-    timeline::Timeline,
+    lab::{
+        insight::journal::{self, Setting},
+        script::run_line,
+    },
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Types lines in a cluster that n1 leads, from its tenth second on.

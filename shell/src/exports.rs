@@ -1,5 +1,5 @@
 //! The functions of the WebAssembly module. The page writes a request into the buffer, calls `exchange`, and reads the reply
-//! from the buffer. `web/src/shell_module.rs` is the other side.
+//! from the buffer. `web/src/browser/shell_module.rs` is the other side.
 
 #![expect(unsafe_code, reason = "an exported name counts as unsafe, but no pointer is read here")]
 

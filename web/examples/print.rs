@@ -6,8 +6,11 @@ mod html;
 #[path = "print/lesson.rs"]
 mod lesson;
 
-use engine::lesson::course::{COURSE, arrange};
-use engine::lesson::{Lesson, read::read};
+use engine::lab::lesson::{
+    Lesson,
+    course::{COURSE, arrange},
+    read::read,
+};
 use html::{Page, escape};
 use std::{fs, path::Path, process::ExitCode};
 use web::text::Words;
@@ -65,9 +68,9 @@ fn all(folder: &Path) -> Result<usize, String> {
         count += lessons.len() + 2;
     }
     let styles: Result<Vec<String>, String> =
-        ["tokens", "base", "stage", "marks", "lanes", "print"]
+        ["tokens", "base", "levels/stage", "levels/marks", "lanes", "print"]
             .into_iter()
-            .map(|name| text(&format!("static/{name}.css")))
+            .map(|name| text(&format!("static/styles/{name}.css")))
             .collect();
     fs::write(folder.join("lessons.css"), styles?.concat()).map_err(|error| error.to_string())?;
     Ok(count)

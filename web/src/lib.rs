@@ -7,17 +7,17 @@
 //!   it's there.
 //! - **No run gets lost.** `Lab::replace` is the way to another cluster, and it keeps the run before.
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
-//!   error. `static/tokens.css` has every size and colour, once for light and dark.
+//!   error. `static/styles/tokens.css` has every size and colour, once for light and dark.
 //! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **Low windows scroll.** The stage asks for 300 pixels, and parts that scroll by themselves ask for none (`contain: size`).
-//! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `dom::scale`.
-//! - **One column, one stage.** The column has the words and the prompt. The stage shows one `level::Level`, and shares its room
-//!   only with the lanes and a compared run. On a phone a pane covers both: `panes::Width` and `static/layout.css` have that limit.
+//! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `browser::dom::scale`.
+//! - **One column, one stage.** The column has the words and the prompt. The stage shows one `levels::Level`, and shares its room
+//!   only with the lanes and a compared run. On a phone a pane covers both: `page::panes::Width` and `static/styles/layout.css` have that limit.
 //! - **The engine tells the stories.** `member` only draws their steps. A story that needs its own cluster puts the visitor's run
 //!   aside with `Lab::step_aside`, and never takes the place of a kept run.
 //! - **The map folds, and its type never shrinks.** `present::member` looks at a bounded part of a member, however large it is.
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
-//! - **Pictures of long histories stay cheap.** `present::wal_index` and `present::journal_index` remember what they've found, and
+//! - **Pictures of long histories stay cheap.** `present::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and
 //!   look at a bounded part of the rest.
 //! - **Every word is declared** in `text`. Text that's the same in every language is marked `translate="no"`, or `data-verbatim`
 //!   if it's a title with a command. The browser tests run the page in a pseudo-language to find the rest.
@@ -31,42 +31,20 @@ pub const VERSION: &str = match option_env!("ETCDSCOPE_BUILD") {
     None => env!("CARGO_PKG_VERSION"),
 };
 
-pub mod address;
 pub mod app;
-mod browser;
-pub mod closeup;
-mod disks;
-pub mod dom;
-mod embed;
+pub mod browser;
 pub mod explain;
 pub mod files;
-pub mod header;
 pub mod inspect;
-pub mod js;
-mod kept;
 pub mod lab;
 pub mod lanes;
-pub mod language;
 mod lesson;
-pub mod level;
-mod loaded;
-mod look;
-pub mod member;
-mod memory;
-pub mod msg;
+pub mod levels;
 pub mod page;
-pub mod panes;
-pub mod panic;
 pub mod present;
 pub mod reading;
-mod rules;
-mod shell_module;
-mod slots;
-pub mod stage;
 pub mod terminal;
 pub mod text;
 pub mod timeline;
 mod tour;
 pub mod ui;
-pub mod view;
-pub mod workers;

@@ -3,11 +3,9 @@
 
 use engine::{
     base::{Text, ToText},
-    client::Stream,
-    raft::core::Role,
-    script::{help, run_line, state_output::role},
-    sim::Scenario,
-    timeline::Timeline,
+    etcd::{etcdctl::Stream, raft::core::Role},
+    lab::script::{commands::state_output::role, help, run_line},
+    sim::{Scenario, timeline::Timeline},
 };
 use std::{collections::BTreeSet, fs, path::Path};
 use web::text::Words;

@@ -3,18 +3,16 @@
 use crate::claims_oracle::{elections, judge};
 use engine::{
     base::{MachineId, Release, Rng},
-    check::Property,
-    script::Command,
-    sim::{Nemesis, Scenario},
-    timeline::Timeline,
+    lab::script::Command,
+    sim::{Nemesis, Scenario, check::Property, timeline::Timeline},
 };
 use std::collections::BTreeMap;
 use web::{
     lab::Lab,
     present::{
-        headline::{Claim, Headline, Sent, Writes},
+        cluster::headline::{Claim, Headline, Sent, Writes},
         scrollback::FIRST,
-        why::{Because, Principle},
+        tools::why::{Because, Principle},
     },
     text::Words,
 };

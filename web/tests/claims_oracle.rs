@@ -3,14 +3,21 @@
 
 use engine::{
     base::{Index, MachineId, Term, Time},
-    insight::member_log::MemberLog,
-    raft::{self, Role, trace::Log},
-    script::{TERMINAL, print},
-    server::{self, EtcdServer, PutRequest, Request, Response, trace::Apply},
-    sim::{Action, MomentId, RequestId, Trace, What, World, trace::Client},
-    timeline::{Act, Timeline},
+    etcd::{
+        raft::{self, Role, trace::Log},
+        server::{self, EtcdServer, PutRequest, Request, Response, trace::Apply},
+    },
+    lab::{
+        insight::member_log::MemberLog,
+        script::{TERMINAL, syntax::print},
+    },
+    sim::{
+        Action, MomentId, RequestId, Trace, What, World,
+        timeline::{Act, Timeline},
+        trace::Client,
+    },
 };
-use web::present::headline::{Claim, Headline, Sent, Writes};
+use web::present::cluster::headline::{Claim, Headline, Sent, Writes};
 
 /// Returns early with the condition that doesn't hold.
 macro_rules! ensure {

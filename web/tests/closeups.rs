@@ -7,23 +7,26 @@ use crate::{
 };
 use engine::{
     base::{MachineId, Rng},
-    script::dump::dump,
-    sim::Scenario,
-    timeline::Timeline,
+    lab::script::commands::dump::dump,
+    sim::{Scenario, timeline::Timeline},
 };
 use web::{
-    closeup::{
-        Detail, Source,
-        sheet::{LEAST, Sheet},
-    },
     lab::Lab,
-    level::Part,
-    member::{canvas::Form, geometry::Rect},
+    levels::{
+        Part,
+        closeup::{
+            Detail, Source,
+            sheet::{LEAST, Sheet},
+        },
+        member::{canvas::Form, geometry::Rect},
+    },
     present::{
-        inspect::Choice,
-        pages::{CrashState, Database, MetaState},
-        wal::{FieldValue, RecordKind, Segment, SegmentView},
-        wal_index::WalIndex,
+        closeup::{
+            pages::{CrashState, Database, MetaState},
+            wal::{FieldValue, RecordKind, Segment, SegmentView},
+            wal_index::WalIndex,
+        },
+        tools::inspect::Choice,
     },
     text::Words,
 };
@@ -206,17 +209,17 @@ fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
 
 #[test]
 fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
-    let lesson = engine::lesson::read::read(
+    let lesson = engine::lab::lesson::read::read(
         "24",
         include_str!("../../static/lessons/en/24-the-last-copy.md"),
     )
     .expect("a lesson");
-    let mut timeline = engine::lesson::play::at(&lesson, 1);
+    let mut timeline = engine::lab::lesson::play::at(&lesson, 1);
     lesson.steps[1]
         .predict
         .iter()
         .flat_map(|bet| &bet.then)
-        .for_each(|line| engine::lesson::play::run(&mut timeline, line));
+        .for_each(|line| engine::lab::lesson::play::run(&mut timeline, line));
     let sheet = newest(&timeline, MachineId(3), Part::Log);
     assert_eq!(sheet.answer, "The logs differ from index 11 on.");
     shows(&sheet, &["red", "member"]);

@@ -7,13 +7,11 @@ use crate::{
 };
 use engine::{
     base::{MachineId, Sink},
-    insight::member_log::MemberLog,
-    mvcc::{KeyRange, RangeOptions},
-    script::dump::dump,
-    sim::{Machine, Scenario},
-    timeline::Timeline,
+    etcd::mvcc::{KeyRange, RangeOptions},
+    lab::{insight::member_log::MemberLog, script::commands::dump::dump},
+    sim::{Machine, Scenario, timeline::Timeline},
 };
-use web::{level::Part, present::inspect::Choice};
+use web::{levels::Part, present::tools::inspect::Choice};
 
 /// Returns the numbers in a sentence, and the sentence with `#` in their places.
 fn numbers(sentence: &str) -> (String, Vec<u64>) {
@@ -39,7 +37,7 @@ pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
                 is_me(me) && !dump(machine).is_empty()
             }
             ("n# has no WAL.", _) => {
-                machine.disk.paths(engine::wal::DIR).all(|it| !it.ends_with(".wal"))
+                machine.disk.paths(engine::etcd::wal::DIR).all(|it| !it.ends_with(".wal"))
             }
             _ => is_true_of_disk(timeline, machine, answer),
         };
@@ -49,7 +47,7 @@ pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
 
 fn is_true_of_server(
     timeline: &Timeline,
-    (machine, server): (&Machine, &engine::server::EtcdServer),
+    (machine, server): (&Machine, &engine::etcd::server::EtcdServer),
     answer: &str,
 ) -> bool {
     let (form, numbers) = numbers(answer);
@@ -147,7 +145,7 @@ fn is_true_of_logs(timeline: &Timeline, form: &str, numbers: &[u64]) -> bool {
 }
 
 /// Sends the range request that the sentence stands for.
-fn is_true_of_keys(store: &engine::mvcc::Store, answer: &str, revision: i64) -> bool {
+fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str, revision: i64) -> bool {
     let options = RangeOptions { limit: 0, revision, count: false };
     let Ok(found) = store.read().range(KeyRange::new(&[0], &[0]), options, &mut Sink::off()) else {
         return answer.ends_with("can’t be read any more.");
@@ -170,12 +168,16 @@ fn is_true_of_keys(store: &engine::mvcc::Store, answer: &str, revision: i64) -> 
 fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
     let (disk, size) = (&machine.disk, web::text::size);
     if answer.ends_with("is damaged.") {
-        let path = disk.paths(engine::wal::DIR).filter(|it| it.ends_with(".wal")).last();
-        let records = path.map(|path| engine::wal::inspect(&disk.read(path))).unwrap_or_default();
+        let path = disk.paths(engine::etcd::wal::DIR).filter(|it| it.ends_with(".wal")).last();
+        let records =
+            path.map(|path| engine::etcd::wal::inspect(&disk.read(path))).unwrap_or_default();
         return records.get(numbers(answer).1[0] as usize).is_some_and(|it| it.decoded.is_err());
     }
-    let file =
-        || engine::backend::Backend::open(&disk.read(engine::snap::DB)).ok().map(|it| it.sizes());
+    let file = || {
+        engine::etcd::backend::Backend::open(&disk.read(engine::etcd::snap::DB))
+            .ok()
+            .map(|it| it.sizes())
+    };
     let Some((all, used)) =
         machine.server.as_ref().map(|it| it.store().backend().sizes()).or_else(file)
     else {
@@ -237,9 +239,9 @@ fn a_full_file_and_a_victim_are_reported() {
     assert!(answers.contains(&"# watcher is a victim.".into()), "{answers:?}");
 
     let mut scenario = Scenario::new(1, 7);
-    scenario.upkeep.quota = engine::server::Quota(100_000);
+    scenario.upkeep.quota = engine::etcd::server::Quota(100_000);
     let (mut timeline, leader) = led(scenario);
-    engine::script::run_line(
+    engine::lab::script::run_line(
         &mut timeline,
         "load 100/s put --keys=1 --size=3500 --for=500ms; run 500ms",
     );

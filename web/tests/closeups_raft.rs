@@ -2,17 +2,16 @@
 //! window, pending reads, a leader transfer.
 
 use crate::{closeups::printed, render::has};
-use engine::base::message::decode;
 use engine::{
-    base::{Bytes, MachineId, Names, NodeId, Rng},
-    raft::{
+    base::{Bytes, MachineId, Names, NodeId, Rng, encoding::message::decode},
+    etcd::raft::{
         ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, ConfState, Config,
         EntryType, HardState, MemoryStorage, Message, MessageType, RawNode, Snapshot,
         SnapshotMetadata,
     },
 };
 use std::rc::Rc;
-use web::{closeup::raft_details, text::Words};
+use web::{levels::closeup::raft_details, text::Words};
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {
@@ -62,7 +61,7 @@ impl Group {
     fn lead(&mut self, id: NodeId) {
         self.node(id).campaign().unwrap();
         self.settle();
-        assert_eq!(self.node(id).raft.role, engine::raft::Role::Leader);
+        assert_eq!(self.node(id).raft.role, engine::etcd::raft::Role::Leader);
     }
 
     fn view(&self, id: NodeId) -> String {
@@ -231,7 +230,7 @@ fn reads_show_who_has_answered_and_which_are_held() {
     group.no_appends = true;
     group.lead(1);
     let read = |from, context: &[u8; 2]| {
-        let entry = engine::raft::Entry { data: Bytes::from(*context), ..Default::default() };
+        let entry = engine::etcd::raft::Entry { data: Bytes::from(*context), ..Default::default() };
         let (msg_type, entries) = (MessageType::ReadIndex, vec![entry]);
         Message { msg_type, to: 1, from, entries, ..Message::default() }
     };

@@ -1,7 +1,11 @@
 //! The view of the visitor's own logs, as HTML.
 
 use crate::render::{has, led, preview, render, run};
-use engine::{base::MachineId, incident::kind::rules, script::run_line, sim::Scenario};
+use engine::{
+    base::MachineId,
+    lab::{incident::kind::rules, script::run_line},
+    sim::Scenario,
+};
 use std::rc::Rc;
 use web::{
     explain::rule::Rule,

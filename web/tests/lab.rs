@@ -2,14 +2,14 @@
 
 use engine::{
     base::Time,
-    script::{Command, hint::Hint},
+    lab::script::{Command, hint::Hint},
     sim::Scenario,
 };
 use web::{
+    app::msg::PauseWhen,
     lab::{Lab, playback::SPEEDS},
-    msg::PauseWhen,
     present::{
-        news::News,
+        cluster::news::News,
         scrollback::{FIRST, LineKind},
     },
     text::Words,

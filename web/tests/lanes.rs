@@ -3,10 +3,11 @@
 use crate::render::led;
 use engine::{
     base::{MachineId, NOWHERE, Time},
-    insight::spans::{Answered, MemberState, Spans},
-    script::{parse, with_ids},
-    sim::{Loss, PacketKind, Peer, Scenario},
-    timeline::Timeline,
+    lab::{
+        insight::spans::{Answered, MemberState, Spans},
+        script::{parse, with_ids},
+    },
+    sim::{Loss, PacketKind, Peer, Scenario, timeline::Timeline},
 };
 use web::{
     lanes::{
@@ -16,9 +17,9 @@ use web::{
         svg,
     },
     present::{
-        inspect::Options,
+        cluster::path::path,
         lanes::{Asks, End, LINES_MAX, LanesView, Line, Window},
-        path::path,
+        tools::inspect::Options,
     },
     text::Words,
 };

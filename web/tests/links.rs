@@ -3,15 +3,18 @@
 
 use engine::{
     base::{Json, Sink, Time, pasted},
-    mvcc::read::{KeyRange, RangeOptions},
-    script::{
-        open::{Opening, write},
-        run_line,
-        share::from_text,
+    etcd::{
+        mvcc::read::{KeyRange, RangeOptions},
+        server::AutoCompaction,
     },
-    server::AutoCompaction,
-    sim::Scenario,
-    timeline::Timeline,
+    lab::script::{
+        run_line,
+        share::{
+            from_text,
+            open::{Opening, write},
+        },
+    },
+    sim::{Scenario, timeline::Timeline},
 };
 use std::fs;
 use web::lab::link::{from_fragment, to_fragment};
@@ -63,8 +66,8 @@ fn kept_runs_come_to_the_same() {
 /// Returns each member's ID, whether it's running, and whether it's a learner.
 fn members_of(timeline: &Timeline) -> Vec<String> {
     let frame = web::present::cluster::frame(timeline);
-    let member = |view: &web::present::frame::MemberView| {
-        let runs = view.role != web::present::frame::Role::Crashed;
+    let member = |view: &web::present::cluster::frame::MemberView| {
+        let runs = view.role != web::present::cluster::frame::Role::Crashed;
         format!("{} {runs} {}", view.id.0, view.learner)
     };
     frame.members.iter().map(member).collect()
@@ -85,7 +88,7 @@ fn keys_of(timeline: &Timeline) -> String {
 #[test]
 #[ignore = "makes new lines for kept/"]
 fn new_runs() {
-    use engine::base::json::Object;
+    use engine::base::encoding::json::Object;
     let runs = [
         ("colour", "run until leader; put color blue; crash n1; run until leader; get color"),
         (

@@ -2,13 +2,12 @@
 
 use engine::{
     base::{MachineId, Release, Rng},
-    insight::story::{Kind, Story},
-    sim::Scenario,
-    timeline::Timeline,
+    lab::insight::story::{Kind, Story},
+    sim::{Scenario, timeline::Timeline},
 };
 use web::{
     lab::{Lab, newest},
-    member::{
+    levels::member::{
         canvas::{Form, Shape, Tag},
         geometry::{Area, Geometry, Rect},
         ideas::{GROUPS, Idea, Own, make},

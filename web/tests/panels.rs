@@ -2,13 +2,17 @@
 //! that can be opened in a browser.
 
 use crate::render::{self, has, preview, render};
-use engine::insight::journal::{Level, LogLine};
 use engine::{
     base::{MachineId, Name, Time},
-    client::Stream,
-    insight::waiting::Wait,
-    raft::message::MessageType,
-    server::{RangeRequest, Request},
+    etcd::{
+        etcdctl::Stream,
+        raft::message::MessageType,
+        server::{RangeRequest, Request},
+    },
+    lab::insight::{
+        journal::{Level, LogLine},
+        why::waiting::Wait,
+    },
     sim::{Action, Event, PacketKind},
 };
 use std::rc::Rc;
@@ -20,11 +24,12 @@ use web::{
     },
     inspect::{Panel, Tab},
     present::{
-        frame::Role,
-        inspect::{Header, Options},
-        news::News,
+        cluster::{frame::Role, news::News},
         scrollback::{FIRST, LineKind, Owed, Scrollback},
-        why::{Cause, Happened, WhyView},
+        tools::{
+            inspect::{Header, Options},
+            why::{Cause, Happened, WhyView},
+        },
     },
     terminal::{Terminals, TerminalsProps},
     text::Words,
@@ -151,7 +156,7 @@ fn why() -> WhyView {
         decisions: vec![Decision {
             member: MachineId(4),
             rule: Rule::Of("VoteRejected"),
-            again: engine::script::Clause::NoLeader,
+            again: engine::lab::script::Clause::NoLeader,
             compared: vec![
                 Compared {
                     name: Operand::LastTermHere,

@@ -4,17 +4,18 @@
 use crate::render::{has, header, inspector, led, preview};
 use engine::{
     base::{MachineId, Rng, Time},
-    insight::{
-        journal::{
-            Level, Setting,
-            read::{Filter, newest},
+    etcd::server::{AlarmType, Quota},
+    lab::{
+        insight::{
+            journal::{
+                Level, Setting,
+                read::{Filter, newest},
+            },
+            monitor::{Monitor, alarms},
         },
-        monitor::{Monitor, alarms},
+        script::run_line,
     },
-    script::run_line,
-    server::{AlarmType, Quota},
-    sim::{Machine, Scenario},
-    timeline::Timeline,
+    sim::{Machine, Scenario, timeline::Timeline},
 };
 use std::{
     cell::RefCell,
@@ -23,12 +24,14 @@ use std::{
 use web::{
     inspect::{Panel, Seen, Tab},
     lab::Lab,
+    levels::cluster::member::spoken,
     present::{
-        cluster::frame,
-        headline::{Headline, headline},
-        inspect::{Options, Read},
+        cluster::{
+            frame,
+            headline::{Headline, headline},
+        },
+        tools::inspect::{Options, Read},
     },
-    stage::member::spoken,
     text::Words,
 };
 

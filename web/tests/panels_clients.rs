@@ -1,16 +1,21 @@
 //! The Clients panel and the Metrics panel on a real cluster. `PANELS_PREVIEW` works as in `panels.rs`.
 
 use crate::render::{has, header, inspector, led, preview, run, run_to_end};
-use engine::{base::Time, sim::Scenario, timeline::Timeline};
+use engine::{
+    base::Time,
+    sim::{Scenario, timeline::Timeline},
+};
 use std::rc::Rc;
 use web::{
     inspect::{Panel, Tab},
     lab::Lab,
     present::{
-        clients::{ClientsView, Hinder, Work},
-        inspect::Options,
-        metrics::{Measure, MetricsView, Stretch},
         scrollback::FIRST,
+        tools::{
+            clients::{ClientsView, Hinder, Work},
+            inspect::Options,
+            metrics::{Measure, MetricsView, Stretch},
+        },
     },
     text::Words,
 };

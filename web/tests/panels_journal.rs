@@ -1,16 +1,17 @@
 //! The Journal panel of a real run: the lines of a slow disk, by member, level and text, in both forms.
 
 use crate::render::{header, inspector, preview};
-use engine::base::MachineId;
 use engine::{
-    insight::journal::{Level, form::Form},
-    script::run_line,
-    sim::{Moment, Scenario},
-    timeline::Timeline,
+    base::MachineId,
+    lab::{
+        insight::journal::{Level, form::Form},
+        script::run_line,
+    },
+    sim::{Moment, Scenario, timeline::Timeline},
 };
 use web::{
     inspect::{Panel, Tab},
-    present::{
+    present::tools::{
         inspect::{Options, Read},
         journal::{JournalOptions, whole},
     },

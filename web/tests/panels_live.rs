@@ -3,15 +3,14 @@
 use crate::render::{header, inspector, led, preview, run};
 use engine::{
     base::MachineId,
-    insight::journal::Setting,
-    sim::{Scenario, What, trace},
-    timeline::Timeline,
+    lab::insight::journal::Setting,
+    sim::{Scenario, What, timeline::Timeline, trace},
 };
 use std::rc::Rc;
 use web::{
     explain,
     inspect::{Panel, Tab},
-    present::{inspect::Options, why::WhyView},
+    present::tools::{inspect::Options, why::WhyView},
     text::Words,
 };
 
@@ -120,10 +119,9 @@ fn a_chain_of_causes_ends_at_a_deed_or_at_the_start() {
 #[test]
 fn why_a_put_was_committed_leads_back_to_the_command() {
     let (mut timeline, leader) = eventful();
-    let put = timeline
-        .acts()
-        .iter()
-        .find(|act| engine::script::print::action(&act.action).starts_with("put color red"));
+    let put = timeline.acts().iter().find(|act| {
+        engine::lab::script::syntax::print::action(&act.action).starts_with("put color red")
+    });
     let put = put.expect("the put").moment;
     let committed = timeline.moments().iter().enumerate().skip(put as usize).find(|(_, moment)| {
         moment.traces.iter().any(|trace| WORDS.rule(explain::rule(trace)).title == "Committed")

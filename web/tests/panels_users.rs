@@ -1,11 +1,14 @@
 //! The Users panel on a real cluster. `PANELS_PREVIEW` works as in `panels.rs`.
 
 use crate::render::{has, header, inspector, led, preview, run_to_end};
-use engine::{base::MachineId, sim::Scenario, timeline::Timeline};
+use engine::{
+    base::MachineId,
+    sim::{Scenario, timeline::Timeline},
+};
 use std::rc::Rc;
 use web::{
     inspect::{Panel, Tab},
-    present::{inspect::Options, users::UsersView},
+    present::tools::{inspect::Options, users::UsersView},
 };
 
 fn panel(timeline: &mut Timeline, member: MachineId) -> (UsersView, String) {

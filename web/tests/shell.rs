@@ -1,6 +1,6 @@
 //! Lines that need the shell, typed into a terminal and sent by a script.
 
-use engine::{sim::Scenario, timeline::Timeline};
+use engine::sim::{Scenario, timeline::Timeline};
 use web::{lab::Lab, present::scrollback::FIRST, text::Words};
 
 fn led() -> Lab {
@@ -185,7 +185,7 @@ fn ctrl_c_stops_long_work_and_leaves_its_subshells() {
 fn a_pipe_gets_the_answer_of_the_workers() {
     let mut lab = led();
     lab.type_line(FIRST, "odds 4 --for=1s leader n1 | tr a-z A-Z");
-    let mut worker = engine::script::study::Worker::default();
+    let mut worker = engine::lab::script::study::Worker::default();
     assert_eq!(lab.open_study().map(|study| study.progress()), Some(0));
     while let Some((batch, request)) = lab.open_study().and_then(|study| study.next_batch()) {
         lab.take_answer(batch, &worker.answer(&request));

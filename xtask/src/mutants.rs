@@ -116,7 +116,7 @@ fn selectable(names: Vec<String>) -> Vec<String> {
 
 const DELETES_FIELD: &str = ": delete field ";
 
-/// Returns the file and the line of `engine/src/raft/log.rs:70:9: replace …`.
+/// Returns the file and the line of `engine/src/etcd/raft/log/mod.rs:70:9: replace …`.
 fn place(name: &str) -> Option<(String, usize)> {
     let mut parts = name.splitn(3, ':');
     Some((parts.next()?.to_string(), parts.next()?.parse().ok()?))
@@ -211,9 +211,10 @@ fn row(name: &str, [caught, timeout, survived, unviable]: &[usize; 4]) {
     println!("{name:<10} {caught:>6} {timeout:>7} {survived:>8} {unviable:>8}");
 }
 
-/// Returns `raft` for `engine/src/raft/log.rs:70:9: replace …`.
+/// Returns `raft` for `engine/src/etcd/raft/log/mod.rs:70:9: replace …`.
 fn area(name: &str) -> &str {
     let inner = name.split_once("/src/").map_or(name, |(_, inner)| inner);
+    let inner = ["etcd/", "lab/"].iter().find_map(|it| inner.strip_prefix(it)).unwrap_or(inner);
     inner.split(['/', '.', ':']).next().unwrap_or(inner)
 }
 
@@ -222,7 +223,9 @@ mod tests {
     use super::*;
 
     fn names(count: usize) -> Vec<String> {
-        (0..count).map(|n| format!("engine/src/raft/log.rs:{n}:1: replace > with < in f")).collect()
+        (0..count)
+            .map(|n| format!("engine/src/etcd/raft/log/mod.rs:{n}:1: replace > with < in f"))
+            .collect()
     }
 
     #[test]
@@ -253,7 +256,7 @@ mod tests {
             escape("a.rs:1:2: replace f -> Option<&T> with None"),
             r"a\.rs:1:2: replace f \-> Option<\&T> with None"
         );
-        assert_eq!(area("engine/src/raft/log.rs:70:9: replace x"), "raft");
+        assert_eq!(area("engine/src/etcd/raft/log/mod.rs:70:9: replace x"), "raft");
     }
 
     #[test]

@@ -18,7 +18,7 @@ use std::{fs, io::Write, path::Path};
 ///
 /// Some changes made the page smaller. Removing the names of functions, `opt-level = "s"` for the engine, and the browser's own
 /// gzip saved 260 KB. Loading the panels' words with the first panel saved 25 KB, and sorted lists in place of maps with few
-/// entries (`engine::base::small`) 73 KB. Repacking the program (`repack.rs`), the browser's own sine and power, and shared
+/// entries (`engine::base::collections::small`) 73 KB. Repacking the program (`repack.rs`), the browser's own sine and power, and shared
 /// callbacks saved 44 KB together.
 const BUDGET: usize = 1_300_000;
 

@@ -1,10 +1,11 @@
 //! A whole cluster under load. Every member has clients, network, server, raft, WAL bytes, simulated disk, apply and MVCC.
 
 use crate::host::now_ms;
-use engine::base::{Bytes, Time};
-use engine::server::{PutRequest, Request};
-use engine::sim::{Action, ClientId, Event, PacketKind, Peer, Scenario, World};
-use engine::timeline::Timeline;
+use engine::{
+    base::{Bytes, Time},
+    etcd::server::{PutRequest, Request},
+    sim::{Action, ClientId, Event, PacketKind, Peer, Scenario, World, timeline::Timeline},
+};
 
 /// The number of puts that clients have in flight at a time, as in `benchmark put --clients=1000` for a real etcd.
 const CLIENTS: u64 = 1000;

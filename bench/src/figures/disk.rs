@@ -6,12 +6,14 @@ use crate::{
     report::{Report, median},
 };
 use engine::{
-    backend::Db,
-    base::{Bytes, Sink, sum::crc32c},
-    bolt::FULL,
-    raft::{Entry, EntryType},
+    base::{Bytes, Sink, hash::sum::crc32c},
+    etcd::{
+        backend::Db,
+        bolt::FULL,
+        raft::{Entry, EntryType},
+        wal::{self, Metadata, Snapshot, Trace, Wal},
+    },
     sim::Disk,
-    wal::{self, Metadata, Snapshot, Trace, Wal},
 };
 use std::{
     fs::{self, File},

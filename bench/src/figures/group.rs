@@ -3,7 +3,7 @@
 
 use engine::{
     base::{Bytes, NodeId, Rng},
-    raft::{
+    etcd::raft::{
         ConfState, Config, MemoryStorage, Message, RawNode, Role, Snapshot, SnapshotMetadata,
         config::NO_LIMIT,
     },

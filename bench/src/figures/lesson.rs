@@ -1,7 +1,7 @@
 //! Lessons, which can come from strangers: the time to check the longest one we have, and one that would never end.
 
 use crate::{host::now_ms, report::Report};
-use engine::lesson::{play, read::read};
+use engine::lab::lesson::{play, read::read};
 
 const FIGURE_8: &str = include_str!("../../../static/lessons/en/10-figure-8.md");
 

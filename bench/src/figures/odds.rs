@@ -1,7 +1,10 @@
 //! The time for 500 seeds of five members and ten seconds, on one thread.
 
 use crate::report::{Report, median};
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 
 const ROUNDS: usize = 3;
 

@@ -4,10 +4,12 @@
 
 use crate::{host::now_ms, report::Report};
 use engine::{
-    backend::Backend,
     base::{Bytes, Sink, Time},
-    lease::{Lessor, LessorConfig},
-    mvcc::{Batch, Event, KeyRange, RangeOptions, Store, Watchable, Watched, Wish},
+    etcd::{
+        backend::Backend,
+        lease::{Lessor, LessorConfig},
+        mvcc::{Batch, Event, KeyRange, RangeOptions, Store, Watchable, Watched, Wish},
+    },
 };
 
 /// The default of etcd's own `benchmark watch`.

@@ -24,44 +24,36 @@ macro_rules! pick {
 }
 
 // first, because the other modules use its macros
+
 #[macro_use]
 pub mod text;
 
-pub mod base64;
-pub mod bcrypt;
-pub mod cow_tree;
+pub mod collections;
 mod date;
 pub mod decisions;
 pub mod digest;
 pub mod disk;
-pub mod json;
-pub mod message;
-mod message_fields;
+pub mod encoding;
+pub mod hash;
 pub mod order;
 pub mod pasted;
 pub mod quote;
 pub mod release;
 pub mod rng;
-pub mod sha1;
-pub mod sha256;
-pub mod shared_vec;
 pub mod sink;
-pub mod small;
-pub mod sum;
 pub mod types;
 pub mod url;
 pub mod verdict;
-pub mod wire;
 
-pub use cow_tree::CowTree;
+pub use collections::cow_tree::CowTree;
+pub use collections::shared_vec::SharedVec;
 pub use date::{timestamp, utc};
 pub(crate) use decisions::decisions;
 pub use digest::Digest;
 pub use disk::DiskOp;
-pub use json::{Json, JsonError};
+pub use encoding::json::{Json, JsonError};
 pub use release::{Release, V3_5_16, V3_5_36, V3_6_17, V3_7_4};
 pub use rng::Rng;
-pub use shared_vec::SharedVec;
 pub use sink::Sink;
 pub use text::{Text, ToText};
 pub use types::{
@@ -69,3 +61,6 @@ pub use types::{
     Term, Time, name_list,
 };
 pub use verdict::{Outcome, Verdict};
+
+#[doc(hidden)]
+pub use crate::released::below_base::*;

@@ -1,7 +1,6 @@
 //! Units and the shared byte string.
 
-use crate::base::order::gather;
-use crate::base::small::SmallMap;
+use crate::base::{collections::small::SmallMap, order::gather};
 use std::{
     borrow::Borrow,
     fmt,

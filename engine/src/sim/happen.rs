@@ -1,16 +1,20 @@
 //! Handles events that are due, such as ticks, packets and timers, and carries out what servers want done.
 
-use super::disk::{Disk, Torn};
-use super::ids::{ClientId, Peer, RequestId};
-use super::machine::Machine;
-use super::moment::{Event, Loss, PacketKind};
-use super::packet::{Body, Packet};
-use super::queue::Due;
-use super::stream::FOREVER;
-use super::trace::{self, Trace, What};
-use super::world::World;
-use crate::base::{MachineId, NOWHERE, NodeId, Time};
-use crate::server::{Effect, EtcdServer, Fatal, Input, ReplyTo, Request, TimerToken};
+use super::{
+    clients::stream::FOREVER,
+    disk::{Disk, Torn},
+    ids::{ClientId, Peer, RequestId},
+    moment::{Event, Loss, PacketKind},
+    network::packet::{Body, Packet},
+    process::machine::Machine,
+    queue::Due,
+    trace::{self, Trace, What},
+    world::World,
+};
+use crate::{
+    base::{MachineId, NOWHERE, NodeId, Time},
+    etcd::server::{Effect, EtcdServer, Fatal, Input, ReplyTo, Request, TimerToken},
+};
 
 impl World {
     /// Returns a machine if this incarnation of its process is still running.

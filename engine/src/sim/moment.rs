@@ -1,10 +1,13 @@
 //! One step of the world: what happened, when, what made it possible, and which decisions were taken.
 
-use super::ids::{ClientId, MomentId, PacketId, Peer, RequestId};
-use super::trace::Trace;
-use crate::base::decisions::decisions;
-use crate::base::{MachineId, NodeId, Time};
-use crate::raft::message::MessageType;
+use super::{
+    ids::{ClientId, MomentId, PacketId, Peer, RequestId},
+    trace::Trace,
+};
+use crate::{
+    base::{MachineId, NodeId, Time, decisions::decisions},
+    etcd::raft::message::MessageType,
+};
 
 /// One step of the world.
 #[derive(Clone, PartialEq, Debug)]

@@ -1,13 +1,19 @@
 //! The queue of due events, in the order in which they happen.
 
-use super::channel::ChannelId;
-use super::disk::SyncPoint;
-use super::ids::{ClientId, MomentId, PacketId, Peer, RequestId};
-use super::moment::Event;
-use super::packet::{Body, Packet};
-use crate::base::{MachineId, NodeId, Time};
-use crate::client::program::Tag;
-use crate::server::{DiskError, DiskToken, TimerToken};
+use super::{
+    clients::channel::ChannelId,
+    disk::SyncPoint,
+    ids::{ClientId, MomentId, PacketId, Peer, RequestId},
+    moment::Event,
+    network::packet::{Body, Packet},
+};
+use crate::{
+    base::{MachineId, NodeId, Time},
+    etcd::{
+        etcdctl::program::Tag,
+        server::{DiskError, DiskToken, TimerToken},
+    },
+};
 use std::collections::BTreeMap;
 
 /// An event that will happen.

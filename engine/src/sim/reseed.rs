@@ -3,12 +3,8 @@
 //! The engine draws a timeout or a latency when it begins, but no one inside the cluster knows it before it ends. So those that are
 //! still running are drawn again too, from the values that are still possible.
 
-use super::ids::Peer;
-use super::packet::Body;
-use super::queue::Due;
-use super::world::World;
-use crate::base::small::SmallMap;
-use crate::base::{Rng, Time};
+use super::{ids::Peer, network::packet::Body, queue::Due, world::World};
+use crate::base::{Rng, Time, collections::small::SmallMap};
 
 impl World {
     pub(super) fn reseed(&mut self, seed: u64) {

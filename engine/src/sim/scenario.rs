@@ -1,8 +1,10 @@
 //! What a world starts from: a seed, the members and the timings. The same scenario and list of actions always give the same
 //! world.
 
-use crate::base::{MachineId, Release, Time, V3_5_16};
-use crate::server::{ReadMode, Rules, Upkeep};
+use crate::{
+    base::{MachineId, Release, Time, V3_5_16},
+    etcd::server::{ReadMode, Rules, Upkeep},
+};
 
 /// The start of a world.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -1,12 +1,15 @@
 //! A trace is one decision: the typed reason behind a change. `Display` gives a log line, which for raft is exactly etcd's. The
 //! decisions of servers are in `server::trace`. Those of the world around them (clients, network and machines) are here.
 
-use super::client::ClientError;
-use super::ids::{ClientId, MomentId, PacketId, Peer, RequestId};
-use super::load::LoadResult;
-use super::moment::PacketKind;
-use crate::base::{MachineId, NodeId, Text, Time, ToText, decisions};
-use crate::{raft, server};
+use super::{
+    clients::{client::ClientError, load::LoadResult},
+    ids::{ClientId, MomentId, PacketId, Peer, RequestId},
+    moment::PacketKind,
+};
+use crate::{
+    base::{MachineId, NodeId, Text, Time, ToText, decisions},
+    etcd::{raft, server},
+};
 
 /// A decision and where it was taken.
 #[derive(Clone, PartialEq, Debug)]

@@ -4,21 +4,26 @@
 //! action. Both return one [`Moment`]. Neither reads a clock, so the same scenario and actions give the same world, bit for bit,
 //! natively and in a browser.
 
-use super::client::Client;
-use super::connections::Connections;
-use super::ids::{ClientId, MomentId, PacketId, Peer};
-use super::machine::Machine;
-use super::moment::{Event, Moment};
-use super::network::Network;
-use super::packet::{Body, Packet};
-use super::prober::Prober;
-use super::queue::{Due, Queue};
-use super::scenario::Scenario;
-use super::trace::Trace;
-use super::transport::Pipelines;
-use crate::base::small::SmallMap;
-use crate::base::{Digest, MachineId, Sink, Time};
-use crate::server::{Member, Output, ReadMode, Request, Rules, cluster_id};
+use super::{
+    clients::client::Client,
+    ids::{ClientId, MomentId, PacketId, Peer},
+    moment::{Event, Moment},
+    network::{
+        Network,
+        connections::Connections,
+        packet::{Body, Packet},
+        prober::Prober,
+        transport::Pipelines,
+    },
+    process::machine::Machine,
+    queue::{Due, Queue},
+    scenario::Scenario,
+    trace::Trace,
+};
+use crate::{
+    base::{Digest, MachineId, Sink, Time, collections::small::SmallMap},
+    etcd::server::{Member, Output, ReadMode, Request, Rules, cluster_id},
+};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 

@@ -5,8 +5,8 @@ use crate::{
     transcript::{comparable, error_json, request, response_json},
 };
 use engine::{
-    base::message,
-    server::{RangeResponse, Request, Response, Token},
+    base::encoding::message,
+    etcd::server::{RangeResponse, Request, Response, Token},
     sim::ClientError,
 };
 use serde_json::{Value, json};
@@ -144,7 +144,7 @@ fn chunk_json(chunk: RangeResponse) -> Value {
     let header = 2;
     let bare = RangeResponse { header: Default::default(), ..chunk.clone() };
     let mut wrapped = Vec::new();
-    engine::base::wire::put_bytes(&mut wrapped, 1, &message::encode(&bare)[header..]);
+    engine::base::encoding::wire::put_bytes(&mut wrapped, 1, &message::encode(&bare)[header..]);
     let is_last = chunk.header.revision != 0;
     let mut json = response_json(&Response::Range(chunk));
     json.as_object_mut()

@@ -13,12 +13,11 @@ use crate::{
 };
 use engine::{
     base::{MachineId, NOWHERE, NodeId, Time},
-    server::{
+    etcd::server::{
         Member, MemberAddRequest, MemberListRequest, MemberPromoteRequest, MemberRemoveRequest,
         MoveLeaderRequest, Request, Response, RpcError, StatusRequest, StatusResponse,
     },
-    sim::{Action, Body, ClientId, Peer, Scenario, World},
-    timeline::Timeline,
+    sim::{Action, Body, ClientId, Peer, Scenario, World, timeline::Timeline},
 };
 use serde_json::{Value, json};
 

@@ -5,7 +5,7 @@ use super::{
     notation,
     outcome::{Outcome, transcript},
 };
-use engine::raft::{confchange::Changer, tracker::ProgressTracker};
+use engine::etcd::raft::tracker::{ProgressTracker, confchange::Changer};
 
 /// Runs one file.
 pub fn run(_name: &str, text: &str) -> Outcome {

@@ -7,10 +7,11 @@ use crate::{
 };
 use engine::{
     base::{Release, Time},
-    data_dir::{Files, Report, Start},
-    server::{EtcdServer, Fatal, try_files},
-    sim::{FoundDisk, Scenario},
-    timeline::Timeline,
+    etcd::{
+        data_dir::{Files, Report, Start},
+        server::{EtcdServer, Fatal, try_files},
+    },
+    sim::{FoundDisk, Scenario, timeline::Timeline},
 };
 use serde_json::{Value, json};
 use std::path::Path;

@@ -8,8 +8,10 @@ use crate::{
 };
 use engine::{
     base::{MachineId, Time},
-    client::{Call, Format, Show, Task},
-    server::Request,
+    etcd::{
+        etcdctl::{Call, Format, Show, Task},
+        server::Request,
+    },
     sim::{Action, ClientId},
 };
 use serde_json::{Value, json};

@@ -1,10 +1,9 @@
 //! Runs a group of members with their messages and output, as upstream's test programs do. Follows etcd-io/raft rafttest,
 //! interaction_env.go and the second halves of the handlers.
 
-use engine::base::message::decode;
 use engine::{
-    base::Rng,
-    raft::{
+    base::{Rng, encoding::message::decode},
+    etcd::raft::{
         ConfChange, ConfChangeV2, Config, Entry, EntryType, Level, MemoryStorage, Message,
         MessageType, RaftError, RawNode, Snapshot, describe,
     },

@@ -7,10 +7,9 @@
 use crate::{Outcome, aside::shown, help::outline};
 use engine::{
     base::{MachineId, Time, V3_5_16},
-    client::{Call, Invocation, Stream},
-    script::run_line,
-    sim::{Action, ClientId, Scenario, World},
-    timeline::Timeline,
+    etcd::etcdctl::{Call, Invocation, Stream},
+    lab::script::run_line,
+    sim::{Action, ClientId, Scenario, World, timeline::Timeline},
 };
 use regex::Regex;
 use serde_json::Value;

@@ -3,7 +3,10 @@
 //! etcdctl's. A line may differ only for a reason from a fixed list.
 
 use crate::{Outcome, aside::shown, printed_like::Known};
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 use serde_json::Value;
 
 /// Runs the file on a new cluster.

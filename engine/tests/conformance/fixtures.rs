@@ -3,14 +3,14 @@
 
 use crate::Outcome;
 use engine::{
-    backend::{Backend, Bucket},
     base::{Sink, Time},
-    bolt,
-    mvcc::{KeyRange, KeyValue, RangeOptions, Revision, Store},
-    sim::{FoundDisk, Scenario},
-    snap,
-    timeline::Timeline,
-    wal,
+    etcd::{
+        backend::{Backend, Bucket},
+        bolt,
+        mvcc::{KeyRange, KeyValue, RangeOptions, Revision, Store},
+        snap, wal,
+    },
+    sim::{FoundDisk, Scenario, timeline::Timeline},
 };
 use flate2::read::GzDecoder;
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Judges the histories that Jepsen recorded against etcd, and compares with the published verdicts.
 
 use crate::Outcome;
-use engine::history::{Verdict, judge, read};
+use engine::sim::history::{Verdict, judge, read};
 use serde_json::Value;
 
 /// Runs one file. `verdicts` is the text of `linearizable.json`.

@@ -3,11 +3,12 @@
 use crate::session::{Session, alike};
 use engine::{
     base::{MachineId, Time},
-    client::curl::{self, Curl},
-    script::run_line,
-    server::{client_url, peer_url},
-    sim::Action,
-    timeline::Timeline,
+    etcd::{
+        etcdctl::curl::{self, Curl},
+        server::{client_url, peer_url},
+    },
+    lab::script::run_line,
+    sim::{Action, timeline::Timeline},
 };
 use serde_json::{Value, json};
 

@@ -11,7 +11,7 @@ use super::{
 };
 use engine::{
     base::Bytes,
-    raft::{
+    etcd::raft::{
         ConfChange, ConfChangeSingle, ConfChangeTransition, ConfChangeV2, ConfState, Config,
         MessageType, ReadOnlyOption, Rules, Snapshot, SnapshotMetadata,
     },

@@ -5,7 +5,7 @@
 use crate::session::Session;
 use engine::{
     base::{MachineId, NodeId, Time},
-    server::EtcdServer,
+    etcd::server::EtcdServer,
     sim::Action,
 };
 use serde_json::{Value, json};

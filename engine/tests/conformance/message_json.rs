@@ -3,8 +3,10 @@
 
 use engine::base::{
     Bytes,
-    message::{Field, Item, Message},
-    wire::Value as Wire,
+    encoding::{
+        message::{Field, Item, Message},
+        wire::Value as Wire,
+    },
 };
 use serde_json::{Map, Value, json};
 

@@ -1,7 +1,7 @@
 //! Reads numbers, flags and lists of configuration changes as upstream's test programs do, with the same errors: Go's strconv,
 //! and etcd-io/raft raftpb/confchange.go, `ConfChangesFromString`.
 
-use engine::raft::{ConfChangeSingle, ConfChangeType};
+use engine::etcd::raft::{ConfChangeSingle, ConfChangeType};
 
 /// `strconv.ParseUint`, base 10.
 pub fn number(text: &str) -> Result<u64, String> {

@@ -4,10 +4,9 @@
 use crate::{Outcome, fixtures::Cases};
 use engine::{
     base::MachineId,
-    script::{run_line, with_ids},
-    server::{Cluster, Member, peer_url, rows},
-    sim::{Machine, Scenario, World},
-    timeline::Timeline,
+    etcd::server::{Cluster, Member, membership::rows, peer_url},
+    lab::script::{run_line, with_ids},
+    sim::{Machine, Scenario, World, timeline::Timeline},
 };
 use serde_json::{Value, json};
 
@@ -119,6 +118,8 @@ fn compare(cases: &mut Cases, world: &World, step: &Value, story: &str) {
 
 /// Reads the rows from the file, because the process may be down.
 fn rows_of(machine: &Machine) -> Option<Cluster> {
-    let backend = engine::backend::Backend::open(machine.data_dir().get(engine::snap::DB)?).ok()?;
+    let backend =
+        engine::etcd::backend::Backend::open(machine.data_dir().get(engine::etcd::snap::DB)?)
+            .ok()?;
     Some(rows::read(&backend))
 }

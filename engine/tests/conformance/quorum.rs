@@ -7,7 +7,7 @@ use super::{
     notation,
     outcome::{Outcome, transcript},
 };
-use engine::raft::quorum::{Joint, Majority};
+use engine::etcd::raft::tracker::quorum::{Joint, Majority};
 use std::{collections::BTreeMap, fmt::Write as _};
 
 /// Runs one file.

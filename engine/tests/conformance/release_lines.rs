@@ -6,7 +6,11 @@ mod jobs;
 mod masks;
 
 use crate::{Outcome, aside::shown, help::outline};
-use engine::{base::Release, script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    base::Release,
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 use masks::Masks;
 use serde_json::Value;
 

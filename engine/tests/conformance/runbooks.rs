@@ -3,10 +3,9 @@
 
 use super::Outcome;
 use engine::{
-    client::{Stream, commands::COMMANDS},
-    script::{self, Output, help},
-    sim::Scenario,
-    timeline::Timeline,
+    etcd::etcdctl::{Stream, commands::COMMANDS},
+    lab::script::{self, Output, help},
+    sim::{Scenario, timeline::Timeline},
 };
 use shell::Shells;
 use shell::messages::{Answer, Event, Lab, Request, Step};

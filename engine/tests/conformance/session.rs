@@ -12,9 +12,11 @@ use crate::{
 };
 use engine::{
     base::{MachineId, NodeId, Release, Time},
-    client::{Call, Credentials, Format, Show, Task},
-    script::{self, Command},
-    server::{Request, Response, Token},
+    etcd::{
+        etcdctl::{Call, Credentials, Format, Show, Task},
+        server::{Request, Response, Token},
+    },
+    lab::script::{self, Command},
     sim::{Action, Body, ClientError, ClientId, Event, PacketKind, Peer, Scenario, World},
 };
 use serde_json::{Value, json};

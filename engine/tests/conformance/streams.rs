@@ -9,7 +9,7 @@ use crate::{
 };
 use engine::{
     base::Time,
-    server::{Request, WatchRequest},
+    etcd::server::{Request, WatchRequest},
     sim::Action,
 };
 use serde_json::{Value, json};

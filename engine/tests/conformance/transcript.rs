@@ -5,7 +5,7 @@
 use crate::message_json::{from_json, to_json};
 use engine::{
     base::Bytes,
-    server::{
+    etcd::server::{
         Code, RangeRequest, Request, Response, ResponseHeader, RpcError, WatchCreateRequest,
         WatchSay,
     },

@@ -4,9 +4,11 @@
 use crate::Outcome;
 use engine::{
     base::Outcome as Found,
-    data_dir::{Comparison, Report, gather},
-    incident::{Incident, is_log},
-    script::report::{print_among, print_comparison},
+    etcd::data_dir::{Comparison, Report, gather},
+    lab::{
+        incident::{Incident, is_log},
+        script::commands::report::{print_among, print_comparison},
+    },
 };
 use regex::RegexBuilder;
 use serde_json::Value;

@@ -4,12 +4,13 @@
 //! and all keys. Where etcd stopped for a reason outside of the WAL (there was no leader, or an entry's content was wrong), the
 //! log must open here. The reason itself is a matter of the server and isn't counted.
 
-use crate::Outcome;
-use crate::aside::shown;
+use crate::{Outcome, aside::shown};
 use engine::{
-    base::wire::{Fields, Value as Wire},
-    raft::message::{Entry, EntryType},
-    wal::{self, ReadAll, Snapshot, segment},
+    base::encoding::wire::{Fields, Value as Wire},
+    etcd::{
+        raft::message::{Entry, EntryType},
+        wal::{self, ReadAll, Snapshot, segment},
+    },
 };
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;

@@ -4,9 +4,11 @@ use super::side::{Process, Side, Told, logged};
 use crate::lines::real::with_endpoints;
 use engine::{
     base::{MachineId, Time},
-    insight::journal::{Level, Setting, lines},
-    script::{Output, Started, Waiting, finish, parse, run_line, start},
-    timeline::Timeline,
+    lab::{
+        insight::journal::{Level, Setting, lines},
+        script::{Output, Started, Waiting, finish, parse, run_line, start},
+    },
+    sim::timeline::Timeline,
 };
 use std::{collections::BTreeSet, time::Duration};
 

@@ -1,12 +1,10 @@
 //! The undamaged input: files from the disks of simulated members, and shared texts.
 
 use engine::{
-    base::{Time, base64},
-    data_dir::Files,
-    script::{help::entries, open::write, run_line},
-    sim::{Nemesis, Scenario},
-    snap,
-    timeline::Timeline,
+    base::{Time, encoding::base64},
+    etcd::{data_dir::Files, snap},
+    lab::script::{help::entries, run_line, share::open::write},
+    sim::{Nemesis, Scenario, timeline::Timeline},
 };
 use std::rc::Rc;
 

@@ -4,10 +4,10 @@
 use engine::{
     base::{
         Rng,
-        sum::{crc32c, fnv1a},
-        wire::{Fields, Value, put_bytes, put_uint, put_varint},
+        encoding::wire::{Fields, Value, put_bytes, put_uint, put_varint},
+        hash::sum::{crc32c, fnv1a},
     },
-    wal::{
+    etcd::wal::{
         self,
         record::{FRAME, Record, frame_size, put_record},
     },

@@ -4,12 +4,16 @@
 use super::corpus::Whole;
 use crate::started;
 use engine::{
-    base::{Time, base64},
-    data_dir::{Database, Files, Report, Start},
-    incident::{Incident, is_log},
-    script::{self, Command, open::Opening, report},
+    base::{Time, encoding::base64},
+    etcd::{
+        data_dir::{Database, Files, Report, Start},
+        snap, wal,
+    },
+    lab::{
+        incident::{Incident, is_log},
+        script::{self, Command, commands::report, share::open::Opening},
+    },
     sim::{Scenario, World},
-    snap, wal,
 };
 
 /// Replaces one file of a member, then makes a report on its disk and starts a process from it.
@@ -70,7 +74,7 @@ pub fn scenario(_: &Whole, bytes: &[u8]) -> Result<(), String> {
     let (mut world, _) = World::new(&Scenario::new(3, 1), false);
     let mut first = Ok(());
     for line in script::commands(&text) {
-        let command = match line.and_then(script::parse::parse_for_any) {
+        let command = match line.and_then(script::syntax::parse::parse_for_any) {
             Ok(command) => command,
             Err(mistake) => {
                 assert!(mistake.line.get(mistake.span.clone()).is_some(), "{mistake:?}");
@@ -158,7 +162,7 @@ const MOMENTS: u32 = 60;
 pub fn lesson(_: &Whole, bytes: &[u8]) -> Result<(), String> {
     let text = String::from_utf8_lossy(bytes);
     let lesson =
-        engine::lesson::read::read("lesson", &text).map_err(|mistake| mistake.to_string())?;
+        engine::lab::lesson::read::read("lesson", &text).map_err(|mistake| mistake.to_string())?;
     assert!(!lesson.steps.is_empty(), "a lesson has a step");
     Ok(())
 }

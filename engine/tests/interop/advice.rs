@@ -9,11 +9,12 @@ use super::{
 };
 use engine::{
     base::{MachineId, Outcome},
-    data_dir::{Comparison, Files, Report},
-    script::state_output,
-    server::peer_url,
-    sim::Scenario,
-    timeline::Timeline,
+    etcd::{
+        data_dir::{Comparison, Files, Report},
+        server::peer_url,
+    },
+    lab::script::commands::state_output,
+    sim::{Scenario, timeline::Timeline},
 };
 use serde_json::{Value, json};
 use std::{env, fs, path::PathBuf, process::Command};
@@ -177,7 +178,7 @@ fn one_start_of_3_5_cures_a_zombie_and_a_request_of_etcd_2() {
         [(zombie, "3.5.36", &[][..]), (probed, "--snapshot-count=1", &["--snapshot-count=1"])]
     {
         let mut real = Real::from(lines, 1, false);
-        assert!(engine::script::report::print(&real.report(0)).contains(words));
+        assert!(engine::lab::script::commands::report::print(&real.report(0)).contains(words));
         real.start(0, "3.5.36", flags);
         (0..3).for_each(|_| real.put(0));
         real.stop(0);
@@ -271,7 +272,7 @@ fn the_logs_of_a_healthy_cluster_of_each_release_show_nothing() {
                 (id.to_string(), etcd.as_ref().expect("it runs").log().into_bytes())
             })
             .collect();
-        let verdict = engine::incident::Incident::read(&logs).expect("logs").verdict();
+        let verdict = engine::lab::incident::Incident::read(&logs).expect("logs").verdict();
         assert_eq!(verdict.outcome(), Outcome::NothingFound, "{version}: {}", verdict.print());
     }
 }

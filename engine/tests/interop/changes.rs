@@ -9,7 +9,7 @@ use super::{
 };
 use engine::{
     base::{MachineId, NodeId},
-    server::peer_url,
+    etcd::server::peer_url,
     sim::Scenario,
 };
 use serde_json::Value;

@@ -4,14 +4,17 @@
 use super::{gateway, random};
 use engine::{
     base::{Index, MachineId, NOWHERE, NodeId, Rng, Sink, Time},
-    mvcc::{KeyRange, KeyValue, RangeOptions, Store},
-    raft::message::{Entry, EntryType, HardState},
-    script::{run_line, with_ids},
-    server::{InternalRaftRequest, PutRequest, Request},
-    sim::{Action, ClientId, Outcome, RequestId, Scenario},
-    snap,
-    timeline::{Acted, Timeline},
-    wal,
+    etcd::{
+        mvcc::{KeyRange, KeyValue, RangeOptions, Store},
+        raft::message::{Entry, EntryType, HardState},
+        server::{InternalRaftRequest, PutRequest, Request},
+        snap, wal,
+    },
+    lab::script::{run_line, with_ids},
+    sim::{
+        Action, ClientId, Outcome, RequestId, Scenario,
+        timeline::{Acted, Timeline},
+    },
 };
 use std::{collections::BTreeMap, fs, path::Path};
 

@@ -8,8 +8,10 @@ use super::{
 };
 use engine::{
     base::MachineId,
-    server::{PutRequest, RangeRequest, RangeResponse, Request, Response, peer_url},
-    wal,
+    etcd::{
+        server::{PutRequest, RangeRequest, RangeResponse, Request, Response, peer_url},
+        wal,
+    },
 };
 use std::{
     net::TcpListener,

@@ -15,14 +15,15 @@ use super::{
 use crate::started;
 use engine::{
     base::Rng,
-    data_dir::{Files, Report, Start},
-    mvcc::KeyValue,
-    raft::message::EntryType,
-    script::run_line,
-    sim::Scenario,
-    snap,
-    timeline::Timeline,
-    wal::{self, Decoded},
+    etcd::{
+        data_dir::{Files, Report, Start},
+        mvcc::KeyValue,
+        raft::message::EntryType,
+        snap,
+        wal::{self, Decoded},
+    },
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
 };
 use serde_json::Value;
 use std::{collections::BTreeMap, time::Instant};

@@ -4,10 +4,17 @@
 use super::etcd::etcdctl;
 use crate::message_json::{from_json, to_json};
 use engine::{
-    base::{Bytes, base64::STANDARD, message::Message},
-    client::gateway::path_of,
-    mvcc::Event,
-    server::{RangeRequest, RangeResponse, Request, Response, ResponseHeader, WatchCreateRequest},
+    base::{
+        Bytes,
+        encoding::{base64::STANDARD, message::Message},
+    },
+    etcd::{
+        etcdctl::gateway::path_of,
+        mvcc::Event,
+        server::{
+            RangeRequest, RangeResponse, Request, Response, ResponseHeader, WatchCreateRequest,
+        },
+    },
 };
 use serde_json::{Value, json};
 use std::{

@@ -7,14 +7,15 @@ use super::{
     gateway, number,
 };
 use engine::{
-    backend::{Backend, Bucket, Db},
     base::MachineId,
-    bolt,
-    script::run_line,
-    server::{PutRequest, Request},
-    sim::Scenario,
-    snap,
-    timeline::Timeline,
+    etcd::{
+        backend::{Backend, Bucket, Db},
+        bolt,
+        server::{PutRequest, Request},
+        snap,
+    },
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
 };
 use serde_json::json;
 use std::{

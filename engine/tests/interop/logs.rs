@@ -1,7 +1,7 @@
 //! Three real servers lose their leader, and their logs give one timeline that names the cause.
 
 use super::etcd::{Etcd, Folder, free_url};
-use engine::incident::{Cause, Incident};
+use engine::lab::incident::{Cause, Incident};
 use std::{fs, process::Command};
 
 /// Starts three servers, sends a signal to the leader, and waits for the next leader. Checks that the logs name this cause, in these words.

@@ -5,13 +5,14 @@ use super::{
     etcd::{self, Etcd, Folder, Run},
     gateway,
 };
-use engine::base::MachineId;
 use engine::{
-    base::Time,
-    client::{Call, Session},
-    server::{
-        Member, MemberAddResponse, MemberListResponse, MemberRemoveResponse, MoveLeaderResponse,
-        Response, ResponseHeader, RpcError, StatusResponse,
+    base::{MachineId, Time},
+    etcd::{
+        etcdctl::{Call, Session},
+        server::{
+            Member, MemberAddResponse, MemberListResponse, MemberRemoveResponse,
+            MoveLeaderResponse, Response, ResponseHeader, RpcError, StatusResponse,
+        },
     },
 };
 use serde_json::Value;

@@ -13,8 +13,10 @@ use super::{
 use crate::started;
 use engine::{
     base::{MachineId, Rng, Time},
-    data_dir::Files,
-    server::{LeaseGrantRequest, RangeResponse, Request},
+    etcd::{
+        data_dir::Files,
+        server::{LeaseGrantRequest, RangeResponse, Request},
+    },
     sim::{Action, Nemesis, Scenario, World},
 };
 use std::time::Instant;

@@ -7,12 +7,12 @@ use super::{
 };
 use engine::{
     base::MachineId,
-    data_dir::{Files, Report, for_3_4},
-    script::run_line,
-    sim::Scenario,
-    snap,
-    timeline::Timeline,
-    wal,
+    etcd::{
+        data_dir::{Files, Report, for_3_4},
+        snap, wal,
+    },
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
 };
 use serde_json::{Value, json};
 use std::{fs, path::Path};

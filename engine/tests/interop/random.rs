@@ -3,7 +3,7 @@
 
 use engine::{
     base::{Bytes, Rng},
-    server::{DeleteRangeRequest, PutRequest, RangeRequest, Request},
+    etcd::server::{DeleteRangeRequest, PutRequest, RangeRequest, Request},
 };
 
 /// Returns a request to a store at `revision`.

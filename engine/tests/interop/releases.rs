@@ -9,10 +9,9 @@ use super::{
 };
 use engine::{
     base::Release,
-    script::{run_line, state_output, with_ids},
-    server::{EtcdServer, Fatal, peer_url},
-    sim::{Machine, Replacement, Scenario},
-    timeline::Timeline,
+    etcd::server::{EtcdServer, Fatal, peer_url},
+    lab::script::{commands::state_output, run_line, with_ids},
+    sim::{Machine, Replacement, Scenario, timeline::Timeline},
 };
 use serde_json::json;
 use std::{env, path::PathBuf};

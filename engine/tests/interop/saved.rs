@@ -6,9 +6,8 @@ use super::{
     gateway, number,
 };
 use engine::{
-    script::{TERMINAL, run_line},
-    sim::Scenario,
-    timeline::Timeline,
+    lab::script::{TERMINAL, run_line},
+    sim::{Scenario, timeline::Timeline},
 };
 use std::fs;
 

@@ -7,11 +7,12 @@ use super::{
     gateway::{self, Answer},
     number, random,
 };
-use engine::base::MachineId;
 use engine::{
-    base::{Rng, Time},
-    mvcc::KeyValue,
-    server::{PutRequest, RangeRequest, RangeResponse, Request, Response, ResponseHeader},
+    base::{MachineId, Rng, Time},
+    etcd::{
+        mvcc::KeyValue,
+        server::{PutRequest, RangeRequest, RangeResponse, Request, Response, ResponseHeader},
+    },
     sim::{ClientError, ClientId, Outcome, RequestId, Scenario, World},
 };
 use std::{

@@ -8,11 +8,13 @@ use super::{
     gateway, number,
 };
 use engine::{
-    backend::{Backend, Bucket, schema},
-    mvcc::{Revision, Store},
-    server::peer_url,
+    etcd::{
+        backend::{Backend, Bucket, schema},
+        mvcc::{Revision, Store},
+        server::peer_url,
+        snap, wal,
+    },
     sim::Scenario,
-    snap, wal,
 };
 use std::{fs, thread, time::Duration};
 
@@ -92,7 +94,7 @@ fn same_rows(db: &[u8], export: &Export) -> usize {
     let theirs = Backend::decode(db).unwrap_or_else(|error| panic!("etcd's database: {error}"));
     assert!(schema::consistent_index(&theirs).0 >= export.commit());
     let store = Store::restore(theirs).expect("etcd's rows");
-    let ours = |store: &Store| -> Vec<(Revision, engine::mvcc::KeyValue)> {
+    let ours = |store: &Store| -> Vec<(Revision, engine::etcd::mvcc::KeyValue)> {
         let old = store.rows().filter(|row| row.revision.main <= export.store.revision());
         old.map(|row| (row.revision, row.kv)).collect()
     };

@@ -12,12 +12,14 @@ use super::{
 };
 use engine::{
     base::{MachineId, Rng, Time},
-    client::curl::{self, Curl},
-    mvcc::Event,
-    script::Command,
-    server::{
-        HashKVRequest, PutRequest, Request, Response, ResponseHeader, WatchRequest, WatchSay,
+    etcd::{
+        etcdctl::curl::{self, Curl},
+        mvcc::Event,
+        server::{
+            HashKVRequest, PutRequest, Request, Response, ResponseHeader, WatchRequest, WatchSay,
+        },
     },
+    lab::script::Command,
     sim::{Action, ClientError, ClientId, Event as Happened, PacketKind, Peer, Scenario, World},
 };
 use std::{thread, time::Duration};
@@ -75,7 +77,7 @@ impl Ours {
     }
 
     /// Returns the events of a watch from the past, and the revision with which it was cancelled as compacted.
-    fn watch(&mut self, create: &engine::server::WatchCreateRequest) -> (Vec<Event>, i64) {
+    fn watch(&mut self, create: &engine::etcd::server::WatchCreateRequest) -> (Vec<Event>, i64) {
         let says = vec![WatchSay::Create(create.clone())];
         let watch = WatchRequest { says, require_leader: false };
         let client = self.submit(Request::Watch(watch));

@@ -3,7 +3,7 @@
 use super::random;
 use engine::{
     base::{Bytes, Rng},
-    server::{
+    etcd::server::{
         CompactionRequest, Compare, DeleteRangeRequest, LeaseGrantRequest, LeaseLeasesRequest,
         LeaseRevokeRequest, LeaseTimeToLiveRequest, Operand, PutRequest, RangeRequest, Request,
         RequestOp, TxnRequest, WatchCreateRequest,

@@ -1,6 +1,6 @@
 //! etcd promises no order among keys whose sort values tie, and ours is another one.
 
-use engine::{
+use engine::etcd::{
     mvcc::KeyValue,
     server::{
         RangeRequest, RangeResponse, Request, RequestOp, Response, ResponseOp, TxnRequest,

@@ -10,9 +10,11 @@ use super::{
     ties::differ_only_in_ties,
 };
 use engine::{
-    base::{Rng, base64::STANDARD},
-    client::gateway::path_of,
-    server::{Quota, Request, Response},
+    base::{Rng, encoding::base64::STANDARD},
+    etcd::{
+        etcdctl::gateway::path_of,
+        server::{Quota, Request, Response},
+    },
     sim::Scenario,
 };
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! Reads a log that a real etcd has continued.
 
 use engine::{
-    base::message::encode,
-    wal::{self, Decoded, RecordView, record},
+    base::encoding::message::encode,
+    etcd::wal::{self, Decoded, RecordView, record},
 };
 use std::{collections::BTreeMap, fs, path::Path};
 

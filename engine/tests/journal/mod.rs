@@ -1,13 +1,19 @@
 //! Compares the journal with the log of a real etcd 3.5.16 in the same situations. `recorded.txt` has the level, file, text and
 //! field names of its lines. Raft's lines are missing because other tests compare them.
 
-use engine::base::MachineId;
-use engine::insight::journal::form::Form;
-use engine::insight::journal::read::{End, Filter, newest};
-use engine::insight::journal::{Level, Line, Setting, lines};
-use engine::script::{run_line, with_ids};
-use engine::sim::Scenario;
-use engine::timeline::Timeline;
+use engine::{
+    base::MachineId,
+    lab::{
+        insight::journal::{
+            Level, Line, Setting,
+            form::Form,
+            lines,
+            read::{End, Filter, newest},
+        },
+        script::{run_line, with_ids},
+    },
+    sim::{Scenario, timeline::Timeline},
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Members are added and removed, snapshots are taken and sent, the leadership moves, a disk is slow, and processes end.
@@ -115,7 +121,7 @@ fn every_line_has_the_level_the_text_and_the_fields_of_a_real_one() {
         assert!(why.iter().any(|line| line.contains(error)), "{error} is missing in {why:#?}");
     }
     // `conformance/upgrade` compares the lines of the table with other recordings
-    let table = include_str!("../../src/insight/journal/routine.txt");
+    let table = include_str!("../../src/lab/insight/journal/routine.txt");
     others.retain(|msg| !table.lines().any(|row| row.split('|').nth(1) == Some(msg)));
     // lines without an example in the recording
     let known = [

@@ -2,9 +2,11 @@
 
 use engine::{
     base::{MachineId, Time},
-    check::{Checks, Property, Violation},
-    server::{PutRequest, RangeRequest, Request, Response},
-    sim::{Action, Client, ClientId, Event, Moment, MomentId, Outcome, Scenario, World},
+    etcd::server::{PutRequest, RangeRequest, Request, Response},
+    sim::{
+        Action, Client, ClientId, Event, Moment, MomentId, Outcome, Scenario, World,
+        check::{Checks, Property, Violation},
+    },
 };
 
 #[derive(Clone)]

@@ -16,7 +16,10 @@ mod streams;
 mod ties;
 
 use crate::printed_like::Known;
-use engine::{script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 use ids::Ids;
 use real::{Cluster, Ran, with_endpoints};
 use standing::Standing;

@@ -3,7 +3,10 @@
 
 use super::{ids::Ids, real::Cluster};
 use crate::printed_like::Known;
-use engine::{script::run_line, sim::RequestId, timeline::Timeline};
+use engine::{
+    lab::script::run_line,
+    sim::{RequestId, timeline::Timeline},
+};
 use std::{
     fs::{self, File},
     process::Child,

@@ -1,6 +1,6 @@
 //! etcd promises no order among keys whose sort values tie, so a sorted `get` may differ in that.
 
-use engine::{base::base64, script::run_line, timeline::Timeline};
+use engine::{base::encoding::base64, lab::script::run_line, sim::timeline::Timeline};
 use serde_json::Value;
 
 /// Returns true if two outputs of a line have the same keys and values, and the same sort value at each place.

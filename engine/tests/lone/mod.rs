@@ -1,10 +1,9 @@
 //! A single member with ID 1. The test plays the rest of its group: it sends messages to the member, and inspects the member's
 //! messages instead of delivering them.
 
-use engine::base::message::decode;
 use engine::{
-    base::{Index, NodeId, Rng, Term},
-    raft::{
+    base::{Index, NodeId, Rng, Term, encoding::message::decode},
+    etcd::raft::{
         ConfChange, ConfChangeV2, ConfState, Config, Entry, EntryType, HardState, MemoryStorage,
         Message, MessageType, ProgressBrief, RawNode, Role, Snapshot, SnapshotMetadata, Trace,
     },

@@ -2,10 +2,12 @@
 
 use super::{Said, expect, follower, leader, plain};
 use crate::lone::{Lone, append, from};
-use engine::base::{Bytes, message::encode};
-use engine::raft::{
-    ConfChange, ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, Entry,
-    EntryType, Message, MessageType, ReadOnlyOption,
+use engine::{
+    base::{Bytes, encoding::message::encode},
+    etcd::raft::{
+        ConfChange, ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, Entry,
+        EntryType, Message, MessageType, ReadOnlyOption,
+    },
 };
 
 pub fn situations() -> Vec<Said> {

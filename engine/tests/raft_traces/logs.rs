@@ -2,7 +2,7 @@
 
 use super::{Said, expect, follower, leader, plain, said};
 use crate::lone::{Lone, append, from, group};
-use engine::raft::{
+use engine::etcd::raft::{
     ConfState, Entry, Message, MessageType, ReadOnlyOption, Snapshot, SnapshotMetadata,
 };
 use std::rc::Rc;

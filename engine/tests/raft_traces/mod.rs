@@ -6,7 +6,7 @@ mod groups;
 mod logs;
 
 use crate::lone::Lone;
-use engine::raft::{Config, Trace};
+use engine::etcd::raft::{Config, Trace};
 use std::collections::BTreeSet;
 
 /// The traces of a situation, and lines of etcd that must be among them, in this order.

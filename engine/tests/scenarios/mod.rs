@@ -1,9 +1,10 @@
 //! Five scenarios with the digests of their final worlds. A native test and one that runs as WebAssembly include this file, and
 //! both must find the same digests.
 
-use engine::script;
-use engine::sim::Scenario;
-use engine::timeline::Timeline;
+use engine::{
+    lab::script,
+    sim::{Scenario, timeline::Timeline},
+};
 
 /// The name, the commands and the digest.
 type Case = (&'static str, &'static str, &'static str);

@@ -3,13 +3,15 @@
 
 use engine::{
     base::{DiskOp, MachineId, Rng, Time, V3_5_16},
-    data_dir::Files,
-    server::{
-        ClusterState, DiskToken, Effect, EtcdServer, Fatal, Input, Output, ReadMode, Rules,
-        ServerConfig, Upkeep,
+    etcd::{
+        data_dir::Files,
+        server::{
+            ClusterState, DiskToken, Effect, EtcdServer, Fatal, Input, Output, ReadMode, Rules,
+            ServerConfig, Upkeep,
+        },
+        wal,
     },
     sim::Scenario,
-    wal,
 };
 
 /// Returns the process when it has nothing more to do.

@@ -3,28 +3,31 @@
 use crate::html::{Page, escape};
 use engine::{
     base::Time,
-    client::example::{Example, Side},
-    insight::{programs, spans::Spans},
-    lesson::{Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, play},
-    script::run_line,
-    sim::MomentId,
-    timeline::Timeline,
+    etcd::etcdctl::example::{Example, Side},
+    lab::{
+        insight::{programs, spans::Spans},
+        lesson::{Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, play},
+        script::run_line,
+    },
+    sim::{MomentId, timeline::Timeline},
 };
 use std::rc::Rc;
 use web::{
-    closeup::{self, Source, sheet::Sheet},
     lanes::svg,
-    level::Level,
-    present::{
-        cluster,
-        inspect::Choice,
-        lanes::{Asks, LanesView, Window},
-        wal_index::WalIndex,
+    levels::{
+        Level,
+        closeup::{self, Source, sheet::Sheet},
+        cluster::{
+            StageProps,
+            geometry::{Layout, Room},
+            picture,
+        },
     },
-    stage::{
-        StageProps,
-        geometry::{Layout, Room},
-        picture,
+    present::{
+        closeup::wal_index::WalIndex,
+        cluster,
+        lanes::{Asks, LanesView, Window},
+        tools::inspect::Choice,
     },
     text::Words,
 };
@@ -44,7 +47,7 @@ pub fn page(words: Words, language: &str, lesson: &Lesson) -> Page {
     let mut page = Page::new(words.code(), &lesson.title, &about);
     let live = |step: usize| {
         // each part of the class begins after the steps of the parts before it
-        let (step, mode) = match lesson.name == engine::lesson::course::CLASS {
+        let (step, mode) = match lesson.name == engine::lab::lesson::course::CLASS {
             true => (lesson.steps[..step].iter().map(|part| part.made_of.len()).sum(), "&amp;hall"),
             false => (step, ""),
         };
@@ -232,7 +235,7 @@ fn lanes(words: Words, timeline: &Timeline, since: MomentId) -> String {
 }
 
 /// The likely causes of a message, and the first command.
-fn advice(words: Words, it: &engine::lesson::Advice) -> String {
+fn advice(words: Words, it: &engine::lab::lesson::Advice) -> String {
     let causes: String = it.causes.iter().map(|it| format!("<li>{}</li>", inline(it))).collect();
     let [first, second] = [words.lesson.causes, words.lesson.first_command].map(escape);
     let command = inline(&it.command);

@@ -2,30 +2,33 @@
 
 use super::App;
 use crate::{
-    browser, dom,
+    app::{
+        look::Look,
+        msg::{Dialog, Msg, Pane, Selection},
+    },
+    browser::{self, dom},
     files::{self, is_lesson},
     lab::{
         self, Lab,
         playback::{DEFAULT_SPEED, REAL_TIME},
     },
     lesson::{self, LessonMsg, Lessons},
-    level::Level,
-    look::Look,
-    member::following,
-    msg::{Dialog, Msg, Pane, Selection},
-    panes::Width,
+    levels::{Level, member::following},
+    page::panes::Width,
     present::{
-        frame::Standing,
+        cluster::frame::Standing,
         notice::{Notice, Noticed, Source},
         scrollback::LineKind,
-        why::Because,
+        tools::why::Because,
     },
     tour,
 };
 use engine::{
     base::MachineId,
-    insight::rehearsal::Setup,
-    script::{Command, with_ids},
+    lab::{
+        insight::rehearsal::Setup,
+        script::{Command, with_ids},
+    },
 };
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;

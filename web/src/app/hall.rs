@@ -1,6 +1,9 @@
-//! The lecture hall: presentation mode enlarges the page until it's as large as a slide. `static/hall.css` has the layout.
+//! The lecture hall: presentation mode enlarges the page until it's as large as a slide. `static/styles/hall.css` has the layout.
 
-use crate::{address, dom, embed, panes::Width};
+use crate::{
+    browser::{address, dom, embed},
+    page::panes::Width,
+};
 
 /// What the page was last set to.
 #[derive(Default, PartialEq)]

@@ -2,13 +2,12 @@
 
 use super::App;
 use crate::{
-    dom, kept,
+    app::msg::Msg,
+    browser::{dom, kept, panic},
     lab::Lab,
-    msg::Msg,
-    panic,
     present::notice::{Notice, Noticed},
 };
-use engine::script::share::BYTES_MAX;
+use engine::lab::script::share::BYTES_MAX;
 use gloo_timers::callback::Timeout;
 
 impl App {

@@ -1,6 +1,10 @@
 //! The application: the component that holds the page's state. A [`Msg`] comes in, the lab changes, and a [`View`] goes out.
-//! Between two moments the application does nothing: packets move by themselves (see [`crate::stage::packets`]), and a timer
+//! Between two moments the application does nothing: packets move by themselves (see [`crate::levels::cluster::packets`]), and a timer
 //! wakes it when the next event is due.
+
+pub(crate) mod look;
+pub mod msg;
+pub mod view;
 
 mod change;
 mod hall;
@@ -8,39 +12,45 @@ mod keep;
 mod open;
 
 use crate::{
-    address, browser, dom,
-    embed::{self, LessonPlace},
-    files, js, kept,
+    app::{
+        look::Look,
+        msg::{Dialog, Msg, Selection, Then},
+        view::View,
+    },
+    browser::{
+        self, address, dom,
+        embed::{self, LessonPlace},
+        js, kept, language, loaded,
+        workers::Workers,
+    },
+    files,
     lab::{self, Lab},
     lanes::{Lanes, LanesLook, Scene},
-    language,
     lesson::{self, LessonMsg},
-    level::{Level, Tool},
-    loaded,
-    look::Look,
-    member::{self, following},
-    msg::{Dialog, Msg, Selection, Then},
-    page::{self, Places},
-    panes::{Panes, Width},
+    levels::{
+        Level, Tool,
+        cluster::{
+            geometry::Layout,
+            packets::{Clock, Packets},
+        },
+        member::{self, following},
+    },
+    page::{
+        self, Places,
+        panes::{Panes, Width},
+        slots::Slots,
+    },
     present::{
         branches::{BranchesView, TwinView},
-        frame::Frame,
+        cluster::{frame::Frame, path},
         notice::{Notice, Source},
-        path,
-    },
-    slots::Slots,
-    stage::{
-        geometry::Layout,
-        packets::{Clock, Packets},
     },
     text::Words,
     tour,
-    view::View,
-    workers::Workers,
 };
 use engine::{
     base::MachineId,
-    script::open::Opening,
+    lab::script::share::open::Opening,
     sim::{MomentId, PacketId},
 };
 use gloo_events::EventListener;

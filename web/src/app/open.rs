@@ -3,17 +3,18 @@
 
 use super::App;
 use crate::{
-    address, browser,
+    app::msg::Msg,
+    browser::{self, address, language},
     lab::{Lab, link},
-    language, lesson,
-    level::Level,
-    member::following,
-    msg::Msg,
-    panes::Panes,
+    lesson,
+    levels::{Level, member::following},
+    page::panes::Panes,
     present::notice::{Notice, Noticed, Source, Torn},
 };
-use engine::base::ToText;
-use engine::script::open::{Drift, Opening};
+use engine::{
+    base::ToText,
+    lab::script::share::open::{Drift, Opening},
+};
 
 impl App {
     /// Returns the shortest link to the current state: to the open step of a lesson, or to this run.

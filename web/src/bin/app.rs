@@ -1,10 +1,13 @@
 //! The program that the page runs. Its workers run it too.
 
-use web::{app::App, dom, language, panic};
+use web::{
+    app::App,
+    browser::{dom, language, panic},
+};
 
 fn main() {
     if web_sys::window().is_none() {
-        return web::workers::serve();
+        return web::browser::workers::serve();
     }
     panic::install();
     wasm_bindgen_futures::spawn_local(async {

@@ -1,10 +1,11 @@
 //! The values behind a decision, independent of any language. Each value has a name that says what it is.
 
-use engine::base::{Bytes, Index, MachineId, NodeId, Term};
-use engine::insight::dropped::ClientOutcome;
-use engine::raft::message::MessageType;
-use engine::raft::{Entry, ProgressBrief};
-use engine::sim::ClientId;
+use engine::{
+    base::{Bytes, Index, MachineId, NodeId, Term},
+    etcd::raft::{Entry, ProgressBrief, message::MessageType},
+    lab::insight::dropped::ClientOutcome,
+    sim::ClientId,
+};
 use std::{cmp::Ordering, fmt::Display};
 
 /// Two values that were compared, or one that mattered by itself.

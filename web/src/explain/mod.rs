@@ -15,10 +15,14 @@ pub mod storage;
 pub mod world;
 
 use compare::Compared;
-use engine::base::{MachineId, NOWHERE};
-use engine::insight::journal::{self, LogLine, Setting};
-use engine::script::Clause;
-use engine::sim::{MomentId, Trace, What};
+use engine::{
+    base::{MachineId, NOWHERE},
+    lab::{
+        insight::journal::{self, LogLine, Setting},
+        script::Clause,
+    },
+    sim::{MomentId, Trace, What},
+};
 use rule::{Parts, Rule, Source};
 
 /// One decision, explained.

@@ -1,14 +1,20 @@
 //! Explains Raft's decisions, with one function for each subject.
 
-use super::compare::{
-    Compared, Operand, Value, each, message, one, ordered, place, progress, several, two, who,
-    yes_no,
+use super::{
+    compare::{
+        Compared, Operand, Value, each, message, one, ordered, place, progress, several, two, who,
+        yes_no,
+    },
+    rule::{Parts, by_rule},
 };
-use super::rule::{Parts, by_rule};
-use engine::base::NodeId;
-use engine::raft::Trace;
-use engine::raft::trace::{
-    Append, Ballot, Election, Log, Membership, Proposal, Read, Role, Snapshot, Transfer,
+use engine::{
+    base::NodeId,
+    etcd::raft::{
+        Trace,
+        trace::{
+            Append, Ballot, Election, Log, Membership, Proposal, Read, Role, Snapshot, Transfer,
+        },
+    },
 };
 
 /// Returns the rule, the values and the sources of a Raft decision.

@@ -1,8 +1,10 @@
 //! The rule behind a decision and the sources that describe it, independent of any language.
 
 use super::compare::Compared;
-use engine::base::Release;
-use engine::server::{self, ReadMode};
+use engine::{
+    base::Release,
+    etcd::server::{self, ReadMode},
+};
 use std::fmt;
 
 /// The rule behind a decision. Every language has a title and a sentence for each rule: `text/en/rules.txt`.

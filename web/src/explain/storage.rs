@@ -1,8 +1,10 @@
 //! Explains decisions about the write-ahead log, the store and the lessor.
 
-use super::compare::{Compared, Operand, one, raw, two, yes_no};
-use super::rule::{Parts, by_rule};
-use engine::{
+use super::{
+    compare::{Compared, Operand, one, raw, two, yes_no},
+    rule::{Parts, by_rule},
+};
+use engine::etcd::{
     lease::{self, LeaseId},
     mvcc,
     wal::{self, SLOW_SYNC},

@@ -1,9 +1,13 @@
 //! Explains decisions about clients, the network and machines: the rule, the values behind it, and the sources.
 
-use super::compare::{Compared, Operand, at, one, two, who};
-use super::rule::{Parts, by_rule};
-use engine::server::{ClusterState, DiskError, Fatal};
-use engine::sim::trace::{Client, Machine, Network};
+use super::{
+    compare::{Compared, Operand, at, one, two, who},
+    rule::{Parts, by_rule},
+};
+use engine::{
+    etcd::server::{ClusterState, DiskError, Fatal},
+    sim::trace::{Client, Machine, Network},
+};
 
 pub(super) fn client(trace: &Client) -> Parts {
     use Client::*;

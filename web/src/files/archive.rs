@@ -1,8 +1,7 @@
 //! Reads and writes tar archives, the form in which operators pass data directories on. [`crate::reading`] unpacks zip and gzip.
 
 use crate::present::notice::Refusal;
-use engine::data_dir::Files;
-use engine::text;
+use engine::{etcd::data_dir::Files, text};
 use std::io::{self, Read};
 
 /// A path and the content of its file.

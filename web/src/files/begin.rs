@@ -3,10 +3,10 @@
 
 use super::{DataDir, Opened};
 use crate::{
+    app::look::Look,
+    browser::memory,
     lab::Lab,
-    level::{Level, Part},
-    look::Look,
-    memory,
+    levels::{Level, Part},
     present::{
         notice::{Notice, Noticed, Refusal},
         scrollback::FIRST,
@@ -14,16 +14,17 @@ use crate::{
 };
 use engine::{
     base::MachineId,
-    client::Call,
-    data_dir::{Files, Start},
-    script::{
+    etcd::{
+        data_dir::{Files, Start},
+        etcdctl::Call,
+        server::{self, ClusterState, Member, Restore, peer_url},
+        snap,
+    },
+    lab::script::{
         Command,
         member_action::{MemberAction, Who},
     },
-    server::{self, ClusterState, Member, Restore, peer_url},
-    sim::{ClientId, Disk, FoundDisk, Scenario},
-    snap,
-    timeline::Timeline,
+    sim::{ClientId, Disk, FoundDisk, Scenario, timeline::Timeline},
 };
 use std::rc::Rc;
 
@@ -132,7 +133,7 @@ const TOKEN: &str = "etcd-cluster";
 #[cfg(test)]
 mod tests {
     use super::*;
-    use engine::{base::NONE, script::run_line};
+    use engine::{base::NONE, lab::script::run_line};
 
     #[test]
     fn all_members_are_restored_from_one_file() {

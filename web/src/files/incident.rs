@@ -2,11 +2,11 @@
 
 use super::{incident_journal, incident_lanes::lanes, verdict::verdict};
 use crate::{
+    app::msg::{FilesMsg, Msg},
     lesson::Table,
-    msg::{FilesMsg, Msg},
     text::Words,
 };
-use engine::{
+use engine::lab::{
     incident::{Finding, Incident},
     insight::journal::Level,
 };

@@ -7,7 +7,10 @@ use crate::{
     lesson::Table,
     ui::pager::{PagerButton, pager},
 };
-use engine::{base::Release, incident::Line, insight::journal::Level};
+use engine::{
+    base::Release,
+    lab::{incident::Line, insight::journal::Level},
+};
 use yew::prelude::*;
 
 /// The filters, and one page of the lines that pass them.

@@ -2,12 +2,13 @@
 //! mark for each warning. Positions are percentages, so the picture fits any width.
 
 use super::incident::Shown;
-use crate::{lanes::symbols::state_class, stage::member::term_class};
+use crate::{lanes::symbols::state_class, levels::cluster::member::term_class};
 use engine::{
     base::Time,
-    incident::Member,
-    incident::line::timestamp,
-    insight::{journal::Level, spans::MemberState},
+    lab::{
+        incident::{Member, line::timestamp},
+        insight::{journal::Level, spans::MemberState},
+    },
 };
 use yew::prelude::*;
 

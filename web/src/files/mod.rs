@@ -12,8 +12,8 @@ mod verdict;
 mod view;
 
 use crate::{
+    app::msg::{FileHome, FilesMsg, Msg},
     lesson::Table,
-    msg::{FileHome, FilesMsg, Msg},
     present::notice::Refusal,
     reading::Progress,
     text::Words,
@@ -22,11 +22,13 @@ use archive::{Named, pack};
 pub use begin::{begin, restore};
 use engine::{
     base::MachineId,
-    data_dir::{Comparison, Files, Report, gather},
-    incident::{Incident, is_log},
-    script::{
-        report::{print_among, print_comparison},
-        state_output::data_dir,
+    etcd::data_dir::{Comparison, Files, Report, gather},
+    lab::{
+        incident::{Incident, is_log},
+        script::commands::{
+            report::{print_among, print_comparison},
+            state_output::data_dir,
+        },
     },
     sim::World,
 };
@@ -168,7 +170,7 @@ pub fn change(
         }
         FilesMsg::SaveReport => {
             let text = open.as_ref().map(|open| open.text()).unwrap_or_default();
-            let _ = crate::dom::save("etcd-report.txt", &text, "text/plain");
+            let _ = crate::browser::dom::save("etcd-report.txt", &text, "text/plain");
             open
         }
     }
@@ -187,7 +189,7 @@ fn from_here(world: &World, place: &FileHome) -> Option<Named> {
 /// Saves a file on the visitor's device.
 pub fn save(file: Option<Named>) {
     if let Some((name, bytes)) = file {
-        let _ = crate::dom::save_bytes(&name, &bytes, "application/octet-stream");
+        let _ = crate::browser::dom::save_bytes(&name, &bytes, "application/octet-stream");
     }
 }
 

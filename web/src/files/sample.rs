@@ -1,7 +1,11 @@
 //! A sample data directory for trying out the report. It looks like a member below a small Kubernetes, written by our own engine.
 
 use super::{archive::Named, data_files};
-use engine::{base::MachineId, script::run_line, sim::Scenario, timeline::Timeline};
+use engine::{
+    base::MachineId,
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
+};
 
 /// Returns the sample's files. They contain a long history of one lease, a value that is far larger than the others, and an old
 /// secret that was never compacted away.

@@ -1,7 +1,10 @@
 //! Finds saved runs and lessons among the files that a visitor opens.
 
 use super::archive::Named;
-use engine::{base::pasted::decode, lesson, script::share};
+use engine::{
+    base::pasted::decode,
+    lab::{lesson, script::share},
+};
 
 /// Returns the text of a saved run or a lesson, even if an editor or a mail program has changed the file.
 pub fn text_of((_, bytes): &Named) -> Option<String> {

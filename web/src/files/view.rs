@@ -6,9 +6,9 @@ use super::{
     verdict::{verdict, with_code},
 };
 use crate::{
+    app::msg::{FileHome, FilesMsg, Msg},
     lesson::LessonMsg,
-    msg::{FileHome, FilesMsg, Msg},
-    present::{frame::Frame, notice::Refusal},
+    present::{cluster::frame::Frame, notice::Refusal},
     reading::Progress,
     text::{Words, size},
     ui::{
@@ -18,7 +18,7 @@ use crate::{
 };
 use engine::{
     base::{MachineId, quote::lossy},
-    data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, Start},
+    etcd::data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, Start},
     sim::ClientId,
 };
 use yew::prelude::*;

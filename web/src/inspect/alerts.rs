@@ -2,15 +2,15 @@
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::begun};
 use crate::{
-    msg::Msg,
-    present::alerts::{AlarmRow, AlertsView, RuleRow},
+    app::msg::Msg,
+    present::tools::alerts::{AlarmRow, AlertsView, RuleRow},
     text::{Span, Words},
     ui::send,
 };
 use engine::{
     base::Time,
-    insight::monitor::{Alert, AlertRule},
-    server::AlarmType,
+    etcd::server::AlarmType,
+    lab::insight::monitor::{Alert, AlertRule},
     sim::MomentId,
 };
 use yew::prelude::*;

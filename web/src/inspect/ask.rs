@@ -2,12 +2,14 @@
 
 use super::PanelProps;
 use crate::{
-    present::{inspect::Options, why::WhyView},
+    present::tools::{inspect::Options, why::WhyView},
     text::Words,
     ui::{icon, send},
 };
-use engine::base::Name;
-use engine::insight::{Answer, Question, waiting::Wait};
+use engine::{
+    base::Name,
+    lab::insight::{Answer, Question, why::waiting::Wait},
+};
 use yew::prelude::*;
 
 /// All questions, and the answer to the chosen one.

@@ -2,18 +2,18 @@
 
 use super::{Answer, PanelProps, Seen};
 use crate::{
-    msg::Msg,
+    app::msg::Msg,
     present::{
-        clients::{ClientRow, ClientsView, Job, Work},
-        queues::{Place, Queue},
+        closeup::queues::{Place, Queue},
         scrollback::FIRST,
+        tools::clients::{ClientRow, ClientsView, Job, Work},
     },
     text::{Span, Words},
     ui::send,
 };
 use engine::{
     base::{NOWHERE, Time},
-    script::TERMINAL,
+    lab::script::TERMINAL,
     sim::ClientId,
 };
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use crate::{
     present::{
+        closeup::wal::RecordContent,
         entry::{EntryContent, Through},
-        wal::RecordContent,
     },
     text::Words,
 };

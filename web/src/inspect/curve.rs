@@ -2,9 +2,9 @@
 
 use super::{PanelProps, heading};
 use crate::{
+    app::msg::Msg,
     explain,
-    msg::Msg,
-    present::odds::OddsView,
+    present::tools::odds::OddsView,
     text::span,
     ui::{
         send,
@@ -13,7 +13,7 @@ use crate::{
 };
 use engine::{
     base::{NOWHERE, Time},
-    script::study::TurningPoint,
+    lab::script::study::TurningPoint,
     sim::MomentId,
 };
 use yew::prelude::*;

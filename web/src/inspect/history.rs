@@ -2,15 +2,15 @@
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::select};
 use crate::{
-    msg::Msg,
-    present::{
+    app::msg::Msg,
+    present::tools::{
         history::{HistoryView, Overall, Row},
         inspect::Options,
     },
     text::Words,
     ui::send,
 };
-use engine::{history::brief, script::TERMINAL};
+use engine::{lab::script::TERMINAL, sim::history::brief};
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {

@@ -2,21 +2,20 @@
 
 use super::{Panel, Tab};
 use crate::{
-    level::{Level, Tool},
-    msg::Msg,
+    app::msg::Msg,
+    levels::{Level, Tool, cluster::member::term_class},
     present::{
-        frame::Role,
-        inspect::{Header, Options},
+        cluster::frame::Role,
         scrollback::FIRST,
+        tools::inspect::{Header, Options},
     },
-    stage::member::term_class,
     text::Words,
     ui::{
         pager::{PagerButton, pager},
         send,
     },
 };
-use engine::script::{Clause, Command, WhatIf};
+use engine::lab::script::{Clause, Command, WhatIf};
 use yew::prelude::*;
 
 /// The inspector's properties.

@@ -2,13 +2,15 @@
 //! The lines found can be copied and saved.
 
 use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
-use crate::lesson::LessonMsg;
 use crate::{
-    msg::{Keep, Msg},
+    app::msg::{Keep, Msg},
+    lesson::LessonMsg,
     present::{
         entry::short,
-        inspect::Options,
-        journal::{JournalLine, JournalOptions, JournalView, worst},
+        tools::{
+            inspect::Options,
+            journal::{JournalLine, JournalOptions, JournalView, worst},
+        },
     },
     text::{Span, span},
     ui::{
@@ -16,8 +18,10 @@ use crate::{
         send,
     },
 };
-use engine::insight::journal::{Level, form::Form};
-use engine::script::Clause;
+use engine::lab::{
+    insight::journal::{Level, form::Form},
+    script::Clause,
+};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use super::{Answer, PanelProps, Seen, alerts, form, metrics_chart::Plot};
 use crate::{
-    present::{
+    present::tools::{
         inspect::Options,
         metrics::{Chart, Measure, MetricsView, Stretch},
     },

@@ -1,8 +1,8 @@
 //! One chart: `plotters` draws the lines on a canvas. The labels, the playhead and the pointer are HTML around it.
 
 use crate::{
-    msg::Msg,
-    present::metrics::{Chart, MetricsView},
+    app::msg::Msg,
+    present::tools::metrics::{Chart, MetricsView},
     ui::use_element,
 };
 use plotters::drawing::IntoDrawingArea;

@@ -25,36 +25,37 @@ use inspector::{breakpoint_button, command_button, form, heading, window};
 pub(crate) use why::card;
 
 use crate::{
-    level::Tool,
-    msg::Msg,
+    app::msg::Msg,
+    levels::Tool,
     present::{
-        alerts::AlertsView,
-        clients::ClientsView,
-        frame::{Frame, MemberView},
-        history::HistoryView,
-        inspect::{Options, Read},
-        journal::JournalView,
-        metrics::MetricsView,
-        odds::OddsView,
-        programs::ProgramsView,
+        cluster::frame::{Frame, MemberView},
         seldom,
-        users::UsersView,
-        versions::VersionsView,
-        why::{WhyView, around, explained},
+        tools::{
+            alerts::AlertsView,
+            clients::ClientsView,
+            history::HistoryView,
+            inspect::{Options, Read},
+            journal::JournalView,
+            metrics::MetricsView,
+            odds::OddsView,
+            programs::ProgramsView,
+            users::UsersView,
+            versions::VersionsView,
+            why::{WhyView, around, explained},
+        },
     },
     text::Words,
     timeline::Mark,
 };
 use engine::{
     base::{MachineId, NOWHERE},
-    script::study::Study,
-    sim::{Machine, MomentId},
-    timeline::Timeline,
+    lab::script::study::Study,
+    sim::{Machine, MomentId, timeline::Timeline},
 };
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
 
-/// The panels. [`crate::level`] says where each one is shown.
+/// The panels. [`crate::levels`] says where each one is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tab {
     Why,

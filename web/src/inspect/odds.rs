@@ -2,17 +2,19 @@
 
 use super::{Answer, PanelProps, Seen, curve};
 use crate::{
+    app::msg::Msg,
     lab::link::to_fragment,
-    msg::Msg,
     present::{
-        inspect::Options,
-        odds::{Finding, OddsView, Smallest, StudyView},
         scrollback::FIRST,
+        tools::{
+            inspect::Options,
+            odds::{Finding, OddsView, Smallest, StudyView},
+        },
     },
     text::{Span, Words, span},
     ui::send,
 };
-use engine::{script::study::Bar, sim::MomentId};
+use engine::{lab::script::study::Bar, sim::MomentId};
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {

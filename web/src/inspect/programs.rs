@@ -2,18 +2,22 @@
 
 use super::{Answer, PanelProps, Seen};
 use crate::{
-    loaded,
-    msg::Msg,
+    app::msg::Msg,
+    browser::loaded,
     present::{
-        inspect::{Choice, Options},
-        programs::{CodeLine, ProgramsView, code},
         scrollback::FIRST,
+        tools::{
+            inspect::{Choice, Options},
+            programs::{CodeLine, ProgramsView, code},
+        },
     },
     text::Words,
     ui::send,
 };
-use engine::client::example::{Example, Recipe, Side};
-use engine::insight::programs;
+use engine::{
+    etcd::etcdctl::example::{Example, Recipe, Side},
+    lab::insight::programs,
+};
 use yew::prelude::*;
 
 pub(super) fn answer(seen: &Seen) -> Answer {

@@ -2,7 +2,7 @@
 
 use super::{Answer, PanelProps, Seen, command_button, window};
 use crate::{
-    present::{
+    present::tools::{
         inspect::Options,
         users::{AccessRow, KEYS, UsersView},
     },

@@ -2,19 +2,18 @@
 
 use super::{Answer, PanelProps, Seen};
 use crate::{
-    msg::Msg,
-    present::versions::{Trouble, VersionsView},
-    stage::{
+    app::msg::Msg,
+    levels::cluster::{
         actions::command_button,
         member::{CROWN, term_class},
     },
+    present::tools::versions::{Trouble, VersionsView},
     text::Words,
     ui::table::{plain, table},
 };
 use engine::{
     base::Release,
-    insight::upgrade::MemberRelease,
-    script::Command,
+    lab::{insight::upgrade::MemberRelease, script::Command},
     sim::{Action, Replacement},
 };
 use yew::prelude::*;

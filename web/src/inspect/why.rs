@@ -3,25 +3,31 @@
 
 use super::{Answer, PanelProps, Seen, breakpoint_button, content};
 use crate::{
+    app::msg::Msg,
     explain::{
         self, Decision,
         compare::{Compared, Value},
         rule::Source,
     },
-    msg::Msg,
     present::{
+        cluster::news::News,
         entry::{self, EntryContent},
-        inspect::Options,
-        news::News,
-        why::{Because, Cause, Principle, WhyView},
+        tools::{
+            inspect::Options,
+            why::{Because, Cause, Principle, WhyView},
+        },
     },
     text::{Exact, Words},
     ui::{icon, send},
 };
-use engine::base::{NONE, NOWHERE, Names, NodeId};
-use engine::insight::dropped::ClientOutcome;
-use engine::insight::journal::{Level, LogLine};
-use engine::sim::Peer;
+use engine::{
+    base::{NONE, NOWHERE, Names, NodeId},
+    lab::insight::{
+        dropped::ClientOutcome,
+        journal::{Level, LogLine},
+    },
+    sim::Peer,
+};
 use yew::prelude::*;
 
 /// Returns the last event before the playhead that wasn't somebody's command.

@@ -3,7 +3,7 @@
 
 use super::Lab;
 use crate::present::scrollback::LineKind;
-use engine::timeline::Timeline;
+use engine::sim::timeline::Timeline;
 
 impl Lab {
     /// Shows a story's cluster, which the command `line` starts, and lets `tell` act on it.

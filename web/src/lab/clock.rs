@@ -2,13 +2,17 @@
 
 use super::{Lab, playback};
 use crate::{
-    msg::PauseWhen,
+    app::msg::PauseWhen,
     present::{
-        news::News,
+        cluster::news::News,
         scrollback::{Block, LineKind},
     },
 };
-use engine::{base::Time, insight::story::Story, script, sim::MomentId};
+use engine::{
+    base::Time,
+    lab::{insight::story::Story, script},
+    sim::MomentId,
+};
 
 impl Lab {
     /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
@@ -272,7 +276,7 @@ const AHEAD_MOMENTS: MomentId = 10_000;
 
 #[cfg(test)]
 mod tests {
-    use crate::{lab::Lab, msg::PauseWhen, text::Words};
+    use crate::{app::msg::PauseWhen, lab::Lab, text::Words};
     use engine::sim::{Action, Scenario};
 
     #[test]

@@ -3,15 +3,14 @@
 
 use super::Lab;
 use crate::{
-    address,
+    browser::address,
     present::notice::{Noticed, Torn},
 };
 use engine::{
-    base::base64,
-    lesson,
-    script::{
-        open,
-        share::{BYTES_MAX, from_text, is_one},
+    base::encoding::base64,
+    lab::{
+        lesson,
+        script::share::{BYTES_MAX, from_text, is_one, open},
     },
 };
 use lz4_flex::block::{compress_with_dict, decompress_into_with_dict};
@@ -156,7 +155,9 @@ mod tests {
         let put = format!("put a {}", "x".repeat(LINK_MAX));
         assert!(lab.run_to_end(&format!("run until leader; {put}")).ok);
         assert_eq!(lab.to_link(), Err(Noticed::NoLink));
-        assert!(lab.to_share().is_ok_and(|text| engine::script::open::read(&text).is_ok()));
+        assert!(
+            lab.to_share().is_ok_and(|text| engine::lab::script::share::open::read(&text).is_ok())
+        );
     }
 
     #[test]

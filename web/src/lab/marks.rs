@@ -1,14 +1,21 @@
 //! Notable moments: the ticks on the timeline, and the news that the page reports.
 
 use crate::{
-    present::{headline::Recalled, news::News},
+    present::cluster::{headline::Recalled, news::News},
     timeline::Mark,
 };
 use engine::{
-    raft::{self, trace::Log, trace::Role},
-    script, server,
-    sim::{Action, Event, Meaning, Moment, MomentId, Trace, What, trace::Machine},
-    timeline::Timeline,
+    etcd::{
+        raft::{
+            self,
+            trace::{Log, Role},
+        },
+        server,
+    },
+    lab::script,
+    sim::{
+        Action, Event, Meaning, Moment, MomentId, Trace, What, timeline::Timeline, trace::Machine,
+    },
 };
 use std::rc::Rc;
 
@@ -80,7 +87,7 @@ fn news_of_decision(&Trace { member, ref what, .. }: &Trace) -> Option<News> {
 }
 
 fn news(action: &Action) -> News {
-    let line = script::print::action(action);
+    let line = script::syntax::print::action(action);
     match action.meaning() {
         Meaning::Crash(member) => News::Crashed { member },
         Meaning::Restart(member) => News::Restarted { member },

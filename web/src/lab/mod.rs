@@ -20,14 +20,16 @@ mod what_if;
 
 use self::shell::Shells;
 use crate::{
-    memory,
-    msg::Selection,
+    app::msg::Selection,
+    browser::memory,
     present::{
-        cluster,
-        frame::Frame,
-        headline::{Claim, headline},
+        cluster::{
+            self,
+            frame::Frame,
+            headline::{Claim, headline},
+            news::News,
+        },
         lanes::{self, LanesView},
-        news::News,
         scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
     },
     text::Words,
@@ -35,14 +37,18 @@ use crate::{
 pub use clock::FRAME_MS;
 use engine::{
     base::{MachineId, Time},
-    check::{Property, Violation},
-    insight::{path::begun_at, spans::Spans},
-    script::{
-        self, Command, Session, WhatIf, hint,
-        run::{Output, Started, Waiting},
+    lab::{
+        insight::{path::begun_at, spans::Spans},
+        script::{
+            self, Command, Session, WhatIf, hint,
+            run::{Output, Started, Waiting},
+        },
     },
-    sim::{MomentId, Scenario},
-    timeline::{PromiseWatch, Timeline},
+    sim::{
+        MomentId, Scenario,
+        check::{Property, Violation},
+        timeline::{PromiseWatch, Timeline},
+    },
 };
 use marks::Marks;
 use playback::Playback;

@@ -1,7 +1,6 @@
 //! Maps real time to virtual time: whether virtual time passes, and how fast.
 
-use crate::present::scrollback::Block;
-use crate::{msg::PauseWhen, timeline::Speed};
+use crate::{app::msg::PauseWhen, present::scrollback::Block, timeline::Speed};
 use engine::{base::Time, sim::MomentId};
 
 /// The speeds to choose from.

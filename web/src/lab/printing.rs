@@ -3,19 +3,23 @@
 
 use super::{Lab, slices::Parked, typed::UnderWay};
 use crate::present::{
-    headline::USUAL,
-    news::News,
+    cluster::{headline::USUAL, news::News},
     scrollback::{Block, FIRST, LINES_MAX, LineKind, Owed, TERMINALS_MAX, TerminalId},
 };
 use engine::{
     base::{NOWHERE, Text, Time, ToText},
-    client::{Stream, Task},
-    insight::path::begun_at,
-    script::{
-        self, Command, hint, print,
-        run::{Output, Waiting},
+    etcd::{
+        etcdctl::{Stream, Task},
+        server::{RangeRequest, Request, Response},
     },
-    server::{RangeRequest, Request, Response},
+    lab::{
+        insight::path::begun_at,
+        script::{
+            self, Command, hint,
+            run::{Output, Waiting},
+            syntax::print,
+        },
+    },
     sim::{Action, MomentId},
 };
 

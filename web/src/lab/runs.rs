@@ -3,7 +3,7 @@
 
 use super::Lab;
 use crate::present::notice::Noticed;
-use engine::{script::share::is_same_work, timeline::Timeline};
+use engine::{lab::script::share::is_same_work, sim::timeline::Timeline};
 use std::rc::Rc;
 
 /// A run that can be restored, with all its branches.
@@ -174,7 +174,7 @@ impl Lab {
 mod tests {
     use super::*;
     use crate::{present::scrollback::FIRST, text::Words};
-    use engine::{script::open::read, sim::Scenario};
+    use engine::{lab::script::share::open::read, sim::Scenario};
 
     fn actions(lab: &Lab) -> Vec<usize> {
         lab.runs.list().map(|kept| kept.actions).collect()

@@ -2,12 +2,14 @@
 //! has its own block in the terminal. `docs/shell.md` has the whole picture.
 
 use super::{Lab, slices::Parked};
-use crate::present::scrollback::{Block, FIRST, LineKind, TerminalId};
-use crate::shell_module::{self, Module};
+use crate::{
+    browser::shell_module::{self, Module},
+    present::scrollback::{Block, FIRST, LineKind, TerminalId},
+};
 use engine::{
     base::{Text, ToText},
-    client::{Printed, Stream, commands::COMMANDS},
-    script::{self, Command, ParseError, help, run::Output, token},
+    etcd::etcdctl::{Printed, Stream, commands::COMMANDS},
+    lab::script::{self, Command, ParseError, help, run::Output, syntax::token},
     sim::World,
     text,
 };
@@ -72,7 +74,7 @@ fn is_wanted(text: &str, has_shell: bool) -> bool {
             wanted::is_wanted(&words, has_shell)
         }
     };
-    text.len() <= script::parse::LINE_MAX && token::pieces(text).into_iter().any(is_wanted)
+    text.len() <= script::syntax::parse::LINE_MAX && token::pieces(text).into_iter().any(is_wanted)
 }
 
 impl Shells {

@@ -5,7 +5,7 @@ use super::{Lab, typed::Typed};
 use crate::present::scrollback::{Block, LineKind, Owed};
 use engine::{
     base::Time,
-    script::{self, Command, run::Output},
+    lab::script::{self, Command, run::Output},
     sim::MomentId,
     text,
 };

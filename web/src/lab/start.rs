@@ -2,9 +2,8 @@
 
 use engine::{
     base::{Release, Time},
-    insight::{Fact, leader::no_leader},
-    sim::Scenario,
-    timeline::Timeline,
+    lab::insight::{Fact, why::leader::no_leader},
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Returns a cluster that the page starts by itself. It runs the newest release, and its command says so, because `cluster` without
@@ -31,7 +30,7 @@ const LEAD: Time = Time::from_ms(160);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use engine::raft::Role;
+    use engine::etcd::raft::Role;
 
     #[test]
     fn the_first_election_is_near() {

@@ -3,15 +3,16 @@
 //! needed to fix what the others wait for. While the clock is paused, you can't wait for an answer before you type on, so a
 //! client's requests wait for each other, and everything else waits behind those.
 
-use super::Lab;
-use super::shell::{Job, Resumed};
-use super::slices::{MOMENTS_AT_ONCE, Rest};
+use super::{
+    Lab,
+    shell::{Job, Resumed},
+    slices::{MOMENTS_AT_ONCE, Rest},
+};
 use crate::present::scrollback::{Block, LineKind, TerminalId};
 use engine::{
-    script::{self, Command, ParseError, print, run::Waiting},
-    sim::{Action, MomentId},
+    lab::script::{self, Command, ParseError, run::Waiting, syntax::print},
+    sim::{Action, MomentId, timeline::Act},
     text,
-    timeline::Act,
 };
 use shell::pasted::{self, Cleaned};
 use std::collections::VecDeque;
@@ -100,10 +101,11 @@ impl Lab {
 
     /// Splits text that was typed or pasted into commands. A text that needs the shell stays in one piece.
     pub(super) fn split(&mut self, terminal: TerminalId, text: &str) -> Typed {
-        let Cleaned { text: bare, removed, kept } = match text.len() > script::parse::LINE_MAX {
-            true => Cleaned { text: text.into(), ..Cleaned::default() },
-            false => pasted::clean(text),
-        };
+        let Cleaned { text: bare, removed, kept } =
+            match text.len() > script::syntax::parse::LINE_MAX {
+                true => Cleaned { text: text.into(), ..Cleaned::default() },
+                false => pasted::clean(text),
+            };
         let names = |signs: &[char]| {
             signs
                 .iter()

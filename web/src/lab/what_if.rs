@@ -3,14 +3,18 @@
 use super::{Lab, marks::Marks};
 use crate::present::scrollback::{Block, LineKind};
 use engine::{
-    insight::spans::Spans,
-    script::{
-        Command, Other, Session, Twin, WhatIf,
-        study::{Batch, Study},
+    lab::{
+        insight::spans::Spans,
+        script::{
+            Command, Other, Session, Twin, WhatIf,
+            study::{Batch, Study},
+        },
     },
-    sim::MomentId,
+    sim::{
+        MomentId,
+        timeline::{Timeline, last_shared},
+    },
     text,
-    timeline::{Timeline, last_shared},
 };
 
 impl Lab {

@@ -5,9 +5,9 @@ use super::{
     detail::{Decided, Detail, name},
 };
 use crate::{
-    msg::Msg,
-    present::message::Class,
-    stage::member::term_class,
+    app::msg::Msg,
+    levels::cluster::member::term_class,
+    present::cluster::message::Class,
     text::Words,
     ui::{icon, send},
 };

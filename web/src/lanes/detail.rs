@@ -4,15 +4,13 @@ use crate::{
     explain,
     present::{
         lanes::{End, Line},
-        why::Happened,
+        tools::why::Happened,
     },
     text::{Exact, Words, span},
 };
-use engine::base::MachineId;
 use engine::{
-    base::Term,
-    sim::{MomentId, PacketKind},
-    timeline::Timeline,
+    base::{MachineId, Term},
+    sim::{MomentId, PacketKind, timeline::Timeline},
 };
 
 /// The chosen message.

@@ -2,12 +2,12 @@
 
 use super::detail::Detail;
 use crate::{
-    dom,
+    browser::dom,
     lab::Lab,
     present::{
-        inspect::Options,
+        cluster::path,
         lanes::{Asks, LanesView, Line, Window, window},
-        path,
+        tools::inspect::Options,
     },
 };
 use engine::base::Time;

@@ -15,8 +15,8 @@ mod table;
 pub use look::{LanesLook, LanesMsg, Scene};
 
 use crate::{
-    dom,
-    msg::{Msg, Pane},
+    app::msg::{Msg, Pane},
+    browser::dom,
     text::{Words, span},
     ui::{icon, save::save_png, send, splitter::Splitter},
 };

@@ -1,20 +1,22 @@
 //! The diagram as shapes: the position of every line, band and word. Both the page and the saved file are drawn from these.
 
-use super::symbols::{CROWN, class, cross, mark, state_class};
-use super::{axis::axis, labels};
+use super::{
+    axis::axis,
+    labels,
+    symbols::{CROWN, class, cross, mark, state_class},
+};
 use crate::{
-    present::entry::short,
+    levels::cluster::member::term_class,
     present::{
+        cluster::message::Class,
+        entry::short,
         lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan, Window},
-        message::Class,
     },
-    stage::member::term_class,
     text::Words,
 };
-use engine::base::small::SmallMap;
 use engine::{
-    base::{Term, Time},
-    insight::{
+    base::{Term, Time, collections::small::SmallMap},
+    lab::insight::{
         faults::Reach,
         spans::{Answered, MemberState},
     },
@@ -471,7 +473,7 @@ fn distance(p: (f64, f64), a: (f64, f64), b: (f64, f64)) -> f64 {
     (p.0 - a.0 - part * dx).hypot(p.1 - a.1 - part * dy)
 }
 
-const YOU: Peer = Peer::Client(engine::script::TERMINAL);
+const YOU: Peer = Peer::Client(engine::lab::script::TERMINAL);
 const LEFT: f64 = 44.0;
 const RIGHT: f64 = 10.0;
 pub(super) const TOP: f64 = 22.0;

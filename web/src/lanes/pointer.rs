@@ -2,8 +2,8 @@
 
 use super::{LanesMsg, Scene, picture::Geometry};
 use crate::{
-    dom,
-    msg::Msg,
+    app::msg::Msg,
+    browser::dom,
     present::lanes::{Line, Window},
 };
 use gloo_events::{EventListener, EventListenerOptions};

@@ -133,7 +133,7 @@ pub fn escape(text: &str) -> String {
     out
 }
 
-const RULES: &str = include_str!("../../../static/lanes.css");
-const TOKENS: &str = include_str!("../../../static/tokens.css");
+const RULES: &str = include_str!("../../../static/styles/lanes.css");
+const TOKENS: &str = include_str!("../../../static/styles/tokens.css");
 /// The height of a lane in a file.
 const LANE: f64 = 34.0;

@@ -3,10 +3,10 @@
 
 use super::picture::Shape;
 use crate::{
-    present::{lanes::Line, message::Class},
+    present::{cluster::message::Class, lanes::Line},
     text::Words,
 };
-use engine::{insight::spans::MemberState, sim::PacketKind};
+use engine::{lab::insight::spans::MemberState, sim::PacketKind};
 
 /// The legend: for each look a sample, 30 pixels wide and 14 high, and a word.
 pub fn legend(words: Words) -> Vec<(Vec<Shape>, &'static str)> {

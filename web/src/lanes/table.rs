@@ -2,7 +2,7 @@
 
 use super::{LanesMsg, Scene, card::message_name, detail::ended};
 use crate::{
-    msg::Msg,
+    app::msg::Msg,
     present::lanes::{FaultSpan, Line, RequestSpan},
     text::{Exact, Words},
     ui::{
@@ -10,7 +10,7 @@ use crate::{
         table::{plain, table},
     },
 };
-use engine::{base::Time, insight::spans::Answered, sim::Peer};
+use engine::{base::Time, lab::insight::spans::Answered, sim::Peer};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,12 +7,12 @@ use super::{
     results::{entry, results},
 };
 use crate::{
-    dom, language,
-    msg::{Dialog, Msg},
+    app::msg::{Dialog, Msg},
+    browser::{dom, language},
     text::Words,
     ui::{send, set},
 };
-use engine::lesson::{Lesson, course::CLASS};
+use engine::lab::lesson::{Lesson, course::CLASS};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -111,7 +111,8 @@ fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<Strin
 /// The ways to the class and to the pages on paper, and the button that forgets the reader's progress.
 fn extras(words: Words, progress: &UseStateHandle<Progress>) -> Html {
     let text = &words.lesson;
-    let class = format!("#lesson={CLASS}{}&{}", language::place(words), crate::address::HALL);
+    let class =
+        format!("#lesson={CLASS}{}&{}", language::place(words), crate::browser::address::HALL);
     let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
     if **progress != Progress::default() {
         let progress = progress.clone();

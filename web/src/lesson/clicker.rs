@@ -1,7 +1,11 @@
 //! A lesson with a presentation remote, which has only two keys.
 
 use super::{Reading, outcome, turn};
-use crate::{lab::Lab, level::Level, look::Look, member::following};
+use crate::{
+    app::look::Look,
+    lab::Lab,
+    levels::{Level, member::following},
+};
 
 /// Goes forward to the story's next step, or else to the bet's result, or else to the lesson's next step. In a lecture hall, the
 /// solution of an exercise comes before that. Back is the other way round.

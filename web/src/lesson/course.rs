@@ -1,8 +1,8 @@
 //! The course: its chapters in reading order, the reader's progress, and the way to continue.
 
 use super::{catalogue::open, progress::Progress};
-use crate::{msg::Msg, text::Words, ui::icon};
-use engine::lesson::{Lesson, Step, course::COURSE};
+use crate::{app::msg::Msg, text::Words, ui::icon};
+use engine::lab::lesson::{Lesson, Step, course::COURSE};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,22 +2,24 @@
 //! mends it, a click on a member crashes or restarts it.
 
 use crate::{
-    dom,
+    app::msg::{Msg, Selection},
+    browser::dom,
     lab::Lab,
-    msg::{Msg, Selection},
-    present::frame::{Frame, Role},
-    stage::{
+    levels::cluster::{
         StageProps,
         geometry::{Layout, Room},
         packets::{Clock, Packets},
         picture,
     },
+    present::cluster::frame::{Frame, Role},
     text::Words,
 };
 use engine::{
     base::Time,
-    lesson::{Demo as Told, Lesson, play},
-    script::{Command, LinkAction},
+    lab::{
+        lesson::{Demo as Told, Lesson, play},
+        script::{Command, LinkAction},
+    },
     sim::Action,
 };
 use gloo_timers::callback::Timeout;

@@ -1,6 +1,6 @@
 //! Lights up the meaning of a term on the stage: a member, a message, or the part of a member that shows it.
 
-use crate::{dom, level::Part};
+use crate::{browser::dom, levels::Part};
 
 /// Lights up everything with this name, and nothing else.
 pub(super) fn on(name: &str) {
@@ -35,7 +35,7 @@ fn selector(name: &str) -> Option<String> {
         name if name.starts_with("Msg") => {
             format!(".packet[title=\"{name}\"], .packet[title^=\"{name} \"]")
         }
-        name if engine::client::value::node(name).is_ok() => {
+        name if engine::etcd::etcdctl::parse::value::node(name).is_ok() => {
             format!(".member[data-member=\"{name}\"]")
         }
         name => format!("[data-part={}]", Part::about(name)?.name()),

@@ -1,8 +1,12 @@
 //! Loads the lessons when they're first needed. Each language has one file.
 
 use super::LessonMsg;
-use crate::{language, loaded, msg::Msg, text::Words};
-use engine::lesson::{Lesson, course::arrange, read::read};
+use crate::{
+    app::msg::Msg,
+    browser::{language, loaded},
+    text::Words,
+};
+use engine::lab::lesson::{Lesson, course::arrange, read::read};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;

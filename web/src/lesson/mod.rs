@@ -1,5 +1,5 @@
 //! Lessons in the page: the reader's place, their answers, and what came true. The lessons' content, and whether it's true, is up
-//! to [`engine::lesson`].
+//! to [`engine::lab::lesson`].
 
 mod catalogue;
 mod clicker;
@@ -26,17 +26,21 @@ pub use place::{begin_at, follow, write_address};
 pub use table::Table;
 
 use crate::{
-    embed,
+    app::{
+        look::Look,
+        msg::{Dialog, Msg},
+    },
+    browser::embed,
     lab::Lab,
-    look::Look,
-    msg::{Dialog, Msg},
     present::notice::{Notice, Noticed, Source},
     text::Words,
 };
 use engine::{
-    lesson::{Lesson, Step, play, read},
-    sim::MomentId,
-    timeline::{MOMENTS_MAX, Timeline},
+    lab::lesson::{Lesson, Step, play, read},
+    sim::{
+        MomentId,
+        timeline::{MOMENTS_MAX, Timeline},
+    },
 };
 use std::rc::Rc;
 use yew::prelude::*;

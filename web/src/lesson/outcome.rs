@@ -1,13 +1,17 @@
 //! What comes of a step: the result of its bet, and the parts of its goal that are reached.
 
 use crate::{
-    embed, lab::Lab, lanes::LanesMsg, level::Level, look::Look, member::following, msg::Pane,
+    app::{look::Look, msg::Pane},
+    browser::embed,
+    lab::Lab,
+    lanes::LanesMsg,
+    levels::{Level, member::following},
     present::lanes::Window,
 };
 use engine::{
     base::Time,
-    lesson::{Step, play},
-    timeline::MOMENTS_MAX,
+    lab::lesson::{Step, play},
+    sim::timeline::MOMENTS_MAX,
 };
 
 /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.

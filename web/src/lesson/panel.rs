@@ -8,12 +8,12 @@ use super::{
     pieces::{paragraph, still},
 };
 use crate::{
-    dom, embed,
-    msg::{Dialog, Msg},
+    app::msg::{Dialog, Msg},
+    browser::{dom, embed},
     text::Words,
     ui::{icon, send},
 };
-use engine::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
+use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -86,7 +86,12 @@ fn Panel(props: &PanelProps) -> Html {
 }
 
 /// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
-fn figure(words: Words, reading: &Reading, told: engine::lesson::Demo, on: &Callback<Msg>) -> Html {
+fn figure(
+    words: Words,
+    reading: &Reading,
+    told: engine::lab::lesson::Demo,
+    on: &Callback<Msg>,
+) -> Html {
     let lesson = reading.lesson.clone();
     let caption = paragraph(words, &told.caption, on);
     html! {

@@ -2,12 +2,15 @@
 
 use super::{LessonMsg, light};
 use crate::{
-    msg::{Msg, Selection},
+    app::msg::{Msg, Selection},
+    levels::cluster::signs::message,
     present::scrollback::FIRST,
-    stage::signs::message,
     text::Words,
 };
-use engine::{client::value::node, lesson::Piece, script::parse::parse_for_any};
+use engine::{
+    etcd::etcdctl::parse::value::node,
+    lab::{lesson::Piece, script::syntax::parse::parse_for_any},
+};
 use yew::prelude::*;
 
 /// Text without links, for a button or a title.

@@ -2,14 +2,15 @@
 
 use super::{LessonMsg, Lessons, Reading, change, open};
 use crate::{
-    address, dom, embed,
+    app::{
+        look::Look,
+        msg::{Dialog, Msg},
+    },
+    browser::{address, dom, embed, language},
     lab::{Lab, link},
-    language,
-    look::Look,
-    msg::{Dialog, Msg},
 };
 use engine::{
-    lesson::{course::moved, read::read},
+    lab::lesson::{course::moved, read::read},
     sim::MomentId,
 };
 use std::rc::Rc;

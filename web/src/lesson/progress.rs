@@ -1,6 +1,6 @@
 //! Which lessons were read, and where the reader stopped. Only this device knows that.
 
-use crate::dom;
+use crate::browser::dom;
 
 #[derive(Clone, Default, PartialEq, Debug)]
 pub(super) struct Progress {

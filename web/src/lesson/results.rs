@@ -6,12 +6,12 @@ use super::{
     search::{SearchHit, first_sentence, search},
 };
 use crate::{
+    app::msg::Msg,
     files::pasted,
-    msg::Msg,
     text::Words,
     ui::{icon, send},
 };
-use engine::{
+use engine::lab::{
     incident::is_log,
     lesson::{Advice, Lesson},
 };

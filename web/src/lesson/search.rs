@@ -5,14 +5,18 @@
 
 use super::{Lessons, load, table};
 use crate::{
-    loaded,
-    msg::Msg,
+    app::msg::Msg,
+    browser::loaded,
     present::scrollback::{Block, Found},
     text::Words,
 };
-use engine::base::order::{gather, sort_by_key};
-use engine::base::small::SmallSet;
-use engine::lesson::{Lesson, Paragraph, Piece, Step};
+use engine::{
+    base::{
+        collections::small::SmallSet,
+        order::{gather, sort_by_key},
+    },
+    lab::lesson::{Lesson, Paragraph, Piece, Step},
+};
 use std::{cmp::Reverse, rc::Rc};
 use yew::Callback;
 
@@ -107,7 +111,7 @@ impl Lessons {
 fn answer(all: &[Rc<Lesson>], question: &str) -> Option<Found> {
     let mut asked =
         words_of(&question.chars().take(WORDS).collect::<String>().to_ascii_lowercase());
-    asked.retain(|word| engine::client::value::node(word).is_err());
+    asked.retain(|word| engine::etcd::etcdctl::parse::value::node(word).is_err());
     let fit = |name: &String| {
         let named = words_of(name);
         let is_asked = |known: &&String| {
@@ -289,7 +293,7 @@ pub fn term(all: &[Rc<Lesson>], term: &str) -> Option<(Rc<Lesson>, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use engine::lesson::read::read;
+    use engine::lab::lesson::read::read;
 
     fn all() -> Vec<Rc<Lesson>> {
         let one = "---\ntitle: Why was my write taken back?\nminutes: 5\nanswers: found conflict at index | lost write\n\

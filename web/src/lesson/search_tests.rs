@@ -1,7 +1,7 @@
 //! "Got an error?" with the lessons that come with the page.
 
 use super::{search::search, table};
-use engine::lesson::{Lesson, Piece, course::arrange, read::read};
+use engine::lab::lesson::{Lesson, Piece, course::arrange, read::read};
 use std::{fs, path::PathBuf, rc::Rc};
 
 fn root() -> PathBuf {
@@ -131,9 +131,9 @@ fn every_entry_is_whole_and_the_same_in_both_languages() {
 
 #[test]
 fn every_error_of_our_own_terminal_is_known() {
-    let known = engine::incident::Known::read(engine::incident::known::TABLE);
+    let known = engine::lab::incident::Known::read(engine::lab::incident::known::TABLE);
     let text = |path: PathBuf| fs::read_to_string(path).unwrap_or_default();
-    let source = text(root().join("engine/src/server/error.rs"));
+    let source = text(root().join("engine/src/etcd/server/api/error.rs"));
     let declared = source.lines().filter(|line| line.contains(" = ") && line.ends_with("\","));
     let mut errors: Vec<String> =
         declared.filter_map(|line| Some(line.split('"').nth(1)?.into())).collect();

@@ -1,8 +1,8 @@
 //! The table of known messages, for the visitor's own logs. It comes with the lessons, so it isn't part of the first download.
 
 use super::{load::lessons, results::entry};
-use crate::{language, msg::Msg, text::Words};
-use engine::{incident::Known, lesson::Lesson};
+use crate::{app::msg::Msg, browser::language, text::Words};
+use engine::lab::{incident::Known, lesson::Lesson};
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;
 
@@ -51,11 +51,11 @@ impl Table {
 
 #[cfg(target_arch = "wasm32")]
 fn text(language: &str) -> Option<String> {
-    crate::loaded::text_now(&format!("lessons-{language}"), "md")
+    crate::browser::loaded::text_now(&format!("lessons-{language}"), "md")
 }
 
 /// Outside a browser there's only the table itself, in English.
 #[cfg(not(target_arch = "wasm32"))]
 fn text(_: &str) -> Option<String> {
-    Some(format!("=== {MESSAGES}\n{}", engine::incident::known::TABLE))
+    Some(format!("=== {MESSAGES}\n{}", engine::lab::incident::known::TABLE))
 }

@@ -1,17 +1,18 @@
 //! The ways between the levels: the breadcrumb with a member's menus, and the small map that leads to the other close-ups.
 
 use crate::{
-    header::{command, item},
-    level::{Level, Part},
-    msg::{Msg, Selection},
-    present::frame::{MemberView, Standing},
-    stage::actions::offer,
+    app::{
+        msg::{Msg, Selection},
+        view::View,
+    },
+    levels::{Level, Part, cluster::actions::offer},
+    page::header::{command, item},
+    present::cluster::frame::{MemberView, Standing},
     ui::{
         icon,
         menu::{Group, Item, Menu},
         send,
     },
-    view::View,
 };
 use engine::base::MachineId;
 use yew::prelude::*;

@@ -1,17 +1,22 @@
 //! The dialogs: help, symbols, lessons, rules, disks, files.
 
 use crate::{
-    VERSION, browser,
-    disks::{Disks, DisksProps},
-    dom, files, header, lesson,
-    msg::{Dialog, Msg},
-    rules,
-    stage::signs,
+    VERSION,
+    app::{
+        msg::{Dialog, Msg},
+        view::View,
+    },
+    browser::{self, dom},
+    files, lesson,
+    levels::cluster::signs,
+    page::{
+        disks::{Disks, DisksProps},
+        header, rules,
+    },
     tour::TourMsg,
     ui::{self, icon, send},
-    view::View,
 };
-use engine::check::Property;
+use engine::sim::check::Property;
 use yew::prelude::*;
 
 pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {

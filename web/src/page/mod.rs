@@ -1,5 +1,11 @@
 //! The page as a whole: header, the column of words with the prompt, the stage, and time.
 
+mod disks;
+pub mod header;
+pub mod panes;
+mod rules;
+pub(crate) mod slots;
+
 mod crumbs;
 mod dialogs;
 mod next;
@@ -9,26 +15,23 @@ mod say;
 mod twin;
 
 use crate::{
-    embed,
-    header::Header,
+    app::{msg::Msg, view::View},
+    browser::embed,
     inspect::versions::ladder,
     lesson,
-    level::Level,
-    msg::Msg,
-    panes,
+    levels::{Level, cluster::Stage},
+    page::{header::Header, slots::LevelParts},
     present::{
-        frame::{MemberView, Standing},
-        news::News,
+        cluster::{
+            frame::{MemberView, Standing},
+            news::News,
+        },
         seldom,
     },
-    rules,
-    slots::LevelParts,
-    stage::Stage,
     timeline::{self, Transport},
     ui::{icon, send},
-    view::View,
 };
-use engine::check::Property;
+use engine::sim::check::Property;
 use yew::prelude::*;
 
 /// The elements that the application reads sizes from and puts packets into.

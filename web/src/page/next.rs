@@ -1,13 +1,15 @@
 //! What to do next, below the prompt: alternatives to the suggested command, and buttons for the tour and the lessons.
 
 use crate::{
+    app::{
+        msg::{Dialog, Msg},
+        view::View,
+    },
     lesson,
-    msg::{Dialog, Msg},
+    levels::cluster::actions::command_button,
     present::suggest::{self, Try},
-    stage::actions::command_button,
     tour::TourMsg,
     ui::{icon, send},
-    view::View,
 };
 use yew::prelude::*;
 

@@ -1,14 +1,16 @@
 //! Notices about links, files and copies.
 
 use crate::{
-    dom,
-    msg::{Dialog, Msg},
+    app::{
+        msg::{Dialog, Msg},
+        view::View,
+    },
+    browser::dom,
     present::notice::{Notice, Noticed, Source, Torn},
     text::Words,
     ui::{self, icon, send},
-    view::View,
 };
-use engine::script::{open::Drift, share::RunSummary};
+use engine::lab::script::share::{RunSummary, open::Drift};
 use yew::prelude::*;
 
 pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<Msg>) -> Html {

@@ -2,12 +2,12 @@
 //! prompt.
 
 use crate::{
-    msg::Msg,
-    present::versions::VersionsView,
+    app::msg::Msg,
+    present::tools::versions::VersionsView,
     text::Words,
     ui::{icon, send},
 };
-use engine::{base::Release, insight::rehearsal::Advice};
+use engine::{base::Release, lab::insight::rehearsal::Advice};
 use yew::prelude::*;
 
 /// The headline.

@@ -2,17 +2,16 @@
 //! text is shown instead.
 
 use crate::{
-    level::{Level, Tool},
-    msg::Msg,
+    app::{msg::Msg, view::View},
+    levels::{Level, Tool},
     present::{
+        cluster::headline::{Claim, Headline, Sent},
         entry::short,
-        headline::{Claim, Headline, Sent},
         scrollback::FIRST,
     },
     text::{Span, Words, names},
     tour,
     ui::send,
-    view::View,
 };
 use yew::prelude::*;
 

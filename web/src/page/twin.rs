@@ -1,18 +1,20 @@
 //! The second stage, the names of both runs, and their first difference.
 
 use crate::{
+    app::msg::Msg,
     explain,
-    msg::Msg,
+    levels::cluster::{StageProps, geometry::Layout, picture},
     present::branches::TwinView,
-    stage::{StageProps, geometry::Layout, picture},
     text::{Span, Words},
     timeline::name,
     ui::{icon, send},
 };
 use engine::{
     base::NOWHERE,
-    insight::difference::Difference,
-    script::{Command, WhatIf},
+    lab::{
+        insight::difference::Difference,
+        script::{Command, WhatIf},
+    },
 };
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,11 +1,13 @@
 //! The tree of branches, and the run beside yours, as values.
 
-use super::{cluster, frame::Frame};
+use super::cluster::{self, frame::Frame};
 use engine::{
     base::Time,
-    insight::difference::Difference,
-    script::{Other, Twin, print},
-    timeline::{Branch, Timeline},
+    lab::{
+        insight::difference::Difference,
+        script::{Other, Twin, syntax::print},
+    },
+    sim::timeline::{Branch, Timeline},
 };
 use std::rc::Rc;
 

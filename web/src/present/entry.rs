@@ -2,10 +2,12 @@
 
 use engine::{
     base::{Name, Names},
-    client::Call,
-    raft::{ConfChangeType, ConfChangeV2, Entry},
-    script::{print, state_output},
-    server::{ClusterChange, EntryData, Request},
+    etcd::{
+        etcdctl::Call,
+        raft::{ConfChangeType, ConfChangeV2, Entry},
+        server::{ClusterChange, EntryData, Request},
+    },
+    lab::script::{commands::state_output, syntax::print},
 };
 
 /// The content of an entry.

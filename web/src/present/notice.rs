@@ -1,7 +1,6 @@
 //! Messages from the page itself: about sharing, and about links and files that are opened.
 
-use engine::base::Text;
-use engine::script::open::Drift;
+use engine::{base::Text, lab::script::share::open::Drift};
 
 /// A line at the top of the page.
 #[derive(Clone, PartialEq, Eq, Debug)]

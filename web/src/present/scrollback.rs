@@ -1,12 +1,11 @@
 //! The lines that the terminals show above their prompts, oldest first and at most [`LINES_MAX`].
 //! An answer goes into the block of its command, however many commands are running.
 
-use super::news::News;
+use super::cluster::news::News;
 use engine::{
     base::{MachineId, Text},
-    client::Stream,
-    lesson::Lesson,
-    script::hint::Hint,
+    etcd::etcdctl::Stream,
+    lab::{lesson::Lesson, script::hint::Hint},
 };
 use std::{ops::Range, rc::Rc};
 

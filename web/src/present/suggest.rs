@@ -1,9 +1,9 @@
 //! What to try next: one command for the prompt, and two alternatives.
 
-use super::frame::Frame;
+use super::cluster::frame::Frame;
 use engine::{
     base::{MachineId, order},
-    script::{Command, token::pieces},
+    lab::script::{Command, syntax::token::pieces},
     sim::Action,
 };
 

@@ -7,7 +7,7 @@ mod unpack;
 mod zip;
 
 use crate::{
-    dom,
+    browser::dom,
     files::archive::{self, Named},
     present::notice::Refusal,
 };

@@ -1,13 +1,13 @@
 //! One line of the scrollback, which is redrawn only when it changes.
 
 use crate::{
+    app::msg::Msg,
     lesson::LessonMsg,
-    msg::Msg,
     present::scrollback::{Found, Line, LineKind},
     text::Words,
     ui::{icon, send},
 };
-use engine::{base::Text, client::Stream, script::hint::Hint};
+use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use std::{ops::Range, rc::Rc};
 use yew::prelude::*;
 

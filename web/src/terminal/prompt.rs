@@ -3,7 +3,7 @@
 
 use super::edit::{Completion, Edit};
 use crate::{
-    msg::Msg,
+    app::msg::Msg,
     present::scrollback::{Block, FIRST, Scrollback, TerminalId},
     text::Words,
     ui::{icon, use_element},

@@ -2,8 +2,8 @@
 
 use super::{edit::Completion, line::LineRow, prompt::Prompt, width::Width};
 use crate::{
-    dom,
-    msg::Msg,
+    app::msg::Msg,
+    browser::dom,
     present::scrollback::{FIRST, Line, Owed, Scrollback, TERMINALS_MAX, TerminalId},
     text::Words,
     ui::{icon, send, use_element},

@@ -2,7 +2,7 @@
 //! than the column next to the stage.
 
 use crate::{
-    dom,
+    browser::dom,
     text::Words,
     ui::{icon, set, splitter::Splitter},
 };

@@ -5,14 +5,16 @@ use super::Words;
 use crate::explain;
 use engine::{
     base::NOWHERE,
-    insight::{
-        Answer, Fact, Question,
-        fate::Fate,
-        path::StepKind,
-        story::{Kind, Step},
-        waiting::Wait,
+    lab::{
+        insight::{
+            Answer, Fact, Question,
+            fate::Fate,
+            path::StepKind,
+            story::{Kind, Step},
+            why::waiting::Wait,
+        },
+        script::commands::{path, why},
     },
-    script::{path, why},
 };
 
 impl Words {

@@ -1,11 +1,10 @@
 //! Finds the words for the engine's values: what happened, and what is still pending.
 
 use super::{Exact, Words};
-use crate::present::{entry, why::Happened};
+use crate::present::{entry, tools::why::Happened};
 use engine::{
     base::Time,
-    insight::causes::Silence,
-    script::print,
+    lab::{insight::causes::Silence, script::syntax::print},
     sim::{Event, Loss, PacketKind, Peer},
 };
 

@@ -7,10 +7,10 @@ pub use scrubber::Mark;
 pub use tree::{name, tree};
 
 use crate::{
+    app::msg::{Msg, Pane, PauseWhen},
     lab::playback::{Playback, SPEEDS},
-    msg::{Msg, Pane, PauseWhen},
-    panes::{self, Panes, Width},
-    present::news::News,
+    page::panes::{self, Panes, Width},
+    present::cluster::news::News,
     text::{Span, Words, span},
     ui::{
         icon,
@@ -20,7 +20,7 @@ use crate::{
 };
 use engine::{
     base::Time,
-    script::{Command, WhatIf},
+    lab::script::{Command, WhatIf},
     sim::MomentId,
 };
 use scrubber::Scrubber;

@@ -1,9 +1,9 @@
 //! The slider over all moments, with a tick at each notable one.
 
 use crate::{
-    msg::Msg,
-    panes::Width,
-    present::news::News,
+    app::msg::Msg,
+    page::panes::Width,
+    present::cluster::news::News,
     text::{Span, Words},
     ui::send,
 };
@@ -74,7 +74,7 @@ fn Marks(props: &MarksProps) -> Html {
         let part = f64::from(mark.moment) / head * 100.0;
         let class = CLASSES[rank(mark)];
         let hue = if let News::Elected { term, .. } = mark.what {
-            crate::stage::member::term_class(term)
+            crate::levels::cluster::member::term_class(term)
         } else {
             ""
         };

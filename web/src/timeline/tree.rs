@@ -1,14 +1,14 @@
 //! The branches as a tree above the slider. Time runs from left to right.
 
 use crate::{
-    msg::Msg,
+    app::msg::Msg,
     present::branches::{BranchesView, Row, RunName},
     text::Words,
     ui::send,
 };
 use engine::{
     base::Time,
-    script::{Command, Other, WhatIf},
+    lab::script::{Command, Other, WhatIf},
 };
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use super::{Stop, StopState, Tour, TourMsg};
 use crate::{
-    dom,
-    msg::Msg,
-    present::frame::Frame,
+    app::msg::Msg,
+    browser::dom,
+    present::cluster::frame::Frame,
     text::Words,
     ui::{icon, send},
 };

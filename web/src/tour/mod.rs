@@ -8,14 +8,14 @@ pub use bar::bar;
 pub use stop::Stop;
 
 use crate::{
-    dom,
+    app::look::Look,
+    browser::dom,
     lab::{Lab, newest, playback::DEFAULT_SPEED},
     lesson,
-    look::Look,
-    member::following::{self, Inside},
-    present::frame::Role,
+    levels::member::following::{self, Inside},
+    present::cluster::frame::Role,
 };
-use engine::{base::MachineId, script::Command, sim::MomentId};
+use engine::{base::MachineId, lab::script::Command, sim::MomentId};
 
 /// The visitor's place in the tour.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]

@@ -3,22 +3,25 @@
 use super::{StopState, Tour};
 use crate::{
     lab::{Lab, playback::DEFAULT_SPEED},
-    present::{
+    present::cluster::{
         frame::{Frame, Role},
         news::News,
     },
 };
 use engine::{
     base::{MachineId, Time},
-    client::Call,
-    insight::{
-        path::{Followed, Path, begun, follow},
-        story::{Kind, Story},
+    etcd::{
+        etcdctl::Call,
+        server::{PutRequest, RangeRequest, Request},
     },
-    script::{Command, TERMINAL},
-    server::{PutRequest, RangeRequest, Request},
-    sim::{Action, MomentId},
-    timeline::Timeline,
+    lab::{
+        insight::{
+            path::{Followed, Path, begun, follow},
+            story::{Kind, Story},
+        },
+        script::{Command, TERMINAL},
+    },
+    sim::{Action, MomentId, timeline::Timeline},
 };
 
 /// The stops in their order.

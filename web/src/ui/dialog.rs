@@ -1,6 +1,6 @@
 //! A dialog over the page. The browser's own `dialog` element keeps the focus inside and closes on Escape.
 
-use crate::{dom, ui::icon};
+use crate::{browser::dom, ui::icon};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,6 +1,6 @@
 //! A button that opens a short list. It's built on `details`, so it opens, closes and supports the Tab key without a script.
 
-use crate::dom;
+use crate::browser::dom;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Saves drawings of the page as files: as a standalone SVG or as a PNG.
 
-use crate::dom;
+use crate::browser::dom;
 use std::fmt::Write;
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};

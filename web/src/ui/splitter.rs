@@ -1,6 +1,6 @@
 //! The movable edge of a part of the page. Visitors can drag it or move it with the arrow keys. A double click resets it.
 
-use crate::dom;
+use crate::browser::dom;
 
 use yew::prelude::*;
 

@@ -2,15 +2,14 @@
 
 use engine::{
     base::{MachineId, Time},
-    script::{Command, parse, run_line},
-    sim::Scenario,
-    timeline::Timeline,
+    lab::script::{Command, parse, run_line},
+    sim::{Scenario, timeline::Timeline},
 };
 use web::{
     inspect::{Inspector, InspectorProps, Panel, Tab},
     present::{
-        frame::Role,
-        inspect::{Header, Options},
+        cluster::frame::Role,
+        tools::inspect::{Header, Options},
     },
     text::Words,
 };
@@ -86,7 +85,7 @@ pub fn render<C: yew::BaseComponent>(props: C::Properties) -> String {
 pub fn preview(name: &str, html: &str) {
     let Ok(folder) = std::env::var("PANELS_PREVIEW") else { return };
     let css = |file: &str| {
-        let path = format!("{}/../static/{file}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../static/styles/{file}", env!("CARGO_MANIFEST_DIR"));
         std::fs::read_to_string(path).unwrap_or_default()
     };
     let page = format!(
@@ -95,7 +94,7 @@ pub fn preview(name: &str, html: &str) {
          <script>document.documentElement.dataset.theme=location.hash.slice(1)</script>\
          <body style='display:block;overflow:auto;height:auto;background:var(--panel)'>\
          <div style='padding:14px'>{html}</div>",
-        ["tokens", "base", "terminal", "panels", "panels-events", "files"]
+        ["tokens", "base", "terminal", "tools/panels", "tools/panels-events", "files"]
             .map(|name| css(&format!("{name}.css")))
             .concat(),
     );

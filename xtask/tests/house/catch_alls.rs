@@ -14,8 +14,8 @@ use syn::{Expr, Item, Local, Pat, Path, spanned::Spanned, visit::Visit};
 const FOLDERS: &[&str] = &[
     "web/src/explain/",
     "web/src/text/",
-    "engine/src/insight/journal/",
-    "engine/src/insight/weight.rs",
+    "engine/src/lab/insight/journal/",
+    "engine/src/lab/insight/weight.rs",
 ];
 
 #[derive(Default)]

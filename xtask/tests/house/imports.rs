@@ -1,10 +1,12 @@
-//! Checks which folder imports which.
+//! Checks which part imports which. A part is a folder with a line in [`IMPORTS`], without the folders below it that have their own.
 //!
 //! ```text
-//! lesson → script → insight → timeline → check → sim → { client, server } → { lease, mvcc, snap, wal, raft }
-//!                                                lease, mvcc → backend → bolt → base
-//!                                                wal, snap → raft::{message, codec} → base
-//!                                    data_dir → lease, mvcc, backend, bolt, wal, snap; raft's and the server's entries; a trial start
+//! lab    lesson → script → insight
+//! sim    timeline → check → sim
+//! etcd   etcdctl → server → { lease, mvcc, snap, wal, raft }
+//!        lease, mvcc → backend → bolt;  wal, snap → raft::message
+//!        data_dir → lease, mvcc, backend, bolt, wal, snap; raft's and the server's entries; a trial start
+//! base
 //! ```
 
 use crate::source::{Facts, Source, attributes, is_test, sources};
@@ -12,65 +14,85 @@ use proc_macro2::{TokenStream, TokenTree};
 use std::collections::BTreeSet;
 use syn::{Item, UseTree, visit::Visit};
 
-/// The engine's folders, each with the folders that it may import. A new folder needs a line here.
+/// The engine's parts, each with the parts and items that it may import. A new folder needs a line here.
 const IMPORTS: &[(&str, &[&str])] = &[
     ("base", &[]),
-    ("raft", &["base"]),
-    ("history", &["base"]),
-    ("bolt", &["base"]),
-    ("backend", &["base", "bolt"]),
-    ("wal", &["base", "raft::message", "raft::codec"]),
-    ("snap", &["base", "raft::message", "raft::codec"]),
-    ("mvcc", &["base", "backend"]),
-    ("lease", &["base", "backend"]),
+    ("etcd::raft", &["base"]),
+    ("sim::history", &["base"]),
+    ("etcd::bolt", &["base"]),
+    ("etcd::backend", &["base", "etcd::bolt"]),
+    ("etcd::wal", &["base", "etcd::raft::message"]),
+    ("etcd::snap", &["base", "etcd::raft::message"]),
+    ("etcd::mvcc", &["base", "etcd::backend"]),
+    ("etcd::lease", &["base", "etcd::backend"]),
     (
-        "data_dir",
+        "etcd::data_dir",
         &[
             "base",
-            "wal",
-            "snap",
-            "backend",
-            "bolt",
-            "mvcc",
-            "lease",
-            "raft::message",
-            "raft::ConfChangeType",
-            "server::AuthStore",
-            "server::ClusterVersion",
-            "server::EntryData",
-            "server::newest_snapshot",
-            "server::Request",
-            "server::RequestOp",
-            "server::ClusterChange",
-            "server::ClusterRequest",
-            "server::Fatal",
-            "server::Refusal",
-            "server::try_files",
-            "server::v2_store_with_version",
+            "etcd::wal",
+            "etcd::snap",
+            "etcd::backend",
+            "etcd::bolt",
+            "etcd::mvcc",
+            "etcd::lease",
+            "etcd::raft::message",
+            "etcd::raft::ConfChangeType",
+            "etcd::server::AuthStore",
+            "etcd::server::ClusterVersion",
+            "etcd::server::EntryData",
+            "etcd::server::newest_snapshot",
+            "etcd::server::Request",
+            "etcd::server::RequestOp",
+            "etcd::server::ClusterChange",
+            "etcd::server::ClusterRequest",
+            "etcd::server::Fatal",
+            "etcd::server::Refusal",
+            "etcd::server::try_files",
+            "etcd::server::v2_store_with_version",
         ],
     ),
-    ("server", &["base", "raft", "wal", "snap", "backend", "mvcc", "lease"]),
-    ("client", &["server", BELOW_SERVER]),
-    ("sim", &["client", "server", BELOW_SERVER]),
-    ("check", &["sim", "client", "server", BELOW_SERVER]),
-    ("timeline", &["history", "check", "sim", "client", "server", BELOW_SERVER]),
-    ("insight", &["timeline", "check", "sim", "client", "server", BELOW_SERVER]),
     (
-        "script",
+        "etcd::server",
         &[
-            "data_dir",
-            "history",
-            "insight",
-            "timeline",
-            "check",
+            "base",
+            "etcd::raft",
+            "etcd::wal",
+            "etcd::snap",
+            "etcd::backend",
+            "etcd::mvcc",
+            "etcd::lease",
+        ],
+    ),
+    ("etcd::etcdctl", &["etcd::server", BELOW_SERVER]),
+    ("sim", &["etcd::etcdctl", "etcd::server", BELOW_SERVER]),
+    ("sim::check", &["sim", "etcd::etcdctl", "etcd::server", BELOW_SERVER]),
+    (
+        "sim::timeline",
+        &["sim::history", "sim::check", "sim", "etcd::etcdctl", "etcd::server", BELOW_SERVER],
+    ),
+    (
+        "lab::insight",
+        &["sim::timeline", "sim::check", "sim", "etcd::etcdctl", "etcd::server", BELOW_SERVER],
+    ),
+    (
+        "lab::script",
+        &[
+            "etcd::data_dir",
+            "sim::history",
+            "lab::insight",
+            "sim::timeline",
+            "sim::check",
             "sim",
-            "client",
-            "server",
+            "etcd::etcdctl",
+            "etcd::server",
             BELOW_SERVER,
         ],
     ),
-    ("incident", &["base", "insight"]),
-    ("lesson", &["script", "insight", "timeline", "sim", "client", BELOW_SERVER]),
+    ("lab::incident", &["base", "lab::insight"]),
+    (
+        "lab::lesson",
+        &["lab::script", "lab::insight", "sim::timeline", "sim", "etcd::etcdctl", BELOW_SERVER],
+    ),
 ];
 
 /// Stands for everything that the server may import.
@@ -84,40 +106,50 @@ const PRESENT: [&str; 3] = ["yew", "web_sys", "crate::text"];
 /// A rule is the same in every language and on every panel.
 const EXPLAIN: [&str; 4] = ["yew", "web_sys", "crate::present", "crate::text"];
 
-fn may_import(folder: &str, path: &str) -> Option<bool> {
-    let allowed =
-        |folder: &str| IMPORTS.iter().find(|(name, _)| *name == folder).map(|(_, may)| *may);
-    let first = path.split("::").next().unwrap_or_default();
-    let names = |may: &[&str]| first == folder || may.contains(&first) || may.contains(&path);
-    let may = allowed(folder)?;
-    let below = may.contains(&BELOW_SERVER).then(|| allowed("server")).flatten();
-    Some(names(may) || below.is_some_and(names))
+fn is_within(path: &str, module: &str) -> bool {
+    path.strip_prefix(module).is_some_and(|rest| rest.is_empty() || rest.starts_with("::"))
 }
 
-/// Collects every path of a file, cut to its first three segments: `use crate::{a::{b, c}, d}` gives `crate::a::b`, `crate::a::c`
+fn part_of(path: &str) -> Option<&'static str> {
+    let parts = IMPORTS.iter().map(|(part, _)| *part);
+    parts.filter(|part| is_within(path, part)).max_by_key(|part| part.len())
+}
+
+fn may_import(part: &str, path: &str) -> bool {
+    let row = IMPORTS.iter().find(|(name, _)| *name == part);
+    let is_named = |name: &&str| match *name {
+        BELOW_SERVER => part_of(path) != Some("etcd::server") && may_import("etcd::server", path),
+        name if part_of(name) == Some(name) => part_of(path) == Some(name),
+        item => is_within(path, item),
+    };
+    is_named(&part) || row.is_some_and(|(_, may)| may.iter().any(is_named))
+}
+
+/// Collects every path of a file, with `super` resolved: `use crate::{a::{b, c}, d}` gives `crate::a::b`, `crate::a::c`
 /// and `crate::d`. Test code is skipped.
 pub struct Paths {
-    /// The number of modules between the root and here, so that `super` can be resolved.
-    depth: usize,
+    /// The modules from the root to here.
+    module: Vec<String>,
     found: BTreeSet<String>,
 }
 
 impl Paths {
     pub fn of(source: &Source, syntax: &syn::File) -> BTreeSet<String> {
-        let mut paths = Paths { depth: source.depth(), found: BTreeSet::new() };
+        let mut paths = Paths { module: source.module(), found: BTreeSet::new() };
         paths.visit_file(syntax);
         paths.found
     }
 
     fn add(&mut self, segments: &[String]) {
         let supers = segments.iter().take_while(|s| *s == "super").count();
-        let climbs = supers > 0 && supers == self.depth;
-        let root = if climbs { &["crate".to_string()][..] } else { &[] };
-        let path: Vec<&String> =
-            root.iter().chain(&segments[if climbs { supers } else { 0 }..]).collect();
+        let mut path = vec![];
+        if supers > 0 {
+            path.push("crate".to_string());
+            path.extend_from_slice(&self.module[..self.module.len().saturating_sub(supers)]);
+        }
+        path.extend_from_slice(&segments[supers..]);
         if path.len() > 1 {
-            let first: Vec<&str> = path.iter().take(3).map(|s| s.as_str()).collect();
-            self.found.insert(first.join("::"));
+            self.found.insert(path.join("::"));
         }
     }
 
@@ -167,10 +199,12 @@ impl<'a> Visit<'a> for Paths {
         if is_test(attributes(item)) {
             return;
         }
-        let inline = matches!(item, Item::Mod(module) if module.content.is_some());
-        self.depth += usize::from(inline);
+        let depth = self.module.len();
+        if let Item::Mod(module) = item {
+            self.module.push(module.ident.to_string());
+        }
         syn::visit::visit_item(self, item);
-        self.depth -= usize::from(inline);
+        self.module.truncate(depth);
     }
 
     fn visit_item_use(&mut self, item: &'a syn::ItemUse) {
@@ -199,17 +233,17 @@ fn imports_of_the_engine_go_one_way() {
     let mut wrong = vec![];
     for facts in sources("engine/src/") {
         let name = &facts.source.name;
-        let folder = facts.source.folder().expect("below src");
-        if folder == "lib" || name.ends_with("/tests.rs") {
+        let module = facts.source.module().join("::");
+        let has_no_code = ["", "etcd", "lab", "released"].contains(&module.as_str());
+        if has_no_code || name.ends_with("/tests.rs") || name.contains("/tests/") {
             continue;
         }
+        let part =
+            part_of(&module).unwrap_or_else(|| panic!("{name} isn't in the table of imports"));
         for path in below(facts, "crate") {
-            match may_import(folder, path) {
-                Some(true) => {}
-                Some(false) => {
-                    wrong.push(format!("{name}: {folder} must not import crate::{path}"))
-                }
-                None => wrong.push(format!("{name}: '{folder}' is not in the table of imports")),
+            let forwards = path == format!("released::below_{module}::*");
+            if !forwards && !may_import(part, path) {
+                wrong.push(format!("{name}: {part} must not import crate::{path}"));
             }
         }
     }
@@ -254,7 +288,8 @@ fn the_reader_of_paths_sees_what_it_must() {
         println!(\"{}\", crate::snap::name(super::super::lease::X, super::near::Y)); }\n\
         #[cfg(test)] mod tests { use crate::script::Command; }\n\
         mod inner { use super::super::super::check; use super::super::side; }\n";
-    let facts = Facts::of(Source { name: "engine/src/raft/log.rs".into(), text: text.into() });
+    let facts =
+        Facts::of(Source { name: "engine/src/etcd/raft/log/mod.rs".into(), text: text.into() });
     let expected = [
         "base",
         "base::Bytes",
@@ -262,17 +297,21 @@ fn the_reader_of_paths_sees_what_it_must() {
         "bolt::*",
         "check",
         "lease::X",
-        "raft::message",
+        "raft::message::Entry",
+        "raft::near::Y",
+        "raft::side",
         "snap::name",
         "wal::open",
     ];
     assert_eq!(below(&facts, "crate").collect::<Vec<_>>(), expected);
 
-    assert_eq!(may_import("wal", "raft::message"), Some(true));
-    assert_eq!(may_import("wal", "raft::log"), Some(false));
-    assert_eq!(may_import("timeline", "mvcc::Store"), Some(true));
-    assert_eq!(may_import("timeline", "insight::path"), Some(false));
-    assert_eq!(may_import("script", "insight::path"), Some(true));
-    assert_eq!(may_import("bolt", "bolt::page"), Some(true));
-    assert_eq!(may_import("cellar", "base"), None);
+    assert!(may_import("etcd::wal", "etcd::raft::message::Entry"));
+    assert!(!may_import("etcd::wal", "etcd::raft::log"));
+    assert!(may_import("sim::timeline", "etcd::mvcc::Store"));
+    assert!(!may_import("sim::timeline", "lab::insight::path"));
+    assert!(!may_import("sim", "sim::check::Checks"));
+    assert!(may_import("lab::script", "lab::insight::path"));
+    assert!(!may_import("lab::lesson", "etcd::server::Request"));
+    assert!(may_import("etcd::bolt", "etcd::bolt::page"));
+    assert_eq!(part_of("etcd::cellar"), None);
 }

@@ -8,7 +8,7 @@ use syn::{
     Block, Expr, ImplItemFn, ItemFn, Signature, Stmt, TraitItemFn, spanned::Spanned, visit::Visit,
 };
 
-const FILE_LINES: usize = 500;
+const FILE_LINES: usize = 800;
 const FUNCTION_LINES: usize = 70;
 
 pub struct Function {

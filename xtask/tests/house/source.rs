@@ -71,11 +71,10 @@ impl Source {
         Some(first.strip_suffix(".rs").unwrap_or(first))
     }
 
-    /// Returns how many modules deep the file is below its crate's root: `raft/mod.rs` is at 1, `raft/log.rs` at 2.
-    pub fn depth(&self) -> usize {
-        let parts =
-            self.modules().split('/').filter(|p| !["lib.rs", "main.rs", "mod.rs"].contains(p));
-        parts.count()
+    /// Returns the modules from the crate's root to this file: `raft` for `raft/mod.rs`, `raft` and `log` for `raft/log.rs`.
+    pub fn module(&self) -> Vec<String> {
+        let parts = self.modules().trim_end_matches(".rs").split('/');
+        parts.filter(|part| !["lib", "main", "mod"].contains(part)).map(String::from).collect()
     }
 
     fn modules(&self) -> &str {

@@ -4,10 +4,9 @@
 use super::{shell, told::Typed, typing};
 use engine::{
     base::Release,
-    client::{Call, Invocation, Task},
-    script::{Command, TERMINAL, run_line},
-    sim::{Action, ClientId},
-    timeline::Timeline,
+    etcd::etcdctl::{Call, Invocation, Task},
+    lab::script::{Command, TERMINAL, run_line},
+    sim::{Action, ClientId, timeline::Timeline},
 };
 use std::{
     env, fs,

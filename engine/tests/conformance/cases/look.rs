@@ -1,6 +1,6 @@
 //! Reports on opened files, in the page's words as far as cases look for them.
 
-use engine::data_dir::{Files, Report, Start, gather};
+use engine::etcd::data_dir::{Files, Report, Start, gather};
 use flate2::read::GzDecoder;
 use std::{fs, io::Read, path::Path};
 
@@ -10,7 +10,7 @@ pub fn files(path: &Path) -> Result<Files, String> {
     let mut bytes = Vec::new();
     let unpacked = GzDecoder::new(&packed[..]).read_to_end(&mut bytes);
     unpacked.map_err(|error| format!("{}: {error}", path.display()))?;
-    let found = match engine::bolt::is_database(&bytes) {
+    let found = match engine::etcd::bolt::is_database(&bytes) {
         true => Files::from([("db".to_string(), bytes)]),
         false => crate::fixtures::untar(&bytes),
     };

@@ -9,10 +9,9 @@ use super::{
 use crate::{Outcome, aside::shown};
 use engine::{
     base::MachineId,
-    data_dir::Files,
-    script::{TERMINAL, parse_in, run_line, with_ids},
-    sim::{FoundDisk, RequestId, Scenario, World},
-    timeline::Timeline,
+    etcd::data_dir::Files,
+    lab::script::{TERMINAL, parse_in, run_line, with_ids},
+    sim::{FoundDisk, RequestId, Scenario, World, timeline::Timeline},
 };
 use regex::Regex;
 use std::{fs, mem, path::Path};
@@ -138,7 +137,7 @@ impl<'a> Player<'a> {
     fn page(&mut self, actions: &str) -> Result<(), String> {
         for action in actions.split(" ;; ") {
             let action = shell::long(&self.with_ours(action));
-            for command in engine::script::commands(&action) {
+            for command in engine::lab::script::commands(&action) {
                 let command = command.map_err(|error| format!("  {actions}: {error}"))?;
                 let parsed = parse_in(self.timeline.world(), command);
                 parsed.map_err(|error| format!("  {actions}: {error}"))?;
@@ -150,7 +149,7 @@ impl<'a> Player<'a> {
 
     /// Starts a member from these files. If the cluster had several members, it continues alone.
     fn begin_from(&mut self, files: &Files) -> Result<(), String> {
-        let report = engine::data_dir::Report::read(files);
+        let report = engine::etcd::data_dir::Report::read(files);
         let members = report.database.and_then(Result::ok).map_or(0, |of| of.members.len());
         let found = FoundDisk { files, alone: members != 1 };
         self.timeline = Timeline::from_disks(Scenario::new(1, 1), &[found]);

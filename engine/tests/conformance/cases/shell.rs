@@ -1,7 +1,7 @@
 //! The parts of bash and `timeout` that cases need around a command.
 
 use super::told::Typed;
-use engine::{client::Printed, sim::World};
+use engine::{etcd::etcdctl::Printed, sim::World};
 
 /// The exit code of a process that a signal has ended.
 pub const INTERRUPTED: i32 = -2;

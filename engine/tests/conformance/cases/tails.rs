@@ -4,12 +4,13 @@
 use super::told::{Part, Typed, parts};
 use crate::Outcome;
 use engine::{
-    data_dir::Files,
-    script::run_line,
-    sim::{FoundDisk, Scenario},
-    snap,
-    timeline::Timeline,
-    wal::{self, RecordType, RecordView, inspect},
+    etcd::{
+        data_dir::Files,
+        snap,
+        wal::{self, RecordType, RecordView, inspect},
+    },
+    lab::script::run_line,
+    sim::{FoundDisk, Scenario, timeline::Timeline},
 };
 use flate2::read::GzDecoder;
 use std::{fs, io::Read, path::Path};
@@ -124,7 +125,7 @@ fn like(timeline: &mut Timeline, typed: &Typed) -> Result<(), String> {
 
 /// Returns the files after the change that a sentence describes, or `None` if the sentence isn't understood.
 fn changed(mut files: Files, words: &str) -> Option<Files> {
-    let log = files.values_mut().find(|bytes| !engine::bolt::is_database(bytes))?;
+    let log = files.values_mut().find(|bytes| !engine::etcd::bolt::is_database(bytes))?;
     let records = inspect(log);
     let last = records.iter().rfind(|record| record.decoded.is_ok())?;
     let (from, end) = (last.offset as usize, (last.offset + last.len) as usize);

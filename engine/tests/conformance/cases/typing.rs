@@ -2,10 +2,9 @@
 
 use super::{shell, told::Typed};
 use engine::{
-    client::Printed,
-    script::{Command, Output, Started, TERMINAL, parse_in, run, run_line, start},
-    sim::{ClientId, RequestId},
-    timeline::Timeline,
+    etcd::etcdctl::Printed,
+    lab::script::{Command, Output, Started, TERMINAL, parse_in, run, run_line, start},
+    sim::{ClientId, RequestId, timeline::Timeline},
 };
 
 /// Types a line and waits for its end.

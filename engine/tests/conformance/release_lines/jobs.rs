@@ -5,11 +5,13 @@ use super::{Typed, masks::HOME};
 use crate::runbooks::facts;
 use engine::{
     base::Time,
-    client::{Printed, Stream},
-    script::run::{self, Started, Waiting},
-    script::{self, Command, Output, token},
-    sim::{Action, ClientId},
-    timeline::Timeline,
+    etcd::etcdctl::{Printed, Stream},
+    lab::script::{
+        self, Command, Output,
+        run::{self, Started, Waiting},
+        syntax::token,
+    },
+    sim::{Action, ClientId, timeline::Timeline},
 };
 use shell::messages::{Answer, Captured, Event, Request, Step};
 use shell::{Shells, wanted};

@@ -6,13 +6,14 @@ use super::{
     recording::{Step, text},
 };
 use engine::{
-    backend::{Backend, Bucket},
     base::{MachineId, Release},
-    data_dir::Files,
-    script::run_line,
-    sim::Scenario,
-    snap,
-    timeline::Timeline,
+    etcd::{
+        backend::{Backend, Bucket},
+        data_dir::Files,
+        snap,
+    },
+    lab::script::run_line,
+    sim::{Scenario, timeline::Timeline},
 };
 
 /// Returns the directories of the members that start in this step, n1 first. A member that has a row in the database but isn't in

@@ -7,11 +7,12 @@ use super::{
 };
 use engine::{
     base::{MachineId, Release, Time},
-    insight::journal::{self, Level, Setting},
-    script::run_line,
-    server::{Fatal, Quota, peer_url},
-    sim::{FoundDisk, Machine, Scenario, What, World, trace},
-    timeline::Timeline,
+    etcd::server::{Fatal, Quota, peer_url},
+    lab::{
+        insight::journal::{self, Level, Setting},
+        script::run_line,
+    },
+    sim::{FoundDisk, Machine, Scenario, What, World, timeline::Timeline, trace},
 };
 use serde_json::Value;
 use std::{collections::VecDeque, ops::Range};

@@ -3,10 +3,9 @@
 use super::recording::text;
 use engine::{
     base::MachineId,
-    script::run_line,
-    server::{client_url, peer_url},
-    sim::World,
-    timeline::Timeline,
+    etcd::server::{client_url, peer_url},
+    lab::script::run_line,
+    sim::{World, timeline::Timeline},
 };
 use regex::Regex;
 use serde_json::Value;

@@ -1,8 +1,10 @@
 //! Explains a server's decisions about the quota, alarms and users.
 
-use crate::explain::compare::{Operand, one, two, who};
-use crate::explain::rule::{Parts, by_rule};
-use engine::server::trace::{Alarm, Auth};
+use crate::explain::{
+    compare::{Operand, one, two, who},
+    rule::{Parts, by_rule},
+};
+use engine::etcd::server::trace::{Alarm, Auth};
 
 pub(super) fn alarm(trace: &Alarm) -> Parts {
     use Alarm::*;

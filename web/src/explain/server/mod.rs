@@ -5,13 +5,22 @@ mod refusal;
 mod requests;
 mod upgrade;
 
-use super::compare::{Operand, each, one, place, request, two, who, yes_no};
-use super::rule::{Parts, Rule, by_rule};
-use super::{raft, storage};
-use engine::base::NONE;
-use engine::raft::ConfChangeType;
-use engine::server::trace::{Boot, Database, Fsync, Leader, Membership, Publish, Snapshot, Switch};
-use engine::server::{ServerRequest, Trace};
+use super::{
+    compare::{Operand, each, one, place, request, two, who, yes_no},
+    raft,
+    rule::{Parts, Rule, by_rule},
+    storage,
+};
+use engine::{
+    base::NONE,
+    etcd::{
+        raft::ConfChangeType,
+        server::{
+            ServerRequest, Trace,
+            trace::{Boot, Database, Fsync, Leader, Membership, Publish, Snapshot, Switch},
+        },
+    },
+};
 
 /// Returns the rule, the values and the sources of a server's decision.
 pub(super) fn explain(trace: &Trace) -> Parts {

@@ -1,6 +1,6 @@
 //! The sources for each error that refuses a request. The error itself says which part of etcd refuses.
 
-use engine::server::RpcError;
+use engine::etcd::server::RpcError;
 
 /// Returns the name under which `sources.txt` has the error's sources.
 pub(super) fn cites(error: &RpcError) -> &'static str {

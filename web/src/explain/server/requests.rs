@@ -1,9 +1,11 @@
 //! Explains a server's decisions about the requests of clients.
 
 use super::refusal;
-use crate::explain::compare::{Operand, one, request, two, who};
-use crate::explain::rule::{Parts, Rule, by_rule};
-use engine::server::trace::{Apply, Forward, Propose, Read, TimeoutReason, Watch};
+use crate::explain::{
+    compare::{Operand, one, request, two, who},
+    rule::{Parts, Rule, by_rule},
+};
+use engine::etcd::server::trace::{Apply, Forward, Propose, Read, TimeoutReason, Watch};
 
 pub(super) fn propose(trace: &Propose) -> Parts {
     use Propose::*;

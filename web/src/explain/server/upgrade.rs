@@ -1,9 +1,13 @@
 //! Explains what happens in an upgrade: versions, the members' rows, and a clean stop.
 
-use crate::explain::compare::{Operand, one, several, who};
-use crate::explain::rule::{Parts, by_rule};
-use engine::base::NodeId;
-use engine::server::trace::{Row, Stop, Version};
+use crate::explain::{
+    compare::{Operand, one, several, who},
+    rule::{Parts, by_rule},
+};
+use engine::{
+    base::NodeId,
+    etcd::server::trace::{Row, Stop, Version},
+};
 
 pub(super) fn version(trace: &Version) -> Parts {
     use Version::*;

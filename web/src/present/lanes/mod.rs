@@ -4,28 +4,33 @@
 
 pub mod window;
 
-use engine::base::small::SmallSet;
-pub use window::Window;
-
-use super::message::Class;
-use engine::base::order::{gather, sort_by_key};
 use engine::{
-    base::{Term, Time},
-    client::Call,
-    insight::{
-        faults::Fault,
-        path::Path,
-        spans::{FLIGHT, MemberState, SentRequest, Spans},
+    base::{
+        Term, Time,
+        collections::small::SmallSet,
+        order::{gather, sort_by_key},
     },
-    raft::{self, trace::Log},
-    script::{Command, TERMINAL, print},
-    server::{self, trace::Apply},
+    etcd::{
+        etcdctl::Call,
+        raft::{self, trace::Log},
+        server::{self, trace::Apply},
+    },
+    lab::{
+        insight::{
+            faults::Fault,
+            path::Path,
+            spans::{FLIGHT, MemberState, SentRequest, Spans},
+        },
+        script::{Command, TERMINAL, syntax::print},
+    },
     sim::{
         Action, ClientId, Event, Loss, Moment, MomentId, Packet, PacketId, PacketKind, Peer, What,
-        trace::Network,
+        timeline::Timeline, trace::Network,
     },
-    timeline::Timeline,
 };
+pub use window::Window;
+
+use super::cluster::message::Class;
 
 /// Everything that happens in one window of time.
 #[derive(Clone, Default, PartialEq, Debug)]

@@ -5,15 +5,17 @@ use super::{
     log::{self, Entry, Lease, Peer, Segment, Snapshot},
     store::{self, KeyRow, Received, Rows, WatcherGroup},
 };
-use crate::present::frame::Role;
+use crate::present::cluster::frame::Role;
 use engine::{
-    backend::{Backend, Bucket, schema},
     base::{Index, Term, Time},
-    insight::member_log::MemberLog,
-    mvcc::Store,
-    server::EtcdServer,
+    etcd::{
+        backend::{Backend, Bucket, schema},
+        mvcc::Store,
+        server::EtcdServer,
+        snap,
+    },
+    lab::insight::member_log::MemberLog,
     sim::{Machine, World},
-    snap,
 };
 
 /// The contents of one member, in the columns and rows of a [`Plan`].

@@ -3,9 +3,11 @@
 use crate::present::entry::{EntryContent, text};
 use engine::{
     base::Names,
-    mvcc::store::Row,
-    raft::Entry,
-    server::{EntryData, Request},
+    etcd::{
+        mvcc::store::Row,
+        raft::Entry,
+        server::{EntryData, Request},
+    },
 };
 
 /// What a cell says. Both lines are keys, values or etcd's own names, so they're the same in every language.

@@ -1,14 +1,19 @@
 //! Reads the left half of the map: the logs of all members, waiting requests, leases, and the files of the WAL.
 
 use super::{Label, Plan, label};
-use crate::present::{entry, frame::Standing, members::standing};
+use crate::present::{
+    cluster::{frame::Standing, members::standing},
+    entry,
+};
 use engine::{
     base::{self, Index, MachineId, Term, Time},
-    insight::member_log::MemberLog,
-    raft::MessageType,
-    server::{EntryData, EtcdServer, Request, codec::written_id},
+    etcd::{
+        raft::MessageType,
+        server::{EntryData, EtcdServer, Request, api::codec::written_id},
+        snap, wal,
+    },
+    lab::insight::member_log::MemberLog,
     sim::{Body, Machine, World},
-    snap, wal,
 };
 
 /// An entry in one column. For a fold, it's the last entry that the log has there.

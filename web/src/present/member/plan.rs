@@ -7,8 +7,8 @@ use super::{
 };
 use engine::{
     base::{Bytes, MachineId},
-    insight::{member_log::MemberLog, story::Focus},
-    mvcc::{Revision, Store},
+    etcd::mvcc::{Revision, Store},
+    lab::insight::{member_log::MemberLog, story::Focus},
     sim::World,
 };
 

@@ -2,13 +2,15 @@
 
 use super::{Label, Plan, axis::Column, label};
 use engine::{
-    backend::Bucket,
     base::{Bytes, Peer},
-    mvcc::{
-        KeyIndex, Revision, Store,
-        watcher::{Watched, Watcher, WatcherId},
+    etcd::{
+        backend::Bucket,
+        mvcc::{
+            KeyIndex, Revision, Store,
+            watcher::{Watched, Watcher, WatcherId},
+        },
+        server::EtcdServer,
     },
-    server::EtcdServer,
     sim::{ClientId, World},
 };
 

@@ -1,7 +1,7 @@
 //! The Alerts panel, in English.
 
 use crate::{text::Span, words};
-use engine::{insight::monitor::AlertRule, server::AlarmType};
+use engine::{etcd::server::AlarmType, lab::insight::monitor::AlertRule};
 
 words! {
     later:

@@ -1,7 +1,7 @@
 //! The clients of the cluster, in English.
 
 use crate::{
-    present::clients::{Hinder, Work},
+    present::tools::clients::{Hinder, Work},
     text::Span,
     words,
 };

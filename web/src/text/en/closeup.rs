@@ -1,9 +1,9 @@
 //! The close-ups: their questions and answers, and the names in their pictures.
 
-use crate::{level::Part, text::Span, words};
+use crate::{levels::Part, text::Span, words};
 use engine::{
     base::{Index, MachineId, Name, Term},
-    raft::ProgressState,
+    etcd::raft::ProgressState,
 };
 
 words! {

@@ -1,11 +1,11 @@
 //! The headline above the cluster, and what to do next.
 
 use crate::{
-    present::headline::{Sent, Writes},
+    present::cluster::headline::{Sent, Writes},
     text::Span,
     words,
 };
-use engine::{base::MachineId, server::AlarmType, sim::MomentId};
+use engine::{base::MachineId, etcd::server::AlarmType, sim::MomentId};
 
 words! {
     /// The headline above the cluster, and what to do next.

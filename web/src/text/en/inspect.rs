@@ -1,6 +1,6 @@
 //! The ways between the levels, and the frame around the panels.
 
-use crate::{inspect::Tab, level::Part, words};
+use crate::{inspect::Tab, levels::Part, words};
 
 words! {
     /// The ways between the levels, and the frame around the panels.

@@ -1,7 +1,7 @@
 //! The space-time diagram: its tools, legend, tables and file.
 
 use crate::{text::Exact, words};
-use engine::{insight::spans::MemberState, sim::MomentId};
+use engine::{lab::insight::spans::MemberState, sim::MomentId};
 
 words! {
     later:

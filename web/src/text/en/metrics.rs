@@ -1,7 +1,7 @@
 //! Numbers over time, in English.
 
 use crate::{
-    present::metrics::{Measure, Stretch},
+    present::tools::metrics::{Measure, Stretch},
     text::Span,
     words,
 };

@@ -1,10 +1,13 @@
 //! The frame of the page: header, messages, dialogs, panes.
 
 use crate::{
-    msg::{Pane, Theme},
+    app::msg::{Pane, Theme},
     words,
 };
-use engine::{base::MachineId, check::Property, sim::MomentId};
+use engine::{
+    base::MachineId,
+    sim::{MomentId, check::Property},
+};
 
 words! {
     /// Header, messages, dialogs, panes.

@@ -1,7 +1,7 @@
 //! The Pages panel.
 
-use crate::{present::pages::MetaState, words};
-use engine::{base::Index, bolt::PageKind};
+use crate::{present::closeup::pages::MetaState, words};
+use engine::{base::Index, etcd::bolt::PageKind};
 
 words! {
     later:

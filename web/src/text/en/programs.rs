@@ -1,7 +1,7 @@
 //! The words of the Programs panel.
 
 use crate::words;
-use engine::client::example::Recipe;
+use engine::etcd::etcdctl::example::Recipe;
 
 words! {
     later:

@@ -3,8 +3,7 @@
 use crate::words;
 use engine::{
     base::{Index, Name, Term},
-    raft::ConfChangeType,
-    raft::ProgressState,
+    etcd::raft::{ConfChangeType, ProgressState},
 };
 
 words! {

@@ -1,7 +1,7 @@
 //! What every symbol on the page means: messages, with their names in the protocol and in the
 //! paper, and all the small symbols.
 
-use crate::{present::message::Class, words};
+use crate::{present::cluster::message::Class, words};
 
 words! {
     later:

@@ -1,6 +1,6 @@
 //! The picture of the cluster, and its tables.
 
-use crate::{present::frame::Role, text::Span, words};
+use crate::{present::cluster::frame::Role, text::Span, words};
 use engine::base::{MachineId, Name};
 
 words! {

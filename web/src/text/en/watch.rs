@@ -1,6 +1,6 @@
 //! The Watch panel and the Leases panel.
 
-use crate::{present::watch::Group, words};
+use crate::{present::closeup::watch::Group, words};
 
 words! {
     later:

@@ -1,0 +1,5 @@
+//! Collections that are cheap to clone, because the timeline keeps many copies of a world.
+
+pub mod cow_tree;
+pub mod shared_vec;
+pub mod small;

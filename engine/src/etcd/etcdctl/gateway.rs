@@ -1,0 +1,272 @@
+//! etcd's JSON gateway, which turns HTTP requests below `/v3/` into gRPC. Keys and values are in base64, and numbers of 64 bits are
+//! strings. The releases differ in the wording of errors: see [`Release::has_old_gateway`].
+
+use crate::{
+    base::{
+        Release,
+        encoding::{
+            base64::{STANDARD, URL},
+            json::{Json, Object, quote},
+            message::{Item, Message},
+            wire::Value,
+        },
+    },
+    etcd::server::{Code, Request, Response, RpcError},
+};
+
+/// The status and the body of an HTTP answer.
+pub type Answer = (u32, String);
+
+/// The reason why the gateway can't make a request from what it got.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Refusal {
+    NoSuchPath,
+    NotPost,
+    /// The body can't be read. `old` is the message of the old gateway, if that's another one.
+    Body {
+        message: String,
+        old: Option<String>,
+    },
+}
+
+impl Refusal {
+    fn body(message: String) -> Refusal {
+        Refusal::Body { message, old: None }
+    }
+
+    /// Returns the answer of a member that runs this release.
+    pub(super) fn answer(&self, release: &Release) -> Answer {
+        match (self, release.has_old_gateway()) {
+            (Refusal::NoSuchPath, true) => (404, "Not Found\n".into()),
+            (Refusal::NoSuchPath, false) => failure(Code::NotFound, "Not Found", release),
+            (Refusal::NotPost, true) => (405, "Method Not Allowed\n".into()),
+            (Refusal::NotPost, false) => {
+                failure(Code::Unimplemented, "Method Not Allowed", release)
+            }
+            (Refusal::Body { old: Some(message), .. }, true)
+            | (Refusal::Body { message, .. }, _) => {
+                failure(Code::InvalidArgument, message, release)
+            }
+        }
+    }
+}
+
+/// The paths that don't follow from the name of their method, after `/v3/`.
+const PATHS: [(&str, &str); 7] = [
+    ("Compact", "kv/compaction"),
+    ("AuthEnable", "auth/enable"),
+    ("AuthDisable", "auth/disable"),
+    ("AuthStatus", "auth/status"),
+    ("UserChangePassword", "auth/user/changepw"),
+    ("MoveLeader", "maintenance/transfer-leadership"),
+    ("Watch", "watch"),
+];
+
+/// Returns the path of a request, such as `kv/range` or `auth/role/grant`.
+pub fn path_of(request: &Request) -> String {
+    let (service, method) = request.method().names();
+    if let Some((_, path)) = PATHS.iter().find(|(name, _)| *name == method) {
+        return path.to_string();
+    }
+    let group =
+        ["Lease", "Member", "User", "Role"].into_iter().find(|group| method.starts_with(group));
+    let path = match group.map(|group| (group, &method[group.len()..])) {
+        Some(("Lease", rest)) => format!("lease/{rest}"),
+        Some((group, rest)) => format!(
+            "{service}/{group}/{}",
+            rest.trim_end_matches("Role").trim_end_matches("Permission")
+        ),
+        None => format!("{service}/{method}"),
+    };
+    path.to_ascii_lowercase()
+}
+
+/// Reads a request from the path after `/v3/` and the body.
+pub(super) fn request(method: &str, path: &str, body: &[u8]) -> Result<Request, Refusal> {
+    let path = if path.starts_with("kv/lease/") { &path[3..] } else { path };
+    let is_public =
+        |request: &Request| !matches!(request, Request::Health(_) | Request::LeaseCheckpoint(_));
+    let found =
+        Request::all().into_iter().filter(is_public).find(|request| path_of(request) == path);
+    let mut request = found.ok_or(Refusal::NoSuchPath)?;
+    if method != "POST" {
+        return Err(Refusal::NotPost);
+    }
+    if !body.trim_ascii().is_empty() {
+        let json =
+            Json::parse(body).map_err(|error| Refusal::body(syntax_error(body, error.at)))?;
+        fill(request.message_mut(), &json, body)?;
+    }
+    Ok(request)
+}
+
+/// Words a mistake in JSON as Go does.
+fn syntax_error(body: &[u8], at: usize) -> String {
+    let Some(byte) = body.get(at) else { return "unexpected EOF".into() };
+    let context = match body[..at].trim_ascii_end().last() {
+        Some(b'{' | b',') => "looking for beginning of object key string",
+        None | Some(b':' | b'[') => "looking for beginning of value",
+        Some(_) => "after object key:value pair",
+    };
+    format!("invalid character '{}' {context}", byte.escape_ascii())
+}
+
+/// Reads an object into a message. Unknown fields are ignored, and names may be in camel case.
+fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Refusal> {
+    let Json::Object(fields) = json else {
+        return Err(Refusal::body("proto: syntax error: an object was expected".into()));
+    };
+    for (name, value) in fields {
+        let snake = |c: char| {
+            if c.is_ascii_uppercase() { format!("_{}", c.to_ascii_lowercase()) } else { c.into() }
+        };
+        let number = message
+            .number_of(name)
+            .or_else(|| message.number_of(&name.chars().map(snake).collect::<String>()));
+        let Some(number @ 1..) = number else { continue };
+        for item in value
+            .list()
+            .unwrap_or(std::slice::from_ref(value))
+            .iter()
+            .filter(|item| **item != Json::Null)
+        {
+            match message.field_mut(number).and_then(|(_, field)| field.message_mut()) {
+                Some(inner) => fill(inner, item, body)?,
+                None => set(message, number, item).map_err(|kind| {
+                    let value = item.text().map(quote).unwrap_or_default();
+                    let column = String::from_utf8_lossy(body).find(&value).unwrap_or(0) + 1;
+                    let message = format!("proto:\u{a0}(line 1:{column}): invalid value for {kind}field {name}: {value}");
+                    let old = item.text().filter(|_| !kind.is_empty()).map(base64_error);
+                    Refusal::Body { message, old }
+                })?,
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Words a mistake in base64 as Go does: it's at the first wrong character, or else at the group that isn't complete.
+fn base64_error(text: &str) -> String {
+    let is_wrong = |byte: u8| !byte.is_ascii_alphanumeric() && !b"+/".contains(&byte);
+    let at = text.bytes().position(is_wrong).unwrap_or(text.len() / 4 * 4);
+    format!("illegal base64 data at input byte {at}")
+}
+
+/// Sets one field. An error is the field's type, if it's known, with a space behind it.
+fn set(message: &mut dyn Message, number: u32, json: &Json) -> Result<(), &'static str> {
+    let take = |message: &mut dyn Message, value| {
+        message.field_mut(number).is_some_and(|(name, field)| field.take(name, value).is_ok())
+    };
+    let mut word = None;
+    message.each_field(&mut |field| {
+        word = word.or(field
+            .words
+            .iter()
+            .position(|word| field.number == number && Some(*word) == json.text()));
+    });
+    let whole = match json {
+        Json::Bool(is) => Some(u64::from(*is)),
+        Json::Number(number) => Some(*number),
+        Json::Negative(number) => Some(*number as u64),
+        Json::Text(text) => word
+            .map(|at| at as u64)
+            .or(text.parse().ok())
+            .or(text.parse::<i64>().ok().map(|n| n as u64)),
+        Json::Null | Json::List(_) | Json::Object(_) => None,
+    };
+    if whole.is_some_and(|whole| take(message, Value::Varint(whole))) {
+        return Ok(());
+    }
+    // only the stored value shows whether the field holds a text or bytes
+    let text = json.text().filter(|text| take(message, Value::Bytes(text.as_bytes()))).ok_or("")?;
+    let mut is_bytes = false;
+    message.each_field(&mut |field| {
+        field
+            .value
+            .each(&mut |item| is_bytes |= field.number == number && matches!(item, Item::Bytes(_)))
+    });
+    if is_bytes {
+        let text = text.trim_end_matches('=');
+        let bytes = STANDARD.decode(text).or_else(|_| URL.decode(text)).map_err(|_| "bytes ")?;
+        message.field_mut(number).map(|(name, field)| field.take(name, Value::Bytes(&bytes)));
+    }
+    Ok(())
+}
+
+/// Returns the answer for a response.
+pub(super) fn response(response: &Response) -> Answer {
+    let has_no_header = matches!(response, Response::Defragment(_) | Response::MoveLeader(_));
+    (200, if has_no_header { "{}".into() } else { json(response.message()) })
+}
+
+/// Returns the answer on a stream with one request: a line with a result or an error.
+pub(super) fn streamed(answer: Result<&Response, &RpcError>, release: &Release) -> Answer {
+    let error = match answer {
+        Ok(response) => return (200, format!("{{\"result\":{}}}\n", json(response.message()))),
+        Err(error) => error,
+    };
+    let (status, mut body) = self::error(error, release);
+    if release.has_old_gateway() {
+        let (code, message) = (error.code() as u32, quote(&error.to_string()));
+        let name = match status {
+            400 => "Bad Request",
+            401 => "Unauthorized",
+            403 => "Forbidden",
+            503 => "Service Unavailable",
+            _ => "Internal Server Error",
+        };
+        body = format!(
+            r#"{{"grpc_code":{code},"http_code":{status},"message":{message},"http_status":"{name}"}}"#
+        );
+    }
+    (status, format!("{{\"error\":{body}}}{}", if release.has_old_gateway() { "" } else { "\n" }))
+}
+
+fn json(message: &dyn Message) -> String {
+    let mut object = Object::default();
+    message.each_field(&mut |field| {
+        let mut items = Vec::new();
+        field.value.each(&mut |item| {
+            items.push(match item {
+                Item::Signed(n) => quote(
+                    &field.words.get(n as usize).map_or(n.to_string(), |word| word.to_string()),
+                ),
+                // the only number of 32 bits
+                Item::Unsigned(n) if field.name == "hash" => n.to_string(),
+                Item::Unsigned(n) => quote(&n.to_string()),
+                Item::Flag(is) => is.to_string(),
+                Item::Bytes(bytes) => quote(&STANDARD.encode(bytes)),
+                Item::Text(text) => quote(text),
+                Item::Message(inner) => json(inner),
+            });
+        });
+        match field.value.is_list() {
+            true => object.list(field.name, &items),
+            false => items.iter().for_each(|item| object.raw(field.name, item)),
+        }
+    });
+    object.finish()
+}
+
+/// Returns the answer for an error.
+pub(super) fn error(error: &RpcError, release: &Release) -> Answer {
+    failure(error.code(), &error.to_string(), release)
+}
+
+fn failure(code: Code, message: &str, release: &Release) -> Answer {
+    let status = match code {
+        Code::InvalidArgument | Code::FailedPrecondition | Code::OutOfRange => 400,
+        Code::Unauthenticated => 401,
+        Code::PermissionDenied => 403,
+        Code::NotFound => 404,
+        Code::ResourceExhausted => 429,
+        Code::Unknown | Code::DataLoss => 500,
+        Code::Unimplemented => 501,
+        Code::Unavailable => 503,
+        Code::DeadlineExceeded => 504,
+    };
+    let message = quote(message);
+    let again =
+        if release.has_old_gateway() { format!("\"error\":{message},") } else { String::new() };
+    (status, format!("{{{again}\"code\":{},\"message\":{message}}}", code as u32))
+}

@@ -1,0 +1,78 @@
+//! `lease keep-alive`
+
+use super::{
+    ClientEffect, Out, ProgramEvent, Tag,
+    renewals::{Renewals, Renewed},
+};
+use crate::{
+    base::Time,
+    etcd::{
+        etcdctl::{
+            exit::EXIT_BAD_CONNECTION,
+            parse::call::Format,
+            print::{printed::Stream, store::lease_id},
+        },
+        lease::LeaseId,
+        server::{LeaseKeepAliveRequest, Request, Response, RpcError},
+    },
+};
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub(super) struct KeepAlive {
+    id: LeaseId,
+    /// `None` for `--once`.
+    renewals: Option<Renewals>,
+}
+
+impl KeepAlive {
+    pub fn new(id: LeaseId, once: bool) -> KeepAlive {
+        KeepAlive { id, renewals: (!once).then(Renewals::default) }
+    }
+
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        let Some(renewals) = &mut self.renewals else {
+            let request = LeaseKeepAliveRequest { id: self.id, require_leader: false };
+            return vec![ClientEffect::Ask(Tag::KeepAlive, Request::LeaseKeepAlive(request))];
+        };
+        let (begun, effects) = Renewals::start(self.id, now);
+        *renewals = begun;
+        effects
+    }
+
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        let Some(renewals) = &self.renewals else { return self.hear_once(&event, out) };
+        let mut effects = Vec::new();
+        match renewals.handle(self.id, &event, out.now, &mut effects) {
+            Renewed::Kept(answer) => out.print(answer),
+            Renewed::Lost => {
+                if out.show.format == Format::Simple {
+                    out.put(
+                        Stream::Out,
+                        format!("lease {} expired or revoked.\n", lease_id(self.id)),
+                    );
+                }
+                out.end(0);
+            }
+            Renewed::Handled | Renewed::Other => {}
+        }
+        effects
+    }
+
+    fn hear_once(&self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match event {
+            ProgramEvent::Streamed(_, answer @ Response::LeaseKeepAlive(kept)) if kept.ttl > 0 => {
+                let effects = out.end(0);
+                out.print(answer);
+                effects
+            }
+            ProgramEvent::Streamed(..) => {
+                out.fail(EXIT_BAD_CONNECTION, &RpcError::LeaseNotFound.to_string())
+            }
+            ProgramEvent::Answer(_, Err(error)) => out.fail(EXIT_BAD_CONNECTION, error),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted
+            | ProgramEvent::Typed(_) => Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! A lock, after `concurrency/mutex.go`. Every client that wants the lock puts its own key under the lock's name,
+//! with its own lease. The client whose key was created first holds the lock. If that client dies, its lease expires,
+//! its key is deleted, and the next client gets the lock.
+
+use super::{
+    ClientEffect, ProgramEvent, Tag,
+    wait_deletes::{Turn, WaitDeletes, first_created},
+};
+use crate::{
+    base::Bytes,
+    etcd::{
+        etcdctl::parse::kv::one,
+        lease::LeaseId,
+        server::{
+            Compare, DeleteRangeRequest, Operand, PutRequest, Request, RequestOp, Response,
+            ResponseOp, TxnRequest,
+        },
+    },
+};
+
+/// A client that waits for a lock or holds it.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub(super) struct Mutex {
+    prefix: String,
+    lease: LeaseId,
+    my_revision: i64,
+    /// The revision of the store in the last response (`Mutex.Header`).
+    seen_revision: i64,
+    stage: MutexStage,
+}
+
+#[derive(Clone, Copy, PartialEq, Hash, Debug)]
+enum MutexStage {
+    /// The request that creates my key, and reads who holds the lock, is under way.
+    Acquires,
+    Waits,
+    /// It's my turn. The client checks that my key still exists.
+    Checks,
+}
+
+/// The result of one step of locking.
+pub(super) enum Locking {
+    Goes(Vec<ClientEffect>),
+    Mine,
+    /// Locking failed, and I don't delete my key.
+    Failed(String),
+    /// Locking failed, and I have to delete my key because it blocks other clients.
+    Broken(String),
+}
+
+impl Mutex {
+    /// Creates a mutex with this name and the lease of a session.
+    pub fn new(name: &str, lease: LeaseId) -> Mutex {
+        Mutex {
+            prefix: format!("{name}/"),
+            lease,
+            my_revision: 0,
+            seen_revision: 0,
+            stage: MutexStage::Acquires,
+        }
+    }
+
+    /// Returns my key under the lock's name.
+    pub fn key(&self) -> Bytes {
+        Bytes::from(format!("{}{:x}", self.prefix, self.lease).as_str())
+    }
+
+    /// Returns the revision at which my key was created. Every later holder of the lock has a greater one.
+    pub fn revision(&self) -> i64 {
+        self.my_revision
+    }
+
+    /// Returns the revision that `lock` gives its command as `ETCD_LOCK_REV`. After a wait it's later than that of
+    /// the key, so it can't be used as a fencing token.
+    pub fn seen_revision(&self) -> i64 {
+        self.seen_revision
+    }
+
+    /// Returns the condition that I still hold the lock (`Mutex.IsOwner`). Add it to a write that must only succeed
+    /// in that case.
+    pub fn is_owner(&self) -> Compare {
+        created_at(self.key(), self.my_revision)
+    }
+
+    pub fn lock(&mut self) -> Vec<ClientEffect> {
+        self.stage = MutexStage::Acquires;
+        let (key, owner) = (self.key(), first_created(&self.prefix));
+        let put = PutRequest { key: key.clone(), lease: self.lease, ..Default::default() };
+        let mine = one(key.clone());
+        let txn = TxnRequest {
+            compare: vec![created_at(key, 0)],
+            success: vec![RequestOp::Put(put), RequestOp::Range(owner.clone())],
+            failure: vec![RequestOp::Range(mine), RequestOp::Range(owner)],
+        };
+        vec![ClientEffect::Ask(Tag::Step, Request::Txn(txn))]
+    }
+
+    pub fn handle(&mut self, event: &ProgramEvent<'_>) -> Locking {
+        match (self.stage, event) {
+            (MutexStage::Acquires, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
+                self.my_revision = done.header.revision;
+                self.seen_revision = self.my_revision;
+                let [mine, owner] = [0, 1].map(|at| match done.responses.get(at) {
+                    Some(ResponseOp::Range(range)) => range.kvs.first(),
+                    _ => None,
+                });
+                if let Some(mine) = mine.filter(|_| !done.succeeded) {
+                    self.my_revision = mine.create_revision;
+                }
+                if owner.is_none_or(|owner| owner.create_revision == self.my_revision) {
+                    return Locking::Mine;
+                }
+                self.stage = MutexStage::Waits;
+                Locking::Goes(self.turn().ask())
+            }
+            (MutexStage::Waits, _) => match self.turn().handle(event) {
+                Turn::Wait(effects) => Locking::Goes(effects),
+                Turn::Failed(error) => Locking::Broken(error),
+                Turn::Mine => {
+                    self.stage = MutexStage::Checks;
+                    Locking::Goes(self.read())
+                }
+            },
+            (MutexStage::Checks, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
+                self.seen_revision = found.header.revision;
+                match found.kvs.is_empty() {
+                    true => Locking::Failed("mutex: session is expired".into()),
+                    false => Locking::Mine,
+                }
+            }
+            (MutexStage::Checks, ProgramEvent::Answer(Tag::Step, Err(error))) => {
+                Locking::Broken(error.clone())
+            }
+            (_, ProgramEvent::Answer(Tag::Step, Err(error))) => Locking::Failed(error.clone()),
+            _ => Locking::Goes(Vec::new()),
+        }
+    }
+
+    /// Stops waiting for the lock.
+    pub fn give_up(&self) -> Vec<ClientEffect> {
+        let listens =
+            matches!(self.stage, MutexStage::Waits).then_some(ClientEffect::Stop(Tag::Watch));
+        listens.into_iter().chain(self.unlock()).collect()
+    }
+
+    /// Deletes my key. The lease isn't revoked but expires, as in etcdctl.
+    pub fn unlock(&self) -> Vec<ClientEffect> {
+        let delete = DeleteRangeRequest { key: self.key(), ..DeleteRangeRequest::default() };
+        vec![ClientEffect::Ask(Tag::Step, Request::DeleteRange(delete))]
+    }
+
+    /// Requests my key.
+    pub fn read(&self) -> Vec<ClientEffect> {
+        vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
+    }
+
+    fn turn(&self) -> WaitDeletes {
+        WaitDeletes { prefix: self.prefix.clone(), max_create_revision: self.my_revision - 1 }
+    }
+}
+
+/// Returns the condition that a key was created at this revision. Revision 0 means that the key doesn't exist.
+pub(super) fn created_at(key: Bytes, revision: i64) -> Compare {
+    Compare {
+        target: CREATE,
+        key,
+        operand: Some(Operand::CreateRevision(revision)),
+        ..Compare::default()
+    }
+}
+
+const CREATE: i32 = 1;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_client_that_cannot_check_its_key_deletes_it() {
+        let mutex = Mutex { stage: MutexStage::Checks, ..Mutex::new("jobs", 7) };
+        let failed =
+            || ProgramEvent::Answer(Tag::Step, Err("etcdserver: request timed out".into()));
+        assert!(matches!(mutex.clone().handle(&failed()), Locking::Broken(_)));
+        let mut acquires = Mutex { stage: MutexStage::Acquires, ..mutex };
+        assert!(matches!(acquires.handle(&failed()), Locking::Failed(_)), "there's no key yet");
+    }
+}

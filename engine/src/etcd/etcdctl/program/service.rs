@@ -1,0 +1,90 @@
+//! `register`: makes a service discoverable for as long as it lives. It puts the service's address under the
+//! service's name, with a lease that it keeps alive. Keys and values are as in `client/v3/naming/endpoints`. To find
+//! the service, a client watches the name as a prefix.
+
+use super::{
+    ClientEffect, Out, ProgramEvent, Tag,
+    session::{Event, Session},
+};
+use crate::{
+    base::{Bytes, Time, encoding::json::Object},
+    etcd::{
+        etcdctl::print::printed::Stream,
+        server::{LeaseRevokeRequest, PutRequest, Request},
+    },
+};
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub(super) struct Service {
+    name: String,
+    address: String,
+    session: Session,
+    leaves: bool,
+}
+
+impl Service {
+    pub fn new(name: String, address: String, ttl: i64) -> Service {
+        Service { name, address, session: Session::new(ttl, 0), leaves: false }
+    }
+
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        self.session.start(now)
+    }
+
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        let mut effects = Vec::new();
+        match self.session.handle(&event, out.now, &mut effects) {
+            Event::Begun => effects.push(ClientEffect::Ask(Tag::Step, self.put())),
+            Event::Kept => {}
+            Event::Failed(_) => effects.extend(self.session.restart()),
+            Event::Done if self.leaves => {}
+            Event::Done => {
+                out.put(Stream::Lab, text!("{} is gone: its lease has expired", self.key()) + "\n");
+                effects.extend(self.session.restart());
+            }
+            Event::Other => effects.extend(self.react(event, out)),
+        }
+        effects
+    }
+
+    fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match event {
+            ProgramEvent::Interrupted if self.session.lease == 0 => out.end(0),
+            ProgramEvent::Interrupted => {
+                self.leaves = true;
+                let revoke = LeaseRevokeRequest { id: self.session.lease };
+                vec![ClientEffect::Ask(Tag::Step, Request::LeaseRevoke(revoke))]
+            }
+            ProgramEvent::Answer(Tag::Step, _) if self.leaves => out.end(0),
+            ProgramEvent::Answer(Tag::Step, Ok(_)) => {
+                out.put(Stream::Lab, text!("{} is registered", self.key()) + "\n");
+                Vec::new()
+            }
+            ProgramEvent::Answer(Tag::Step, Err(_)) => self.session.restart(),
+            ProgramEvent::Woken(Tag::Step) => self.session.start(out.now),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Typed(_) => Vec::new(),
+        }
+    }
+
+    fn key(&self) -> String {
+        format!("{}/{}", self.name, self.address)
+    }
+
+    /// Writes the address as `endpoints.Update` does, where `Op` 0 means "add".
+    fn put(&self) -> Request {
+        let mut value = Object::default();
+        value.raw("Op", "0");
+        value.text("Addr", &self.address);
+        value.raw("Metadata", "null");
+        let value = value.finish();
+        Request::Put(PutRequest {
+            key: Bytes::from(self.key().as_str()),
+            value: Bytes::from(value.as_str()),
+            lease: self.session.lease,
+            ..PutRequest::default()
+        })
+    }
+}

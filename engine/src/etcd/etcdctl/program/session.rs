@@ -1,0 +1,91 @@
+//! A session is a lease that is kept alive for as long as its program runs. Follows `concurrency/session.go` and
+//! `client/v3/lease.go`.
+
+use super::{
+    ClientEffect, ProgramEvent, Tag,
+    renewals::{Renewals, Renewed},
+};
+use crate::{
+    base::Time,
+    etcd::{
+        lease::LeaseId,
+        server::{LeaseGrantRequest, Request, Response},
+    },
+};
+
+/// A session. Its lease ID is 0 until the lease is granted.
+#[derive(Clone, Default, PartialEq, Hash, Debug)]
+pub(super) struct Session {
+    pub lease: LeaseId,
+    ttl: i64,
+    renewals: Renewals,
+}
+
+/// What an event means for the session.
+pub(super) enum Event {
+    /// The lease was granted.
+    Begun,
+    /// The lease is lost.
+    Done,
+    /// The lease couldn't be granted.
+    Failed(String),
+    /// The event was only for the session.
+    Kept,
+    /// The event wasn't for the session.
+    Other,
+}
+
+impl Session {
+    /// Creates a session with an existing lease, or with 0 for a new one.
+    pub fn new(ttl: i64, lease: LeaseId) -> Session {
+        Session { lease, ttl, renewals: Renewals::default() }
+    }
+
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        if self.lease != 0 {
+            return self.renew(now);
+        }
+        let grant = LeaseGrantRequest { ttl: self.ttl, id: 0 };
+        vec![ClientEffect::Ask(Tag::Step, Request::LeaseGrant(grant))]
+    }
+
+    /// Gives up the lease and all requests. After a pause, the program is woken to begin a new session.
+    pub fn restart(&mut self) -> Vec<ClientEffect> {
+        *self = Session::new(self.ttl, 0);
+        let stops = [Tag::KeepAlive, Tag::Step, Tag::Watch].map(ClientEffect::Stop);
+        stops.into_iter().chain([ClientEffect::Wake(Tag::Step, PAUSE)]).collect()
+    }
+
+    /// Handles an event if it's for the session, and adds the actions that follow from it to `effects`.
+    pub fn handle(
+        &mut self,
+        event: &ProgramEvent<'_>,
+        now: Time,
+        effects: &mut Vec<ClientEffect>,
+    ) -> Event {
+        match (self.lease, event) {
+            (0, ProgramEvent::Answer(Tag::Step, Ok(Response::LeaseGrant(granted)))) => {
+                self.lease = granted.id;
+                effects.extend(self.renew(now));
+                Event::Begun
+            }
+            (0, ProgramEvent::Answer(Tag::Step, Err(error))) => Event::Failed(error.clone()),
+            // the timer belongs to an earlier session
+            (0, ProgramEvent::Woken(Tag::Deadline)) => Event::Kept,
+            (lease, _) => match self.renewals.handle(lease, event, now, effects) {
+                Renewed::Kept(_) | Renewed::Handled => Event::Kept,
+                Renewed::Lost => Event::Done,
+                Renewed::Other => Event::Other,
+            },
+        }
+    }
+
+    fn renew(&mut self, now: Time) -> Vec<ClientEffect> {
+        let (renewals, effects) = Renewals::start(self.lease, now);
+        self.renewals = renewals;
+        effects
+    }
+}
+
+/// The time before a program tries again, and between two pieces of work.
+pub(super) const PAUSE: Time = Time::from_ms(500);

@@ -1,0 +1,91 @@
+//! Waits for a client's turn, after `concurrency/key.go`, `waitDeletes`. Of all keys that were created before mine, I
+//! watch only the last one. When it's deleted, I check again. This way, a deleted key wakes up one waiting client
+//! instead of all of them.
+
+use super::{ClientEffect, ProgramEvent, Tag};
+use crate::{
+    base::Bytes,
+    etcd::{
+        etcdctl::parse::kv::{one, prefix_end},
+        mvcc::EventKind,
+        server::{
+            RangeRequest, Request, Response, RpcError, WatchCreateRequest, WatchRequest, WatchSay,
+        },
+    },
+};
+
+/// Waits until all keys with a prefix that were created up to a revision are deleted.
+#[derive(Clone, Default, PartialEq, Hash, Debug)]
+pub(super) struct WaitDeletes {
+    pub prefix: String,
+    pub max_create_revision: i64,
+}
+
+/// The result of one step of the wait.
+pub(super) enum Turn {
+    /// It's my turn, because no earlier key is left.
+    Mine,
+    /// The wait continues with these actions.
+    Wait(Vec<ClientEffect>),
+    Failed(String),
+}
+
+impl WaitDeletes {
+    /// Requests the last key that was created before mine.
+    pub fn ask(&self) -> Vec<ClientEffect> {
+        let max_create_revision = self.max_create_revision;
+        let range = RangeRequest {
+            sort_order: DESCEND,
+            max_create_revision,
+            ..first_created(&self.prefix)
+        };
+        vec![ClientEffect::Ask(Tag::Step, Request::Range(range))]
+    }
+
+    pub fn handle(&self, event: &ProgramEvent<'_>) -> Turn {
+        match event {
+            ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found))) => {
+                match found.kvs.first() {
+                    None => Turn::Mine,
+                    Some(before) => Turn::Wait(vec![watch_key(&before.key, found.header.revision)]),
+                }
+            }
+            ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) => {
+                let is_gone = update.events.iter().any(|event| event.kind == EventKind::Delete);
+                if update.canceled {
+                    Turn::Failed(RpcError::Compacted.to_string())
+                } else if is_gone {
+                    Turn::Wait([vec![ClientEffect::Stop(Tag::Watch)], self.ask()].concat())
+                } else {
+                    Turn::Wait(Vec::new())
+                }
+            }
+            ProgramEvent::Answer(_, Err(error)) => Turn::Failed(error.clone()),
+            ProgramEvent::Answer(..)
+            | ProgramEvent::Streamed(..)
+            | ProgramEvent::Woken(_)
+            | ProgramEvent::Interrupted
+            | ProgramEvent::Typed(_) => Turn::Wait(Vec::new()),
+        }
+    }
+}
+
+/// Returns a read of the oldest key with this prefix (clientv3 `WithFirstCreate`).
+pub(super) fn first_created(prefix: &str) -> RangeRequest {
+    let (range_end, sort_target) = (prefix_end(prefix.as_bytes()), BY_CREATE_REVISION);
+    RangeRequest { range_end, limit: 1, sort_order: ASCEND, sort_target, ..one(prefix) }
+}
+
+/// Watches a key from a revision on.
+pub(super) fn watch_key(key: &Bytes, start_revision: i64) -> ClientEffect {
+    watch(WatchCreateRequest { key: key.clone(), start_revision, ..Default::default() })
+}
+
+pub(super) fn watch(create: WatchCreateRequest) -> ClientEffect {
+    let says = vec![WatchSay::Create(create)];
+    ClientEffect::Ask(Tag::Watch, Request::Watch(WatchRequest { says, require_leader: false }))
+}
+
+const ASCEND: i32 = 1;
+const DESCEND: i32 = 2;
+const BY_CREATE_REVISION: i32 = 2;

@@ -1,0 +1,199 @@
+//! `work`: one of several workers that take turns. Each worker takes a lock, reads a number, works for a while,
+//! writes the next number and releases the lock.
+//!
+//! A worker that is paused during its work may have lost the lock when it continues, without knowing it. Its write
+//! must then fail, so the write has a condition: the worker's key under the lock still exists
+//! ([`Rule::LockFencing`]). The lock alone isn't enough, as Jepsen's report on etcd 3.4.3 shows.
+
+use super::{
+    ClientEffect, Out, ProgramEvent, Tag,
+    mutex::{Locking, Mutex},
+    session::{Event, PAUSE, Session},
+};
+use crate::{
+    base::{Bytes, Time},
+    etcd::{
+        etcdctl::{parse::kv::one, print::printed::Stream},
+        server::{PutRequest, Request, RequestOp, Response, Rule, TxnRequest},
+    },
+};
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub(super) struct Worker {
+    name: String,
+    takes: Time,
+    session: Session,
+    mutex: Mutex,
+    stage: WorkerStage,
+    /// The number that the worker read, and the revision at which that number was written.
+    found: (u64, i64),
+    written: Option<Written>,
+}
+
+#[derive(Clone, Copy, PartialEq, Hash, Debug)]
+enum WorkerStage {
+    Locks,
+    Reads,
+    Works,
+    Writes,
+    Unlocks,
+    Rests,
+    /// After Ctrl+C: my key is being deleted.
+    Leaves,
+}
+
+/// A number that a worker wrote while it believed that it held a lock.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Written {
+    pub lock: String,
+    pub number: u64,
+    /// The revision of the value that the worker read before; 0 if there was none.
+    pub read: i64,
+    pub revision: i64,
+}
+
+impl Worker {
+    pub fn new(name: String, ttl: i64, takes: Time) -> Worker {
+        let (session, mutex) = (Session::new(ttl, 0), Mutex::new(&name, 0));
+        let (found, written) = ((0, 0), None);
+        Worker { name, takes, session, mutex, stage: WorkerStage::Locks, found, written }
+    }
+
+    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+        self.session.start(now)
+    }
+
+    /// Returns the last number that this worker wrote.
+    pub fn written(&self) -> Option<&Written> {
+        self.written.as_ref()
+    }
+
+    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        let mut effects = Vec::new();
+        match self.session.handle(&event, out.now, &mut effects) {
+            Event::Begun => effects.extend(self.lock()),
+            Event::Failed(_) => effects.extend(self.restart()),
+            // the answer to the current write shows whether the write succeeded
+            Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {}
+            Event::Done => {
+                out.put(Stream::Lab, text!("my lease has expired, so I've lost my place") + "\n");
+                effects.extend(self.restart());
+            }
+            Event::Kept => {}
+            Event::Other => effects.extend(self.react(event, out)),
+        }
+        effects
+    }
+
+    fn lock(&mut self) -> Vec<ClientEffect> {
+        self.stage = WorkerStage::Locks;
+        self.mutex = Mutex::new(&self.name, self.session.lease);
+        self.mutex.lock()
+    }
+
+    /// Starts again with a new lease, after a pause.
+    fn restart(&mut self) -> Vec<ClientEffect> {
+        self.stage = WorkerStage::Rests;
+        self.session.restart()
+    }
+
+    fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        match (self.stage, &event) {
+            (WorkerStage::Leaves, ProgramEvent::Answer(Tag::Step, _)) => out.end(0),
+            (WorkerStage::Leaves, _) => Vec::new(),
+            (_, ProgramEvent::Interrupted) if self.session.lease == 0 => out.end(0),
+            (stage, ProgramEvent::Interrupted) => {
+                self.stage = WorkerStage::Leaves;
+                if stage == WorkerStage::Locks { self.mutex.give_up() } else { self.mutex.unlock() }
+            }
+            (WorkerStage::Rests, ProgramEvent::Woken(Tag::Step)) => match self.session.lease {
+                0 => self.session.start(out.now),
+                _ => self.lock(),
+            },
+            (WorkerStage::Locks, _) => match self.mutex.handle(&event) {
+                Locking::Goes(effects) => effects,
+                Locking::Mine => {
+                    self.stage = WorkerStage::Reads;
+                    vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
+                }
+                Locking::Failed(_) | Locking::Broken(_) => self.restart(),
+            },
+            (WorkerStage::Reads, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
+                let number = |value: &[u8]| std::str::from_utf8(value).ok()?.parse().ok();
+                let kv = found.kvs.first();
+                self.found = kv
+                    .map_or((0, 0), |kv| (number(&kv.value).unwrap_or_default(), kv.mod_revision));
+                let (there, fence) = (self.found.0, self.mutex.revision());
+                out.put(
+                    Stream::Lab,
+                    text!("locked at revision {}; {} done so far", fence, there) + "\n",
+                );
+                self.stage = WorkerStage::Works;
+                vec![ClientEffect::Wake(Tag::Step, self.takes)]
+            }
+            (WorkerStage::Works, ProgramEvent::Woken(Tag::Step)) => {
+                self.stage = WorkerStage::Writes;
+                vec![ClientEffect::Ask(Tag::Step, self.write(out.rules.is_on(Rule::LockFencing)))]
+            }
+            (WorkerStage::Writes, ProgramEvent::Answer(Tag::Step, answer)) => {
+                self.wrote(answer, out)
+            }
+            (WorkerStage::Unlocks, ProgramEvent::Answer(Tag::Step, _)) => {
+                self.stage = WorkerStage::Rests;
+                vec![ClientEffect::Wake(Tag::Step, PAUSE)]
+            }
+            (_, ProgramEvent::Answer(Tag::Step, Err(_))) => self.restart(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the key of the number. It's next to the lock's own keys, not among them.
+    fn key(&self) -> Bytes {
+        Bytes::from(format!("{}-done", self.name).as_str())
+    }
+
+    fn write(&self, fenced: bool) -> Request {
+        let value = Bytes::from((self.found.0 + 1).to_string().as_str());
+        let put = PutRequest { key: self.key(), value, ..PutRequest::default() };
+        match fenced {
+            true => Request::Txn(TxnRequest {
+                compare: vec![self.mutex.is_owner()],
+                success: vec![RequestOp::Put(put)],
+                failure: Vec::new(),
+            }),
+            false => Request::Put(put),
+        }
+    }
+
+    fn wrote(
+        &mut self,
+        answer: &Result<&Response, String>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
+        let number = self.found.0 + 1;
+        let revision = match answer {
+            Ok(Response::Txn(done)) => done.succeeded.then_some(done.header.revision),
+            Ok(response) => Some(response.header().revision),
+            Err(error) => {
+                out.put(
+                    Stream::Lab,
+                    text!("can't tell whether {} was written: {}", number, error) + "\n",
+                );
+                return self.restart();
+            }
+        };
+        match revision {
+            Some(revision) => {
+                let (lock, read) = (self.name.clone(), self.found.1);
+                self.written = Some(Written { lock, number, read, revision });
+                out.put(Stream::Lab, text!("{} is written", number) + "\n");
+            }
+            None => {
+                let message = text!("{} is refused: the lock isn't mine any more", number) + "\n";
+                out.put(Stream::Lab, message);
+            }
+        }
+        self.stage = WorkerStage::Unlocks;
+        self.mutex.unlock()
+    }
+}

@@ -1,0 +1,208 @@
+//! How a leader handles messages and ticks, after `tickHeartbeat` and `stepLeader` in etcd's raft.go.
+
+use super::{
+    core::{Raft, Role},
+    error::RaftError,
+    message::{Message, MessageType},
+    trace,
+    tracker::progress::ProgressState,
+};
+use crate::base::NONE;
+
+impl Raft {
+    /// Handles a tick on the leader. Checks the quorum once per election timeout and sends heartbeats at the
+    /// heartbeat interval.
+    pub(super) fn tick_heartbeat(&mut self) {
+        self.heartbeat_elapsed = self.heartbeat_elapsed.saturating_add(1);
+        self.election_elapsed = self.election_elapsed.saturating_add(1);
+        if self.election_elapsed >= self.config.election_tick {
+            self.election_elapsed = 0;
+            if self.config.check_quorum {
+                self.check_quorum();
+            }
+            // If a leadership transfer takes this long, it has failed.
+            self.lead_transferee = NONE;
+        }
+        if self.role == Role::Leader && self.heartbeat_elapsed >= self.config.heartbeat_tick {
+            self.heartbeat_elapsed = 0;
+            self.broadcast_heartbeat();
+        }
+    }
+
+    /// Steps down if no quorum has answered since the last check.
+    fn check_quorum(&mut self) {
+        let id = self.id;
+        if self.tracer.on {
+            let members = self.tracker.progress.iter();
+            let active = members.map(|(peer, pr)| (*peer, pr.recent_active || *peer == id));
+            let active = active.collect();
+            self.tracer.push(|| trace::Role::QuorumChecked { id, active });
+        }
+        if !self.tracker.quorum_active() {
+            self.tracer.push(|| trace::Role::SteppedDown { id });
+            self.become_follower(self.term, NONE);
+        }
+        for (peer, pr) in &mut self.tracker.progress {
+            if *peer != id {
+                pr.recent_active = false;
+            }
+        }
+    }
+
+    /// Handles a message to the leader.
+    pub(super) fn step_leader(&mut self, message: Message) -> Result<(), RaftError> {
+        use MessageType::*;
+        match (message.msg_type, self.tracker.position(message.from)) {
+            (Beat, _) => self.broadcast_heartbeat(),
+            (CheckQuorum, _) => self.check_quorum(),
+            (Prop, _) => return self.propose(message),
+            (ReadIndex, _) => self.read_index_as_leader(message),
+            (ForgetLeader, _) => {}
+            (_, None) => {
+                let (id, from) = (self.id, message.from);
+                self.tracer.push(|| trace::Append::NoProgress { id, from });
+            }
+            (AppResp, Some(at)) => return self.handle_append_response(at, &message),
+            (HeartbeatResp, Some(at)) => self.handle_heartbeat_response(at, &message),
+            (SnapStatus, Some(at)) => self.handle_snapshot_status(at, message.reject),
+            (Unreachable, Some(at)) => self.handle_unreachable(at),
+            (TransferLeader, Some(at)) => self.transfer_leader(at),
+            (
+                Hup | App | Vote | VoteResp | Snap | Heartbeat | TimeoutNow | ReadIndexResp
+                | PreVote | PreVoteResp | StorageAppend | StorageAppendResp | StorageApply
+                | StorageApplyResp,
+                Some(_),
+            ) => {}
+        }
+        Ok(())
+    }
+
+    /// Appends entries that a client proposed, directly or through a follower.
+    fn propose(&mut self, mut message: Message) -> Result<(), RaftError> {
+        // A leader that was removed accepts no more proposals while it steps down.
+        if message.entries.is_empty() || self.tracker.position(self.id).is_none() {
+            return Err(RaftError::ProposalDropped);
+        }
+        if self.lead_transferee != NONE {
+            let (id, term, to) = (self.id, self.term, self.lead_transferee);
+            self.tracer.push(|| trace::Proposal::ProposalDuringTransfer { id, term, to });
+            return Err(RaftError::ProposalDropped);
+        }
+        self.check_conf_changes(&mut message.entries)?;
+        self.append_entries(message.entries)?;
+        self.broadcast_append();
+        Ok(())
+    }
+
+    /// Handles a follower's answer to an append. It says either which entries the follower has, or that the
+    /// follower lacks the entry before the new ones.
+    fn handle_append_response(&mut self, at: usize, m: &Message) -> Result<(), RaftError> {
+        self.tracker.progress[at].1.recent_active = true;
+        if m.reject {
+            self.handle_append_rejection(at, m);
+            return Ok(());
+        }
+        let first_index = self.raft_log.first_index();
+        let (id, from) = (self.id, m.from);
+        let pr = &mut self.tracker.progress[at].1;
+        // An answered probe matters even if it only confirms a known index: the logs agree, so streaming can
+        // start.
+        let probe_answered = pr.matched == m.index && pr.state == ProgressState::Probe;
+        if !pr.maybe_update(m.index) && !probe_answered {
+            return Ok(());
+        }
+        match pr.state {
+            ProgressState::Probe => {
+                pr.become_replicate();
+                self.tracer.push(|| trace::Append::ReplicateStarted {
+                    id,
+                    to: from,
+                    matched: pr.matched,
+                });
+            }
+            ProgressState::Snapshot if pr.matched + 1 >= first_index => {
+                let progress = pr.brief();
+                self.tracer.push(|| trace::Snapshot::SnapshotNotNeeded {
+                    id,
+                    to: from,
+                    progress: Box::new(progress),
+                });
+                pr.become_probe();
+                pr.become_replicate();
+            }
+            ProgressState::Snapshot => {}
+            ProgressState::Replicate => pr.inflights.free_to(m.index),
+        }
+        let can_bump = pr.can_bump_commit(self.raft_log.committed);
+        if self.maybe_commit()? {
+            self.release_pending_reads();
+            self.broadcast_append();
+        } else if from != id && can_bump {
+            // The follower may not know about the commit yet.
+            self.maybe_send_append(at, true);
+        }
+        // The window may have room for several messages now.
+        if from != id {
+            while self.maybe_send_append(at, false) {}
+        }
+        self.finish_transfer(at);
+        Ok(())
+    }
+
+    /// Goes back to an index where the logs may agree. The follower's hint skips the entries that it can't
+    /// share with a log of the leader's terms. In the same way, the leader skips the entries that it can't
+    /// share with the follower.
+    fn handle_append_rejection(&mut self, at: usize, m: &Message) {
+        self.tracer.push(|| trace::Append::AppendRejectionReceived {
+            id: self.id,
+            hint: m.reject_hint,
+            hint_term: m.log_term,
+            from: m.from,
+            index: m.index,
+        });
+        let mut next_probe = m.reject_hint;
+        if m.log_term > 0 {
+            next_probe = self.raft_log.find_conflict_by_term(m.reject_hint, m.log_term).index;
+        }
+        let pr = &mut self.tracker.progress[at].1;
+        if pr.maybe_decrease(m.index, next_probe) {
+            let progress = pr.brief();
+            self.tracer.push(|| trace::Append::ProgressDecreased {
+                id: self.id,
+                to: m.from,
+                progress: Box::new(progress),
+            });
+            if pr.state == ProgressState::Replicate {
+                pr.become_probe();
+            }
+            self.maybe_send_append(at, true);
+        }
+    }
+
+    /// Handles a heartbeat response, which shows that the follower is alive. Sends the entries that the
+    /// follower lacks. The response may also confirm a read.
+    fn handle_heartbeat_response(&mut self, at: usize, message: &Message) {
+        let last = self.raft_log.last_index();
+        let pr = &mut self.tracker.progress[at].1;
+        pr.recent_active = true;
+        pr.msg_app_flow_paused = false;
+        if pr.matched < last || pr.state == ProgressState::Probe {
+            self.maybe_send_append(at, true);
+        }
+        self.read_acknowledged(message);
+    }
+
+    /// Handles a failed delivery. Appends that were sent ahead may be lost, so the leader probes again.
+    fn handle_unreachable(&mut self, at: usize) {
+        let (to, pr) = &mut self.tracker.progress[at];
+        if pr.state == ProgressState::Replicate {
+            pr.become_probe();
+        }
+        let progress = pr.brief();
+        self.tracer.push(|| trace::Append::PeerUnreachable {
+            id: self.id,
+            to: *to,
+            progress: Box::new(progress),
+        });
+    }
+}

@@ -1,0 +1,176 @@
+//! What a member answers over HTTP, after `etcdserver/api/etcdhttp/health.go` of 3.5.16.
+//!
+//! `/health` fails during any alarm. `/readyz` only fails for `CORRUPT`, without a quorum, or since 3.5.19 on a learner. `/livez`
+//! only asks whether the process can read its own store. So Kubernetes' probes stay green during a `NOSPACE` alarm.
+
+use crate::{
+    base::{
+        NONE, Release,
+        encoding::json::{Object, quote},
+    },
+    etcd::server::{
+        AlarmType, ClusterVersion, Cx, EtcdServer, Fatal, HealthRequest, HealthResponse, Member,
+        ReplyTo, Request, Response, RpcError, apply::alarm::has_alarm, trace,
+    },
+};
+
+const CORRUPTION: &str = "data_corruption";
+const NON_LEARNER: &str = "non_learner";
+const LINEARIZABLE: &str = "linearizable_read";
+/// The paths at the port for peers that need no other member to call them (`etcdhttp/peer.go`).
+const PEER_ROUTES: &[&str] = &["/version", "/members", "/downgrade/enabled"];
+/// The checks behind each probe.
+const PROBES: [(&str, &[&str]); 2] = [
+    ("/livez", &["serializable_read"]),
+    ("/readyz", &[CORRUPTION, "serializable_read", LINEARIZABLE, NON_LEARNER]),
+];
+
+impl HealthRequest {
+    fn route(&self) -> &str {
+        self.path.split('?').next().unwrap_or_default()
+    }
+
+    /// Returns true if the query has this parameter, such as `verbose` or `exclude=NOSPACE`.
+    fn has(&self, parameter: &str) -> bool {
+        self.path.split(['?', '&']).skip(1).any(|it| it == parameter)
+    }
+
+    /// Returns the checks of `/livez` or `/readyz` that the request asks for, or `None` for another path.
+    fn checks(&self, release: &Release) -> Option<Vec<&'static str>> {
+        let is_asked =
+            |(root, _): &&(&str, _)| self.route().starts_with(root) && !self.at_peer_port;
+        let (root, all) = PROBES.iter().find(is_asked)?;
+        let mut all = all
+            .iter()
+            .copied()
+            .filter(|check| *check != NON_LEARNER || release.has_learner_check());
+        match &self.route()[root.len()..] {
+            "" => Some(all.filter(|check| !self.has(&format!("exclude={check}"))).collect()),
+            one => all.find(|check| one.strip_prefix('/') == Some(check)).map(|check| vec![check]),
+        }
+    }
+
+    /// Returns the answer if the check's linearizable read has failed with this error. The other checks came first, and passed.
+    pub fn failed(&self, error: &RpcError, release: &Release) -> (u32, String) {
+        match self.checks(release) {
+            Some(checks) => {
+                self.report(&checks, &|check| (check == LINEARIZABLE).then(|| error.to_string()))
+            }
+            None => unhealthy(&format!("RANGE ERROR:{error}")),
+        }
+    }
+
+    /// Returns the answer of a probe. `fault` says why a check fails.
+    fn report(&self, checks: &[&str], fault: &dyn Fn(&str) -> Option<String>) -> (u32, String) {
+        let line = |check: &&str| match fault(check) {
+            Some(why) => format!("[-]{check} failed: {why}\n"),
+            None => format!("[+]{check} ok\n"),
+        };
+        let lines: String = checks.iter().map(line).collect();
+        match (lines.contains("[-]"), self.has("verbose")) {
+            (true, _) => (UNAVAILABLE, lines + "\n"),
+            (false, true) => (OK, lines + "ok\n"),
+            (false, false) => (OK, "ok\n".into()),
+        }
+    }
+}
+
+impl EtcdServer {
+    /// Answers a request, after a read index if the check includes a linearizable read.
+    pub(crate) fn check_health(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        request: Request,
+    ) -> Result<(), Fatal> {
+        let Request::Health(asked) = &request else { return Ok(()) };
+        self.probe_v2(cx, asked)?;
+        let is_health = asked.route() == "/health" && !asked.at_peer_port;
+        if let Some((alarm, from)) = self.failing_alarm(asked).filter(|_| is_health) {
+            cx.trace(|| trace::Alarm::HealthFails { alarm, from });
+        }
+        let response = self.health(asked);
+        if let Response::Health(HealthResponse { status: UNAVAILABLE, body, .. }) = &response
+            && !is_health
+        {
+            cx.trace(|| trace::Alarm::ProbeFails {
+                path: asked.route().into(),
+                reason: body.trim_end().into(),
+            });
+        }
+        let reads = is_health && !asked.has("serializable=true")
+            || asked.checks(self.release).is_some_and(|all| all.contains(&LINEARIZABLE));
+        if reads && matches!(&response, Response::Health(answer) if answer.status == OK) {
+            return self.reads.queue(cx, &mut self.node, to, request);
+        }
+        cx.reply(to, Ok(response));
+        Ok(())
+    }
+
+    fn failing_alarm(&self, asked: &HealthRequest) -> Option<(AlarmType, u64)> {
+        let mut all =
+            self.alarms().into_iter().filter_map(|it| Some((it.alarm_type()?, it.member_id)));
+        all.find(|(alarm, _)| !asked.has(&format!("exclude={}", alarm.name())))
+    }
+
+    /// Returns the answer, assuming that reads work.
+    pub(crate) fn health(&self, asked: &HealthRequest) -> Response {
+        let routes = if asked.at_peer_port { PEER_ROUTES } else { &["/health", "/version"] };
+        let (status, body) = match (asked.route(), asked.checks(self.release)) {
+            (route, None) if !routes.contains(&route) => (404, "404 page not found\n".into()),
+            _ if asked.method != "GET" => (405, "Method Not Allowed\n".into()),
+            (_, Some(checks)) => asked.report(&checks, &|check| self.fault(check)),
+            ("/version", _) => (OK, self.versions_json()),
+            ("/members", _) => {
+                let members: Vec<String> =
+                    self.applied.cluster.members().map(Member::to_json).collect();
+                (OK, format!("[{}]\n", members.join(",")))
+            }
+            ("/downgrade/enabled", _) => {
+                (OK, self.applied.cluster.downgrade().is_some().to_string())
+            }
+            _ => match self.failing_alarm(asked) {
+                Some((alarm, _)) => unhealthy(&format!("ALARM {}", alarm.name())),
+                None if self.node.raft.lead == NONE && !asked.has("serializable=true") => {
+                    unhealthy("RAFT NO LEADER")
+                }
+                None => (OK, r#"{"health":"true","reason":""}"#.into()),
+            },
+        };
+        Response::Health(HealthResponse { header: self.applied.header(), status, body })
+    }
+
+    fn versions_json(&self) -> String {
+        let cluster = self.applied.cluster.version();
+        let mut json = Object::default();
+        json.raw("etcdserver", &quote(self.release.version));
+        json.raw(
+            "etcdcluster",
+            &quote(&cluster.map_or("not_decided".into(), ClusterVersion::semver)),
+        );
+        if let Some(storage) = self.storage_version() {
+            json.raw("storage", &quote(&storage.semver()));
+        }
+        json.finish()
+    }
+
+    /// Returns why a check fails, if it does.
+    fn fault(&self, check: &str) -> Option<String> {
+        match check {
+            CORRUPTION if has_alarm(self.applied.store.backend(), AlarmType::Corrupt) => {
+                Some("alarm activated: CORRUPT".into())
+            }
+            NON_LEARNER if self.applied.cluster.is_learner(self.id) => {
+                Some("not supported for learner".into())
+            }
+            _ => None,
+        }
+    }
+}
+
+fn unhealthy(reason: &str) -> (u32, String) {
+    (UNAVAILABLE, format!("{{\"health\":\"false\",\"reason\":\"{reason}\"}}\n"))
+}
+
+const OK: u32 = 200;
+const UNAVAILABLE: u32 = 503;

@@ -1,0 +1,14 @@
+//! What clients see of a member: requests, responses and errors, and the checks of the gRPC layer.
+
+pub mod address;
+pub mod codec;
+pub mod error;
+pub mod gauges;
+mod health;
+mod loggable;
+pub mod messages;
+pub(crate) mod range_stream;
+pub mod rpc;
+pub mod sort;
+pub mod validate;
+mod validate_txn;

@@ -1,0 +1,182 @@
+//! The checks of the gRPC layer before anything is proposed, after `etcdserver/api/v3rpc/key.go`.
+
+use super::{
+    error::RpcError,
+    messages::{PutRequest, RangeRequest},
+    range_stream,
+    rpc::{Request, logged, served},
+    validate_txn::check_txn,
+};
+use crate::base::{Release, encoding::message};
+use std::hash::{Hash, Hasher};
+
+/// `--max-request-bytes` and `--max-txn-ops`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Limits {
+    pub request_bytes: u64,
+    pub txn_ops: u64,
+}
+
+impl Default for Limits {
+    fn default() -> Limits {
+        Limits { request_bytes: MAX_REQUEST_BYTES, txn_ops: 128 }
+    }
+}
+
+/// The defaults add nothing to a world's digest, so the digests in kept runs still hold.
+impl Hash for Limits {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if *self != Limits::default() {
+            (self.request_bytes, self.txn_ops).hash(state);
+        }
+    }
+}
+
+impl Limits {
+    /// Checks gRPC's own limit on the message size, which comes before all of etcd's checks.
+    pub(crate) fn check_message_size(self, request: &Request) -> Result<(), RpcError> {
+        let limit = self.request_bytes + (MAX_MESSAGE_BYTES - MAX_REQUEST_BYTES);
+        match message::size(request.message()) as u64 {
+            bytes if bytes <= limit => Ok(()),
+            bytes if limit == MAX_MESSAGE_BYTES => Err(RpcError::MessageTooLarge { bytes }),
+            bytes => Err(RpcError::MessageOverLimit { bytes, limit }),
+        }
+    }
+
+    /// Checks the size of an encoded proposal (etcd `processInternalRaftRequestOnce`).
+    pub(crate) fn check_size(self, proposal: &[u8]) -> Result<(), RpcError> {
+        if proposal.len() as u64 > self.request_bytes {
+            Err(RpcError::RequestTooLarge)
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// Checks one request without looking at the store.
+pub fn check(request: &Request, release: &Release, limits: Limits) -> Result<(), RpcError> {
+    match request {
+        Request::Range(range) if range.stream => {
+            check_range(range, release).and(range_stream::check(range))
+        }
+        Request::Range(range) => check_range(range, release),
+        Request::Put(put) => check_put(put),
+        Request::DeleteRange(delete) if delete.key.is_empty() => Err(RpcError::EmptyKey),
+        Request::Txn(txn) => check_txn(txn, release, limits.txn_ops as usize),
+        #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
+        logged!() | served!() => Ok(()),
+    }
+}
+
+/// Returns true if a learner serves this request (etcd `isRPCSupportedForLearner`).
+pub fn is_for_learners(request: &Request) -> bool {
+    let is_local = |range: &RangeRequest| range.serializable && !range.stream;
+    matches!(request, Request::Status(_) | Request::Snapshot(_) | Request::Health(_))
+        || matches!(request, Request::Range(range) if is_local(range))
+}
+
+/// `--max-request-bytes`, 1.5 MiB by default.
+pub const MAX_REQUEST_BYTES: u64 = 1536 * 1024;
+/// `--max-request-bytes` plus 512 KiB of overhead (`server/etcdserver/api/v3rpc/grpc.go`, `grpcOverheadBytes`).
+pub const MAX_MESSAGE_BYTES: u64 = MAX_REQUEST_BYTES + 512 * 1024;
+
+pub(crate) fn check_range(range: &RangeRequest, release: &Release) -> Result<(), RpcError> {
+    if range.key.is_empty() {
+        return Err(RpcError::EmptyKey);
+    }
+    let is_known = (0..=MAX_SORT_ORDER).contains(&range.sort_order)
+        && (0..=MAX_SORT_TARGET).contains(&range.sort_target);
+    if !is_known && release.checks_sort_options() {
+        return Err(RpcError::InvalidSortOption);
+    }
+    Ok(())
+}
+
+pub(crate) fn check_put(put: &PutRequest) -> Result<(), RpcError> {
+    if put.key.is_empty() {
+        Err(RpcError::EmptyKey)
+    } else if put.ignore_value && !put.value.is_empty() {
+        Err(RpcError::ValueProvided)
+    } else if put.ignore_lease && put.lease != 0 {
+        Err(RpcError::LeaseProvided)
+    } else {
+        Ok(())
+    }
+}
+
+/// `RangeRequest.SortOrder`: none, ascend, descend.
+const MAX_SORT_ORDER: i32 = 2;
+/// `RangeRequest.SortTarget`: key, version, create, mod, value.
+const MAX_SORT_TARGET: i32 = 4;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::etcd::server::apply::txn::{RequestOp, TxnRequest};
+
+    fn check(request: &Request) -> Result<(), RpcError> {
+        super::check(request, &crate::base::V3_6_17, Limits::default())
+    }
+
+    fn range(sort_order: i32, sort_target: i32) -> Result<(), RpcError> {
+        let range =
+            RangeRequest { key: "a".into(), sort_order, sort_target, ..RangeRequest::default() };
+        check(&Request::Range(range))
+    }
+
+    #[test]
+    fn sort_options_that_do_not_exist_are_refused() {
+        assert_eq!(range(2, 4), Ok(()));
+        for (order, target) in [(3, 0), (-1, 0), (0, 5), (0, -1), (i32::MAX, i32::MIN)] {
+            assert_eq!(range(order, target), Err(RpcError::InvalidSortOption));
+        }
+    }
+
+    #[test]
+    fn what_is_to_be_kept_must_not_be_given() {
+        let put = PutRequest { key: "a".into(), ignore_value: true, ..PutRequest::default() };
+        assert_eq!(check(&Request::Put(put.clone())), Ok(()));
+        let with_value = PutRequest { value: "v".into(), ..put.clone() };
+        assert_eq!(check(&Request::Put(with_value)), Err(RpcError::ValueProvided));
+        let with_lease = PutRequest { lease: 7, ignore_lease: true, ..put };
+        assert_eq!(check(&Request::Put(with_lease)), Err(RpcError::LeaseProvided));
+    }
+
+    #[test]
+    fn a_proposal_may_have_one_and_a_half_mebibytes() {
+        assert_eq!(Limits::default().check_size(&vec![0; 1_572_864]), Ok(()));
+        assert_eq!(
+            Limits::default().check_size(&vec![0; 1_572_865]),
+            Err(RpcError::RequestTooLarge)
+        );
+    }
+
+    fn put(bytes: usize) -> PutRequest {
+        PutRequest { key: "k".into(), value: vec![b'x'; bytes].into(), ..PutRequest::default() }
+    }
+
+    #[test]
+    fn the_last_byte_of_a_message_counts() {
+        // a key takes 3 bytes here, and a value of this size takes 4 more than its own length
+        let fits = MAX_MESSAGE_BYTES as usize - 3 - 4;
+        assert_eq!(Limits::default().check_message_size(&Request::Put(put(fits))), Ok(()));
+        let error = Limits::default()
+            .check_message_size(&Request::Put(put(fits + 1)))
+            .expect_err("one byte too many");
+        let text = "grpc: received message larger than max (2097153 vs. 2097152)";
+        assert_eq!(error.to_string(), text);
+    }
+
+    #[test]
+    fn many_small_operations_are_a_large_message_too() {
+        let txn = |ops: usize| {
+            let success = vec![RequestOp::Put(put(10)); ops];
+            Request::Txn(TxnRequest { success, ..TxnRequest::default() })
+        };
+        assert_eq!(Limits::default().check_message_size(&txn(20_000)), Ok(()));
+        assert!(matches!(
+            Limits::default().check_message_size(&txn(200_000)),
+            Err(RpcError::MessageTooLarge { .. })
+        ));
+    }
+}

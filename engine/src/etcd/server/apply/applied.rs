@@ -1,0 +1,204 @@
+//! The state that a process has built from the log so far: the keys, the members, and the index of the last applied entry.
+//!
+//! All of it follows from the entries up to [`Applied::index`] alone. So two processes that have applied the same entries have
+//! the same state, and a snapshot is a copy of it. After `etcdserver/server.go`, `setAppliedIndex` and `applySnapshot`, and
+//! `server/storage/schema`.
+
+use super::{
+    Applier, Reasons,
+    chain::{CHAIN, Gates, Links},
+    quota::Quota,
+};
+use crate::{
+    base::{Bytes, Index, NodeId, Release, SharedVec, Sink, Term, Time},
+    etcd::{
+        backend::{Backend, schema},
+        lease::{Lessor, LessorConfig},
+        mvcc::{self, Event, Store},
+        raft::message::{ConfState, Snapshot},
+        server::{
+            Cluster, Cx, Fatal, InternalRaftRequest, Response, ResponseHeader,
+            auth::{AuthInfo, Tokens},
+            failure::Failure,
+            membership::v2store,
+        },
+    },
+};
+
+/// The state that results from the applied entries.
+#[derive(Clone, Hash, Debug)]
+pub(crate) struct Applied {
+    pub store: Store,
+    /// The leases. Their remaining time isn't in the log, because only the leader keeps it.
+    pub lessor: Lessor,
+    /// The members in memory. [`crate::etcd::server::membership::member_stores`] says where else they are.
+    pub cluster: Cluster,
+    /// The v2 store of 3.6. In 3.5 it's the same as `cluster`, and 3.7 has none.
+    pub v2: Option<Cluster>,
+    /// `--max-learners`
+    pub max_learners: u64,
+    /// The tokens of users. They're only in memory, so a restart or a snapshot doesn't bring them back.
+    pub tokens: Tokens,
+    pub(super) links: Links,
+    pub quota: Quota,
+    /// The last applied entry, and its term.
+    pub index: Index,
+    pub term: Term,
+    /// Index and term of the last entry that this process applied itself, as it reports them. A snapshot doesn't count (etcd
+    /// `setAppliedIndex`, `setTerm`).
+    pub reported: (Index, Term),
+    /// The last entry whose effect was already in the database when this process loaded it, and its term. Entries up to here
+    /// aren't applied to the database again.
+    pub consistent: (Index, Term),
+    /// The index of the entry that created each revision, starting at `first_revision`, the first revision after the store was
+    /// loaded.
+    revisions: SharedVec<Index>,
+    first_revision: i64,
+}
+
+impl Applied {
+    /// Creates the state before any entry is applied.
+    pub fn new(store: Store, leases: LessorConfig, quota: Quota) -> Applied {
+        Applied {
+            store,
+            lessor: Lessor::new(leases),
+            cluster: Cluster::default(),
+            v2: None,
+            max_learners: 1,
+            tokens: Tokens::default(),
+            links: Links::default(),
+            quota,
+            index: 0,
+            term: 0,
+            reported: (0, 0),
+            consistent: (0, 0),
+            revisions: SharedVec::new(),
+            first_revision: FIRST_REVISION,
+        }
+    }
+
+    /// Applies the request of the entry at `index`. If this creates a revision, the index is remembered for it.
+    pub fn apply(
+        &mut self,
+        cx: &Cx<'_>,
+        (index, InternalRaftRequest { request, sender, .. }): (Index, &InternalRaftRequest),
+        need_result: bool,
+        reasons: &mut Reasons,
+    ) -> (Result<Response, Failure>, Gates, Vec<Event>) {
+        let before = self.store.revision();
+        let mut applier =
+            Applier { need_result, index, sender, ..self.applier(cx.release, cx.clock, reasons) };
+        let result = CHAIN.apply(&mut applier, request);
+        let Applier { gates, events, .. } = applier;
+        if self.store.revision() > before {
+            self.revisions.push(index);
+        }
+        (result, gates, events)
+    }
+
+    /// Returns an applier for a request whose result is needed.
+    pub fn applier<'a>(
+        &'a mut self,
+        release: &'a Release,
+        clock: Time,
+        reasons: &'a mut Reasons,
+    ) -> Applier<'a> {
+        static NO_SENDER: AuthInfo = AuthInfo { username: String::new(), revision: 0 };
+        Applier {
+            store: &mut self.store,
+            lessor: &mut self.lessor,
+            release,
+            clock,
+            need_result: true,
+            index: self.index,
+            sender: &NO_SENDER,
+            tokens: &mut self.tokens,
+            links: &mut self.links,
+            quota: self.quota,
+            keeps_checkpoints: self
+                .cluster
+                .version()
+                .is_some_and(|it| it > crate::base::release::ClusterVersion::V3_5),
+            gates: Gates::default(),
+            reasons,
+            events: Vec::new(),
+        }
+    }
+
+    /// Returns a response header with the store's revision.
+    pub fn header(&self) -> ResponseHeader {
+        ResponseHeader::at(self.store.revision())
+    }
+
+    /// Returns the index of the entry that created a revision of the store. It's unknown for revisions that were already in the
+    /// database when this process loaded it.
+    pub fn index_of_revision(&self, revision: i64) -> Option<Index> {
+        let at = usize::try_from(revision.checked_sub(self.first_revision)?).ok()?;
+        self.revisions.get(at).copied()
+    }
+
+    /// Replaces the store and the leases with the content of a database.
+    pub fn restore_store(
+        &mut self,
+        (backend, release): (Backend, &Release),
+        clock: Time,
+        trace: &mut Sink<mvcc::Trace>,
+    ) -> Result<(), Fatal> {
+        self.consistent = schema::consistent_index(&backend);
+        self.links = Links::restored(&backend);
+        let store = Store::restore_traced(backend, release, trace);
+        let mut store = store.map_err(|error| Fatal::Backend(error.to_string()))?;
+        store.keep_hashes_of(&self.store);
+        let config = self.lessor.config();
+        let lessor = Lessor::recover(config, store.backend(), store.leased_keys(), clock);
+        self.lessor = lessor.map_err(|error| Fatal::Backend(error.to_string()))?;
+        // No file says which entries created the revisions up to here.
+        self.first_revision = store.revision() + 1;
+        self.revisions = SharedVec::new();
+        self.store = store;
+        Ok(())
+    }
+
+    /// Saves the applied index and the configuration in the same transaction as the changes themselves (etcd
+    /// `OnPreCommitUnsafe`).
+    pub fn save_progress(&mut self, conf: &ConfState) {
+        // After a restart, entries that are already in the database come again. Until they have all passed, the database's own
+        // index is newer.
+        if self.index < self.consistent.0 {
+            return;
+        }
+        let backend = self.store.backend_mut();
+        schema::set_consistent_index(backend, self.index, self.term);
+        schema::set_conf_state(backend, conf);
+    }
+
+    /// Returns the members in the format of etcd 2's store. While 3.6 replays its log, its rows are ahead of the applied entry.
+    pub fn v2_store(&self) -> Bytes {
+        let replayed = self.v2.as_ref().filter(|_| self.index < self.consistent.0);
+        let cluster = replayed.unwrap_or(&self.cluster);
+        let removed: Vec<NodeId> = cluster.removed().collect();
+        Bytes::from(&*v2store::save(
+            cluster.members(),
+            &removed,
+            self.cluster.version(),
+            self.index,
+        ))
+    }
+}
+
+/// Reads the v2 store in a snapshot, if this release has one.
+///
+/// # Errors
+/// [`Fatal::Backend`] if the snapshot can't be read.
+pub(crate) fn cluster_of(release: &Release, snapshot: &Snapshot) -> Result<Cluster, Fatal> {
+    if !release.has_v2_store() {
+        return Ok(Cluster::default());
+    }
+    let Some(v2store::Loaded { members, removed, version }) = v2store::load(&snapshot.data) else {
+        return Err(Fatal::Backend("failed to recover v2store from snapshot".into()));
+    };
+    Ok(Cluster::from_members(members, removed, version))
+}
+
+/// The revision that the first write creates. A new store is at revision 1.
+const FIRST_REVISION: i64 = 2;

@@ -1,0 +1,293 @@
+//! One etcd process, after `server/etcdserver/server.go`. It holds the parts and passes each input to the part that it's for.
+
+use super::{
+    Effect, Fatal, Input, Output, ReadMode, RpcError, Rules, Snapshots, Timer, TimerToken,
+    apply::applied::Applied,
+    auth::EarlyTokens,
+    cx::{Counters, Cx},
+    failure::fault,
+    forward::Forwards,
+    lease::Leases,
+    maintenance::{
+        compact::CompactionLoop, contention::TimeoutDetector, corrupt::CorruptionChecker,
+        defrag::Defrag, upkeep::Compactor,
+    },
+    membership::{
+        Membership, leader_move::LeaderMoves, server_proposals::ServerProposals, version::Versions,
+    },
+    propose::Proposals,
+    raft_loop::InFsync,
+    read::Reads,
+    stop::Stopping,
+    storage::database::Commits,
+    timeouts::GiveUp,
+    trace,
+    watch::Watches,
+};
+use crate::{
+    base::{MachineId, NONE, NodeId, Release, Time},
+    etcd::{raft::RawNode, wal::Wal},
+};
+
+/// An etcd process: everything that a crash destroys. The disk is kept outside, because it survives.
+#[derive(Clone, Hash, Debug)]
+pub struct EtcdServer {
+    pub(super) id: NodeId,
+    /// The machine that the process runs on. Its name and addresses follow from this.
+    pub(super) machine: MachineId,
+    pub(super) cluster_id: u64,
+    pub(super) release: &'static Release,
+    /// How long a request may take (etcd `ServerConfig.ReqTimeout`).
+    pub(super) request_timeout: Time,
+    pub(super) node: RawNode,
+    pub(super) wal: Wal,
+    pub(super) applied: Applied,
+    pub(super) snapshots: Snapshots,
+    pub(super) commits: Commits,
+    pub(super) defrag: Defrag,
+    pub(super) known_leader: NodeId,
+    /// When this member last became leader (etcd `leadElectedTime`).
+    pub(super) lead_elected: Option<Time>,
+    pub(super) counters: Counters,
+    pub(super) in_fsync: Option<InFsync>,
+    pub(super) proposals: Proposals,
+    pub(super) reads: Reads,
+    pub(super) forwards: Forwards,
+    pub(super) moves: LeaderMoves,
+    pub(super) own: ServerProposals,
+    pub(super) watches: Watches,
+    pub(super) leases: Leases,
+    pub(super) compactions: CompactionLoop,
+    pub(super) compactor: Compactor,
+    pub(super) corruption: CorruptionChecker,
+    pub(super) early_tokens: EarlyTokens,
+    pub(super) progress_interval: Time,
+    pub(super) limits: super::Limits,
+    /// When this process started, by the machine's own clock. Its periodic loops are timed from here.
+    pub(super) begun: Time,
+    pub(super) heartbeat: Time,
+    pub(super) election_timeout: Time,
+    pub(super) last_tick: Time,
+    /// How often this server has checked for a leader, and how many checks in a row found none.
+    pub(super) leaderless: (u64, u32),
+    pub(super) membership: Membership,
+    pub(super) versions: Versions,
+    /// Set once the process has been asked to stop.
+    pub(super) stopping: Option<Stopping>,
+    /// `--enable-v2`
+    pub(super) serves_v2: bool,
+    /// Detects heartbeats that are sent too late.
+    pub(super) contention: TimeoutDetector,
+    pub(super) rules: Rules,
+    pub(super) read_mode: ReadMode,
+}
+
+impl EtcdServer {
+    /// Takes random numbers from `rng` from now on.
+    pub fn reseed(&mut self, rng: crate::base::Rng) {
+        self.node.raft.reseed(rng);
+    }
+
+    /// Starts the process. It first publishes its name and addresses to the cluster (etcd `Start`).
+    ///
+    /// # Errors
+    /// [`Fatal`] if raft can't continue.
+    pub fn start(&mut self, now: Time, clock: Time, out: &mut Output) -> Result<(), Fatal> {
+        let mut cx = self.context(now, clock, out);
+        self.compact_rows(&mut cx);
+        self.auto_compact_later(&mut cx);
+        self.check_downgrade_later(&mut cx);
+        self.versions.has_changed = true;
+        self.start_checks(&mut cx)?;
+        self.counters = cx.counters;
+        Ok(())
+    }
+
+    /// Handles one input. `now` is the real time, and `clock` is the time that the machine's own clock shows. An error means that
+    /// the process can't continue.
+    pub fn handle(
+        &mut self,
+        now: Time,
+        clock: Time,
+        input: Input,
+        out: &mut Output,
+    ) -> Result<(), Fatal> {
+        let mut cx = self.context(now, clock, out);
+        let more = matches!(input, Input::Receive { more: true, .. });
+        let is_closing = self.stopping == Some(Stopping::Closing);
+        if !is_closing || matches!(input, Input::DiskDone(_) | Input::DiskFailed(..)) {
+            self.take_in(&mut cx, input)?;
+        }
+        if more || is_closing {
+            self.drain_raft_traces(&mut cx);
+        } else {
+            self.drive(&mut cx).inspect_err(|_| self.drain_raft_traces(&mut cx))?;
+            self.watch_batch(&mut cx);
+            self.continue_stop(&mut cx)?;
+        }
+        self.counters = cx.counters;
+        Ok(())
+    }
+
+    fn context<'a>(&mut self, now: Time, clock: Time, out: &'a mut Output) -> Cx<'a> {
+        self.node.set_tracing(out.traces.on);
+        let EtcdServer { id, cluster_id, release, begun, request_timeout, .. } = *self;
+        let (reported_term, counters) = (self.applied.reported.1, self.counters.clone());
+        Cx {
+            now,
+            clock,
+            out,
+            id,
+            cluster_id,
+            release,
+            reported_term,
+            begun,
+            request_timeout,
+            counters,
+        }
+    }
+
+    fn take_in(&mut self, cx: &mut Cx<'_>, input: Input) -> Result<(), Fatal> {
+        match input {
+            Input::Tick => self.tick(cx)?,
+            Input::GoOn => {}
+            Input::Receive { message, .. } | Input::ReceiveSnapshot { message, .. }
+                if self.applied.cluster.is_removed(message.from) =>
+            {
+                let (from, kind) = (message.from, message.msg_type);
+                cx.trace(|| trace::Membership::RejectedRemoved { from, kind });
+                cx.effect(Effect::Gone(from));
+            }
+            // Raft itself rejects messages that it mustn't process, such as responses from unknown peers and local messages from
+            // outside.
+            Input::Receive { message, .. } => fault(self.node.step(*message))?,
+            Input::ReceiveSnapshot { message, db } => self.receive_snapshot(cx, message, db),
+            Input::SnapshotStatus { to, failed } => self.snapshot_status(cx, to, failed)?,
+            Input::Connections { since, refused } => {
+                self.membership.connections_changed(since, refused)
+            }
+            Input::Gone(from) => {
+                cx.trace(|| trace::Membership::ToldRemoved { from });
+                return Err(Fatal::Removed);
+            }
+            // If raft refuses the change, its trace says why.
+            Input::ProposeConfChange(joint) => {
+                let change = || Box::new(joint.clone());
+                cx.trace(|| trace::Membership::ConfChangeV2Proposed { change: change() });
+                fault(self.node.propose_conf_change_v2(&joint))?;
+            }
+            Input::Unreachable(peer) => {
+                fault(self.node.report_unreachable(peer))?;
+                self.hash_unreachable(cx, peer)?;
+            }
+            Input::DiskDone(token) => self.disk_done(cx, token)?,
+            Input::DiskFailed(token, error) => self.disk_failed(cx, token, error)?,
+            Input::Timer(token) => self.timer(cx, token)?,
+            Input::Terminate => self.begin_stop(cx),
+            Input::Campaign => fault(self.node.campaign())?,
+            Input::Client(to, request) => self.request(cx, to, request)?,
+            Input::Cancel(caller, request) => {
+                if !self.watches.close(cx, caller, request) {
+                    self.leases.close(caller, request);
+                    self.give_up(cx, GiveUp::Cancelled(caller, request));
+                }
+            }
+            Input::Window { caller, request, bytes } => {
+                self.watches.window_grows(cx, &self.applied.store, (caller, request), bytes)
+            }
+            Input::Answer { from, request, result } => {
+                self.hash_answered(cx, (from, request), &result)?;
+                self.forwards.answered(cx, (from, request), result, self.applied.store.revision())
+            }
+            Input::Rule { rule, on } => {
+                self.rules.set(rule, on);
+                cx.trace(|| trace::Switch::RuleSwitched { rule, on });
+                self.obey();
+            }
+            Input::Reads(mode) => {
+                self.read_mode = mode;
+                cx.trace(|| trace::Switch::ReadModeSwitched { mode });
+                self.obey();
+            }
+        }
+        Ok(())
+    }
+
+    /// Handles an expired timer. Timers that are no longer needed have been stopped and never get here.
+    fn timer(&mut self, cx: &mut Cx<'_>, timer: TimerToken) -> Result<(), Fatal> {
+        let store = &self.applied.store;
+        match timer.what {
+            Timer::Deadline => self.give_up(cx, GiveUp::TimedOut(timer)),
+            Timer::RetryReadIndex => self.reads.retry(cx, &mut self.node)?,
+            Timer::EndReadIndex => self.reads.fail_round(cx, &mut self.node, RpcError::Timeout)?,
+            Timer::RetryForward(request_id) => self.forwards.retry(cx, request_id),
+            Timer::EndOwn(request_id) => self.own_failed(cx, request_id, None)?,
+            Timer::MonitorVersions => self.decide_version(cx)?,
+            Timer::MonitorDowngrade => self.check_downgrade(cx)?,
+            Timer::ExpireLeases => self.expire_leases(cx)?,
+            Timer::AutoCompact => self.auto_compact(cx)?,
+            Timer::CompactRows => self.continue_compaction(cx),
+            Timer::CommitBatch => self.commit_batch(cx),
+            Timer::CheckHashes(check) => self.check_hashes(cx, check)?,
+            Timer::EndHashCheck(check) => self.end_hash_checks(cx, Some(check))?,
+            Timer::SyncWatchers => self.watches.sync(cx, store),
+            Timer::MoveVictims => self.watches.move_victims(cx, store),
+            Timer::WatchProgress(id) => {
+                self.watches.progress(cx, store, id, self.progress_interval)
+            }
+        }
+        Ok(())
+    }
+
+    /// Ends the wait of one request, in whichever part it's waiting.
+    fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) {
+        self.give_up_proposal(cx, why)
+            .or_else(|| self.forwards.give_up(cx, why))
+            .or_else(|| self.reads.give_up(cx, why))
+            .or_else(|| self.moves.give_up(cx, why))
+            .or_else(|| self.early_tokens.give_up(cx, why))
+            .or_else(|| self.own.give_up_early(cx, why));
+    }
+
+    /// One heartbeat interval has passed.
+    fn tick(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
+        if self.membership.must_stop(cx.now) {
+            return Err(Fatal::Removed);
+        }
+        self.tick_raft(cx);
+        self.monitor_leader(cx);
+        self.moves.check(cx, self.node.raft.lead);
+        self.tick_snapshots(cx)
+    }
+
+    /// Looks for a leader once per election timeout. If there's none three times in a row, streams that need one end
+    /// (`v3rpc/interceptor.go`, `monitorLeader`). Clients continue lease keepalives at another member, but etcdctl's watches are over.
+    fn monitor_leader(&mut self, cx: &mut Cx<'_>) {
+        let looks = cx.clock.since(self.begun).us() / self.election_timeout.us();
+        if looks == self.leaderless.0 {
+            return;
+        }
+        let times = if self.node.raft.lead == NONE { self.leaderless.1 + 1 } else { 0 };
+        self.leaderless = (looks, times);
+        if times >= 3 {
+            self.watches.leader_lost(cx);
+            for to in self.leases.take_streams().into_values() {
+                self.give_up(cx, GiveUp::Cancelled(to.caller, to.request));
+                cx.answer(to, Err(RpcError::NoLeader));
+            }
+        }
+    }
+
+    /// Applies the rules and the read mode to raft's configuration.
+    fn obey(&mut self) {
+        let config = &mut self.node.raft.config;
+        config.pre_vote = self.rules.pre_vote;
+        config.check_quorum = self.rules.check_quorum;
+        config.rules = self.rules.of_raft(self.release);
+        config.read_only_option = self.read_mode.option(self.rules.check_quorum);
+    }
+
+    pub(super) fn drain_raft_traces(&mut self, cx: &mut Cx<'_>) {
+        cx.out.traces.give(&mut self.node.raft.tracer);
+    }
+}

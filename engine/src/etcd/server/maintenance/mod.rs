@@ -1,0 +1,7 @@
+//! What keeps a member healthy: compaction, defragmentation, and the checks of hashes and heartbeats.
+
+pub mod compact;
+pub(crate) mod contention;
+pub(crate) mod corrupt;
+pub mod defrag;
+pub mod upkeep;

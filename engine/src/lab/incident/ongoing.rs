@@ -1,0 +1,123 @@
+//! Finds the trouble that no event explains: peers that stay out of reach, warnings that repeat, and lines that only show that
+//! something happened. People often copy a log long after the fault began.
+
+use super::{Cause, Finding, Incident, Kind, Line};
+use crate::{
+    base::{collections::small::SmallMap, order::sort_by_key},
+    lab::insight::journal::Level,
+};
+use std::cmp::Reverse;
+
+/// Returns the findings that the others leave out, the most frequent ones first.
+pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
+    let mut groups: SmallMap<(usize, Option<usize>, &str), Vec<usize>> = SmallMap::new();
+    for at in worrying(incident) {
+        let line = &incident.lines[at];
+        let is_about_peer =
+            matches!(line.kind, Kind::PeerDown | Kind::PeerClosed | Kind::PeerSilent);
+        let subject = match is_about_peer {
+            true => (line.member, None, line.peer()),
+            false if matches!(line.kind, Kind::Warning | Kind::Unpublished) => {
+                (line.member, line.entry, "")
+            }
+            false => continue,
+        };
+        if groups.len() < GROUPS_MAX || groups.contains_key(&subject) {
+            groups.get_or_default(subject).push(at);
+        }
+    }
+    let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
+    sort_by_key(&mut groups, |lines| Reverse(lines.len()));
+    let found = groups.iter().filter_map(|lines| finding(incident, lines)).take(FINDINGS_MAX);
+    found
+        .chain(
+            unexplained(incident)
+                .filter(|_| incident.findings.iter().all(|it| it.cause == Cause::Stopped)),
+        )
+        .collect()
+}
+
+/// Returns the warnings and errors, without those that every start and every shutdown has.
+pub(super) fn worrying(incident: &Incident) -> Vec<usize> {
+    let count = incident.members.len();
+    // each member's lines about peers that it hasn't met since its start, and about its own registration
+    let mut waiting: Vec<Option<Start<'_>>> = vec![None; count];
+    let (mut is_stopping, mut found) = (vec![false; count], Vec::new());
+    let mut is_over = vec![false; incident.lines.len()];
+    for (at, line) in incident.lines.iter().enumerate() {
+        let start = &mut waiting[line.member];
+        let subject = if matches!(line.kind, Kind::Published | Kind::Unpublished) {
+            "self"
+        } else {
+            line.peer()
+        };
+        if line.kind == Kind::Started {
+            (*start, is_stopping[line.member]) = (Some(SmallMap::new()), false);
+        } else if let Some(start) = start.as_mut().filter(|it| it.len() < GROUPS_MAX) {
+            if matches!(line.kind, Kind::PeerActive | Kind::Published) {
+                let before = start.insert(subject, None).flatten().unwrap_or_default();
+                before.into_iter().for_each(|at| is_over[at] = true);
+            } else if matches!(line.kind, Kind::PeerDown | Kind::Unpublished) {
+                start
+                    .get_or_insert_with(subject, || Some(Vec::new()))
+                    .iter_mut()
+                    .for_each(|it| it.push(at));
+            }
+        }
+        is_stopping[line.member] |= matches!(line.kind, Kind::Signal | Kind::Removed);
+        if line.level >= Level::Warn && !is_stopping[line.member] {
+            found.push(at);
+        }
+    }
+    found.retain(|at| !is_over[*at]);
+    found
+}
+
+/// The lines that wait for each peer. `None` once it has answered.
+type Start<'a> = SmallMap<&'a str, Option<Vec<usize>>>;
+
+/// Returns the finding for one member's lines about the same thing.
+fn finding(incident: &Incident, group: &[usize]) -> Option<Finding> {
+    let (lines, first, last) = (&incident.lines, *group.first()?, *group.last()?);
+    let line = &lines[last];
+    let (peer, name) = (line.peer(), &incident.members[line.member].name);
+    let mut evidence = vec![first, last];
+    evidence.dedup();
+    if matches!(line.kind, Kind::Warning | Kind::Unpublished) || peer.is_empty() {
+        let sentence = Cause::Warned.sentence(name, line);
+        return Some(Finding::new(Cause::Warned, Some(line.member), sentence, lines, evidence));
+    }
+    let member = incident.member_with(peer);
+    let is_about = |it: &Finding| {
+        (member.is_some() && it.member == member)
+            || it.evidence.iter().any(|at| lines[*at].peer() == peer)
+    };
+    if incident.findings.iter().any(is_about) {
+        return None;
+    }
+    let is_back =
+        |it: &Line| it.member == line.member && it.kind == Kind::PeerActive && it.peer() == peer;
+    let (cause, member, name) = match lines[last..].iter().any(is_back) {
+        true => (Cause::Warned, Some(line.member), name.clone()),
+        false => (Cause::PeerDown, member, incident.name_of(peer)),
+    };
+    // the error says why
+    let best = group.iter().map(|at| &lines[*at]).rfind(|it| !it.field("error").is_empty());
+    Some(Finding::new(cause, member, cause.sentence(&name, best.unwrap_or(line)), lines, evidence))
+}
+
+/// Returns the last line that shows a lost leader, although the lines around it don't.
+fn unexplained(incident: &Incident) -> Option<Finding> {
+    let is_loss = |it: &Line| {
+        matches!(it.kind, Kind::LostLeader | Kind::SteppedDown)
+            || it.message.contains(" changed leader ")
+    };
+    let at = incident.lines.iter().rposition(is_loss)?;
+    let (line, cause) = (&incident.lines[at], Cause::Unknown);
+    let name = &incident.members[line.member].name;
+    let sentence = text!("{} {}", Cause::Warned.sentence(name, line), cause.sentence(name, line));
+    Some(Finding::new(cause, Some(line.member), sentence, &incident.lines, vec![at]))
+}
+
+const GROUPS_MAX: usize = 500;
+const FINDINGS_MAX: usize = 12;

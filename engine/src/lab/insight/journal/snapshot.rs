@@ -1,0 +1,141 @@
+//! The lines about snapshots: those that a member takes, and those that members send each other.
+
+use super::{Level, LogWriter, Value, id, server, text};
+use crate::etcd::server::trace::Snapshot;
+
+const SNAPSHOTTER: &str = "snap/snapshotter.go";
+
+pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
+    use Snapshot::*;
+    match trace {
+        SnapshotTriggered { applied, last, count } => writer.info(
+            "etcdserver/server.go:1473",
+            "triggering snapshot",
+            vec![
+                ("local-member-id", writer.me()),
+                ("local-member-applied-index", Value::Number(*applied)),
+                ("local-member-snapshot-index", Value::Number(*last)),
+                ("local-member-snapshot-count", Value::Number(*count)),
+            ],
+        ),
+        SnapshotTaken { index } => writer.info(
+            "etcdserver/server.go:2493",
+            if writer.release.cuts_log_often() {
+                "saved snapshot to disk"
+            } else {
+                "saved snapshot"
+            },
+            vec![("snapshot-index", Value::Number(*index))],
+        ),
+        RaftLogCompacted { index, .. } => writer.say(
+            if writer.release.cuts_log_often() { Level::Debug } else { Level::Info },
+            "etcdserver/server.go:2523",
+            "compacted Raft logs",
+            vec![("compact-index", Value::Number(*index))],
+        ),
+        CompactionSkipped { .. } => writer.info(
+            "etcdserver/server.go",
+            "skip compaction since there is an inflight snapshot",
+            Vec::new(),
+        ),
+        Purged { path } => {
+            writer.info("fileutil/purge.go", "purged", vec![("path", text(path))]);
+        }
+        SnapshotBroken { path, error } => {
+            let (at, error) = (("path", text(path)), ("error", text(error)));
+            writer.warn(SNAPSHOTTER, "failed to read a snap file", vec![at.clone(), error]);
+            let broken = ("broken-path", text(format_args!("{path}.broken")));
+            writer.warn(SNAPSHOTTER, "renamed to a broken snap file", vec![at, broken]);
+        }
+        // the start logs it, after the lines that come first
+        SnapshotLoaded { .. } => {}
+        EntrySkipped { index, term, .. } => server::applying(writer, *index, *term),
+        // etcd skips it without logging anything
+        SnapshotOrphan { .. } => {}
+        SnapshotSending { .. }
+        | SnapshotSendEnded { .. }
+        | SnapshotReleased { .. }
+        | SnapshotReceiving { .. }
+        | SnapshotStored { .. }
+        | SnapshotApplied { .. } => transfer(writer, trace),
+    }
+}
+
+/// Logs the transfer of a snapshot between members.
+fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
+    use Snapshot::*;
+    let me = writer.me();
+    match trace {
+        SnapshotSending { to, index, .. } => {
+            let fields = vec![("from", me), ("to", id(*to))];
+            writer.info("etcdserver/server.go:2186", "sending merged snapshot", fields);
+            let fields =
+                vec![("snapshot-index", Value::Number(*index)), ("remote-peer-id", id(*to))];
+            writer.info("rafthttp/snapshot_sender.go:84", "sending database snapshot", fields);
+        }
+        SnapshotSendEnded { to, index, failed } => {
+            let fields =
+                vec![("snapshot-index", Value::Number(*index)), ("remote-peer-id", id(*to))];
+            let sender = "rafthttp/snapshot_sender.go:133";
+            match failed {
+                false => {
+                    let msg = "sent database snapshot to writer";
+                    writer.info("etcdserver/snapshot_merge.go:66", msg, Vec::new());
+                    writer.info(sender, "sent database snapshot", fields);
+                }
+                true => writer.warn(
+                    "rafthttp/snapshot_sender.go",
+                    "failed to send database snapshot",
+                    fields,
+                ),
+            }
+        }
+        SnapshotReleased { to } => {
+            writer.info(
+                "etcdserver/server.go",
+                "sent merged snapshot",
+                vec![("from", me), ("to", id(*to))],
+            );
+        }
+        SnapshotReceiving { from, index, .. } => {
+            let fields = received(me, *from, *index);
+            writer.info("rafthttp/http.go:257", "receiving database snapshot", fields);
+        }
+        SnapshotStored { from, index } => {
+            let fields = received(me, *from, *index);
+            writer.info("snap/db.go:66", "saved database snapshot to disk", Vec::new());
+            writer.info("rafthttp/http.go:286", "received and saved database snapshot", fields);
+        }
+        SnapshotApplied { index, term, .. } => {
+            let at = Value::Number(*index);
+            let fields = vec![("snapshot-index", at.clone())];
+            writer.info("etcdserver/raft.go:287", "applied incoming Raft snapshot", fields);
+            let fields = vec![
+                ("current-snapshot-index", at.clone()),
+                ("current-applied-index", at.clone()),
+                ("incoming-leader-snapshot-index", at),
+                ("incoming-leader-snapshot-term", Value::Number(*term)),
+            ];
+            writer.info("etcdserver/server.go:1304", "applying snapshot", fields[2..].to_vec());
+            writer.routine(&["restore"], &[]);
+            writer.info("etcdserver/server.go:1312", "applied snapshot", fields);
+        }
+        SnapshotTriggered { .. }
+        | SnapshotTaken { .. }
+        | RaftLogCompacted { .. }
+        | CompactionSkipped { .. }
+        | Purged { .. }
+        | SnapshotLoaded { .. }
+        | SnapshotOrphan { .. }
+        | SnapshotBroken { .. }
+        | EntrySkipped { .. } => {}
+    }
+}
+
+fn received(me: Value, from: u64, index: u64) -> Vec<(&'static str, Value)> {
+    vec![
+        ("local-member-id", me),
+        ("remote-snapshot-sender-id", id(from)),
+        ("incoming-snapshot-index", Value::Number(index)),
+    ]
+}

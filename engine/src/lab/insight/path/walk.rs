@@ -1,0 +1,456 @@
+//! Follows one read through the recorded moments, step by step.
+
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
+use super::{
+    Begun, Followed, Path, Round,
+    step::{PathStep, StepKind},
+    trail::Trail,
+};
+use crate::{
+    base::{Index, MachineId, Name, NodeId, Time},
+    etcd::{
+        raft::{self, message::MessageType},
+        server::{self, trace as of},
+    },
+    lab::insight::why::{read, voters::halves},
+    sim::{
+        ClientId, Event, Moment, MomentId, PacketKind, Peer, RequestId, What, timeline::Timeline,
+        trace::Client as ClientTrace,
+    },
+};
+
+/// Returns the path of a read.
+pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
+    let Followed::Request { client, number, .. } = begun.what else {
+        unreachable!("a read is a request")
+    };
+    let mut walk = Walk {
+        trail: Trail::new(timeline, begun.id),
+        client,
+        number,
+        now: Round::default(),
+        shown: Round::default(),
+        asked: None,
+        proposed_at: None,
+        held: None,
+        acked: Vec::new(),
+        index: None,
+        replying: None,
+    };
+    for (id, moment) in walk.trail.moments() {
+        walk.event(id, moment);
+        for trace in moment.traces.iter() {
+            match &trace.what {
+                What::Server(what) => walk.trace(id, moment, trace.member, what),
+                What::Client(ClientTrace::RequestSent { client: of, request, member })
+                    if (*of, *request) == (client, number) =>
+                {
+                    walk.goes_out(id, *member);
+                }
+                _ => {}
+            }
+        }
+        if id <= timeline.cursor() {
+            walk.shown.clone_from(&walk.now);
+        }
+        if walk.trail.over {
+            break;
+        }
+    }
+    let world = timeline.world();
+    let waiting = world.client(client).filter(|client| client.requests.contains_key(&number));
+    let waits = waiting.map(|client| read::waits(world, client, number));
+    walk.trail.end(begun, walk.shown, waits)
+}
+
+struct Walk<'a> {
+    trail: Trail<'a>,
+    client: ClientId,
+    number: RequestId,
+    now: Round,
+    /// The value of `now` at the playhead.
+    shown: Round,
+    /// The moment when the member asked for a read index.
+    asked: Option<MomentId>,
+    /// The moment when the read was proposed, if it goes through the log.
+    proposed_at: Option<MomentId>,
+    /// The leader that holds the read back until its first commit.
+    held: Option<MachineId>,
+    acked: Vec<NodeId>,
+    index: Option<Index>,
+    /// The moment when the answer was sent.
+    replying: Option<MomentId>,
+}
+
+impl Walk<'_> {
+    fn event(&mut self, id: MomentId, moment: &Moment) {
+        let (client, cause) = (self.client, moment.cause);
+        let me = Peer::Client(client);
+        match moment.event {
+            Event::Deliver {
+                from, to: Peer::Member(member), kind: PacketKind::Request, ..
+            } if from == me && cause == self.trail.sent => {
+                self.now = Round { member, ..Round::default() };
+                self.trail.step(id, self.trail.at(cause), StepKind::Arrived { client, member });
+            }
+            Event::Deliver {
+                from, to: Peer::Member(leader), kind: PacketKind::Request, ..
+            } if self.passed_by(from) && self.now.member != leader => {
+                let member = self.now.member;
+                self.now.member = leader;
+                self.trail.step(id, self.trail.at(cause), StepKind::PassedOn { member, leader });
+            }
+            Event::Deliver { from: Peer::Member(leader), to, kind: PacketKind::Reply, .. }
+                if self.passed_by(to) && Some(cause) == self.replying =>
+            {
+                let member = self.now.passed.map_or(leader, |(member, _)| member);
+                self.now.member = member;
+                self.replying = Some(id);
+                self.trail.step(id, self.trail.at(cause), StepKind::HandedBack { member, leader });
+            }
+            Event::Deliver {
+                to: Peer::Member(leader),
+                kind: PacketKind::Raft(MessageType::Prop),
+                ..
+            } if self.proposed_at.is_some_and(|at| cause >= at) => {
+                self.append(id, moment, leader);
+            }
+            Event::Deliver { from, to, kind: PacketKind::Raft(MessageType::ReadIndex), .. } => {
+                self.forwarded(id, moment, from, to);
+            }
+            Event::Deliver { to, from: Peer::Member(member), kind: PacketKind::Reply, .. }
+                if to == me && Some(cause) == self.replying =>
+            {
+                self.trail.step(id, self.trail.at(cause), StepKind::Replied { client, member });
+                self.trail.over = self.index.is_some() || ends(moment, client, self.number);
+            }
+            Event::Deliver {
+                to, from: Peer::Member(member), kind: PacketKind::Refused, ..
+            } if to == me && member == self.now.member => {
+                self.trail.step(id, self.trail.at(cause), StepKind::Refused { client, member });
+            }
+            Event::Lost { from, to, kind: PacketKind::Raft(kind), why, .. } => {
+                self.lost(id, cause, kind, StepKind::Lost { from, to, why });
+            }
+            Event::Retry { client: of, request } if (of, request) == (client, self.number) => {
+                self.trail.step(id, self.trail.before(), StepKind::Retried { client });
+                self.start_over(id);
+            }
+            Event::Timeout { client: of, request } if (of, request) == (client, self.number) => {
+                self.trail.step(id, self.trail.before(), StepKind::GaveUp { client });
+                self.trail.over = true;
+            }
+            _ => {}
+        }
+    }
+
+    /// Handles a lost message between members. Only heartbeats that ask for this read's quorum matter, and the answers to them.
+    fn lost(&mut self, id: MomentId, cause: MomentId, kind: MessageType, lost: StepKind) {
+        let (Some((leader, _)), StepKind::Lost { from, to, .. }) = (self.now.noted, &lost) else {
+            return;
+        };
+        let leader = Peer::Member(leader);
+        let mine = *from == leader && kind == MessageType::Heartbeat
+            || *to == leader && kind == MessageType::HeartbeatResp;
+        // later heartbeats ask again, so the same loss is only shown once
+        let is_told = || self.trail.steps.iter().any(|step| step.what == lost);
+        if !self.now.confirmed && mine && cause >= self.noted_at() && !is_told() {
+            self.trail.step(id, self.trail.at(cause), lost);
+        }
+    }
+
+    /// Starts over because the request is sent again. Nothing that happened before counts.
+    fn start_over(&mut self, sent: MomentId) {
+        self.trail.sent = sent;
+        self.now = Round::default();
+        (self.asked, self.index, self.replying) = (None, None, None);
+        (self.held, self.proposed_at) = (None, None);
+        self.acked.clear();
+    }
+
+    /// The client is connected now, so the request leaves.
+    fn goes_out(&mut self, id: MomentId, member: MachineId) {
+        if self.trail.sent != id {
+            self.trail.step(
+                id,
+                self.trail.before(),
+                StepKind::Connected { client: self.client, member },
+            );
+            self.start_over(id);
+        }
+    }
+
+    fn passed_by(&self, peer: Peer) -> bool {
+        self.now.passed.is_some_and(|(member, _)| Peer::Member(member) == peer)
+    }
+
+    /// A leader appends the read to its log.
+    fn append(&mut self, id: MomentId, moment: &Moment, leader: MachineId) {
+        let appended = moment.traces.iter().find_map(|trace| {
+            pick!(trace.raft()?,
+            raft::Trace::Proposal(raft::trace::Proposal::EntriesAppended { first, .. }) => *first)
+        });
+        if let (Some(index), None) = (appended, self.now.entry) {
+            self.now.entry = Some(index);
+            self.trail.step(id, self.trail.before(), StepKind::Appended { leader, index });
+        }
+    }
+
+    fn forwarded(&mut self, id: MomentId, moment: &Moment, from: Peer, to: Peer) {
+        let member = self.now.member;
+        let (Some(asked), Some(context), Peer::Member(leader)) = (self.asked, self.now.context, to)
+        else {
+            return;
+        };
+        let open = self.now.noted.is_none() && self.held.is_none() && self.index.is_none();
+        if open && from == Peer::Member(member) && moment.cause >= asked {
+            let since = self.trail.at(moment.cause);
+            self.trail.step(id, since, StepKind::Forwarded { member, leader, context });
+            self.note(id, moment, leader);
+        }
+    }
+
+    /// Handles what the leader decides about the read index request that arrives at this moment.
+    fn note(&mut self, id: MomentId, moment: &Moment, leader: MachineId) {
+        for trace in moment.traces.iter().filter(|trace| trace.member == leader) {
+            if let What::Server(server::Trace::Raft(raft::Trace::Read(trace))) = &trace.what {
+                self.at_leader(id, moment, leader, trace);
+            }
+        }
+    }
+
+    fn at_leader(
+        &mut self,
+        id: MomentId,
+        moment: &Moment,
+        leader: MachineId,
+        trace: &raft::trace::Read,
+    ) {
+        use raft::trace::Read::{ReadHeld, ReadRequested, ReadTrusted};
+        if self.now.noted.is_some() || self.now.confirmed {
+            return;
+        }
+        match *trace {
+            ReadHeld { committed, term, current, .. } if self.held.is_none() => {
+                self.held = Some(leader);
+                self.trail.step(id, moment.at, StepKind::Held { leader, committed, term, current });
+            }
+            ReadRequested { index, number, .. } => {
+                let since = self.held.map_or(moment.at, |_| self.trail.before());
+                self.held = None;
+                self.now.noted = Some((leader, number));
+                self.acked.clear();
+                self.trail.step(id, since, StepKind::Noted { leader, index, number });
+            }
+            ReadTrusted { index, .. } => {
+                self.held = None;
+                self.now.confirmed = true;
+                self.trail.step(id, moment.at, StepKind::Trusted { leader, index });
+            }
+            _ => {}
+        }
+    }
+
+    fn trace(&mut self, id: MomentId, moment: &Moment, member: MachineId, trace: &server::Trace) {
+        use server::Trace::*;
+        if let Raft(trace) = trace {
+            self.raft(id, moment, member, trace);
+        }
+        if member != self.now.member || self.replying.is_some() {
+            return;
+        }
+        let here = self.trail.steps.last().is_some_and(|step| {
+            step.moment == id
+                && matches!(step.what, StepKind::Arrived { .. } | StepKind::PassedOn { .. })
+        });
+        let waits = self.asked.is_none();
+        match *trace {
+            Read(ref trace) => self.server_read(id, moment, here, trace),
+            Propose(of::Propose::Refused { ref error })
+                if error.is_of_auth() && self.index.is_some() =>
+            {
+                self.replying = Some(id);
+                self.trail.step(
+                    id,
+                    self.trail.before(),
+                    StepKind::Denied { member, error: error.clone() },
+                );
+            }
+            Propose(of::Propose::ProposalWaits { request_id })
+            | Forward(of::Forward::ForwardWaits { request_id })
+                if here && waits =>
+            {
+                self.now.proposed = Some(request_id);
+                self.trail.step(id, moment.at, StepKind::Waits { member });
+            }
+            Propose(of::Propose::Proposed { request_id, .. })
+                if Some(request_id) == self.now.proposed =>
+            {
+                self.propose(id, moment, request_id);
+            }
+            Forward(of::Forward::Forwarded { request_id, .. })
+                if here || self.now.proposed == Some(request_id) =>
+            {
+                self.now.passed = Some((member, request_id));
+            }
+            Forward(of::Forward::ForwardFailedLeaderChanged { .. })
+                if self.now.passed.is_some() =>
+            {
+                self.replying = Some(id);
+                self.trail.step(id, self.trail.before(), StepKind::LeaderChanged { member });
+            }
+            Apply(of::Apply::Applied { index, request_id, .. })
+                if Some(request_id) == self.now.proposed =>
+            {
+                self.index = Some(index);
+            }
+            _ => {}
+        }
+    }
+
+    /// Handles what the member's server decides about reads. `here` is true if the read has just arrived.
+    fn server_read(&mut self, id: MomentId, moment: &Moment, here: bool, trace: &of::Read) {
+        use of::Read::*;
+        let member = self.now.member;
+        let waits = self.asked.is_none();
+        match *trace {
+            ReadQueued { behind } if here && waits => {
+                self.trail.step(id, moment.at, StepKind::Queued { member, behind });
+            }
+            ReadIndexAsked { context, reads } if waits => {
+                self.asked = Some(id);
+                self.now.context = Some(context);
+                let since = if here { moment.at } else { self.trail.before() };
+                self.trail.step(id, since, StepKind::Asked { member, context, reads });
+            }
+            ReadProposed { request_id, .. } if here && waits => {
+                self.propose(id, moment, request_id);
+            }
+            ReadIndexRetried { context } if Some(context) == self.now.context => {
+                self.trail.step(id, self.trail.before(), StepKind::AskedAgain { member });
+            }
+            ReadIndexKnown { context, index, applied } if Some(context) == self.now.context => {
+                self.index = Some(index);
+                self.trail.step(id, moment.at, StepKind::Known { member, index, applied });
+            }
+            ReadServed { applied, needed, linearizable: true } if Some(needed) == self.index => {
+                self.replying = Some(id);
+                let served = StepKind::Served { member, index: needed, applied };
+                self.trail.step(id, self.trail.before(), served);
+            }
+            ReadFailedLeaderChanged { .. } if !waits && self.index.is_none() => {
+                self.replying = Some(id);
+                self.trail.step(id, self.trail.before(), StepKind::LeaderChanged { member });
+            }
+            _ => {}
+        }
+    }
+
+    fn propose(&mut self, id: MomentId, moment: &Moment, request_id: u64) {
+        let member = self.now.member;
+        self.now.proposed = Some(request_id);
+        self.proposed_at = Some(id);
+        self.trail.step(id, self.trail.before(), StepKind::Proposed { member });
+        self.append(id, moment, member);
+    }
+
+    fn raft(&mut self, id: MomentId, moment: &Moment, member: MachineId, trace: &raft::Trace) {
+        use raft::{Trace, trace};
+        let me = self.now.member;
+        match trace {
+            Trace::Read(trace::Read::ReadWithoutLeader { term, .. })
+                if member == me && self.asked.is_some() =>
+            {
+                let term = *term;
+                self.trail.step(id, moment.at, StepKind::NoLeader { member, term });
+            }
+            // the member is the leader itself, or the leader has held the read back until now
+            Trace::Read(
+                trace @ (trace::Read::ReadHeld { .. }
+                | trace::Read::ReadRequested { .. }
+                | trace::Read::ReadTrusted { .. }),
+            ) if self.asked == Some(id) && member == me || self.held == Some(member) => {
+                self.at_leader(id, moment, member, trace);
+            }
+            Trace::Read(trace::Read::ReadAcknowledged { from, number, acks, voters, .. }) => {
+                let Some((leader, mine)) = self.now.noted else { return };
+                let counts = leader == member && *number >= mine && !self.now.confirmed;
+                if counts && !self.acked.contains(from) {
+                    self.acked.push(*from);
+                    let mut acks = acks.clone();
+                    acks.extend(&self.acked);
+                    let (from, number) = (self.trail.timeline.world().name(*from), *number);
+                    let halves = halves(voters, |id| acks.contains(&id));
+                    let what = StepKind::Acknowledged { from, number, halves };
+                    self.trail.step(id, self.heartbeat_sent(moment), what);
+                }
+            }
+            Trace::Log(trace::Log::CommitAdvanced { from, to, matches, .. }) => {
+                let Some(index) = self.now.entry.filter(|index| from < index && index <= to) else {
+                    return;
+                };
+                let (leader, has) = (member, has(self.trail.timeline, matches, index));
+                self.trail.step(
+                    id,
+                    self.trail.before(),
+                    StepKind::Committed { leader, index, has },
+                );
+            }
+            Trace::Read(trace::Read::ReadConfirmed { number, index, acks, .. })
+                if self.now.noted == Some((member, *number)) && !self.now.confirmed =>
+            {
+                self.now.confirmed = true;
+                let (leader, index) = (member, *index);
+                let world = self.trail.timeline.world();
+                let acks = acks.iter().map(|id| world.name(*id)).collect();
+                self.trail.step(id, moment.at, StepKind::Confirmed { leader, index, acks });
+            }
+            Trace::Read(trace::Read::ReadAnswered { index, .. })
+                if member == me
+                    && self.now.confirmed
+                    && self.index.is_none()
+                    && self.replying.is_none() =>
+            {
+                let index = *index;
+                self.trail.step(
+                    id,
+                    self.trail.at(moment.cause),
+                    StepKind::Answered { member, index },
+                );
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns when the leader sent the heartbeat that is answered at this moment, but no time before the leader noted the read.
+    fn heartbeat_sent(&self, answer: &Moment) -> Time {
+        let received = self.trail.timeline.moment(answer.cause);
+        let heartbeat = received.filter(|moment| {
+            matches!(
+                moment.event,
+                Event::Deliver { kind: PacketKind::Raft(MessageType::Heartbeat), .. }
+            )
+        });
+        let noted = self.trail.at(self.noted_at());
+        heartbeat.map_or(noted, |moment| self.trail.at(moment.cause)).max(noted)
+    }
+
+    /// Returns the moment when the leader noted the read.
+    fn noted_at(&self) -> MomentId {
+        let noted = |step: &&PathStep| matches!(step.what, StepKind::Noted { .. });
+        self.trail.steps.iter().rev().find(noted).map_or(0, |step| step.moment)
+    }
+}
+
+/// Returns the members that have an entry, as far as its leader knows.
+pub(crate) fn has(timeline: &Timeline, matches: &[(NodeId, Index)], index: Index) -> Vec<Name> {
+    let has = matches.iter().filter(|(_, matched)| *matched >= index);
+    has.map(|(id, _)| timeline.world().name(*id)).collect()
+}
+
+/// Returns true if a client's request ends in this moment.
+pub(crate) fn ends(moment: &Moment, client: ClientId, number: RequestId) -> bool {
+    let is_it = |what: &What| matches!(*what, What::Client(ClientTrace::RequestEnded { client: of, request, .. }) if (of, request) == (client, number));
+    moment.traces.iter().any(|trace| is_it(&trace.what))
+}

@@ -1,0 +1,105 @@
+//! Follows the events that a member sends to its watchers at one moment: from how the member learned of them to the clients that
+//! get them.
+
+#![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
+
+use super::{Begun, Followed, Path, Round, step::StepKind, store_steps::store_steps, trail::Trail};
+use crate::{
+    base::{MachineId, collections::small::SmallSet},
+    etcd::{
+        raft::{self, trace::Log},
+        server::{self, trace as of},
+    },
+    sim::{ClientId, Event, MomentId, PacketKind, Peer, What, timeline::Timeline},
+};
+
+/// Returns the path of events.
+pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
+    let Followed::Events { member, .. } = begun.what else { unreachable!("these are events") };
+    let mut trail = Trail::new(timeline, begun.id);
+    let mut left = walk_moment(&mut trail, begun.id, member);
+    for (id, moment) in trail.moments() {
+        if left.is_empty() {
+            break;
+        }
+        match moment.event {
+            Event::Deliver { from, to: Peer::Client(client), kind: PacketKind::Push, .. }
+                if from == Peer::Member(member)
+                    && moment.cause == begun.id
+                    && left.remove(&client) =>
+            {
+                trail.step(id, trail.at(begun.id), StepKind::EventsArrived { client, member });
+            }
+            Event::Lost {
+                from,
+                to: to @ Peer::Client(client),
+                kind: PacketKind::Push,
+                why,
+                ..
+            } if moment.cause == begun.id && left.remove(&client) => {
+                trail.step(id, trail.at(begun.id), StepKind::Lost { from, to, why });
+            }
+            _ => {}
+        }
+    }
+    trail.over = left.is_empty();
+    trail.end(begun, Round::default(), None)
+}
+
+/// Adds the steps of the moment itself. Returns the clients that will get events.
+fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> SmallSet<ClientId> {
+    let Some(moment) = trail.timeline.moment(id) else { return SmallSet::new() };
+    let (at, since) = (moment.at, trail.at(moment.cause));
+    let mut clients = SmallSet::new();
+    let mut entry = None;
+    for (place, trace) in moment.traces.iter().enumerate() {
+        let What::Server(what) = &trace.what else { continue };
+        match what {
+            server::Trace::Raft(raft::Trace::Log(Log::CommitLearned { to, .. })) => {
+                trail.step(id, since, StepKind::Learned { member, index: *to });
+            }
+            server::Trace::Raft(raft::Trace::Log(Log::CommitAdvanced { to, matches, .. })) => {
+                let (leader, index) = (trace.member, *to);
+                let has = super::walk::has(trail.timeline, matches, index);
+                trail.step(id, since, StepKind::Committed { leader, index, has });
+            }
+            server::Trace::Apply(of::Apply::Applied { index, revision, .. }) => {
+                entry = Some((place, *index, *revision));
+            }
+            server::Trace::Watch(of::Watch::CaughtUp { watchers, revision, .. }) => {
+                let (watchers, revision) = (*watchers, *revision);
+                trail.step(id, since, StepKind::CaughtUp { member, watchers, revision });
+            }
+            server::Trace::Watch(of::Watch::EventsSent { client, watch_id, events, revision }) => {
+                if let Peer::Client(client) = client {
+                    clients.insert(*client);
+                }
+                match entry.take() {
+                    // the traces after the entry also say which watchers get its events
+                    Some((place, index, revision)) => {
+                        trail.step(id, at, StepKind::Applied { member, index, revision });
+                        store_steps(trail, id, member, &moment.traces[place + 1..]);
+                    }
+                    None if knows(trail, *client, *watch_id, *revision) => {}
+                    None => {
+                        let (client, watch_id) = (*client, *watch_id);
+                        let (events, revision) = (*events, *revision);
+                        let told =
+                            StepKind::Notified { member, client, watch_id, events, revision };
+                        trail.step(id, at, told);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    clients
+}
+
+/// Returns true if the trail already has the step of this watcher.
+fn knows(trail: &Trail<'_>, whose: Peer, number: i64, at: i64) -> bool {
+    trail.steps.iter().any(|step| {
+        matches!(step.what, StepKind::Notified { client, watch_id, revision, .. }
+            if (client, watch_id, revision) == (whose, number, at))
+    })
+}

@@ -1,0 +1,279 @@
+//! The story of a read: how the member learns that its store is new enough, and how it gets from the key to the value. Other
+//! requests that change no key are told with the steps of their path.
+
+use super::{
+    Kind,
+    teller::{KEYS, Teller, find, machines, short},
+    write,
+};
+use crate::{
+    base::{Index, Sink, name_list},
+    etcd::{
+        mvcc::{self, KeyRange, RangeOptions},
+        server::{RangeRequest, Request, Trace},
+    },
+    lab::insight::path::{Path, PathStep, StepKind},
+    sim::MomentId,
+};
+
+pub(super) fn tell(teller: &mut Teller<'_>, path: &Path, request: &Request) {
+    let range = pick!(request, Request::Range(range) => range);
+    let is_read = range.is_some() || matches!(request, Request::Txn(_));
+    let arrived = path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
+    let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
+    teller.details.extend_from_slice(earlier);
+    for step in steps {
+        teller.details.push(step.clone());
+        let moment = step.moment;
+        match step.what {
+            _ if teller.of_any_request(step) => {}
+            StepKind::Replied { .. } if teller.failed(moment) => {}
+            _ if !is_read => teller.other(step),
+            StepKind::Arrived { .. } => {
+                let is_local = range.is_some_and(|range| range.serializable);
+                arrives(teller, moment, is_local);
+                range.into_iter().filter(|_| is_local).for_each(|it| look_up(teller, moment, it));
+            }
+            StepKind::Served { member, index, .. } if member == teller.story.member => {
+                caught_up(teller, moment, index);
+                range.into_iter().for_each(|range| look_up(teller, moment, range));
+            }
+            StepKind::Replied { .. } => answered(teller, moment, range),
+            _ => confirms(teller, step),
+        }
+    }
+}
+
+fn arrives(teller: &mut Teller<'_>, moment: MomentId, is_local: bool) {
+    let me = teller.story.member;
+    let (headline, text) = match teller.server_at(moment).is_some_and(|it| it.is_leader()) {
+        _ if is_local => (
+            text!("You ask {} for a serializable read.", me),
+            text!(
+                "It answers from its own store and asks no other member. That's fast, but the value may be old."
+            ),
+        ),
+        true => (
+            text!("You ask {}, the leader.", me),
+            text!(
+                "Even a leader can't be sure that its store is the latest. The others may have elected a new one."
+            ),
+        ),
+        false => (
+            text!("You ask {}, a follower.", me),
+            text!(
+                "It has a copy of the store. But on its own, it can't know whether that's still the latest."
+            ),
+        ),
+    };
+    teller.step(moment, Kind::ReadArrives, [text!("Your read arrives"), headline, text]);
+}
+
+/// Adds a step in which the member makes sure that its store is new enough.
+fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
+    let (me, moment) = (teller.story.member, step.moment);
+    match step.what {
+        StepKind::Forwarded { leader, .. } => {
+            let words = [
+                text!("ReadIndex: {} asks {}", me, leader),
+                text!("{} asks the leader how far the log is committed.", me),
+                text!(
+                    "This is ReadIndex. Nothing is added to the log, and nothing is written to disk."
+                ),
+            ];
+            teller.step(moment, Kind::ReadIndex, words);
+        }
+        StepKind::Held { leader, .. } => {
+            let words = [
+                text!("The leader is too new"),
+                text!("{} can't answer yet.", leader),
+                text!(
+                    "A new leader only knows how far the log is committed once it has committed an entry of its own."
+                ),
+            ];
+            teller.step(moment, Kind::Waits, words);
+        }
+        StepKind::Noted { leader, index, .. } => {
+            teller.story.focus.index = Some(index);
+            let words = [
+                text!("Heartbeats go out"),
+                text!("{} checks that it's still the leader.", leader),
+                text!(
+                    "It notes its commit index, {}, as the read index. Then it sends everyone a heartbeat.",
+                    index
+                ),
+            ];
+            teller.step(moment, Kind::Heartbeats, words);
+        }
+        StepKind::Confirmed { leader, index, ref acks } => {
+            let words = [
+                text!("A majority still follows {}", leader),
+                text!("A majority still follows {}.", leader),
+                text!(
+                    "They are {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.",
+                    name_list(acks),
+                    index
+                ),
+            ];
+            teller.step(moment, Kind::Confirmed, words).acks = machines(acks);
+        }
+        StepKind::Trusted { leader, index } => {
+            teller.story.focus.index = Some(index);
+            let words = [
+                text!("No heartbeats"),
+                text!("{} trusts that it's still the leader.", leader),
+                text!(
+                    "It names its commit index, {}, without asking the others. If they've elected another leader, you may get an old value.",
+                    index
+                ),
+            ];
+            teller.step(moment, Kind::Trusted, words);
+        }
+        // the leader reads for this member, whose own store doesn't matter
+        StepKind::Known { .. } if teller.has(Kind::PassedOn) => {}
+        StepKind::Known { index, applied, .. } => known(teller, moment, index, applied),
+        _ => in_other_modes(teller, step),
+    }
+}
+
+/// Adds the step in which the member learns the read index.
+fn known(teller: &mut Teller<'_>, moment: MomentId, index: Index, applied: Index) {
+    let me = teller.story.member;
+    teller.story.focus.index = Some(index);
+    let title = text!("The read index is {}", index);
+    let (kind, headline, text) = match applied < index {
+        true => (
+            Kind::Behind,
+            text!("The read index is {}, but {} has only applied {}.", index, me, applied),
+            text!(
+                "Its store may lack a write that a client already got an OK for. So your read waits."
+            ),
+        ),
+        false => (
+            Kind::IndexKnown,
+            text!("The read index is {}, and {} has applied it.", index, me),
+            text!("So its store has every write that was confirmed before you asked."),
+        ),
+    };
+    teller.step(moment, kind, [title, headline, text]);
+}
+
+/// Adds a step of a read that goes through the log, or to the leader.
+fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
+    let (me, moment) = (teller.story.member, step.moment);
+    match step.what {
+        StepKind::Appended { leader, index } => {
+            teller.story.focus.index = Some(index);
+            let words = [
+                text!("The read is entry {}", index),
+                text!("Your read becomes entry {}.", index),
+                text!(
+                    "In this mode, as before etcd 3.1, a read goes through the log. It costs as much as a write."
+                ),
+            ];
+            let kind = if leader == me { Kind::Appended } else { Kind::PassedToLeader };
+            teller.step(moment, kind, words);
+            write::on_disk(teller, moment, index);
+        }
+        StepKind::Committed { leader, index, ref has } => {
+            write::committed(teller, moment, (leader, index), has);
+        }
+        StepKind::PassedOn { leader, .. } => {
+            let words = [
+                text!("{} passes it to {}", me, leader),
+                text!("{} passes it to the leader, {}.", me, leader),
+                text!(
+                    "In this mode, the leader answers every read. etcd doesn't do that, because the leader would have all the work."
+                ),
+            ];
+            teller.step(moment, Kind::PassedOn, words);
+        }
+        StepKind::HandedBack { leader, .. } => {
+            let words = [
+                text!("The leader's answer"),
+                text!("The value comes from {}'s store.", leader),
+                text!("{} only hands it on. Its own store isn't read.", me),
+            ];
+            teller.step(moment, Kind::HandedBack, words);
+        }
+        _ => {}
+    }
+}
+
+/// Adds the step in which the member applies the entry that the read has waited for.
+fn caught_up(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
+    if teller.has(Kind::Behind) || teller.has(Kind::Committed) {
+        let words = [
+            text!("Entry {} is applied", index),
+            text!("Now {} has applied entry {}.", teller.story.member, index),
+            text!("So its store has every write that was confirmed before you asked."),
+        ];
+        teller.step(moment, Kind::CaughtUp, words);
+    }
+}
+
+/// Adds the steps from the key to its revision, and from there to the value.
+fn look_up(teller: &mut Teller<'_>, moment: MomentId, range: &RangeRequest) {
+    let compacted = find!(teller.during(moment), Trace::Mvcc(mvcc::Trace::CompactedRevision { asked, compacted }) if asked == range.revision => compacted);
+    if let Some((_, compacted)) = compacted {
+        let words = [
+            text!("Too old"),
+            text!("Revision {} is gone.", range.revision),
+            text!("A compaction has removed the history before revision {}.", compacted),
+        ];
+        teller.step(moment, Kind::TooOld, words);
+    }
+    let Some(server) = teller.server_at(moment) else { return };
+    let options = RangeOptions { limit: KEYS as i64, revision: range.revision, count: false };
+    let keys = KeyRange::new(&range.key, &range.range_end);
+    let Ok(found) = server.store().read().range(keys, options, &mut Sink::off()) else { return };
+    let focus = &mut teller.story.focus;
+    focus.keys = found.kvs.iter().map(|kv| kv.key.clone()).collect();
+    let holds = text!("It holds every key with the revisions at which it changed, but no values.");
+    let Some(first) = found.kvs.first() else {
+        focus.keys.push(range.key.clone());
+        let headline = text!("The key index finds no such key.");
+        teller.step(moment, Kind::Lookup, [text!("No such key"), headline, holds]);
+        return;
+    };
+    let (key, value, revision) = (short(&first.key), short(&first.value), first.mod_revision);
+    focus.revision = Some(revision);
+    let (headline, text) = match (range.revision > 0, found.count) {
+        (true, _) => (
+            text!("At revision {}, {} had last changed at {}.", range.revision, key, revision),
+            text!("The key index skips all later changes. That's all it takes to read the past."),
+        ),
+        (_, 1) => (text!("The key index says that {} last changed at {}.", key, revision), holds),
+        (_, count) => (text!("The key index finds {} keys. The first is {}.", count, key), holds),
+    };
+    teller.step(moment, Kind::Lookup, [text!("{} → revision {}", key, revision), headline, text]);
+    if !range.count_only {
+        let words = [
+            text!("Revision {} → {}", revision, value),
+            text!("Revision {} holds {}.", revision, value),
+            text!(
+                "{} looks in the batch and in the database. Both are sorted by revision, not by key.",
+                teller.story.member
+            ),
+        ];
+        teller.step(moment, Kind::Fetch, words);
+    }
+}
+
+fn answered(teller: &mut Teller<'_>, moment: MomentId, range: Option<&RangeRequest>) {
+    let me = teller.story.member;
+    let headline = match teller.has(Kind::HandedBack) {
+        true => text!("You get your answer."),
+        false => text!("You get your answer, from {}'s own copy.", me),
+    };
+    let text = if range.is_some_and(|range| range.serializable) || teller.has(Kind::Trusted) {
+        text!("No majority has confirmed that there's no newer value.")
+    } else if teller.has(Kind::ReadIndex) {
+        text!("The leader only sent an index. It was never told which key you wanted.")
+    } else {
+        text!(
+            "The read is linearizable: it has seen every write that was confirmed before you asked."
+        )
+    };
+    teller.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
+}

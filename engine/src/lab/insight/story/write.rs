@@ -1,0 +1,261 @@
+//! The story of a request that becomes an entry, up to the point where it's committed or lost. [`super::apply`] tells the rest.
+
+use super::{
+    Kind, apply, lease,
+    teller::{Teller, find, machines},
+};
+use crate::{
+    base::{Index, MachineId, Name, name_list},
+    etcd::{
+        raft::{
+            self,
+            trace::{Append, Log, Role},
+        },
+        server::{Trace, trace::Fsync},
+        wal,
+    },
+    lab::insight::path::{Path, PathStep, StepKind},
+    sim::MomentId,
+};
+
+pub(super) fn tell(teller: &mut Teller<'_>, path: &Path) {
+    // if the request was sent again, only its last attempt plays in this member
+    let arrived = path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
+    let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
+    teller.details.extend_from_slice(earlier);
+    for step in steps {
+        teller.details.push(step.clone());
+        if !teller.of_any_request(step) {
+            of_entry(teller, step);
+        }
+    }
+    if let Some((moment, index)) = teller.story.focus.index.and_then(|index| {
+        let appended = teller.moment_of(Kind::Appended).or(teller.moment_of(Kind::PassedToLeader));
+        Some((appended?, index))
+    }) {
+        let details = std::mem::take(&mut teller.details);
+        on_disk(teller, moment, index);
+        if !teller.has(Kind::Committed) {
+            replaced(teller, moment, index);
+        }
+        teller.details = details;
+    }
+}
+
+fn of_entry(teller: &mut Teller<'_>, step: &PathStep) {
+    let (me, moment) = (teller.story.member, step.moment);
+    match step.what {
+        StepKind::Arrived { .. } => {
+            let words = [
+                text!("Your request arrives"),
+                text!("Your request reaches {}.", me),
+                text!("{} checks it and keeps you waiting. Nothing is stored yet.", me),
+            ];
+            teller.step(moment, Kind::Arrives, words);
+        }
+        StepKind::Expired { lease, .. } => lease::expires(teller, moment, lease),
+        StepKind::Handed { request_id, .. } => teller.story.focus.request_id = Some(request_id),
+        StepKind::Appended { leader, index } => appended(teller, moment, leader, index),
+        StepKind::Committed { leader, index, ref has } => {
+            committed(teller, moment, (leader, index), has);
+        }
+        StepKind::Learned { index, .. } => {
+            let words = [
+                text!("{} learns of the commit", me),
+                text!("{} learns that entry {} is committed.", me, index),
+                text!(
+                    "Only the leader counts the copies, so a follower has to be told. Only now may it apply the entry."
+                ),
+            ];
+            teller.step(moment, Kind::Learned, words);
+        }
+        StepKind::Applied { index, .. } => apply::tell(teller, moment, index),
+        StepKind::Replied { .. } if !teller.failed(moment) => answered(teller, moment),
+        _ => {}
+    }
+}
+
+pub(super) fn appended(teller: &mut Teller<'_>, moment: MomentId, leader: MachineId, index: Index) {
+    let me = teller.story.member;
+    teller.story.focus.index = Some(index);
+    if leader != me {
+        let words = [
+            text!("{} passes it to {}", me, leader),
+            text!("{} passes it to the leader, {}.", me, leader),
+            text!(
+                "Only the leader decides the order. It adds the request to its log as entry {}.",
+                index
+            ),
+        ];
+        teller.step(moment, Kind::PassedToLeader, words);
+        return;
+    }
+    let (headline, text) = match teller.story.focus.request {
+        Some(_) => (
+            text!("It becomes entry {}.", index),
+            text!(
+                "The leader adds it to its log, and numbers it with an index. So far it's only in memory, so a crash would lose it."
+            ),
+        ),
+        None => (
+            text!("The revoke becomes entry {}.", index),
+            text!(
+                "It goes through the log like any write, so every member deletes the keys at the same revision."
+            ),
+        ),
+    };
+    teller.step(moment, Kind::Appended, [text!("Entry {}, only in memory", index), headline, text]);
+}
+
+pub(super) fn committed(
+    teller: &mut Teller<'_>,
+    moment: MomentId,
+    (leader, index): (MachineId, Index),
+    has: &[Name],
+) {
+    let world = teller.timeline.world_at(moment);
+    let voters = world.configuration().map(|config| &config.voters);
+    let votes = |id| voters.is_none_or(|voters| voters.contains(id));
+    let has: Vec<Name> = has.iter().filter(|name| votes(name.id)).copied().collect();
+    let all = world.machines().filter(|machine| votes(machine.member())).count().max(has.len());
+    let words = [
+        text!("{} of {}: committed", has.len(), all),
+        text!("{} of {} have confirmed it. It's committed.", has.len(), all),
+        text!(
+            "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",
+            leader,
+            name_list(&has),
+            index
+        ),
+    ];
+    teller.step(moment, Kind::Committed, words).acks = machines(&has);
+}
+
+fn answered(teller: &mut Teller<'_>, moment: MomentId) {
+    let (me, index) = (teller.story.member, teller.story.focus.index.unwrap_or_default());
+    let is_in_file = teller.moment_of(Kind::Batch).is_some_and(|batch| batch <= moment);
+    let (headline, text) = match teller.story.focus.changes > 0 && !is_in_file {
+        true => (
+            text!("You get your answer before the database file has the change."),
+            text!(
+                "That's safe. Reads already see it, and after a crash, {} would find entry {} in its log and apply it again.",
+                me,
+                index
+            ),
+        ),
+        false => (
+            text!("You get your answer."),
+            text!("{} sent it as soon as it had applied entry {}.", me, index),
+        ),
+    };
+    teller.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
+}
+
+/// Adds the steps in which the member writes the entry to its WAL.
+pub(super) fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
+    let me = teller.story.member;
+    let saved = find!(teller.since(appended),
+        Trace::Wal(wal::Trace::Saved { first, last, .. }) if (first..=last).contains(&index) => ());
+    let Some((saved, ())) = saved.filter(|(saved, ())| holds(teller, *saved, index)) else {
+        return;
+    };
+    let accepted = find!(teller.during(saved), Trace::Raft(raft::Trace::Append(Append::AppendAccepted { .. })) => ());
+    let sends = find!(teller.during(saved), Trace::Fsync(Fsync::SentBeforeFsync { .. }) => ());
+    let (kind, words) = match (accepted.is_some() || !teller.has(Kind::Appended), sends) {
+        (true, _) => (
+            Kind::Replicated,
+            [
+                text!("{} gets entry {}", me, index),
+                text!("Entry {} comes back to {}.", index, me),
+                text!(
+                    "The leader sends it to every follower. Each one adds it to its log and writes it to its write-ahead log, the WAL."
+                ),
+            ],
+        ),
+        (false, Some(_)) => (
+            Kind::Ready,
+            [
+                text!("Sent and written at once"),
+                text!("{} sends it and writes it, both at once.", me),
+                text!(
+                    "It goes to the followers and into the write-ahead log, the WAL. Raft hands both jobs to the server, in a bundle called Ready."
+                ),
+            ],
+        ),
+        (false, None) => (
+            Kind::Ready,
+            [
+                text!("Written to the WAL"),
+                text!("{} writes it to its write-ahead log, the WAL.", me),
+                text!(
+                    "Raft doesn't write by itself. It hands the job to the server, in a bundle called Ready."
+                ),
+            ],
+        ),
+    };
+    teller.step(saved, kind, words);
+    let synced = find!(teller.since(saved + 1), Trace::Fsync(Fsync::ReleasedByFsync { stable, .. }) if stable >= index => ());
+    if let Some((synced, ())) = synced.filter(|(synced, ())| holds(teller, *synced, index)) {
+        let words = [
+            text!("On {}'s disk", me),
+            text!("{} has entry {} on disk.", me, index),
+            text!(
+                "The fsync has finished, so the entry would survive a crash of {}. Only now does this copy count towards a majority.",
+                me
+            ),
+        ];
+        // on a member that is its own majority, this is the moment of the commit, and comes before it
+        teller.step(synced, Kind::Synced, words);
+        let steps = &mut teller.story.steps;
+        let place = steps.iter().position(|step| step.moment == synced).unwrap_or_default();
+        steps[place..].rotate_right(1);
+    }
+}
+
+/// Returns true if the member's entry at this index is the one that is followed.
+fn holds(teller: &Teller<'_>, moment: MomentId, index: Index) -> bool {
+    teller.server_at(moment).is_some_and(|server| {
+        let entry = server.raft().raft.raft_log.entry(index);
+        entry.is_ok_and(|entry| {
+            crate::etcd::server::api::codec::written_id(entry) == teller.story.focus.request_id
+        })
+    })
+}
+
+/// Adds the steps of an entry that reaches no majority, and is replaced by a new leader's.
+fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
+    let me = teller.story.member;
+    let elected = find!(teller.everywhere(appended), Trace::Raft(raft::Trace::Role(Role::BecameLeader { id, term })) => (id, term));
+    let Some((moment, (id, term))) = elected else { return };
+    let leader = teller.timeline.world().name(id);
+    let words = [
+        text!("No majority"),
+        text!("Entry {} isn't committed.", index),
+        text!(
+            "The leader hasn't heard from a majority that has it. So nothing is applied, and you keep waiting."
+        ),
+    ];
+    teller.step(moment - 1, Kind::Unheard, words);
+    let words = [
+        text!("{} leads now", leader),
+        text!("{} is elected for term {}.", leader, term),
+        text!(
+            "A new leader keeps its own log. Where another member's log differs, the leader's entries replace it."
+        ),
+    ];
+    teller.step(moment, Kind::Elected, words);
+    let dropped = find!(teller.since(moment), Trace::Raft(raft::Trace::Log(Log::ConflictFound { index: at, .. })) if at <= index => ());
+    match dropped.filter(|(dropped, ())| holds(teller, dropped - 1, index)) {
+        Some((dropped, ())) => {
+            let words = [
+                text!("Entry {} is replaced", index),
+                text!("{} drops your entry.", me),
+                text!(
+                    "The new leader has another one in its place. Yours was never committed, so no client got an OK for it."
+                ),
+            ];
+            teller.step(dropped, Kind::Dropped, words);
+        }
+        None => teller.story.over &= !teller.has(Kind::Appended),
+    }
+}

@@ -1,0 +1,49 @@
+//! Explains why a lease still exists.
+
+use crate::{
+    etcd::{
+        lease::LeaseId,
+        server::{EtcdServer, Request, ServerRequest},
+    },
+    lab::insight::{Answer, Fact, Question},
+    sim::{Machine, World},
+};
+
+/// Returns a question for each lease that the leader knows. The lease that expires next comes first.
+pub fn questions(world: &World) -> impl Iterator<Item = Question> {
+    let leases = primary(world).map_or(Vec::new(), |(_, server)| server.lessor().leases());
+    let ids: Vec<LeaseId> = leases.into_iter().map(|lease| lease.id).collect();
+    ids.into_iter().map(Question::Lease)
+}
+
+/// Returns the member whose lessor is primary. If there are two, returns the one with the later term.
+fn primary(world: &World) -> Option<(&Machine, &EtcdServer)> {
+    let servers = world.machines().filter_map(|machine| Some((machine, machine.server.as_ref()?)));
+    let keeps = servers.filter(|(_, server)| server.lessor().is_primary());
+    keeps.max_by_key(|(_, server)| server.term())
+}
+
+/// Returns how long a lease still lives, and which clients keep it alive.
+pub fn lives(world: &World, id: LeaseId) -> Answer {
+    let Some((machine, server)) = primary(world) else {
+        return Answer { facts: vec![Fact::TimeStandsStill], ..Answer::default() };
+    };
+    let leader = world.name(machine.member());
+    let Some(lease) = server.lessor().lookup(id) else { return Answer::default() };
+    let left = lease.expiry.map_or(0, |end| end.since(machine.clock(world.now())).us() / 1000);
+    let is_ending = server.own_proposals().values().any(|own| own.own == ServerRequest::Revoke(id));
+    let time = match left == 0 || is_ending {
+        true => Fact::Ending { leader },
+        false => Fact::TimeLeft { leader, ms: left },
+    };
+    let renews = |request: &Request| matches!(request, Request::LeaseKeepAlive(r) if r.id == id);
+    let asked = world.clients().filter_map(|client| {
+        let renewal = client.requests.values().find(|waiting| renews(&waiting.request))?;
+        Some((client.id, renewal.member))
+    });
+    let kept = asked.filter_map(|(client, at)| {
+        let member = world.name(world.machine(at)?.member());
+        Some(Fact::KeptAlive { client, member })
+    });
+    Answer { facts: kept.chain([time]).collect(), ..Answer::default() }
+}

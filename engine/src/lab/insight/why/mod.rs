@@ -1,0 +1,12 @@
+//! Explains why something hasn't happened yet.
+
+pub mod answer;
+pub mod between;
+pub mod entry;
+pub mod leader;
+pub mod lease;
+pub mod read;
+pub(crate) mod reason;
+pub mod voters;
+pub mod waiting;
+pub mod watch;

@@ -1,0 +1,350 @@
+//! Plays a lesson: builds the cluster as it is at a step, and checks whether the lesson's statements are true.
+
+use super::{Demo, Lesson, Piece, Predict, Step};
+use crate::{
+    base::Text,
+    lab::{
+        insight::story::Story,
+        script::{self, Clause, Command, WhatIf, help},
+    },
+    sim::{MomentId, timeline::Timeline},
+};
+
+/// The most moments that a lesson may record, in all of its clusters together, so that no loop lasts forever. Other work counts
+/// too.
+const MOMENTS_MAX: MomentId = 200_000;
+/// The most moments for a collection, in which each step has a cluster of its own.
+const COLLECTION_MAX: MomentId = 1_000_000;
+/// A new cluster counts as this many moments.
+const CLUSTER: MomentId = 500;
+/// Commands and clauses may read everything that's recorded. Reading this many moments counts as much as recording one.
+const LOOKS: MomentId = 16;
+
+/// Returns the cluster at a step: all steps before it are played, and the step's own commands have run.
+pub fn at(lesson: &Lesson, step: usize) -> Timeline {
+    scene(lesson, step).0
+}
+
+/// Returns the cluster at a step, and the moment at which its scene began. Every step with commands of its own begins one.
+pub fn scene(lesson: &Lesson, step: usize) -> (Timeline, MomentId) {
+    let mut timeline = Timeline::new(lesson.cluster.clone()).with_room(MOMENTS_MAX);
+    let upto = step.min(lesson.steps.len() - 1);
+    let mut began = 0;
+    for at in if lesson.apart { upto } else { 0 }..=upto {
+        let step = &lesson.steps[at];
+        if !step.lab.is_empty() {
+            began = timeline.cursor();
+        }
+        for line in step.whole().take(if at == upto { step.lab.len() } else { usize::MAX }) {
+            run(&mut timeline, line);
+            // a line may go back, or start another cluster
+            began = began.min(timeline.cursor());
+        }
+    }
+    (timeline, began)
+}
+
+/// Returns a text's small cluster, at its start.
+pub fn demo(lesson: &Lesson, demo: &Demo) -> Timeline {
+    let mut timeline = Timeline::new(lesson.cluster.clone()).with_room(MOMENTS_MAX);
+    demo.lab.iter().for_each(|line| run(&mut timeline, line));
+    timeline
+}
+
+/// Runs a line to its end. Errors are ignored because the lesson may be about them.
+pub fn run(timeline: &mut Timeline, line: &str) {
+    let _ = tried(timeline, line);
+}
+
+/// Runs a line like `run`, and returns an error of the lab itself, such as `crash n7` in a cluster of three.
+fn tried(timeline: &mut Timeline, line: &str) -> Option<Text> {
+    let Ok(Some(command)) = script::parse_in(timeline.world(), line) else { return None };
+    // these change nothing, and they take far more work than a lesson has room for
+    if timeline.is_full()
+        || matches!(
+            command,
+            Command::WhatIf(WhatIf::Study(_) | WhatIf::Compare(_) | WhatIf::History(_))
+        )
+    {
+        return None;
+    }
+    if let Command::Cluster(scenario) = command {
+        let left = timeline.room_left().saturating_sub(CLUSTER);
+        *timeline = Timeline::new(scenario).with_room(left);
+        return None;
+    }
+    let before = timeline.cursor();
+    let output = script::run(timeline, &command);
+    // after going back, the same moments may be recorded a second time
+    timeline.spend(before.saturating_sub(timeline.cursor()));
+    look(timeline);
+    let own = output.printed.is_none() && !output.ok && output.violations.is_empty();
+    own.then(|| text!("`{}` fails: {}", line, output.text))
+}
+
+/// Returns true if a clause holds. Once the room for moments is used up, no clause does.
+fn holds(timeline: &mut Timeline, clause: &Clause, since: MomentId) -> bool {
+    let holds = !timeline.is_full() && clause.holds(timeline, since);
+    look(timeline);
+    holds
+}
+
+/// Charges for reading what's recorded.
+fn look(timeline: &mut Timeline) {
+    timeline.spend(1 + timeline.cursor() / LOOKS);
+}
+
+impl Step {
+    /// Returns all commands of this step, also those that a reader may have left out.
+    pub fn whole(&self) -> impl Iterator<Item = &String> {
+        let then = self.predict.iter().flat_map(|predict| &predict.then);
+        let solution = self.goal.iter().flat_map(|goal| &goal.solution);
+        self.lab.iter().chain(then).chain(solution)
+    }
+}
+
+/// Returns the lesson's untrue statements, which every reader should know of.
+pub fn untrue(lesson: &Lesson) -> Vec<Text> {
+    check(lesson, false)
+}
+
+/// Returns the untrue statements, and advice for the lesson's author. An empty list means that the lesson can be published.
+pub fn review(lesson: &Lesson) -> Vec<Text> {
+    check(lesson, true)
+}
+
+fn check(lesson: &Lesson, advises: bool) -> Vec<Text> {
+    let begun = || Timeline::new(lesson.cluster.clone());
+    let (mut found, mut spent) = (Vec::new(), 0);
+    let mut timeline = begun().with_room(MOMENTS_MAX);
+    for step in &lesson.steps {
+        if lesson.apart {
+            let room = MOMENTS_MAX.min(COLLECTION_MAX.saturating_sub(spent));
+            timeline = begun().with_room(room);
+        }
+        let left = timeline.room_left();
+        let wrong = step.untrue(&mut timeline, advises);
+        if timeline.is_full() {
+            found.push(text!(
+                "“{}”: this is too much for one lesson: let less time pass, or split it in two",
+                step.title
+            ));
+            break;
+        }
+        found.extend(wrong.into_iter().map(|what| text!("“{}”: {}", step.title, what)));
+        spent += left - timeline.room_left();
+    }
+    found
+}
+
+impl Step {
+    /// Returns the untrue statements of one step. Afterwards the whole step has been played.
+    fn untrue(&self, timeline: &mut Timeline, advises: bool) -> Vec<Text> {
+        let mut found: Vec<Text> =
+            self.lab.iter().filter_map(|line| tried(timeline, line)).collect();
+        let since = timeline.cursor();
+        let expected = self.expect.iter().filter(|clause| !holds(timeline, clause, 0));
+        found.extend(expected.map(|clause| text!("`{}` isn't true", clause)));
+        found.extend(self.missing_story(timeline, 0));
+        if let Some(predict) = &self.predict {
+            found.extend(predict.then.iter().filter_map(|line| tried(timeline, line)));
+            found.extend(predict.untrue(timeline, since));
+            found.extend(self.missing_story(timeline, 1));
+            found.extend(predict.giveaway().filter(|_| advises));
+        }
+        if advises {
+            found.extend(self.untrue_commands(timeline));
+        }
+        if let Some(goal) = &self.goal {
+            let since = timeline.cursor();
+            let reached = |timeline: &mut Timeline| {
+                goal.marks.iter().all(|(clause, _)| holds(timeline, clause, since))
+            };
+            if reached(timeline) {
+                found.push(text!("its goal is already reached at the start"));
+            }
+            if advises && goal.wrong.is_empty() && !goal.solution.is_empty() {
+                let remedy = text!("write wrong: and what a student may try first");
+                found.push(text!("its goal may be too easy to reach by chance; {}", remedy));
+            }
+            for lines in &goal.wrong {
+                if timeline.is_full() {
+                    break;
+                }
+                let mut other = timeline.clone();
+                found.extend(lines.iter().filter_map(|line| tried(&mut other, line)));
+                if reached(&mut other) {
+                    let lines = lines.join("; ");
+                    found.push(text!("`{}` reaches its goal, but is listed as wrong", lines));
+                }
+                timeline.spend(timeline.room_left() - other.room_left() + timeline.cursor());
+            }
+            found.extend(goal.solution.iter().filter_map(|line| tried(timeline, line)));
+            // a copy for an exam has no solution
+            if !goal.solution.is_empty() && !reached(timeline) {
+                found.push(text!("its solution doesn't reach its goal"));
+            }
+        }
+        found
+    }
+}
+
+impl Step {
+    /// Returns the story and its step that the map shows, before the bet or after it.
+    pub fn story(&self, timeline: &Timeline, is_after: bool) -> Option<(Story, usize)> {
+        let member = self.show.as_ref().and_then(|(_, member)| *member);
+        Story::with_step(timeline, self.story_steps[usize::from(is_after)].as_ref()?, member)
+    }
+
+    fn missing_story(&self, timeline: &mut Timeline, which: usize) -> Option<Text> {
+        let name = self.story_steps[which].as_ref().filter(|_| !timeline.is_full())?;
+        // the search may read all that's recorded
+        timeline.spend(timeline.cursor());
+        self.story(timeline, which == 1)
+            .is_none()
+            .then(|| text!("no story has had the step {} yet", name))
+    }
+
+    /// Returns the commands in the running text that can't be typed as they stand. Those of a paragraph run one after the other,
+    /// on a copy of the cluster.
+    fn untrue_commands(&self, timeline: &mut Timeline) -> Vec<Text> {
+        let mut found = Vec::new();
+        for paragraph in self.paragraphs() {
+            let codes = paragraph.iter().filter_map(|piece| {
+                pick!(piece,
+                Piece::Code(text) if is_typed(text) => text)
+            });
+            let mut other: Option<Timeline> = None;
+            for line in codes.flat_map(|text| script::commands(text)) {
+                let line = line.unwrap_or_default();
+                if let Err(error) = script::parse_in(timeline.world(), line) {
+                    let remedy = text!("if it isn't a command, write it in quotes");
+                    found.push(text!("`{}` can't be typed: {}; {}", line, error.message, remedy));
+                    continue;
+                }
+                found.extend(tried(other.get_or_insert_with(|| timeline.clone()), line));
+            }
+            let spent = other.map_or(0, |other| timeline.room_left() - other.room_left());
+            timeline.spend(spent);
+        }
+        found
+    }
+}
+
+/// Returns true if a text is a command with arguments, and not only the name of one.
+fn is_typed(text: &str) -> bool {
+    let text = text.strip_prefix("etcdctl ").unwrap_or(text);
+    help::entries().any(|entry| {
+        text.strip_prefix(entry.name).is_some_and(|rest| rest.starts_with(' '))
+            && !help::entries().any(|other| other.name == text)
+    })
+}
+
+impl Predict {
+    /// Checks that exactly the answer marked as right has come true.
+    fn untrue(&self, timeline: &mut Timeline, since: MomentId) -> Vec<Text> {
+        let wrong = self.choices.iter().filter_map(|choice| {
+            let text: String = choice.text.iter().map(Piece::text).collect();
+            match (holds(timeline, &choice.clause, since), choice.right) {
+                (true, false) => Some(text!("“{}” comes true but has no +", text)),
+                (false, true) => Some(text!("“{}” has a + but doesn't come true", text)),
+                (true, true) | (false, false) => None,
+            }
+        });
+        let mut found: Vec<Text> = wrong.collect();
+        if self.choices.iter().filter(|choice| choice.right).count() != 1 {
+            found.push(text!("exactly one answer needs a +"));
+        }
+        found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::lesson::read::read;
+
+    /// A lesson by a stranger can't keep the page busy, because work that records nothing uses up the room as well.
+    #[test]
+    fn no_lesson_lasts_for_ever() {
+        let long = "lab: cluster 9; run until leader; run 50s\n".to_string();
+        let lines = |line: &str| format!("lab: {}\n", [line; 4000].join("; "));
+        for work in [
+            "lab: run 1h\n".to_string(),
+            "expect: logged nobody\n".repeat(4000),
+            lines("why"),
+            lines("crash n2; restart n2"),
+            lines("seek 0; run 50s"),
+            lines("cluster 3"),
+        ] {
+            let text = format!("---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## A\n{long}{work}");
+            let lesson = read("a", &text).expect("a lesson");
+            let found = untrue(&lesson);
+            assert!(found.len() == 1 && found[0].contains("too much"), "{found:?}");
+            assert!(at(&lesson, 0).is_full() || work.starts_with("expect"), "{}", &work[..20]);
+        }
+    }
+
+    /// Returns what the check says about a lesson with one step.
+    fn said(cluster: &str, step: &str) -> String {
+        let text =
+            format!("---\ntitle: A\nminutes: 1\ncluster: {cluster} --seed=7\n---\n## A\n{step}\n");
+        review(&read("a", &text).expect(step)).join("\n")
+    }
+
+    /// Five goals that lessons once had, each with a way to reach it without understanding anything.
+    #[test]
+    fn a_goal_that_a_listed_shortcut_reaches_is_reported() {
+        let led = "run until leader; run 1s";
+        let cases = [
+            (
+                format!("{led}; put color white; run 200ms"),
+                ["key color = blue", "revision >= 4"].as_slice(),
+                "put x 1; put color blue",
+            ),
+            (
+                format!("{led}; put color red; compact 2; run 200ms"),
+                &["revision > 2", "answer failed"],
+                "put color white; get color --rev=1",
+            ),
+            (
+                format!("{led}; put color red; run 200ms"),
+                &["key color = red at n3", "key color = green at n1", "answer ok"],
+                "isolate n3; put color green --endpoints=n1",
+            ),
+            (
+                format!("{led}; put color red; run 200ms; crash n3; wipe n3"),
+                &["role n3 follower", "key color = red at n3"],
+                "move-leader 2943212f5e2cf73 --endpoints=n1; run 1s; restart n3; run 3s",
+            ),
+            (format!("{led}; put stock 4; run 200ms"), &["key stock = 3"], "put stock 3"),
+        ];
+        for (lab, marks, shortcut) in cases {
+            let marks: String = marks.iter().map(|mark| format!("- {mark} :: it\n")).collect();
+            let step = format!("lab: {lab}\ngoal: Do it.\n{marks}wrong: {shortcut}");
+            let found = said("3", &step);
+            assert!(
+                found.contains("reaches its goal, but is listed as wrong"),
+                "{shortcut}: {found}"
+            );
+            let found = said("3", &format!("lab: {lab}\ngoal: Do it.\n{marks}solution: run 1s"));
+            assert!(found.contains("write wrong:"), "{shortcut}: {found}");
+        }
+    }
+
+    #[test]
+    fn commands_in_the_text_have_to_work() {
+        for (text, wrong) in [
+            ("Try `clock n2 50%`, and `--prefix`.", None),
+            ("The command `lease keep-alive` and the value `color`.", None),
+            ("Try `put a 1; get a` or `etcdctl get a`.", None),
+            ("What if `clock n4 0.5`?", Some("can't be typed")),
+            ("Try `flip n1 db 5000`.", Some("fails")),
+            ("Try `crash n1` and `flip n1 db 5000`.", None),
+        ] {
+            let found = said("3", &format!("{text}\nlab: run until leader"));
+            assert_eq!(found.is_empty(), wrong.is_none(), "{text}: {found}");
+            assert!(found.contains(wrong.unwrap_or_default()), "{text}: {found}");
+        }
+    }
+}

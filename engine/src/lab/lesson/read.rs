@@ -1,0 +1,453 @@
+//! Parses the text of a lesson into its steps. Every mistake is reported with its line and a remedy.
+//!
+//! ```text
+//! ---
+//! title: Why was my write taken back?
+//! minutes: 6
+//! cluster: 5 --seed=7
+//! ---
+//!
+//! ## A heading
+//!
+//! Text with **weight**, `a command`, {n1} and {leaders|leader}, which the glossary explains.
+//!
+//! lab: run until leader; put color blue
+//! show: logs n1
+//! expect: key color = blue
+//!
+//! predict: What happens next?
+//! + leader n2 :: n2 leads. :: So it was, because …
+//! - no-leader :: Nobody does. :: Tempting, because …
+//! then: crash leader; run 3s
+//!
+//! goal: Make it happen yourself.
+//! - whole :: the network is whole again
+//! hint: Which command mends a network?
+//! solution: heal
+//! wrong: run 5s
+//!
+//! Said once it is reached.
+//! ```
+//!
+//! `answers: a question | a log line` lists the questions and messages by which a search finds the lesson or the step.
+//!
+//! `demo: What it shows :: cluster 3; run until leader` puts a small cluster of its own into the text.
+//!
+//! `real life: a symptom :: the first command :: the fix :: https://etcd.io/docs/…` tells an operator what to do.
+//!
+//! An entry in the table of known messages begins with `etcd says:`, and has `likely causes: one :: another`, `first command:` and
+//! perhaps `see lesson: 02-one-slow-disk`.
+//!
+//! `story step: committed` shows that step of the newest story that has one. Below a question, it's the step for the result.
+//!
+//! `made of:` and `old address:` refer to other lessons; see [`super::course`].
+//!
+//! `quiet: yes` stops the page from reporting broken promises while the step is open. Use it where they are the answer.
+//!
+//! With `shuffle: 4` in the head, the answers of each question come in a random order that depends on the number.
+//!
+//! With `apart: yes` in the head, each step begins with a fresh cluster. In the glossary each step has a `term: leader`, and
+//! texts refer to it by that term in every language.
+
+use super::{
+    Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step,
+    head::{head, is_rule, shuffle},
+};
+use crate::{
+    base::{
+        Rng, Text, ToText,
+        pasted::{plain, typed},
+    },
+    etcd::etcdctl::parse::value::{Wrong, node},
+    lab::{
+        insight::story::Kind,
+        script::{Clause, Command, commands, parse},
+    },
+};
+
+/// The longest text that can be read, in bytes.
+pub const BYTES_MAX: usize = 256 << 10;
+/// The most steps.
+pub const STEPS_MAX: usize = 200;
+/// The most answers of a question, and the most marks of a goal.
+pub const ITEMS_MAX: usize = 12;
+/// The panels that a step can show.
+pub const PANELS: [&str; 17] = [
+    "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
+    "clients", "metrics", "alerts", "users", "versions", "odds", "history",
+];
+/// More names that a step can show: a member's map, and the views whose names in addresses aren't in [`PANELS`].
+pub const VIEWS: [&str; 6] = ["inside", "log", "database", "key-index", "watchers", "programs"];
+
+/// What is wrong with the text of a lesson.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Mistake {
+    /// The line number, from 1.
+    pub line: usize,
+    pub what: Text,
+    pub remedy: Text,
+}
+
+impl ToText for Mistake {
+    fn to_text(&self) -> Text {
+        text!("line {}: {}", self.line, text!("{}; {}", self.what, self.remedy))
+    }
+}
+display_in_english!(Mistake);
+
+/// Reads the lesson `name` from its text.
+///
+/// # Errors
+/// The first [`Mistake`].
+pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
+    if text.len() > BYTES_MAX {
+        return Err(mistake(
+            1,
+            text!("the text is too long"),
+            text!("a lesson can have at most 256 KB"),
+        ));
+    }
+    let text = plain(text);
+    let lines: Vec<&str> = text.lines().map(str::trim_end).collect();
+    let mut rules = (0..lines.len()).filter(|at| is_rule(lines[*at]));
+    let (Some(_), Some(end)) = (rules.next(), rules.next()) else {
+        let remedy = text!("start with ---, title: …, minutes: …, cluster: …, ---");
+        return Err(mistake(1, text!("the lesson has no head"), remedy));
+    };
+    let mut lesson = head(name, &lines[..end])?;
+    let mut list = List::None;
+    for (at, line) in lines.iter().enumerate().skip(end + 1) {
+        if let Some(title) = line.strip_prefix("## ") {
+            if lesson.steps.len() == STEPS_MAX {
+                let what = text!("this is already step {}", STEPS_MAX + 1);
+                return Err(mistake(at + 1, what, text!("split the lesson in two")));
+            }
+            lesson.steps.push(Step { title: title.to_string(), ..Step::default() });
+            list = List::None;
+            continue;
+        }
+        if line.is_empty() || line.starts_with("```") {
+            continue;
+        }
+        let step = lesson.steps.last_mut().ok_or_else(|| {
+            mistake(
+                at + 1,
+                text!("this line is before the first step"),
+                text!("write ## and a heading first"),
+            )
+        })?;
+        let read = step.line(line, &mut list);
+        read.map_err(|(what, remedy)| {
+            // a mistyped field is the mistake, whatever follows it
+            let is_field = line.split_once(": ").is_some_and(|(name, _)| FIELDS.contains(&name));
+            let may_be_broken = is_field || mistyped(line).is_ok();
+            match may_be_broken && lines.get(at + 1).is_some_and(|next| is_continuation(next)) {
+                true => mistake(
+                    at + 1,
+                    what,
+                    text!("if the next line belongs to it, put both on one line"),
+                ),
+                false => mistake(at + 1, what, remedy),
+            }
+        })?;
+    }
+    if let Some(seed) = shuffle(&lines[..end])? {
+        for (step, number) in lesson.steps.iter_mut().zip(0..) {
+            let choices = step.predict.iter_mut().map(|predict| &mut predict.choices);
+            choices.for_each(|all| Rng::stream(seed, "choices", number).shuffle(all));
+        }
+    }
+    if lesson.steps.is_empty() {
+        return Err(mistake(
+            lines.len(),
+            text!("the lesson has no steps"),
+            text!("write ## and a heading"),
+        ));
+    }
+    Ok(lesson)
+}
+
+/// Returns true if a line looks like the rest of the line above, broken by a mail or text program.
+fn is_continuation(line: &str) -> bool {
+    let is_field = line.split_once(':').is_some_and(|(name, _)| FIELDS.contains(&name));
+    !line.is_empty() && !is_field && !line.starts_with(['#', '-', '+', '*', '•'])
+}
+
+pub(super) fn mistake(line: usize, what: Text, remedy: Text) -> Mistake {
+    Mistake { line, what, remedy }
+}
+
+/// Splits a text at each `|`.
+pub(super) fn parts(text: &str) -> Vec<String> {
+    text.split('|').map(|part| part.trim().to_string()).collect()
+}
+
+/// The list that a line with a dash belongs to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum List {
+    None,
+    Choices,
+    Marks,
+}
+
+impl Step {
+    fn line(&mut self, line: &str, list: &mut List) -> Result<(), Wrong> {
+        // Word has other characters for a list
+        for (sign, right) in [
+            ("- ", false),
+            ("* ", false),
+            ("• ", false),
+            ("-\t", false),
+            ("•\t", false),
+            ("+ ", true),
+            ("+\t", true),
+        ] {
+            if let Some(item) = line.strip_prefix(sign) {
+                return self.item(item, right, *list);
+            }
+        }
+        if self.advice(line)? || self.reference(line)? {
+            return Ok(());
+        }
+        let known = line.split_once(": ").filter(|(name, _)| FIELDS.contains(name));
+        let Some((name, rest)) = known else {
+            mistyped(line)?;
+            // text that follows a goal is shown once the goal is reached
+            let texts = self.goal.as_mut().map_or(&mut self.text, |goal| &mut goal.after);
+            texts.push(paragraph(line)?);
+            return Ok(());
+        };
+        let goal = || (text!("there's no goal yet"), text!("write goal: … above it"));
+        match name {
+            "lab" => self.lab.extend(checked(rest)?),
+            "term" => self.term = Some(rest.to_string()),
+            "answers" => self.answers = parts(rest),
+            "quiet" => self.quiet = rest == "yes",
+            "show" => self.show = Some(shown(rest)?),
+            "demo" => {
+                let (caption, lab) = rest.split_once(" :: ").ok_or((
+                    text!("a demo has two parts"),
+                    text!("write demo: what it shows :: cluster 3; run until leader"),
+                ))?;
+                self.demo = Some(Demo { caption: paragraph(caption)?, lab: checked(lab)? });
+            }
+            "real life" => self.real_life = Some(real_life(rest)?),
+            "expect" => self.expect.push(clause(rest)?),
+            "predict" => {
+                self.predict = Some(Predict { question: paragraph(rest)?, ..Predict::default() });
+                *list = List::Choices;
+            }
+            "then" => {
+                let predict = self.predict.as_mut();
+                let predict = predict
+                    .ok_or((text!("there's no question yet"), text!("write predict: … above it")));
+                predict?.then.extend(checked(rest)?);
+            }
+            "goal" => {
+                self.goal = Some(Goal { text: paragraph(rest)?, ..Goal::default() });
+                *list = List::Marks;
+            }
+            "hint" => self.goal.as_mut().ok_or_else(goal)?.hint = paragraph(rest)?,
+            "wrong" => self.goal.as_mut().ok_or_else(goal)?.wrong.push(checked(rest)?),
+            _ => self.goal.as_mut().ok_or_else(goal)?.solution.extend(checked(rest)?),
+        }
+        Ok(())
+    }
+
+    /// Reads a line of a known message, and returns false for any other. Only `etcd says:` makes a step one.
+    fn advice(&mut self, line: &str) -> Result<bool, Wrong> {
+        match (line.split_once(": "), &mut self.advice) {
+            (Some(("etcd says", rest)), advice) => {
+                advice.get_or_insert_default().says.push(rest.into())
+            }
+            (Some(("likely causes", rest)), Some(advice)) => {
+                advice.causes = rest.split(" :: ").map(paragraph).collect::<Result<_, _>>()?;
+            }
+            (Some(("first command", rest)), Some(advice)) => advice.command = paragraph(rest)?,
+            (Some(("see lesson", rest)), Some(advice)) => advice.lesson = rest.into(),
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Reads a line that refers to a story or to other lessons, and returns false for any other.
+    fn reference(&mut self, line: &str) -> Result<bool, Wrong> {
+        match line.split_once(": ") {
+            Some(("story step", name)) if Kind::is_name(name) => {
+                self.story_steps[usize::from(self.predict.is_some())] = Some(name.into());
+            }
+            Some(("story step", name)) => {
+                let remedy = text!("write one such as arrives, committed or applied");
+                return Err((text!("no story has a step called {}", name), remedy));
+            }
+            Some(("made of", rest)) => self.made_of.extend(parts(rest)),
+            Some(("old address", rest)) => self.old_addresses.extend(parts(rest)),
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    fn item(&mut self, item: &str, right: bool, list: List) -> Result<(), Wrong> {
+        let parts: Vec<&str> = item.split(" :: ").collect();
+        let full = |count: usize| match count < ITEMS_MAX {
+            true => Ok(()),
+            false => {
+                Err((text!("this list already has {} lines", ITEMS_MAX), text!("leave some out")))
+            }
+        };
+        match (list, parts.as_slice(), &mut self.predict, &mut self.goal) {
+            (List::Choices, [of, text, after], Some(predict), _) => {
+                full(predict.choices.len())?;
+                let (text, after) = (paragraph(text)?, paragraph(after)?);
+                predict.choices.push(Choice { right, clause: clause(of)?, text, after });
+                Ok(())
+            }
+            (List::Marks, [of, text], _, Some(goal)) => {
+                full(goal.marks.len())?;
+                goal.marks.push((clause(of)?, paragraph(text)?));
+                Ok(())
+            }
+            (List::Choices, ..) => Err((
+                text!("an answer has three parts"),
+                text!(
+                    "write - CLAUSE :: the answer :: your explanation, and + instead of - for the right one"
+                ),
+            )),
+            (List::Marks, ..) => {
+                Err((text!("a mark has two parts"), text!("write - CLAUSE :: the text")))
+            }
+            (List::None, ..) => Err((
+                text!("a list can only follow predict: or goal:"),
+                text!("write it as a sentence"),
+            )),
+        }
+    }
+}
+
+const FIELDS: [&str; 14] = [
+    "term",
+    "answers",
+    "quiet",
+    "lab",
+    "show",
+    "demo",
+    "expect",
+    "predict",
+    "then",
+    "goal",
+    "hint",
+    "solution",
+    "wrong",
+    "real life",
+];
+
+/// Reads the four parts of the box for operators.
+fn real_life(text: &str) -> Result<RealLife, Wrong> {
+    let parts: Vec<&str> = text.split(" :: ").map(str::trim).collect();
+    let &[symptom, command, fix, link] = parts.as_slice() else {
+        let remedy =
+            text!("write real life: the symptom :: the first command :: the fix :: https://…");
+        return Err((text!("this has {} of 4 parts", parts.len()), remedy));
+    };
+    // a lesson may come from a stranger, so it can't link to just any page
+    if !link.starts_with("https://etcd.io/") || link.contains(char::is_whitespace) {
+        let what = text!("the last part isn't an address in etcd's documentation");
+        return Err((what, text!("write https://etcd.io/docs/…")));
+    }
+    let [symptom, command, fix] = [paragraph(symptom)?, paragraph(command)?, paragraph(fix)?];
+    Ok(RealLife { symptom, command, fix, link: link.into() })
+}
+
+/// Splits a text into lines of the command language. A line that can't be parsed is a mistake here, not when the lesson runs.
+fn checked(text: &str) -> Result<Vec<String>, Wrong> {
+    let text = &as_typed(text);
+    let lines = commands(text).into_iter().map(|line| {
+        let line = line.map_err(|error| (error.message, error.remedy))?;
+        crate::lab::script::syntax::parse::parse_for_any(line)
+            .map_err(|error| (error.message, error.remedy))?;
+        Ok(line.to_string())
+    });
+    lines.collect()
+}
+
+/// Returns a command with typographic quotes and dashes replaced by those of a keyboard. If the text has keyboard quotes already,
+/// it stays as it is, because then the typographic ones are meant.
+fn as_typed(text: &str) -> String {
+    if text.contains(['"', '\'']) { text.to_string() } else { typed(text) }
+}
+
+/// Parses a clause as `expect` does, with quotes.
+fn clause(text: &str) -> Result<Clause, Wrong> {
+    let text = as_typed(text);
+    match parse(&format!("expect {text}")) {
+        Ok(Some(Command::Expect(clause))) => Ok(clause),
+        Ok(_) => Err((text!("this isn't a clause"), text!("write one that `expect` accepts"))),
+        Err(error) => Err((error.message, error.remedy)),
+    }
+}
+
+/// Rejects a mistyped field. It would otherwise appear in the text as a sentence, and the author might not notice.
+fn mistyped(line: &str) -> Result<(), Wrong> {
+    let end = line.find([':', '：']).unwrap_or(0);
+    let name = line[..end].trim().to_ascii_lowercase();
+    match FIELDS.iter().find(|known| **known == name) {
+        Some(known) => Err((
+            text!("this looks like {}:", known),
+            text!("write {}: in small letters, and a space after it", known),
+        )),
+        None => Ok(()),
+    }
+}
+
+fn shown(text: &str) -> Result<(String, Option<crate::base::MachineId>), Wrong> {
+    let mut words = text.split_whitespace();
+    let panel = words.next().unwrap_or_default();
+    if !PANELS.contains(&panel) && !VIEWS.contains(&panel) {
+        return Err((
+            text!("there's no view called {}", panel),
+            text!("write {}", [&PANELS[..], &VIEWS].concat().join(", ")),
+        ));
+    }
+    Ok((panel.to_string(), words.next().map(node).transpose()?))
+}
+
+/// Splits a line into pieces: `**strong**`, `` `code` ``, `{term}`.
+pub(super) fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
+    let (mut pieces, mut rest) = (Vec::new(), line);
+    let marks = [
+        ("**", "**", Piece::Strong as fn(String) -> Piece),
+        ("`", "`", Piece::Code),
+        ("{", "}", term),
+    ];
+    while !rest.is_empty() {
+        let next = marks.iter().filter_map(|mark| Some((rest.find(mark.0)?, mark)));
+        let Some((at, (open, close, make))) = next.min_by_key(|(at, _)| *at) else { break };
+        let inside = &rest[at + open.len()..];
+        let end = inside
+            .find(close)
+            .ok_or_else(|| (text!("{} isn't closed", open), text!("write {} after it", close)))?;
+        if at > 0 {
+            pieces.push(Piece::Plain(rest[..at].to_string()));
+        }
+        // bold text may have a term or a command in it
+        let parts = (*open == "**").then(|| paragraph(&inside[..end]).ok()).flatten();
+        match parts {
+            Some(parts) => pieces.extend(parts.into_iter().map(|part| match part {
+                Piece::Plain(text) => Piece::Strong(text),
+                Piece::Strong(_) | Piece::Code(_) | Piece::Term { .. } => part,
+            })),
+            None => pieces.push(make(inside[..end].to_string())),
+        }
+        rest = &inside[end + close.len()..];
+    }
+    if !rest.is_empty() {
+        pieces.push(Piece::Plain(rest.to_string()));
+    }
+    Ok(pieces)
+}
+
+/// Parses `leaders|leader` or `leader`.
+pub(super) fn term(inside: String) -> Piece {
+    let (text, of) = inside.split_once('|').unwrap_or((&inside, &inside));
+    Piece::Term { text: text.into(), of: of.into() }
+}

@@ -1,0 +1,66 @@
+//! The output of `history`.
+
+use crate::{
+    base::{Bytes, Text, ToText},
+    lab::script::output::Output,
+    sim::{
+        history::{Operation, Verdict, brief, judge},
+        timeline::{Timeline, moment_of},
+    },
+};
+
+/// How long the search for an order may go on while you wait.
+pub const STEPS: u64 = 200_000;
+
+/// Judges one key, or all of them.
+pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
+    if timeline.has_files() {
+        return Output::failed(text!(
+            "this cluster began with your files, so its first writes aren't known"
+        ));
+    }
+    let keys = key.map_or_else(|| timeline.used_keys(), |key| vec![key.clone()]);
+    let mut count = 0;
+    for name in &keys {
+        let operations = timeline.operations(name);
+        count += operations.len();
+        let (said, shown) = match judge(&operations, STEPS) {
+            Verdict::Linearizable(_) if key.is_none() || operations.is_empty() => continue,
+            Verdict::Linearizable(order) => (
+                text!("linearizable, in this order:"),
+                order.iter().map(|at| operations[*at].clone()).collect(),
+            ),
+            Verdict::NotLinearizable(part) => (
+                text!("not linearizable: no order explains these operations on {}:", brief(name)),
+                part,
+            ),
+            Verdict::Unknown => {
+                return Output::failed(text!(
+                    "too many operations on {} overlap; go back to an earlier moment",
+                    brief(name)
+                ));
+            }
+        };
+        return Output::ok(said + "\n" + table(timeline, &shown));
+    }
+    Output::ok(match count {
+        0 => text!("there are no operations yet; run put or get first"),
+        _ => text!("linearizable; operations: {}, keys: {}", count, keys.len()),
+    })
+}
+
+fn table(timeline: &Timeline, operations: &[Operation]) -> Text {
+    let time = |time: u64| {
+        timeline.moment(moment_of(time)).map(|moment| moment.at).unwrap_or_default().to_text()
+    };
+    let row = |it: &Operation| {
+        vec![
+            format!("c{}", it.client).into(),
+            it.kind.to_text(),
+            time(it.begin),
+            it.end.map_or("?".into(), time),
+        ]
+    };
+    let head = texts!["client", "operation", "sent", "answered"];
+    Text::table([head].into_iter().chain(operations.iter().map(row)).collect())
+}

@@ -1,0 +1,147 @@
+//! `journal n1 --level=warn`: prints what a member would have logged up to now.
+
+use crate::{
+    base::{MachineId, Text, quote::lossy},
+    etcd::etcdctl::{
+        ArgError,
+        parse::{
+            flags::{Flag, Takes, Words, flag},
+            value::node,
+        },
+    },
+    lab::{
+        insight::journal::{
+            Level, Setting,
+            form::Form,
+            read::{Filter, newest},
+        },
+        script::syntax::quoted::quote,
+    },
+    sim::timeline::Timeline,
+};
+use std::fmt;
+
+/// Which lines to print, how many of them, and in which format.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Logs {
+    pub filter: Filter,
+    /// How many of the newest lines to print; `None` for all.
+    pub last: Option<u32>,
+    pub form: Form,
+}
+
+impl Logs {
+    /// The default number of lines.
+    pub const LAST: u32 = 50;
+}
+
+impl Default for Logs {
+    fn default() -> Logs {
+        Logs { filter: Filter::default(), last: Some(Logs::LAST), form: Form::default() }
+    }
+}
+
+const LEVELS: &[&str] = &["debug", "info", "warn", "error", "panic", "fatal"];
+
+/// Flags of `journal`.
+pub const FLAGS: &[Flag] =
+    &[flag("level", Takes::OneOf(LEVELS)), flag("json", Takes::Bool), flag("last", Takes::Text)];
+
+/// Parses the words after `journal`.
+pub(crate) fn parse(args: &[Vec<u8>]) -> Result<Logs, ArgError> {
+    let words = Words::parse(args, FLAGS)?;
+    let mut logs = Logs::default();
+    let mut positional = words.words.iter().peekable();
+    if let Some((_, word)) = positional.peek()
+        && let Some(member) = member(&lossy(word))
+    {
+        logs.filter.member = Some(member);
+        positional.next();
+    }
+    logs.filter.text = positional.next().map(|(_, word)| lossy(word)).unwrap_or_default();
+    if let Some((at, _)) = positional.next() {
+        let error = ArgError::new(*at, 1, text!("there's one word too many"));
+        return Err(error.remedy(text!("put quotes around text that has spaces")));
+    }
+    if let Some((name, at)) = words.text("level") {
+        let known = Level::ALL.into_iter().find(|level| level.name() == name);
+        logs.filter.level = known.ok_or_else(|| {
+            let error = ArgError::new(at, 1, text!("{} isn't a log level", name));
+            error.remedy(text!("write one of {}", LEVELS.join(", ")))
+        })?;
+    }
+    if words.on("json") {
+        logs.form = Form::Json;
+    }
+    if let Some((count, at)) = words.text("last") {
+        logs.last = match count.as_str() {
+            "all" => None,
+            count => Some(count.parse().ok().filter(|count| *count > 0).ok_or_else(|| {
+                let error = ArgError::new(at, 1, text!("{} isn't a number of lines", count));
+                error.remedy(text!("write 1 or more, or all"))
+            })?),
+        };
+    }
+    Ok(logs)
+}
+
+/// Parses the name of a member, such as `n1`. Any other word is a text to search for.
+fn member(word: &str) -> Option<MachineId> {
+    let digits = word.strip_prefix('n')?;
+    digits.bytes().all(|b| b.is_ascii_digit()).then(|| node(word).ok()).flatten()
+}
+
+impl fmt::Display for Logs {
+    /// Writes the words after `journal`, each with a space before it.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Logs { filter: Filter { member: asked, level, text }, last, form } = self;
+        if let Some(id) = asked {
+            write!(f, " {id}")?;
+        }
+        if *level != Level::default() {
+            write!(f, " --level={level}")?;
+        }
+        if *form == Form::Json {
+            f.write_str(" --json")?;
+        }
+        match last {
+            Some(Logs::LAST) => {}
+            Some(last) => write!(f, " --last={last}")?,
+            None => f.write_str(" --last=all")?,
+        }
+        match text.as_str() {
+            "" => Ok(()),
+            text if text.starts_with('-') => write!(f, " -- {}", quote(text.as_bytes())),
+            text => write!(f, " {}", quote(text.as_bytes())),
+        }
+    }
+}
+
+/// Returns the lines up to the playhead, with the newest last.
+pub(crate) fn logs(timeline: &Timeline, asked: &Logs) -> Result<Text, Text> {
+    let world = timeline.world();
+    if let Some(id) = asked.filter.member
+        && world.machine(id).is_none()
+    {
+        return Err(super::why::no_member(world, id));
+    }
+    let count = asked.last.map_or(usize::MAX, |last| last as usize);
+    let found = newest(
+        timeline.moments(),
+        timeline.cursor(),
+        &Setting::new(world),
+        &asked.filter,
+        (count.saturating_add(1), usize::MAX),
+    );
+    let first = found.lines.len().saturating_sub(count);
+    let lines = found.lines[first..].iter().map(|line| match asked.filter.member {
+        Some(_) => line.text(asked.form),
+        None => format!("{}\t{}", line.member, line.text(asked.form)),
+    });
+    let lines = Text::from(lines.collect::<Vec<_>>().join("\n"));
+    Ok(if first > 0 {
+        text!("# the last {}; --last=N shows more", count) + "\n" + lines
+    } else {
+        lines
+    })
+}

@@ -1,0 +1,86 @@
+//! The help texts, with one entry for each command. A test tries every example.
+
+mod etcdctl;
+pub(crate) mod output;
+
+use super::{member_action::MemberAction, verbs::LAB};
+use crate::base::Text;
+use etcdctl::ETCDCTL;
+
+/// The help text of a command.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Entry {
+    pub name: &'static str,
+    pub group: Group,
+    /// The arguments after the name.
+    pub usage: &'static str,
+    /// A description in one line.
+    pub text: &'static str,
+    pub example: &'static str,
+}
+
+/// The topic of a command.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Group {
+    Etcdctl,
+    Faults,
+    Network,
+    Time,
+    WhatIf,
+    Look,
+}
+
+impl Group {
+    /// All groups, in the order in which help lists them.
+    pub const ALL: [Group; 6] =
+        [Group::Etcdctl, Group::Faults, Group::Network, Group::Time, Group::WhatIf, Group::Look];
+
+    /// Returns the group's title.
+    pub fn title(self) -> Text {
+        texts!["etcdctl", "Cluster and faults", "Network", "Time", "What if", "Look"]
+            .swap_remove(self as usize)
+    }
+}
+
+/// Returns the entries of all commands.
+pub fn entries() -> impl Iterator<Item = &'static Entry> {
+    ETCDCTL.iter().chain(LAB)
+}
+
+/// Returns the entry of a command. `logs` is the old name of `journal`.
+pub fn entry(name: &str) -> Option<&'static Entry> {
+    let name = if name == "logs" { "journal" } else { name };
+    let alias = MemberAction::named(name).map(MemberAction::name);
+    entries().find(|e| e.name == name || Some(e.name) == alias)
+}
+
+/// Returns what `help` prints.
+pub fn overview() -> Text {
+    let width = entries().map(|e| e.name.len()).max().unwrap_or(0);
+    let line = |e: &Entry| Text::from(format!("{:width$}  ", e.name)) + Text::phrase(e.text, &[]);
+    let groups = Group::ALL.into_iter().map(|group| {
+        [vec![group.title()], entries().filter(|e| e.group == group).map(line).collect()].concat()
+    });
+    let syntax = texts![
+        "How to type commands",
+        "Quotes and comments work as in bash: '…', \"…\", $'\\x02', \\ and #. Put ; or a new line between commands.",
+        "Write c2: before a command to run it as client c2.",
+        "You can shorten an etcdctl command if no other command starts the same way.",
+        "In the page, undo goes back to before the last command. You can also ask a question: what is a WAL?"
+    ];
+    groups.chain([syntax]).map(|lines| Text::join(lines, "\n  ") + "\n").collect()
+}
+
+/// Returns the lab's part of what `help put` prints.
+pub fn details(e: &Entry) -> Text {
+    Text::join(vec![Text::phrase(e.text, &[]), usage(e), text!("example: {}", e.example)], "\n")
+        + "\n"
+}
+
+/// Returns the line that shows a command's arguments.
+pub fn usage(e: &Entry) -> Text {
+    match e.usage {
+        "" => text!("usage: {}", e.name),
+        usage => text!("usage: {} {}", e.name, Text::phrase(usage, &[])),
+    }
+}

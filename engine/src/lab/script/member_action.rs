@@ -1,0 +1,313 @@
+//! Actions on a member, with the words that people try for them: `kill n1`, `crash leader`, `restart all`.
+
+use super::{
+    clause::goal,
+    command::{Command, LinkAction, TERMINAL},
+    error::ParseError,
+    syntax::{
+        parse::{Args, MEMBER},
+        value::{client, number, peer},
+    },
+};
+use crate::{
+    base::{
+        MachineId, Text,
+        quote::{go, lossy},
+    },
+    etcd::{
+        etcdctl::{
+            Call,
+            parse::{
+                flags::{Flag, Takes, Words, flag},
+                value::{Wrong, node},
+            },
+        },
+        server::ClusterState,
+    },
+    sim::{Action, ClientId, Machine, Peer, World},
+};
+use std::fmt;
+
+const PEER: &str = "PEER";
+
+/// An action on one member, or the same action on several.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum MemberAction {
+    Crash,
+    Shutdown,
+    Wipe(ClusterState),
+    Restart,
+    Start,
+    Pause,
+    Resume,
+    Isolate,
+    Campaign,
+}
+
+/// The members that an action is for if it doesn't name one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Who {
+    /// The current leader.
+    Leader,
+    /// All members for which the action makes sense at the moment.
+    All,
+    /// Only for `isolate`: the links between this client and every member.
+    Client(ClientId),
+}
+
+impl MemberAction {
+    /// All actions with their names.
+    pub const NAMED: [(&'static str, MemberAction); 11] = [
+        ("crash", MemberAction::Crash),
+        ("shutdown", MemberAction::Shutdown),
+        ("wipe", MemberAction::Wipe(ClusterState::Existing)),
+        ("restart", MemberAction::Restart),
+        ("start", MemberAction::Start),
+        ("pause", MemberAction::Pause),
+        ("resume", MemberAction::Resume),
+        ("isolate", MemberAction::Isolate),
+        ("campaign", MemberAction::Campaign),
+        // other words that people try
+        ("kill", MemberAction::Crash),
+        ("stop", MemberAction::Crash),
+    ];
+
+    /// Returns the action with this name.
+    pub fn named(name: &str) -> Option<MemberAction> {
+        MemberAction::NAMED.iter().find(|(known, _)| *known == name).map(|(_, action)| *action)
+    }
+
+    /// Returns the action's own name.
+    pub fn name(self) -> &'static str {
+        let same =
+            |action: &MemberAction| std::mem::discriminant(action) == std::mem::discriminant(&self);
+        MemberAction::NAMED.iter().find(|(_, action)| same(action)).map_or("", |(name, _)| name)
+    }
+
+    /// Returns the action on this member.
+    pub fn action(self, member: MachineId) -> Action {
+        match self {
+            MemberAction::Crash => Action::Crash { member },
+            MemberAction::Shutdown => Action::Shutdown { member },
+            MemberAction::Wipe(state) => Action::Wipe { member, state },
+            MemberAction::Restart => Action::Restart { member },
+            MemberAction::Start => Action::Start { member },
+            MemberAction::Pause => Action::Pause { member },
+            MemberAction::Resume => Action::Resume { member },
+            MemberAction::Isolate => Action::Isolate { member },
+            MemberAction::Campaign => Action::Campaign { member },
+        }
+    }
+
+    fn makes_sense(self, machine: &Machine) -> bool {
+        match self {
+            MemberAction::Crash | MemberAction::Isolate => machine.is_up(),
+            MemberAction::Wipe(_) | MemberAction::Restart | MemberAction::Start => !machine.is_up(),
+            MemberAction::Pause | MemberAction::Campaign | MemberAction::Shutdown => {
+                machine.is_up() && !machine.is_paused()
+            }
+            MemberAction::Resume => machine.is_paused(),
+        }
+    }
+}
+
+impl Who {
+    /// The words that can be written in place of a member.
+    pub const NAMED: [(&'static str, Who); 2] = [("leader", Who::Leader), ("all", Who::All)];
+
+    /// Returns the value that this word stands for.
+    pub fn named(name: &str) -> Option<Who> {
+        Who::NAMED.iter().find(|(known, _)| *known == name).map(|(_, who)| *who)
+    }
+}
+
+impl fmt::Display for Who {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Who::Leader => f.write_str("leader"),
+            Who::All => f.write_str("all"),
+            Who::Client(client) => write!(f, "c{client}"),
+        }
+    }
+}
+
+/// Returns the command for an action and the word after it.
+pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
+    let of_client = |client| {
+        let pause = (action == MemberAction::Pause).then_some(Action::PauseClient { client });
+        pause.or((action == MemberAction::Resume).then_some(Action::ResumeClient { client }))
+    };
+    if let Some(action) = client(text).ok().and_then(of_client) {
+        return Ok(Command::Act(action));
+    }
+    let cut_off = client(text).ok().filter(|_| action == MemberAction::Isolate).map(Who::Client);
+    match Who::named(text).or(cut_off) {
+        Some(who) => Ok(Command::Member { action, who }),
+        None => node(text).map(|member| Command::Act(action.action(member))),
+    }
+}
+
+/// The flags of `wipe`.
+pub const WIPE: &[Flag] = &[flag("state", Takes::OneOf(&ClusterState::NAMES))];
+
+impl Args<'_> {
+    /// `wipe n1`, `wipe n1 --state=new`
+    pub(super) fn wipe(&mut self) -> Result<Command, ParseError> {
+        let words = Words::parse(&self.rest(), WIPE).map_err(|error| self.arg_error(error))?;
+        let state = match words.text("state") {
+            Some((text, at)) => ClusterState::named(&text).ok_or_else(|| {
+                let message = text!("there's no cluster state called {}", go(text.as_bytes()));
+                self.wrong_at(
+                    at,
+                    (message, text!("write new or existing, as with --initial-cluster-state")),
+                )
+            })?,
+            None => ClusterState::Existing,
+        };
+        match words.words.as_slice() {
+            [] => Err(self.missing(MEMBER)),
+            [(at, member)] => {
+                let done = command(MemberAction::Wipe(state), &lossy(member));
+                done.map_err(|wrong| self.wrong_at(*at, wrong))
+            }
+            [_, (at, _), ..] => Err(self.too_many(self.at + at)),
+        }
+    }
+
+    /// `request c2 put a 1`: sends the request of an etcdctl command, without the flags that say how etcdctl prints
+    /// the answer.
+    pub(super) fn request(&mut self) -> Result<Command, ParseError> {
+        let client = self.take("CLIENT", client)?;
+        if self.text() == "load" {
+            let load = self.load(client)?.actions().into_iter().next();
+            return load.map(Command::Act).ok_or_else(|| self.missing("RATE"));
+        }
+        let command = self.call(client)?;
+        let Command::Call { call, .. } = command else { return Ok(command) };
+        if call.task.is_some() || call.credentials.is_some() {
+            let verb = call.request.command();
+            let message = text!("{} makes more than one request", verb);
+            let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
+            return Err(ParseError::new(self.line, self.whole(), message, remedy));
+        }
+        let Call { request, endpoints, timeout, .. } = *call;
+        Ok(Command::Act(Action::Request { client, request, endpoints, timeout }))
+    }
+
+    /// `n1 n2 | n3`
+    pub(super) fn groups(&mut self) -> Result<Vec<Vec<MachineId>>, ParseError> {
+        let mut groups = vec![Vec::new()];
+        let mut seen = Vec::new();
+        while self.at < self.tokens.len() {
+            if self.text() == "|" {
+                groups.push(Vec::new());
+                self.at += 1;
+                continue;
+            }
+            let member = self.take(MEMBER, node)?;
+            if seen.contains(&member) {
+                self.at -= 1;
+                return Err(self.wrong((
+                    text!("{} appears twice", member),
+                    text!("a member can only be in one group"),
+                )));
+            }
+            seen.push(member);
+            groups.last_mut().into_iter().for_each(|group| group.push(member));
+        }
+        if groups.iter().any(|group| group.is_empty()) {
+            let (message, remedy) =
+                (text!("one group has no members"), text!("write partition n1 n2 | n3 n4 n5"));
+            return Err(ParseError::new(self.line, self.whole(), message, remedy));
+        }
+        Ok(groups)
+    }
+
+    /// `latency 10ms`, `latency n1 n2 30ms 40ms`, `latency n1 n2 | n3 30ms`, `latency n3 30ms`
+    pub(super) fn latency(&mut self) -> Result<Action, ParseError> {
+        let mut zones: Vec<Vec<MachineId>> = vec![Vec::new()];
+        loop {
+            match (node(&self.text()), zones.last_mut()) {
+                (Ok(member), Some(zone)) => zone.push(member),
+                _ if self.text() == "|" => zones.push(Vec::new()),
+                _ => break,
+            }
+            self.at += 1;
+        }
+        let (min, max) = self.spans()?;
+        if let [pair] = &zones[..]
+            && pair.len() == 2
+        {
+            zones = pair.iter().map(|member| vec![*member]).collect();
+        }
+        zones.retain(|zone| !zone.is_empty());
+        Ok(if zones.is_empty() {
+            Action::Latency { min, max }
+        } else {
+            Action::ZoneLatency { zones, min, max }
+        })
+    }
+
+    /// `n1 -> n2`
+    pub(super) fn link(&mut self, action: LinkAction) -> Result<Command, ParseError> {
+        let from = self.take(PEER, peer)?;
+        let mut arrow = |sign: &str| {
+            let there = self.text() == sign;
+            self.at += usize::from(there);
+            there
+        };
+        let one_way = arrow("->");
+        if !one_way {
+            arrow("<->");
+        }
+        let to = self.take(PEER, peer)?;
+        let clients = matches!((from, to), (Peer::Client(_), Peer::Client(_)));
+        if from == to || clients {
+            self.at -= 1;
+            let message = text!("there's no such link");
+            let remedy = text!("a link connects two members, or a client and a member");
+            return Err(self.wrong((message, remedy)));
+        }
+        Ok(Command::Link { action, from, to, both: !one_way })
+    }
+
+    /// `cancel`, `cancel c2`, `cancel c2 5`
+    pub(super) fn cancel(&mut self) -> Result<Command, ParseError> {
+        let more = |args: &Args<'_>| args.at < args.tokens.len();
+        let client = if more(self) { self.take("CLIENT", client)? } else { TERMINAL };
+        let command = if more(self) { Some(self.take("NUMBER", number)?) } else { None };
+        Ok(Command::Act(Action::Cancel { client, command }))
+    }
+}
+
+/// Returns the actions that `crash leader` or `restart all` stands for in this world, or an error if there is no such
+/// member.
+pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Action>, Text> {
+    let members: Vec<MachineId> = match who {
+        Who::Leader => goal::leader(world).or(world.leader()).into_iter().collect(),
+        Who::Client(client) => {
+            let link = |it: &Machine| {
+                Command::link(LinkAction::Cut, Peer::Client(client), Peer::Member(it.id))
+            };
+            return Ok(world.machines().flat_map(|machine| link(machine).actions()).collect());
+        }
+        Who::All => {
+            let serving: Vec<MachineId> = world.serving().collect();
+            let fits =
+                |machine: &&Machine| serving.contains(&machine.id) && action.makes_sense(machine);
+            world.machines().filter(fits).map(|machine| machine.id).collect()
+        }
+    };
+    match (who, members.is_empty()) {
+        (Who::Leader, true) => Err(text!("there's no leader right now: `why no-leader`")),
+        (Who::All, true) => Err(text!("there's no member to {} right now", action.name())),
+        _ => Ok(members.into_iter().map(|member| again(world, action, member)).collect()),
+    }
+}
+
+/// Returns the action on this member. If a member is started whose machine has run before, that's a restart.
+pub fn again(world: &World, action: MemberAction, member: MachineId) -> Action {
+    let was_there = world.machine(member).is_some_and(|machine| !machine.is_up());
+    let is_restart = action == MemberAction::Start && was_there;
+    if is_restart { Action::Restart { member } } else { action.action(member) }
+}

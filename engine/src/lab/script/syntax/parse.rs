@@ -1,0 +1,500 @@
+//! Parses a line into a [`Command`]. An error points at the mistake and says what to write instead.
+
+use std::ops::Range;
+
+use super::{
+    scenario,
+    token::{Token, pieces},
+    value::{self, bounded, client, number},
+    what_if,
+};
+use crate::{
+    base::{Release, Text, Time, V3_5_16, quote::lossy},
+    etcd::{
+        etcdctl::{
+            ArgError, Call, Invocation,
+            commands::{ETCDCTL, is_command},
+            parse::{
+                flags::{Flag, Takes, Words, flag},
+                near::{did_you_mean, nearest},
+                value::{Wrong, node},
+            },
+        },
+        raft::ConfChangeTransition,
+    },
+    lab::script::{
+        clause::goal,
+        command::{Command, LinkAction, TERMINAL},
+        error::ParseError,
+        help::{self, Group},
+        member_action::{self, MemberAction},
+        verbs::{self, Argument},
+    },
+    sim::{Action, ClientId, World},
+};
+
+/// Returns the commands of a text, in order. They're separated by `;` and line ends. A line that can't even be split
+/// into words becomes an error in its place.
+pub fn commands(text: &str) -> Vec<Result<&str, ParseError>> {
+    if text.len() > LINE_MAX {
+        return vec![Err(too_long(text))];
+    }
+    pieces(text).into_iter().map(|piece| Ok(&text[piece?.span])).collect()
+}
+
+/// Parses a line for a world whose members are known. Errors about a member can then say more, and `leader` stands
+/// for the current leader wherever a member is expected.
+pub fn parse_in(world: &World, line: &str) -> Result<Option<Command>, ParseError> {
+    parse_for(world.etcdctl_release(), line).or_else(|mistake| {
+        let is_leader = line.get(mistake.span.clone()) == Some("leader") && mistake.line == line;
+        match goal::leader(world).or(world.leader()).filter(|_| is_leader) {
+            Some(leader) => {
+                let (before, after) = (&line[..mistake.span.start], &line[mistake.span.end..]);
+                parse_in(world, &format!("{before}{leader}{after}"))
+            }
+            None => Err(mistake.with_member_id(world)),
+        }
+    })
+}
+
+/// Parses the command in a line; `None` for an empty line or a comment.
+pub fn parse(line: &str) -> Result<Option<Command>, ParseError> {
+    parse_for(&V3_5_16, line)
+}
+
+/// Parses a line of a link or a lesson, which may be meant for any release of etcdctl. The world knows which one when the line runs.
+pub fn parse_for_any(line: &str) -> Result<Option<Command>, ParseError> {
+    let later = || Release::ALL[1..].iter().find_map(|release| parse_for(release, line).ok());
+    parse(line).or_else(|mistake| later().ok_or(mistake))
+}
+
+fn parse_for(release: &'static Release, line: &str) -> Result<Option<Command>, ParseError> {
+    if line.len() > LINE_MAX {
+        return Err(too_long(line));
+    }
+    let mut pieces = pieces(line).into_iter();
+    let Some(first) = pieces.next().transpose()? else { return Ok(None) };
+    if let Some(second) = pieces.next().transpose()? {
+        let message = text!("there's more than one command here");
+        return Err(ParseError::new(line, second.span, message, text!("run them one at a time")));
+    }
+    Args { release, line, tokens: first.tokens, at: 0 }.command().map(Some)
+}
+
+fn too_long(line: &str) -> ParseError {
+    let message =
+        text!("a line can have at most {} bytes, and this one has {}", LINE_MAX, line.len());
+    ParseError::new("", 0..0, message, text!("use a shorter line"))
+}
+
+/// The longest line, in bytes. etcd's limit for a request is 1.5 MiB, and escapes turn one byte into four.
+pub const LINE_MAX: usize = 8 << 20;
+
+/// The most moments that one `step` can take.
+pub const STEPS_MAX: u64 = 1_000_000;
+
+/// The commands of a client that aren't etcdctl's.
+const OF_CLIENTS: [&str; 6] = ["curl", "load", "work", "register", "program", "only-if"];
+
+/// Flags of `run`.
+pub const RUN: &[Flag] = &[flag("limit", Takes::Text)];
+
+/// Flags of `propose-conf-change`.
+pub const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANSITIONS))];
+
+/// The words of a line, read from left to right.
+pub(crate) struct Args<'a> {
+    /// The release of etcdctl that reads the line.
+    pub(crate) release: &'static Release,
+    pub(crate) line: &'a str,
+    pub(crate) tokens: Vec<Token>,
+    pub(crate) at: usize,
+}
+
+impl Args<'_> {
+    fn command(&mut self) -> Result<Command, ParseError> {
+        let settings = self.settings()?;
+        let mut command = self.after_settings()?;
+        if let Command::Call { call, .. } = &mut command {
+            call.settings = settings;
+        }
+        Ok(command)
+    }
+
+    fn after_settings(&mut self) -> Result<Command, ParseError> {
+        let mut sender = TERMINAL;
+        if let Some(name) = self.text().strip_suffix(':') {
+            if let Ok(machine) = node(name) {
+                return self.typed_at(machine);
+            }
+            sender = client(name).map_err(|wrong| self.wrong(wrong))?;
+            self.at += 1;
+            let verb = self.text();
+            if ["", "etcdctl"].contains(&&*verb) || verb.starts_with('-') || is_command(&verb) {
+                return self.call(sender);
+            }
+            if !OF_CLIENTS.contains(&&*verb) {
+                self.at += 1;
+                return Err(self.unknown(&verb));
+            }
+        }
+        let name = self.text();
+        // etcdctl accepts flags before its command; no other command here begins with a flag
+        let of_the_lab = help::entries().any(|e| e.name == name && e.group != Group::Etcdctl);
+        let call = name == "etcdctl" || (!of_the_lab && is_command(&name));
+        if call || name.starts_with('-') {
+            return self.call(sender);
+        }
+        match name.as_str() {
+            "load" => return self.load(sender),
+            "curl" => return self.curl(sender, None),
+            "work" => return self.work(sender),
+            "register" => return self.register(sender),
+            "program" => return self.program(sender),
+            "only-if" => return self.only_if(sender),
+            _ => {}
+        }
+        self.at += 1;
+        let command = match name.as_str() {
+            "run" => return self.run(),
+            "cluster" => return self.cluster(),
+            "propose-conf-change" => return self.conf_change(),
+            "request" => return self.request(),
+            "wipe" => return self.wipe(),
+            "restart" | "start" if self.has_flag() => return self.restart_with_flags(),
+            name if what_if::NAMES.contains(&name) => {
+                return self.what_if(name).map(Command::WhatIf);
+            }
+            "cancel" => self.cancel()?,
+            "jobs" => self.jobs()?,
+            "metrics" => self.metrics()?,
+            "expect" => return Ok(Command::Expect(self.clause()?)),
+            "pause" if self.text() == "when" => return self.pause_when(),
+            "type" => self.type_line()?,
+            "help" => self.help()?,
+            "journal" | "logs" => {
+                let logs = crate::lab::script::commands::logs::parse(&self.rest())
+                    .map_err(|error| self.arg_error(error))?;
+                return Ok(Command::Logs(logs));
+            }
+            _ => {
+                self.split();
+                self.verb(&name)?
+            }
+        };
+        self.end()?;
+        Ok(command)
+    }
+
+    /// `fsync n1 5ms 10ms`, `fsync n1 fails`
+    fn fsync(&mut self) -> Result<Action, ParseError> {
+        let member = self.take(MEMBER, node)?;
+        if self.text() == "fails" {
+            self.at += 1;
+            return Ok(Action::FsyncFails { member });
+        }
+        let (min, max) = self.spans()?;
+        Ok(Action::Fsync { member, min, max })
+    }
+
+    fn verb(&mut self, name: &str) -> Result<Command, ParseError> {
+        if let Some(action) = LinkAction::ALL.iter().find(|d| d.name() == name) {
+            return self.link(*action);
+        }
+        if let Some(action) = MemberAction::named(name) {
+            return self.take(MEMBER, |text| member_action::command(action, text));
+        }
+        if let Some(action) = verbs::parse(name, self)? {
+            return Ok(Command::Act(action));
+        }
+        Ok(match name {
+            "partition" => Command::Act(Action::Partition { groups: self.groups()? }),
+            "fsync" => Command::Act(self.fsync()?),
+            "latency" => Command::Act(self.latency()?),
+            "step" => Command::Step(self.steps()?),
+            "seek" => self.seek()?,
+            "status" => Command::Status,
+            "log" => Command::Log(self.take(MEMBER, node)?),
+            "alerts" => Command::Alerts,
+            "export" => {
+                let member = self.take(MEMBER, node)?;
+                Command::Export { member, older: self.older()? }
+            }
+            "wal" => {
+                let member = self.take(MEMBER, node)?;
+                Command::Wal { member, dump: self.dump() }
+            }
+            "why" => Command::Why(self.why()?),
+            "path" => Command::Path(self.path()?),
+            _ => return Err(self.unknown(name)),
+        })
+    }
+
+    /// Returns the whole command that you need if `name` is a command of other stores, or if you type a lesson's
+    /// `size = 7`.
+    fn meant(&self, name: &str) -> Option<String> {
+        let rest: Vec<&str> =
+            self.tokens[self.at..].iter().map(|token| &self.line[token.span.clone()]).collect();
+        if let ["=", value, ..] = rest[..] {
+            return Some(format!("put {name} {value}"));
+        }
+        let verb = match name.to_ascii_lowercase().as_str() {
+            "set" | "write" | "insert" | "update" | "store" => "put",
+            "read" | "fetch" | "select" | "show" => "get",
+            "delete" | "remove" | "rm" | "unset" => "del",
+            "ls" | "list" | "keys" if rest.is_empty() => "get --prefix \"\" --keys-only",
+            verb if verb != name && is_command(verb) => {
+                return Some([&[verb], &rest[..]].concat().join(" "));
+            }
+            _ => return None,
+        };
+        Some([&[verb], &rest[..]].concat().join(" "))
+    }
+
+    /// Returns etcdctl's error for an unknown command, and suggests a command of the lab or of etcdctl.
+    fn unknown(&self, name: &str) -> ParseError {
+        let near = || nearest(name, help::entries().map(|e| e.name)).map(str::to_string);
+        let remedy = match (name, self.meant(name).or_else(near)) {
+            ("undo" | "back", _) => text!("go back in time with seek, and continue from there"),
+            ("exit" | "quit" | "logout", _) => {
+                text!("there's nothing to leave, because this isn't a shell")
+            }
+            (_, Some(near)) => did_you_mean(&near),
+            (_, None) => text!("help lists all commands"),
+        };
+        let error = ArgError::unknown_command(self.release, &ETCDCTL, 0, name.as_bytes());
+        let span = self.tokens[self.at - 1].span.clone();
+        let mistake = ParseError::new(self.line, span, error.message.clone(), remedy);
+        mistake.written(error.code, error.written())
+    }
+
+    pub(crate) fn call(&mut self, client: ClientId) -> Result<Command, ParseError> {
+        if self.text() == "etcdctl" {
+            self.at += 1;
+        }
+        let input = self.input();
+
+        let asked = Call::read(self.release, &self.rest(), input.as_deref()).map_err(|error| {
+            let (code, written) = (error.code, error.written());
+            self.arg_error(error).written(code, written)
+        })?;
+        Ok(match asked {
+            Invocation::Call(call) => Command::Call { client, call },
+            Invocation::Usage(words) => Command::Usage(words),
+            Invocation::About(command) => Command::About(command),
+        })
+    }
+
+    fn cluster(&mut self) -> Result<Command, ParseError> {
+        let scenario = scenario::parse(&self.rest()).map_err(|error| self.arg_error(error))?;
+        Ok(Command::Cluster(scenario))
+    }
+
+    /// `propose-conf-change n1 v4 l5 r2 --transition=explicit`, as in the transcripts of etcd's raft.
+    fn conf_change(&mut self) -> Result<Command, ParseError> {
+        let words = Words::parse(&self.rest(), CONF_CHANGE).map_err(|e| self.arg_error(e))?;
+        let transition = match words.text("transition") {
+            Some((text, at)) => value::transition(&text).map_err(|w| self.wrong_at(at, w))?,
+            None => ConfChangeTransition::Auto,
+        };
+        let Some((first, rest)) = words.words.split_first() else {
+            return Err(self.missing(MEMBER));
+        };
+        let member = node(&lossy(&first.1)).map_err(|wrong| self.wrong_at(first.0, wrong))?;
+        let change = |(at, word): &(usize, Vec<u8>)| {
+            value::change(&lossy(word)).map_err(|wrong| self.wrong_at(*at, wrong))
+        };
+        let changes = rest.iter().map(change).collect::<Result<Vec<_>, _>>()?;
+        Ok(Command::Act(Action::ProposeConfChange { member, changes, transition }))
+    }
+
+    /// Parses the lab's own `help`. A command may follow, or `etcdctl` for etcdctl's own usage.
+    fn help(&mut self) -> Result<Command, ParseError> {
+        let words: Vec<String> = self.rest().iter().map(|word| lossy(word)).collect();
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        if words.iter().any(|word| word.starts_with('-')) {
+            self.at -= 1;
+            return self.call(TERMINAL);
+        }
+        self.at = self.tokens.len();
+        match words.as_slice() {
+            [] => return Ok(Command::Help(None)),
+            ["etcdctl", rest @ ..] => {
+                return Ok(Command::Usage(rest.iter().map(|word| word.to_string()).collect()));
+            }
+            _ => {}
+        }
+        let name = words.join(" ");
+        match help::entry(&name) {
+            Some(_) => Ok(Command::Help(Some(name))),
+            None => Ok(Command::Usage(words.iter().map(|word| word.to_string()).collect())),
+        }
+    }
+
+    fn steps(&mut self) -> Result<u32, ParseError> {
+        if self.at == self.tokens.len() {
+            return Ok(1);
+        }
+        self.take("MOMENTS", |text| match number(text)? {
+            n @ 1..=STEPS_MAX => Ok(n as u32),
+            n => Err((text!("can't step {} moments", n), text!("write 1 to {}", STEPS_MAX))),
+        })
+    }
+
+    fn seek(&mut self) -> Result<Command, ParseError> {
+        self.take(text!("MOMENT or TIME"), |text| {
+            if text.bytes().all(|b| b.is_ascii_digit()) {
+                let moment = number(text)?.try_into();
+                let too_big = |_| (text!("there's no moment {}", text), Text::default());
+                return moment.map(Command::SeekMoment).map_err(too_big);
+            }
+            crate::etcd::etcdctl::parse::value::span(text).map(Command::SeekTime).map_err(
+                |(message, _)| {
+                    (message, text!("write the number of a moment, or a time such as 1200ms"))
+                },
+            )
+        })
+    }
+
+    /// Reads one duration, or the shortest and the longest.
+    pub(crate) fn spans(&mut self) -> Result<(Time, Time), ParseError> {
+        let min = self.take(TIME, bounded)?;
+        if self.at == self.tokens.len() {
+            return Ok((min, min));
+        }
+        let max = self.take(TIME, bounded)?;
+        if min <= max {
+            return Ok((min, max));
+        }
+        self.at -= 1;
+        let message = text!("{} is shorter than {}", max, min);
+        Err(self.wrong((message, text!("write the shortest time first, then the longest"))))
+    }
+
+    /// Returns true if no words are left.
+    pub(crate) fn is_done(&self) -> bool {
+        self.at >= self.tokens.len()
+    }
+
+    /// Returns the next word as text; empty at the end.
+    pub(crate) fn text(&self) -> String {
+        self.tokens.get(self.at).map(|token| lossy(&token.bytes)).unwrap_or_default()
+    }
+
+    /// Returns all words that are left.
+    pub(crate) fn rest(&self) -> Vec<Vec<u8>> {
+        self.tokens[self.at..].iter().map(|token| token.bytes.clone()).collect()
+    }
+
+    /// Reads the next word as a value.
+    pub(crate) fn take<T>(
+        &mut self,
+        what: impl Into<Text>,
+        read: impl Fn(&str) -> Result<T, Wrong>,
+    ) -> Result<T, ParseError> {
+        if self.at >= self.tokens.len() {
+            return Err(self.missing(what));
+        }
+        let value = read(&self.text()).map_err(|wrong| self.wrong(wrong))?;
+        self.at += 1;
+        Ok(value)
+    }
+
+    /// Reads the next word as an argument of a command in [`verbs`].
+    pub(crate) fn argument<T>(&mut self, argument: &Argument<T>) -> Result<T, ParseError> {
+        self.take(argument.name, argument.read)
+    }
+
+    pub(crate) fn missing(&self, what: impl Into<Text>) -> ParseError {
+        let end = self.tokens.last().map_or(0, |token| token.span.end);
+        let after = (end + 1).min(self.line.len());
+        let after = if self.line.is_char_boundary(after) { after } else { end };
+        let name = self.tokens.first().map(|token| lossy(&token.bytes)).unwrap_or_default();
+        let remedy = help::entry(&name).map(help::usage);
+        let message = text!("{} is missing", what.into());
+        ParseError::new(self.line, after..after, message, remedy.unwrap_or_default())
+    }
+
+    pub(crate) fn wrong(&self, wrong: Wrong) -> ParseError {
+        self.wrong_at(0, wrong)
+    }
+
+    /// Returns an error for the word that comes `ahead` words after the next one.
+    pub(crate) fn wrong_at(&self, ahead: usize, (message, remedy): Wrong) -> ParseError {
+        let span = self.tokens.get(self.at + ahead).map(|token| token.span.clone());
+        ParseError::new(self.line, span.unwrap_or(self.whole()), message, remedy)
+    }
+
+    pub(crate) fn arg_error(&self, error: ArgError) -> ParseError {
+        match self.tokens.get(self.at + error.at) {
+            Some(token) => {
+                ParseError::new(self.line, token.span.clone(), error.message, error.remedy)
+            }
+            None => ParseError { message: error.message, remedy: error.remedy, ..self.missing("") },
+        }
+    }
+
+    pub(crate) fn too_many(&self, at: usize) -> ParseError {
+        let span = self.tokens.get(at).map_or(self.whole(), |token| token.span.clone());
+        let name = self.tokens.first().map(|token| lossy(&token.bytes)).unwrap_or_default();
+        let remedy = help::entry(&name).map(help::usage);
+        ParseError::new(
+            self.line,
+            span,
+            text!("there's one word too many"),
+            remedy.unwrap_or_default(),
+        )
+    }
+
+    pub(crate) fn end(&self) -> Result<(), ParseError> {
+        if self.at < self.tokens.len() { Err(self.too_many(self.at)) } else { Ok(()) }
+    }
+
+    pub(crate) fn whole(&self) -> Range<usize> {
+        let start = self.tokens.first().map_or(0, |token| token.span.start);
+        start..self.tokens.last().map_or(0, |token| token.span.end)
+    }
+
+    /// Splits the words that are left at commas, and at `|` and `->`, so that you can leave out the spaces around
+    /// them.
+    pub(crate) fn split(&mut self) {
+        let rest = self.tokens.split_off(self.at.min(self.tokens.len()));
+        for token in rest {
+            let bare = self.line.get(token.span.clone()) == Some(&lossy(&token.bytes));
+            if bare { self.split_word(token.span) } else { self.tokens.push(token) }
+        }
+    }
+
+    fn split_word(&mut self, span: Range<usize>) {
+        let (mut start, mut at) = (span.start, span.start);
+        let word = |range: Range<usize>| Token {
+            bytes: self.line.as_bytes()[range.clone()].to_vec(),
+            span: range,
+            is_input: false,
+        };
+        let mut out = Vec::new();
+        while at < span.end {
+            let rest = &self.line[at..span.end];
+            let sign = ["<->", "->", "|", ","].into_iter().find(|sign| rest.starts_with(sign));
+            let Some(sign) = sign else {
+                at += rest.chars().next().map_or(1, char::len_utf8);
+                continue;
+            };
+            if start < at {
+                out.push(word(start..at));
+            }
+            if sign != "," {
+                out.push(word(at..at + sign.len()));
+            }
+            at += sign.len();
+            start = at;
+        }
+        if start < span.end {
+            out.push(word(start..span.end));
+        }
+        self.tokens.extend(out);
+    }
+}
+
+pub(crate) const MEMBER: &str = "MEMBER";
+const TIME: &str = "TIME";

@@ -1,0 +1,102 @@
+//! `restart` with flags: `restart n1 --version=3.6`, `--max-learners=2`, `--without=enable-v2`, `--force-new-cluster`.
+
+use super::{
+    parse::{Args, MEMBER},
+    quoted::quote,
+    scenario::{VERSIONS, release},
+};
+use crate::{
+    base::{MachineId, quote::lossy},
+    etcd::etcdctl::parse::{
+        flags::{ArgError, Flag, Takes, Words, flag},
+        value::node,
+    },
+    lab::script::{
+        command::Command,
+        error::ParseError,
+        member_action::{self, MemberAction},
+    },
+    sim::{Action, Replacement, process::flags},
+};
+
+/// The flags that the lab reads itself. All others go to etcd.
+const OWN: &[Flag] = &[
+    flag("version", Takes::OneOf(&VERSIONS)),
+    flag("without", Takes::Text),
+    flag("force-new-cluster", Takes::Bool),
+    flag("data-dir", Takes::Text),
+];
+
+/// Returns the flags that completion offers.
+pub fn flags() -> Vec<Flag> {
+    [OWN, &[flag("max-learners", Takes::Text), flag("snapshot-count", Takes::Text)]].concat()
+}
+
+impl Args<'_> {
+    /// Returns true if a flag follows.
+    pub(super) fn has_flag(&self) -> bool {
+        self.rest().iter().any(|word| word.starts_with(b"--"))
+    }
+
+    pub(super) fn restart_with_flags(&mut self) -> Result<Command, ParseError> {
+        let mut how = Replacement::default();
+        let (mut own, mut places) = (Vec::new(), Vec::new());
+        for (at, word) in self.rest().into_iter().enumerate() {
+            let is_etcds = |flag: &&str| {
+                !flag.is_empty() && OWN.iter().all(|own| own.name != flags::split(flag).0)
+            };
+            match lossy(&word).strip_prefix("--").filter(is_etcds) {
+                Some(flag) => how.flags.push(flag.into()),
+                None => {
+                    own.push(word);
+                    places.push(at);
+                }
+            }
+        }
+        let place = |at: usize| places.get(at).copied().unwrap_or(self.rest().len());
+        let words = Words::parse(&own, OWN)
+            .map_err(|error| self.arg_error(ArgError { at: place(error.at), ..error }))?;
+        let (at, member) = match words.words.as_slice() {
+            [] => return Err(self.missing(MEMBER)),
+            [(at, member)] => (place(*at), lossy(member)),
+            [_, (at, _), ..] => return Err(self.too_many(self.at + place(*at))),
+        };
+        if let Some((text, at)) = words.text("version") {
+            how.release = Some(release(&text).map_err(|wrong| self.wrong_at(place(at), wrong))?);
+        }
+        let without = words.text("without").map(|(names, _)| names).unwrap_or_default();
+        let names = without.split(',').map(|name| name.trim_start_matches('-'));
+        how.without = names.filter(|name| !name.is_empty()).map(String::from).collect();
+        let is_forced = words.on("force-new-cluster");
+        let (dir, is_replaced) = (words.text("data-dir"), how != Replacement::default());
+        if !is_replaced && !is_forced && dir.is_none() {
+            return member_action::command(MemberAction::Restart, &member)
+                .map_err(|wrong| self.wrong_at(at, wrong));
+        }
+        let member = node(&member).map_err(|wrong| self.wrong_at(at, wrong))?;
+        Ok(Command::Act(match (is_replaced, dir) {
+            (true, None) if !is_forced => Action::Replace { member, how },
+            (true, _) => {
+                let message = text!(
+                    "--force-new-cluster and --data-dir can't be combined with other flags here"
+                );
+                return Err(self.wrong_at(
+                    at,
+                    (message, text!("restart the member twice, with one change each time")),
+                ));
+            }
+            (false, Some((dir, _))) => Action::RestartFrom { member, dir },
+            (false, None) => Action::RestartAlone { member },
+        }))
+    }
+}
+
+/// Returns the line of a replacement.
+pub(crate) fn line(member: MachineId, how: &Replacement) -> String {
+    let version = how.release.map(|release| format!("version={}", release.short_name()));
+    let without = (!how.without.is_empty()).then(|| format!("without={}", how.without.join(",")));
+    let flags = version.iter().chain(&how.flags).chain(&without);
+    flags.fold(format!("restart {member}"), |line, flag| {
+        line + " " + &quote(format!("--{flag}").as_bytes())
+    })
+}

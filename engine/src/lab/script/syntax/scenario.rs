@@ -1,0 +1,373 @@
+//! Parses the words after `cluster`, as in `cluster 5 --seed=7`, into a scenario, and writes them.
+
+use super::value::{bounded, number};
+use crate::{
+    base::{
+        Release, Time,
+        quote::{go, lossy},
+    },
+    etcd::{
+        etcdctl::parse::{
+            flags::{ArgError, Flag, Takes, Words, flag},
+            value::{Wrong, span},
+        },
+        server::Quota,
+        wal::segment::SEGMENT_BYTES,
+    },
+    sim::{AutoCompaction, ReadMode, Rule, Scenario, Upkeep},
+};
+
+/// Flags of `cluster`.
+pub const FLAGS: &[Flag] = &[
+    flag("version", Takes::OneOf(&VERSIONS)),
+    flag("max-learners", Takes::Text),
+    flag("enable-v2", Takes::Bool),
+    flag("seed", Takes::Text),
+    flag("heartbeat-interval", Takes::Text),
+    flag("election-ticks", Takes::Text),
+    flag("latency", Takes::Text),
+    flag("client-latency", Takes::Text),
+    flag("fsync", Takes::Text),
+    flag("command-timeout", Takes::Text),
+    flag("snapshot-count", Takes::Text),
+    flag("snapshot-catchup-entries", Takes::Text),
+    flag("segment-size-bytes", Takes::Text),
+    flag("max-size-per-msg", Takes::Text),
+    flag("max-inflight-msgs", Takes::Text),
+    flag("reads", Takes::OneOf(&READS)),
+    flag("pre-vote", Takes::Bool),
+    flag("check-quorum", Takes::Bool),
+    flag("vote-lease", Takes::Bool),
+    flag("commit-current-term", Takes::Bool),
+    flag("persist-before-answer", Takes::Bool),
+    flag("read-index", Takes::Bool),
+    flag("lease-full-ttl", Takes::Bool),
+    flag("lock-fencing", Takes::Bool),
+    flag("watch-catch-up", Takes::Bool),
+    flag(COMPACTION_MODE, Takes::OneOf(&COMPACTION_MODES)),
+    flag(COMPACTION_RETENTION, Takes::Text),
+    flag(PROGRESS_INTERVAL, Takes::Text),
+    flag(CHECKPOINT, Takes::Bool),
+    flag(CHECKPOINT_PERSIST, Takes::Bool),
+    flag(QUOTA, Takes::Number),
+    flag(INITIAL_CHECK, Takes::Bool),
+    flag(CHECK_TIME, Takes::Text),
+    flag(COMPACT_CHECK, Takes::Bool),
+    flag(COMPACT_CHECK_TIME, Takes::Text),
+];
+
+/// etcd's own names for the flags of a server's background tasks.
+const COMPACTION_MODE: &str = "auto-compaction-mode";
+const COMPACTION_RETENTION: &str = "auto-compaction-retention";
+const COMPACTION_MODES: [&str; 2] = ["periodic", "revision"];
+const PROGRESS_INTERVAL: &str = "experimental-watch-progress-notify-interval";
+const CHECKPOINT: &str = "experimental-enable-lease-checkpoint";
+const CHECKPOINT_PERSIST: &str = "experimental-enable-lease-checkpoint-persist";
+
+const QUOTA: &str = "quota-backend-bytes";
+const INITIAL_CHECK: &str = "experimental-initial-corrupt-check";
+const CHECK_TIME: &str = "experimental-corrupt-check-time";
+const COMPACT_CHECK: &str = "experimental-compact-hash-check-enabled";
+const COMPACT_CHECK_TIME: &str = "experimental-compact-hash-check-time";
+
+/// The ways to serve a linearizable read.
+pub const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
+
+/// Parses the words after `cluster`.
+pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
+    let words = Words::parse(args, FLAGS)?;
+    let mut scenario = Scenario { members: members(&words)?, ..Scenario::default() };
+    if let Some(seed) = read(&words, "seed", number)? {
+        scenario.seed = seed;
+    }
+    scenario.release = read(&words, "version", release)?.unwrap_or(scenario.release);
+    let timings = &mut scenario.timings;
+    let set = |into: &mut (Time, Time), name| -> Result<(), ArgError> {
+        if let Some(spans) = read(&words, name, range)? {
+            *into = spans;
+        }
+        Ok(())
+    };
+    set(&mut timings.latency, "latency")?;
+    set(&mut timings.client_latency, "client-latency")?;
+    set(&mut timings.fsync, "fsync")?;
+    if let Some(heartbeat) = read(&words, "heartbeat-interval", beat)? {
+        timings.heartbeat = heartbeat;
+    }
+    if let Some(ticks) = read(&words, "election-ticks", ticks)? {
+        timings.election_ticks = ticks;
+    }
+    if let Some(timeout) = read(&words, "command-timeout", bounded)? {
+        timings.command_timeout = timeout;
+    }
+    if let Some(count) = read(&words, "snapshot-count", snapshot_count)? {
+        scenario.snapshot_count = count;
+    }
+    if let Some(entries) = read(&words, "snapshot-catchup-entries", entries)? {
+        scenario.catch_up_entries = entries;
+    }
+    if let Some(bytes) = read(&words, "segment-size-bytes", segment_bytes)? {
+        scenario.segment_bytes = bytes;
+    }
+    if let Some(bytes) = read(&words, "max-size-per-msg", at_least_one)? {
+        scenario.max_size_per_msg = bytes;
+    }
+    if let Some(messages) = read(&words, "max-inflight-msgs", at_least_one)? {
+        scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
+    }
+    scenario.upkeep = upkeep(&words)?;
+    scenario.flags = etcd_flags(&words);
+    for rule in Rule::ALL {
+        if let Some(on) = words.switch(rule.name()) {
+            scenario.rules.set(rule, on);
+        }
+    }
+    if let Some(mode) = read(&words, "reads", read_mode)? {
+        scenario.reads = mode;
+    }
+    if scenario.reads == ReadMode::Lease && !scenario.rules.check_quorum {
+        let at = words.text("reads").map_or(words.len, |(_, at)| at);
+        let message = text!("lease reads need check-quorum");
+        return Err(ArgError::new(at, 1, message).remedy(text!("leave out one of the two flags")));
+    }
+    Ok(scenario)
+}
+
+/// Returns the words after `cluster`, with only the values that differ from the default.
+pub fn words(scenario: &Scenario) -> String {
+    let usual = Scenario::default();
+    let mut out = format!("{}", scenario.members);
+    let mut add = |differs: bool, name: &str, value: String| {
+        if differs {
+            out += &format!(" --{name}={value}");
+        }
+    };
+    let (ours, theirs) = (&scenario.timings, &usual.timings);
+    add(scenario.release != usual.release, "version", scenario.release.short_name());
+    add(scenario.seed != usual.seed, "seed", scenario.seed.to_string());
+    add(ours.heartbeat != theirs.heartbeat, "heartbeat-interval", ours.heartbeat.to_string());
+    add(
+        ours.election_ticks != theirs.election_ticks,
+        "election-ticks",
+        ours.election_ticks.to_string(),
+    );
+    let spans = |(min, max): (Time, Time)| format!("{min}..{max}");
+    add(ours.latency != theirs.latency, "latency", spans(ours.latency));
+    add(ours.client_latency != theirs.client_latency, "client-latency", spans(ours.client_latency));
+    add(ours.fsync != theirs.fsync, "fsync", spans(ours.fsync));
+    add(
+        ours.command_timeout != theirs.command_timeout,
+        "command-timeout",
+        ours.command_timeout.to_string(),
+    );
+    let counts = [
+        ("snapshot-count", scenario.snapshot_count, usual.snapshot_count),
+        ("snapshot-catchup-entries", scenario.catch_up_entries, usual.catch_up_entries),
+        ("segment-size-bytes", scenario.segment_bytes, usual.segment_bytes),
+        ("max-size-per-msg", scenario.max_size_per_msg, usual.max_size_per_msg),
+        (
+            "max-inflight-msgs",
+            u64::from(scenario.max_inflight_msgs),
+            u64::from(usual.max_inflight_msgs),
+        ),
+    ];
+    for (name, ours, theirs) in counts {
+        add(ours != theirs, name, ours.to_string());
+    }
+    add(scenario.reads != usual.reads, "reads", scenario.reads.name().to_string());
+    add_upkeep(&scenario.upkeep, &mut add);
+    for (name, value) in scenario.flags.iter().map(|flag| crate::sim::process::flags::split(flag)) {
+        add(true, name, value.into());
+    }
+    for rule in scenario.rules.off() {
+        add(true, rule.name(), false.to_string());
+    }
+    out
+}
+
+/// Returns the flags that go to etcd as they are. A release that doesn't have them refuses to start.
+fn etcd_flags(words: &Words) -> Vec<String> {
+    let learners = words.text("max-learners").map(|(count, _)| format!("max-learners={count}"));
+    learners.into_iter().chain(words.on("enable-v2").then(|| "enable-v2=true".into())).collect()
+}
+
+/// Parses the flags for what members do by themselves.
+fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
+    let usual = Upkeep::default();
+    let mode = words.text(COMPACTION_MODE).map_or(String::new(), |(mode, _)| mode);
+    let retention = if mode == COMPACTION_MODES[1] { by_revision } else { by_period };
+    let check_time = read(words, CHECK_TIME, bounded)?.filter(|time| *time > Time(0));
+    let hash_time = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
+    Ok(Upkeep {
+        // they are flags of each machine
+        limits: Default::default(),
+        progress_interval: read(words, PROGRESS_INTERVAL, beat)?.unwrap_or(usual.progress_interval),
+        auto_compaction: read(words, COMPACTION_RETENTION, retention)?
+            .unwrap_or(usual.auto_compaction),
+        lease_checkpoint: words.on(CHECKPOINT),
+        lease_checkpoint_persist: words.on(CHECKPOINT_PERSIST),
+        quota: Quota(words.int(QUOTA).unwrap_or(0)),
+        initial_corrupt_check: words.on(INITIAL_CHECK),
+        corrupt_check_time: check_time.map(|time| time.max(Time::from_ms(1))),
+        compact_hash_check_time: words.on(COMPACT_CHECK).then_some(hash_time),
+    })
+}
+
+/// Calls `add` for each of those flags: whether it differs from the default, its name and its value.
+fn add_upkeep(upkeep: &Upkeep, add: &mut impl FnMut(bool, &str, String)) {
+    let mode = |at: usize| COMPACTION_MODES[at].to_string();
+    match upkeep.auto_compaction {
+        AutoCompaction::Off => {}
+        AutoCompaction::Periodic(period) => {
+            add(true, COMPACTION_MODE, mode(0));
+            add(true, COMPACTION_RETENTION, period.to_string());
+        }
+        AutoCompaction::Revision(kept) => {
+            add(true, COMPACTION_MODE, mode(1));
+            add(true, COMPACTION_RETENTION, kept.to_string());
+        }
+    }
+    let interval = upkeep.progress_interval;
+    add(interval != Upkeep::default().progress_interval, PROGRESS_INTERVAL, interval.to_string());
+    add(upkeep.lease_checkpoint, CHECKPOINT, true.to_string());
+    add(upkeep.lease_checkpoint_persist, CHECKPOINT_PERSIST, true.to_string());
+    add(upkeep.quota != Quota::default(), QUOTA, upkeep.quota.0.to_string());
+    add(upkeep.initial_corrupt_check, INITIAL_CHECK, true.to_string());
+    add(upkeep.compact_hash_check_time.is_some(), COMPACT_CHECK, true.to_string());
+    for (name, time) in [
+        (CHECK_TIME, upkeep.corrupt_check_time),
+        (COMPACT_CHECK_TIME, upkeep.compact_hash_check_time),
+    ] {
+        add(time.is_some(), name, time.unwrap_or_default().to_string());
+    }
+}
+
+/// Parses the size of a segment. The limit is etcd's own size, which has to fit into the page's memory.
+fn segment_bytes(text: &str) -> Result<u64, Wrong> {
+    let bytes = at_least_one(text)?;
+    if bytes > SEGMENT_BYTES {
+        let message = text!("a segment can have at most {} bytes", SEGMENT_BYTES);
+        return Err((message, text!("write a size such as --segment-size-bytes=64000")));
+    }
+    Ok(bytes)
+}
+
+/// Parses a period such as `10m`, or a number of hours; 0 keeps all revisions.
+fn by_period(text: &str) -> Result<AutoCompaction, Wrong> {
+    let hours = text.parse::<u64>().ok().and_then(|hours| hours.checked_mul(3_600_000_000));
+    let period = hours.map_or_else(|| span(text), |us| Ok(Time(us)))?;
+    Ok(if period == Time(0) { AutoCompaction::Off } else { AutoCompaction::Periodic(period) })
+}
+
+/// Parses the number of revisions to keep; 0 keeps all.
+fn by_revision(text: &str) -> Result<AutoCompaction, Wrong> {
+    let kept = i64::try_from(number(text)?).unwrap_or(i64::MAX);
+    Ok(if kept == 0 { AutoCompaction::Off } else { AutoCompaction::Revision(kept) })
+}
+
+/// What `--version` is completed to.
+pub const VERSIONS: [&str; 4] = ["3.5.16", "3.5", "3.6", "3.7"];
+
+/// Parses a release, such as `3.6` or `3.5.16`.
+pub(crate) fn release(text: &str) -> Result<&'static Release, Wrong> {
+    Release::named(text).ok_or_else(|| {
+        let message = text!("etcd {} isn't available here", go(text.as_bytes()));
+        (message, text!("write one of {}", Release::ALL.map(|one| one.version).join(", ")))
+    })
+}
+
+/// Parses a read mode, such as `lease`.
+pub(crate) fn read_mode(text: &str) -> Result<ReadMode, Wrong> {
+    ReadMode::named(text).ok_or_else(|| {
+        let message = text!("there's no read mode called {}", go(text.as_bytes()));
+        (message, text!("write one of {}", READS.join(", ")))
+    })
+}
+
+fn members(words: &Words) -> Result<u64, ArgError> {
+    let remedy = text!("write 1 to {}, as in cluster 5", Scenario::MEMBERS_MAX);
+    let Some((at, text)) = words.words.first() else {
+        return Err(
+            ArgError::new(words.len, 1, text!("the number of members is missing")).remedy(remedy)
+        );
+    };
+    if let Some((at, _)) = words.words.get(1) {
+        return Err(ArgError::new(*at, 1, text!("there's one word too many"))
+            .remedy(text!("write cluster 5 --seed=7")));
+    }
+    let text = lossy(text);
+    match number(&text) {
+        Ok(n) if (1..=Scenario::MEMBERS_MAX).contains(&n) => Ok(n),
+        _ => {
+            let message = text!("a cluster can't have {} members", go(text.as_bytes()));
+            Err(ArgError::new(*at, 1, message).remedy(remedy))
+        }
+    }
+}
+
+fn read<T>(
+    words: &Words,
+    name: &str,
+    value: impl Fn(&str) -> Result<T, Wrong>,
+) -> Result<Option<T>, ArgError> {
+    let Some((text, at)) = words.text(name) else { return Ok(None) };
+    let error = |(message, remedy): Wrong| ArgError::new(at, 1, message).remedy(remedy);
+    value(&text).map(Some).map_err(error)
+}
+
+/// Parses a range such as `14ms..22ms`, or a single duration for both ends.
+fn range(text: &str) -> Result<(Time, Time), Wrong> {
+    let (min, max) = text.split_once("..").unwrap_or((text, text));
+    let (min, max) = (bounded(min)?, bounded(max)?);
+    if min <= max {
+        return Ok((min, max));
+    }
+    Err((
+        text!("{} is shorter than {}", max, min),
+        text!("write the shortest time first: 14ms..22ms"),
+    ))
+}
+
+fn beat(text: &str) -> Result<Time, Wrong> {
+    match bounded(text)? {
+        beat if beat >= Time::from_ms(1) => Ok(beat),
+        beat => Err((text!("{} is too short for a heartbeat", beat), text!("write at least 1ms"))),
+    }
+}
+
+fn ticks(text: &str) -> Result<u64, Wrong> {
+    match number(text)? {
+        ticks @ 2..=1000 => Ok(ticks),
+        ticks => Err((
+            text!("an election timeout can't be {} ticks", ticks),
+            text!("it must be longer than one heartbeat: write 2 to 1000 (etcd's default is 10)"),
+        )),
+    }
+}
+
+fn snapshot_count(text: &str) -> Result<u64, Wrong> {
+    match entries(text)? {
+        0 => Err((text!("etcd can't take a snapshot every 0 entries"), text!("write at least 1"))),
+        count => Ok(count),
+    }
+}
+
+fn at_least_one(text: &str) -> Result<u64, Wrong> {
+    match number(text)? {
+        n if (1..=ENTRIES_MAX).contains(&n) => Ok(n),
+        n => Err((text!("{} is out of range", n), text!("write 1 to {}", ENTRIES_MAX))),
+    }
+}
+
+/// Parses a number of log entries.
+fn entries(text: &str) -> Result<u64, Wrong> {
+    match number(text)? {
+        entries if entries <= ENTRIES_MAX => Ok(entries),
+        entries => {
+            Err((text!("{} entries are too many", entries), text!("write at most {}", ENTRIES_MAX)))
+        }
+    }
+}
+
+/// The limit for these numbers. No run is long enough to need more.
+const ENTRIES_MAX: u64 = 1_000_000_000;

@@ -1,0 +1,259 @@
+//! Parses and prints the commands that ask what else could have happened.
+
+use super::{
+    parse::{Args, parse_for_any},
+    quoted::quote,
+    scenario,
+    value::{bounded, number, rule},
+};
+use crate::{
+    base::{Bytes, Time, quote::lossy},
+    etcd::etcdctl::parse::{
+        flags::{Flag, Takes, Words, flag},
+        value::Wrong,
+    },
+    lab::script::{
+        clause::Clause,
+        command::Command,
+        error::ParseError,
+        study::{Question, twin::Other},
+    },
+    sim::MomentId,
+};
+use std::fmt;
+
+/// One of these commands.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum WhatIf {
+    /// `branches`
+    Branches,
+    /// `branch 2`. Here, the first branch is 0.
+    Branch(usize),
+    /// `compare 2`, `compare --version=3.6`, `compare off`
+    Compare(Option<Other>),
+    /// `odds`, `decided`, `soak`
+    Study(Question),
+    /// `history`, `history color`
+    History(Option<Bytes>),
+    /// `breakpoint changed color`; without a clause, the list.
+    Breakpoint(Option<Clause>),
+    /// `breakpoint off 2`; without a number, all of them. Here, the first one is 0.
+    BreakpointOff(Option<usize>),
+}
+
+pub(crate) const NAMES: [&str; 8] =
+    ["branches", "branch", "compare", "odds", "decided", "soak", "history", "breakpoint"];
+
+/// Returns the flags of a command.
+pub(crate) fn flags(name: &str) -> &'static [Flag] {
+    const ODDS: &[Flag] = &[flag("for", Takes::Text), flag("do", Takes::Text)];
+    const DECIDED: &[Flag] = &[flag("for", Takes::Text), flag("from", Takes::Text)];
+    const SOAK: &[Flag] = &[flag("rule", Takes::Text), flag("runs", Takes::Text)];
+    match name {
+        "odds" => ODDS,
+        "decided" => DECIDED,
+        "soak" => SOAK,
+        _ => scenario::FLAGS,
+    }
+}
+
+impl Args<'_> {
+    pub(crate) fn what_if(&mut self, name: &str) -> Result<WhatIf, ParseError> {
+        let is_off = self.text() == "off";
+        let asked = match name {
+            "branches" => WhatIf::Branches,
+            "branch" => WhatIf::Branch(self.take("NUMBER", place)?),
+            "history" if self.is_done() => WhatIf::History(None),
+            "history" => {
+                self.at += 1;
+                WhatIf::History(Some(Bytes::from(self.tokens[self.at - 1].bytes.clone())))
+            }
+            "breakpoint" if self.is_done() => WhatIf::Breakpoint(None),
+            "breakpoint" if is_off => {
+                self.at += 1;
+                WhatIf::BreakpointOff(if self.is_done() {
+                    None
+                } else {
+                    Some(self.take("NUMBER", place)?)
+                })
+            }
+            "breakpoint" => return Ok(WhatIf::Breakpoint(Some(self.clause()?))),
+            "compare" if is_off => WhatIf::Compare(self.take("off", |_| Ok(None))?),
+            "compare" if self.text().starts_with('-') => return self.other_flags(),
+            "compare" => WhatIf::Compare(Some(Other::Branch(self.take("BRANCH", place)?))),
+            _ => return self.question(name).map(WhatIf::Study),
+        };
+        self.end()?;
+        Ok(asked)
+    }
+
+    fn other_flags(&mut self) -> Result<WhatIf, ParseError> {
+        let words =
+            Words::parse(&self.rest(), scenario::FLAGS).map_err(|error| self.arg_error(error))?;
+        if let Some((at, _)) = words.words.first() {
+            return Err(self.too_many(self.at + at));
+        }
+        let with_members = [self.rest(), vec![b"3".to_vec()]].concat();
+        scenario::parse(&with_members).map_err(|error| self.arg_error(error))?;
+        Ok(WhatIf::Compare(Some(Other::Flags(
+            self.rest().iter().map(|word| lossy(word)).collect(),
+        ))))
+    }
+
+    fn question(&mut self, name: &str) -> Result<Question, ParseError> {
+        let words =
+            Words::parse(&self.rest(), flags(name)).map_err(|error| self.arg_error(error))?;
+        let said: Vec<String> = words.words.iter().map(|(_, word)| lossy(word)).collect();
+        let mut said: Vec<&str> = said.iter().map(String::as_str).collect();
+        let wrong = |(at, wrong): (usize, Wrong)| {
+            self.wrong_at(words.words.get(at).map_or(0, |(at, _)| *at), wrong)
+        };
+        if name == "soak" {
+            if let Some((at, _)) = words.words.first() {
+                return Err(self.too_many(self.at + at));
+            }
+            let rule =
+                self.flag(&words, "rule", |text| rule(text.strip_suffix("=off").unwrap_or(text)))?;
+            return Ok(Question::Soak {
+                rule,
+                runs: self.flag(&words, "runs", seeds)?.unwrap_or(RUNS),
+            });
+        }
+        let has_count =
+            said.first().is_some_and(|word| word.starts_with(|sign: char| sign.is_ascii_digit()));
+        let count =
+            has_count.then(|| seeds(said.remove(0))).transpose().map_err(|why| wrong((0, why)))?;
+        let is_until = name == "odds" && said.first() == Some(&"until");
+        let skipped = usize::from(has_count) + usize::from(is_until);
+        let said = &said[usize::from(is_until)..];
+        if said.is_empty() {
+            return Err(self.missing("CLAUSE"));
+        }
+        let clause = Clause::parse(said).map_err(|(at, why)| wrong((at + skipped, why)))?;
+        let span = self.flag(&words, "for", bounded)?;
+        if name == "decided" {
+            let from = self.flag(&words, "from", |text| {
+                Ok(number(text)?.min(MomentId::MAX.into()) as MomentId)
+            })?;
+            return Ok(Question::Decided {
+                seeds: count.unwrap_or(SEEDS_PER_MOMENT),
+                from,
+                span: span.unwrap_or_default(),
+                clause,
+            });
+        }
+        let first = self.flag(&words, "do", action)?;
+        Ok(Question::Odds {
+            seeds: count.unwrap_or(SEEDS),
+            span: span.unwrap_or(SPAN),
+            first,
+            is_until,
+            clause,
+        })
+    }
+
+    fn flag<T>(
+        &self,
+        words: &Words,
+        name: &str,
+        read: fn(&str) -> Result<T, Wrong>,
+    ) -> Result<Option<T>, ParseError> {
+        words
+            .text(name)
+            .map(|(text, at)| read(&text).map_err(|wrong| self.wrong_at(at, wrong)))
+            .transpose()
+    }
+}
+
+/// Reads a number from a list that begins at 1, and returns its index.
+fn place(text: &str) -> Result<usize, Wrong> {
+    let index = usize::try_from(number(text)?).ok().and_then(|number| number.checked_sub(1));
+    index.ok_or_else(|| (text!("there's no number {}", text), text!("the list begins at 1")))
+}
+
+fn seeds(text: &str) -> Result<u64, Wrong> {
+    match number(text)? {
+        count @ 1..=SEEDS_MAX => Ok(count),
+        count => Err((text!("can't try {} seeds", count), text!("write 1 to {}", SEEDS_MAX))),
+    }
+}
+
+fn action(line: &str) -> Result<Box<Command>, Wrong> {
+    match parse_for_any(line).map_err(|mistake| (mistake.message, mistake.remedy))? {
+        Some(command) if command.is_action() => Ok(Box::new(command)),
+        _ => Err((
+            text!("`{}` doesn't change the cluster", line),
+            text!("write a request or a fault, such as --do=\"crash leader\""),
+        )),
+    }
+}
+
+const SEEDS: u64 = 200;
+const SEEDS_PER_MOMENT: u64 = 100;
+const SEEDS_MAX: u64 = 10_000;
+const RUNS: u64 = 200;
+const SPAN: Time = Time::from_ms(10_000);
+
+impl fmt::Display for WhatIf {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            WhatIf::Branches => f.write_str("branches"),
+            WhatIf::Branch(at) => write!(f, "branch {}", at + 1),
+            WhatIf::Compare(None) => f.write_str("compare off"),
+            WhatIf::Compare(Some(Other::Branch(at))) => write!(f, "compare {}", at + 1),
+            WhatIf::Compare(Some(Other::Flags(words))) => {
+                f.write_str("compare")?;
+                words.iter().try_for_each(|word| write!(f, " {}", quote(word.as_bytes())))
+            }
+            WhatIf::Study(question) => question.fmt(f),
+            WhatIf::History(None) => f.write_str("history"),
+            WhatIf::History(Some(key)) => write!(f, "history {}", quote(key)),
+            WhatIf::Breakpoint(None) => f.write_str("breakpoint"),
+            WhatIf::Breakpoint(Some(clause)) => write!(f, "breakpoint {clause}"),
+            WhatIf::BreakpointOff(None) => f.write_str("breakpoint off"),
+            WhatIf::BreakpointOff(Some(at)) => write!(f, "breakpoint off {}", at + 1),
+        }
+    }
+}
+
+impl fmt::Display for Question {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let flag = |name: &str, value: Option<String>| {
+            value.map(|value| format!(" --{name}={value}")).unwrap_or_default()
+        };
+        let unusual =
+            |count: u64, usual| if count == usual { String::new() } else { format!(" {count}") };
+        // a clause's words may look like flags
+        let last =
+            |clause: String| if clause.contains(" -") { format!("-- {clause}") } else { clause };
+        match self {
+            Question::Odds { seeds, span, first, is_until, clause } => {
+                let span = flag("for", (*span != SPAN).then(|| span.to_string()));
+                let first =
+                    flag("do", first.as_ref().map(|command| quote(command.to_string().as_bytes())));
+                let until = if *is_until { " until" } else { "" };
+                write!(
+                    f,
+                    "odds{}{span}{first}{until} {}",
+                    unusual(*seeds, SEEDS),
+                    last(clause.to_string())
+                )
+            }
+            Question::Decided { seeds, from, span, clause } => {
+                let span = flag("for", (*span != Time(0)).then(|| span.to_string()));
+                let from = flag("from", from.map(|from| from.to_string()));
+                write!(
+                    f,
+                    "decided{}{from}{span} {}",
+                    unusual(*seeds, SEEDS_PER_MOMENT),
+                    last(clause.to_string())
+                )
+            }
+            Question::Soak { rule, runs } => {
+                let rule =
+                    rule.map(|rule| format!(" --rule {}=off", rule.name())).unwrap_or_default();
+                write!(f, "soak{rule}{}", flag("runs", (*runs != RUNS).then(|| runs.to_string())))
+            }
+        }
+    }
+}

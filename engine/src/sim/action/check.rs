@@ -1,0 +1,354 @@
+//! Refuses the actions that make no sense in a world, before anything changes.
+
+use super::{Action, error::ActionError};
+use crate::{
+    base::{Bytes, MachineId, NOWHERE, Time},
+    etcd::{
+        raft::{
+            ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2,
+            tracker::confchange::Changer,
+        },
+        server::{EtcdServer, Member, ReadMode, Request, Rule, peer_url},
+    },
+    sim::{
+        clients::{client::Client, load::Load},
+        ids::{PacketId, Peer},
+        network::certificate::Certificate,
+        process::machine::Machine,
+        scenario::Scenario,
+        world::World,
+    },
+};
+
+impl World {
+    /// A paused client can only be resumed, and only a paused client can be resumed. Its link can always be slowed down.
+    pub(super) fn check_client(&self, action: &Action) -> Result<(), ActionError> {
+        let Some(client) = action.client() else { return Ok(()) };
+        let is_paused = self.client(client).is_some_and(Client::is_paused);
+        match (action, is_paused) {
+            (Action::ResumeClient { .. }, false) => Err(ActionError::ClientNotPaused { client }),
+            (Action::SlowClient { .. } | Action::ResumeClient { .. }, true) | (_, false) => Ok(()),
+            (_, true) => Err(ActionError::ClientIsPaused { client }),
+        }
+    }
+
+    pub(crate) fn check(&self, action: &Action) -> Result<(), ActionError> {
+        match action {
+            Action::Call { call, .. } => {
+                self.check_request(&call.request, &call.members(), call.timeout)
+            }
+            Action::Request { request, endpoints, timeout, .. } => {
+                self.check_request(request, endpoints, *timeout)
+            }
+            Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
+            Action::Load { load, .. } => check_load(load),
+            Action::Type { client, command, .. } => {
+                let keeps_running = self.client(*client).is_some_and(|c| c.is_running(*command));
+                if keeps_running {
+                    Ok(())
+                } else {
+                    Err(ActionError::NothingToCancel { client: *client })
+                }
+            }
+            Action::Cancel { client, command } => {
+                let waits = self.client(*client).is_some_and(|client| match command {
+                    Some(command) => client.is_running(*command),
+                    None => !client.requests.is_empty() || client.commands().next().is_some(),
+                });
+                if waits { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
+            }
+            Action::Crash { member } | Action::Tear { member, .. } => {
+                self.check_up(*member).map(|_| ())
+            }
+            Action::Campaign { member }
+            | Action::Pause { member }
+            | Action::Shutdown { member } => match self.check_up(*member)?.is_paused() {
+                true => Err(ActionError::IsPaused { member: *member }),
+                false => Ok(()),
+            },
+            Action::Resume { member } => match self.check_up(*member)?.is_paused() {
+                true => Ok(()),
+                false => Err(ActionError::NotPaused { member: *member }),
+            },
+            Action::Wipe { member, .. } => self.check_down(*member).map(|_| ()),
+            Action::Restart { member } => {
+                let is_unknown =
+                    self.check_down(*member)?.has_to_join() && self.known_at(*member).is_none();
+                if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
+            }
+            Action::Replace { member, .. } => match self.machine(*member) {
+                None => self.check_start(*member),
+                Some(machine) if machine.is_up() => {
+                    self.check(&Action::Shutdown { member: *member })
+                }
+                Some(_) => self.check(&Action::Restart { member: *member }),
+            },
+            Action::RestartAlone { member } => self.check_force_new_cluster(*member),
+            Action::Start { member } => self.check_start(*member),
+            Action::ProposeConfChange { member, changes, transition } => {
+                let machine = self.check_up(*member)?;
+                if machine.is_paused() {
+                    return Err(ActionError::IsPaused { member: *member });
+                }
+                let down = ActionError::AlreadyDown { member: *member };
+                let server = machine.server.as_ref().ok_or(down)?;
+                self.check_conf_change(server, changes, *transition)
+            }
+            Action::Isolate { member } => self.check_member(*member),
+            Action::Cut { from, to }
+            | Action::Mend { from, to }
+            | Action::Hold { from, to }
+            | Action::Release { from, to } => self.check_link(*from, *to),
+            Action::Partition { groups } => self.check_groups(groups),
+            Action::Drop { packet } => {
+                self.check_packet(*packet, self.held().iter().any(|held| held.id == *packet))
+            }
+            Action::Delay { packet, by } => {
+                self.check_packet(*packet, false)?;
+                check_span(*by)
+            }
+            Action::Loss { per_mille }
+            | Action::Duplicate { per_mille }
+            | Action::Reorder { per_mille } => check_share(*per_mille),
+            Action::Heal | Action::PauseClient { .. } | Action::ResumeClient { .. } => Ok(()),
+            Action::SlowClient { by, .. } => check_span(*by),
+            Action::ClockRate { member, per_mille } => {
+                self.check_member(*member)?;
+                check_clock(*per_mille)
+            }
+            Action::Rule { rule: Rule::CheckQuorum, on: false }
+                if self.reads == ReadMode::Lease =>
+            {
+                Err(ActionError::CheckQuorumUnderLease)
+            }
+            Action::Reads { mode: ReadMode::Lease } if !self.rules.check_quorum => {
+                Err(ActionError::LeaseWithoutCheckQuorum)
+            }
+            Action::Rule { .. } | Action::Reads { .. } => Ok(()),
+            Action::Latency { min, max } => check_range(*min, *max),
+            Action::ZoneLatency { zones, min, max } => {
+                self.check_groups(zones).and(check_range(*min, *max))
+            }
+            Action::Certificate { peer, certificate } => match (peer, certificate) {
+                (Peer::Member(_), Certificate::Missing)
+                | (Peer::Client(_), Certificate::WrongName) => Err(ActionError::NoSuchCertificate),
+                (Peer::Member(member), _) => self.check_member(*member),
+                (Peer::Client(_), _) => Ok(()),
+            },
+            Action::Corrupt { member } => match self.check_down(*member)?.newest_value() {
+                Some(_) => Ok(()),
+                None => Err(ActionError::NoValue { member: *member }),
+            },
+            Action::RestartFrom { member, dir } => {
+                match self.check_down(*member).map(|_| self.directory(dir).is_empty())? {
+                    true => Err(ActionError::NoSuchDirectory { dir: dir.clone() }),
+                    false => Ok(()),
+                }
+            }
+            Action::FsyncFails { member } | Action::DiskFull { member, .. } => {
+                self.check_member(*member)
+            }
+            Action::Failpoint { member, .. } => self.check_up(*member).map(|_| ()),
+            Action::Flip { member, file, offset } => self.check_flip(*member, *file, *offset),
+            Action::Fsync { member, min, max } => {
+                self.check_member(*member)?;
+                check_range(*min, *max)
+            }
+        }
+    }
+
+    fn check_request(
+        &self,
+        request: &Request,
+        endpoints: &[MachineId],
+        timeout: Option<Time>,
+    ) -> Result<(), ActionError> {
+        if matches!(request, Request::MemberAdd(_)) {
+            self.check_members(0)?;
+        }
+        // no process listens at `NOWHERE`, but clients may try it anyway
+        let mut members = endpoints.iter().filter(|id| **id != NOWHERE);
+        members.try_for_each(|id| self.check_member(*id))?;
+        timeout.map_or(Ok(()), check_span)
+    }
+
+    pub(super) fn check_member(&self, member: MachineId) -> Result<(), ActionError> {
+        let have = self.members();
+        if (1..=have).contains(&member.0) {
+            Ok(())
+        } else {
+            Err(ActionError::NoSuchMember { member, have })
+        }
+    }
+
+    fn check_up(&self, member: MachineId) -> Result<&Machine, ActionError> {
+        self.check_member(member)?;
+        let up = self.machine(member).filter(|machine| machine.is_up());
+        up.ok_or(ActionError::AlreadyDown { member })
+    }
+
+    pub(crate) fn check_down(&self, member: MachineId) -> Result<&Machine, ActionError> {
+        self.check_member(member)?;
+        let down = self.machine(member).filter(|machine| !machine.is_up());
+        down.ok_or(ActionError::AlreadyUp { member })
+    }
+
+    /// Checks that the configuration has room for one more member, in addition to `others` new ones.
+    fn check_members(&self, others: u64) -> Result<(), ActionError> {
+        let members = self.cluster().map_or(0, |cluster| cluster.members().count() as u64);
+        let room = members + others < Scenario::MEMBERS_MAX;
+        if room { Ok(()) } else { Err(ActionError::TooManyMembers) }
+    }
+
+    fn check_start(&self, member: MachineId) -> Result<(), ActionError> {
+        let next = self.next_machine();
+        if (MachineId(1)..next).contains(&member) {
+            return Err(ActionError::StartedAlready { member });
+        }
+        if self.known_at(member).is_none() {
+            return Err(ActionError::NotAdded { member });
+        }
+        if member != next {
+            return Err(ActionError::NextMachine { next });
+        }
+        let room = member.0 <= World::MACHINES_MAX;
+        if room { Ok(()) } else { Err(ActionError::TooManyMachines) }
+    }
+
+    /// Refuses changes that could never be valid. Raft itself refuses changes while another one is in progress.
+    fn check_conf_change(
+        &self,
+        server: &EtcdServer,
+        changes: &[(ConfChangeType, MachineId)],
+        transition: ConfChangeTransition,
+    ) -> Result<(), ActionError> {
+        let mut new = 0;
+        for (change, member) in changes {
+            let adds = matches!(change, ConfChangeType::AddNode | ConfChangeType::AddLearnerNode);
+            let id = self.member_on(*member, *change).id;
+            if adds && server.cluster().is_removed(id) {
+                return Err(ActionError::WasRemoved { member: *member });
+            }
+            new += u64::from(adds && server.cluster().member(id).is_none());
+        }
+        if new > 0 {
+            self.check_members(new - 1)?;
+        }
+        let raft = &server.raft().raft;
+        if raft.tracker.config.voters.is_joint() {
+            return Ok(());
+        }
+        let changer = Changer { tracker: &raft.tracker, last_index: raft.raft_log.last_index() };
+        let change = self.conf_change(changes, transition);
+        let changed = match change.enter_joint() {
+            _ if change.leave_joint() => changer.leave_joint(),
+            Some(auto_leave) => changer.enter_joint(auto_leave, &change.changes),
+            None => changer.simple(&change.changes),
+        };
+        changed.map(|_| ()).map_err(|error| ActionError::NoSuchChange { error })
+    }
+
+    pub(super) fn conf_change(
+        &self,
+        changes: &[(ConfChangeType, MachineId)],
+        transition: ConfChangeTransition,
+    ) -> ConfChangeV2 {
+        let known = |machine| self.known_at(machine).is_some();
+        let new = |(kind, machine): &(ConfChangeType, MachineId)| match kind {
+            ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
+                (!known(*machine)).then(|| self.member_on(*machine, *kind))
+            }
+            ConfChangeType::RemoveNode | ConfChangeType::UpdateNode => None,
+        };
+        let new: Vec<Member> = changes.iter().filter_map(new).collect();
+        let single = |(change_type, machine): &(ConfChangeType, MachineId)| ConfChangeSingle {
+            change_type: *change_type,
+            node_id: self.member_on(*machine, *change_type).id,
+        };
+        let changes = changes.iter().map(single).collect();
+        let context = match new.as_slice() {
+            [] => Bytes::new(),
+            new => Bytes::from(Member::list_json(new).as_str()),
+        };
+        ConfChangeV2 { transition, changes, context }
+    }
+
+    /// Returns the member on a machine, or a new one if the cluster knows no member there yet.
+    fn member_on(&self, machine: MachineId, change: ConfChangeType) -> Member {
+        let learner = change == ConfChangeType::AddLearnerNode;
+        let new = || Member::added(vec![peer_url(machine)], learner, self.now);
+        self.known_at(machine).cloned().unwrap_or_else(new)
+    }
+
+    fn check_link(&self, from: Peer, to: Peer) -> Result<(), ActionError> {
+        let clients_only = matches!((from, to), (Peer::Client(_), Peer::Client(_)));
+        if from == to || clients_only {
+            return Err(ActionError::NoLinkToSelf);
+        }
+        for end in [from, to] {
+            if let Peer::Member(id) = end {
+                self.check_member(id)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn check_groups(&self, groups: &[Vec<MachineId>]) -> Result<(), ActionError> {
+        let mut seen = Vec::new();
+        for group in groups {
+            if group.is_empty() {
+                return Err(ActionError::EmptyGroup);
+            }
+            for id in group {
+                self.check_member(*id)?;
+                if seen.contains(id) {
+                    return Err(ActionError::MemberTwice { member: *id });
+                }
+                seen.push(*id);
+            }
+        }
+        if groups.is_empty() { Err(ActionError::EmptyGroup) } else { Ok(()) }
+    }
+
+    fn check_packet(&self, packet: PacketId, also: bool) -> Result<(), ActionError> {
+        if also || self.packets().any(|flying| flying.id == packet) {
+            Ok(())
+        } else {
+            Err(ActionError::NoSuchPacket { packet })
+        }
+    }
+}
+
+fn check_range(min: Time, max: Time) -> Result<(), ActionError> {
+    check_span(max)?;
+    if min > max { Err(ActionError::MinAboveMax { min, max }) } else { Ok(()) }
+}
+
+fn check_span(span: Time) -> Result<(), ActionError> {
+    if span > SPAN_MAX { Err(ActionError::TooLong { span }) } else { Ok(()) }
+}
+
+fn check_load(load: &Load) -> Result<(), ActionError> {
+    let requests = load.requests();
+    if requests.saturating_mul(u64::from(load.size)) > Load::BYTES_MAX {
+        return Err(ActionError::TooManyBytes);
+    }
+    let sound = load.per_second > 0 && load.clients > 0 && load.keys > 0;
+    let bounded = requests <= Load::REQUESTS_MAX && load.clients <= Load::CLIENTS_MAX;
+    if sound && bounded { Ok(()) } else { Err(ActionError::TooMuchLoad { requests }) }
+}
+
+fn check_share(per_mille: u32) -> Result<(), ActionError> {
+    if per_mille > 1000 { Err(ActionError::AboveAll { per_mille }) } else { Ok(()) }
+}
+
+fn check_clock(per_mille: u32) -> Result<(), ActionError> {
+    let known = per_mille == 0 || CLOCK_RATES.contains(&per_mille);
+    if known { Ok(()) } else { Err(ActionError::NoSuchClock { per_mille }) }
+}
+
+/// The speeds at which a clock may run, in milliseconds per second: from half to double. Real clocks differ by far less, but here
+/// the effect should be visible.
+pub const CLOCK_RATES: std::ops::RangeInclusive<u32> = 500..=2000;
+/// The longest latency, fsync or delay that an action may set.
+const SPAN_MAX: Time = Time::from_ms(3_600_000);

@@ -1,0 +1,293 @@
+//! The raft properties: which member led when, and what's in the logs.
+
+use super::{Found, Property, broken, states::States};
+use crate::{
+    base::{
+        Digest, Index, MachineId, NodeId, SharedVec, Term,
+        collections::small::{SmallMap, SmallSet},
+    },
+    etcd::{raft::message::Entry, server::EtcdServer},
+    sim::Machine,
+};
+
+/// What was seen of all logs so far.
+#[derive(Clone, Debug, Default)]
+pub struct Logs {
+    /// The leader of each term.
+    leaders: SmallMap<Term, (NodeId, MachineId)>,
+    /// Members that led a term that already had a leader.
+    rivals: Vec<(Term, NodeId)>,
+    /// Each member's log when it was last looked at.
+    members: SmallMap<MachineId, MemberHistory>,
+    /// The last entry from before the observed history. Entries up to here were never seen.
+    before: Index,
+    /// The entries that were applied, by index from `before + 1`. All members share this history.
+    history: SharedVec<Committed>,
+    /// The history as a chain, like [`MemberHistory::chain`].
+    history_chain: SharedVec<(Term, u64)>,
+    states: States,
+    /// Members that were removed. They may have another history.
+    removed: SmallSet<NodeId>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Committed {
+    term: Term,
+    fingerprint: u64,
+    /// The member that applied the entry first, and its term then. The entry was committed in that term or before.
+    first: MachineId,
+    known_in: Term,
+}
+
+#[derive(Clone, Debug, Default)]
+struct MemberHistory {
+    node: NodeId,
+    incarnation: u32,
+    applied: Index,
+    /// Fingerprints of the log's entries, by index like the history's. Each one covers all entries before it, so two logs that
+    /// agree in one fingerprint agree in everything up to there. If a snapshot stands for entries that were never seen here,
+    /// their fingerprints are those of the shared history.
+    chain: SharedVec<(Term, u64)>,
+    /// The term in which the member was last seen leading.
+    led: Option<Term>,
+}
+
+impl Logs {
+    /// Looks at one member.
+    #[inline(never)]
+    pub fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
+        let id = machine.id;
+        if self.members.is_empty() && self.history.is_empty() {
+            self.before = server.raft().raft.raft_log.first_index() - 1;
+        }
+        let mut seen = self.members.remove(&id).unwrap_or_default();
+        if seen.incarnation != machine.incarnation {
+            // A crash may lose what wasn't synced, so the log is read again from the start.
+            seen = MemberHistory { incarnation: machine.incarnation, ..MemberHistory::default() };
+        }
+        seen.node = server.id();
+        if server.cluster().removed().len() > self.removed.len() {
+            self.removed.extend(server.cluster().removed());
+        }
+        let leads = server.is_leader();
+        let led_before = seen.led == Some(server.term());
+        let changed = self.follow_log(machine, server, &mut seen, leads && led_before, found);
+        if leads && !led_before {
+            self.new_leader(machine, server, &seen, found);
+        }
+        seen.led = leads.then(|| server.term());
+        self.follow_history(machine, server, &mut seen, found);
+        if changed {
+            self.compare(id, &seen, found);
+        }
+        self.states.observe(machine, server, found);
+        self.members.insert(id, seen);
+    }
+
+    /// Takes over what's new in the member's log. Returns true if the log has changed.
+    fn follow_log(
+        &self,
+        machine: &Machine,
+        server: &EtcdServer,
+        seen: &mut MemberHistory,
+        same_leader: bool,
+        found: &mut Found,
+    ) -> bool {
+        let log = &server.raft().raft.raft_log;
+        let last = log.last_index();
+        let end = |seen: &MemberHistory| self.before + seen.chain.len() as Index;
+        let agrees = |seen: &MemberHistory, at: Index| {
+            at <= self.before || seen.chain.get(self.place(at)).map(|e| e.0) == log.term(at).ok()
+        };
+        let gone = log.first_index() - 1;
+        if gone > end(seen) || !agrees(seen, gone) {
+            self.begin_at_snapshot(machine, server, gone, seen, found);
+        }
+        let mut keep = last.min(end(seen));
+        while !agrees(seen, keep) {
+            keep -= 1;
+        }
+        let before = end(seen);
+        if keep == last && keep == before {
+            return false;
+        }
+        if same_leader && keep < before {
+            broken(found, Property::LeaderAppendOnly, || {
+                text!("{} leads term {} and dropped entry {}", machine.id, server.term(), keep + 1)
+            });
+        }
+        seen.chain.truncate(self.place(keep + 1));
+        for index in keep.max(self.before) + 1..=last {
+            let Ok(entry) = log.entry(index) else { break };
+            let link = (seen.chain.last().map_or(0, |e| e.1), fingerprint(entry));
+            seen.chain.push((entry.term, Digest::fingerprint(&link)));
+        }
+        true
+    }
+
+    /// Handles a log that begins behind a snapshot at `gone`. A snapshot stands for committed entries only.
+    fn begin_at_snapshot(
+        &self,
+        machine: &Machine,
+        server: &EtcdServer,
+        gone: Index,
+        seen: &mut MemberHistory,
+        found: &mut Found,
+    ) {
+        seen.chain = self.history_chain.clone();
+        seen.chain.truncate(self.place(gone + 1));
+        let (id, have) = (machine.id, seen.chain.last().map(|entry| entry.0));
+        let term = server.raft().raft.raft_log.term(gone).ok();
+        if self.before + seen.chain.len() as Index != gone || have != term {
+            broken(found, Property::StateMachineSafety, || {
+                text!(
+                    "{} has a snapshot at entry {} that doesn't match what any member applied",
+                    id,
+                    gone
+                )
+            });
+        }
+    }
+
+    fn new_leader(
+        &mut self,
+        machine: &Machine,
+        server: &EtcdServer,
+        seen: &MemberHistory,
+        found: &mut Found,
+    ) {
+        let (id, term) = (server.id(), server.term());
+        let (first, at) = *self.leaders.get_or_insert_with(term, || (id, machine.id));
+        let id = machine.id;
+        if first != server.id() {
+            self.rivals.push((term, server.id()));
+            broken(found, Property::ElectionSafety, || {
+                text!("{} and {} both lead in term {}", at, id, term)
+            });
+        }
+        // All members share one history, so a leader with the last entry of an earlier term has all entries before it. An entry
+        // that was committed later isn't required, because the leader's votes may have been on their way for a long time.
+        let due = (1..=self.history.len())
+            .rev()
+            .find(|at| self.history.get(at - 1).is_some_and(|entry| entry.known_in < term));
+        let Some(place) = due else { return };
+        let must = self.history.get(place - 1).map(|entry| entry.term);
+        if seen.chain.get(place - 1).map(|entry| entry.0) != must {
+            let index = self.before + place as Index;
+            broken(found, Property::LeaderCompleteness, || {
+                text!(
+                    "{} leads term {} without entry {}, which was already committed",
+                    id,
+                    term,
+                    index
+                )
+            });
+        }
+    }
+
+    fn follow_history(
+        &mut self,
+        machine: &Machine,
+        server: &EtcdServer,
+        seen: &mut MemberHistory,
+        found: &mut Found,
+    ) {
+        let log = &server.raft().raft.raft_log;
+        // Entries that a snapshot covers were applied by the member that took it.
+        let first = log.first_index().max(seen.applied + 1).max(self.before + 1);
+        for index in first..=server.applied() {
+            let Ok(entry) = log.entry(index) else { break };
+            let (term, print) = (entry.term, fingerprint(entry));
+            match self.history.get(self.place(index)) {
+                None => {
+                    let first = machine.id;
+                    let known_in = server.term();
+                    self.history.push(Committed { term, fingerprint: print, first, known_in });
+                    let link = (self.history_chain.last().map_or(0, |e| e.1), print);
+                    self.history_chain.push((term, Digest::fingerprint(&link)));
+                }
+                Some(had) if had.term != term || had.fingerprint != print => {
+                    broken(found, Property::StateMachineSafety, || {
+                        text!(
+                            "{} applied an entry of term {} at index {}; {} applied a different one, of term {}",
+                            had.first,
+                            had.term,
+                            index,
+                            machine.id,
+                            term
+                        )
+                    });
+                }
+                Some(_) => {}
+            }
+        }
+        seen.applied = server.applied();
+    }
+
+    /// Forgets the log of a machine whose disk is empty.
+    pub fn forget(&mut self, id: MachineId) {
+        self.members.remove(&id);
+    }
+
+    /// Checks log matching against every other member.
+    fn compare(&self, id: MachineId, seen: &MemberHistory, found: &mut Found) {
+        let is_removed = |seen: &MemberHistory| self.removed.contains(&seen.node);
+        for (other, theirs) in &self.members {
+            if is_removed(seen) || is_removed(theirs) {
+                continue;
+            }
+            let common = seen.chain.len().min(theirs.chain.len());
+            // Up to the last index at which the terms agree, everything must agree.
+            let last = (1..=common).rev().find_map(|at| {
+                let pair = (seen.chain.get(at - 1)?, theirs.chain.get(at - 1)?);
+                (pair.0.0 == pair.1.0).then_some((at, pair.0.1 == pair.1.1))
+            });
+            if let Some((place, false)) = last {
+                let at = self.before + place as Index;
+                broken(found, Property::LogMatching, || {
+                    text!(
+                        "{} and {} have an entry of the same term at {}, but their logs differ up to there",
+                        id,
+                        other,
+                        at
+                    )
+                });
+            }
+        }
+    }
+
+    /// The position of an entry in the history. Earlier entries get the position of the first one.
+    fn place(&self, index: Index) -> usize {
+        index.saturating_sub(self.before + 1) as usize
+    }
+
+    /// The term of the entry that was applied at `index`.
+    pub fn committed_term(&self, index: Index) -> Option<Term> {
+        let entry = (index > self.before).then(|| self.history.get(self.place(index)))?;
+        entry.map(|entry| entry.term)
+    }
+
+    /// The leader of a term; the first one if there were two.
+    pub fn leader_of(&self, term: Term) -> Option<NodeId> {
+        self.leaders.get(&term).map(|(id, _)| *id)
+    }
+
+    /// Returns true if `id` led `term`.
+    pub fn led(&self, term: Term, id: NodeId) -> bool {
+        self.leader_of(term) == Some(id) || self.rivals.contains(&(term, id))
+    }
+
+    /// How many terms have had a leader.
+    pub fn elections(&self) -> u64 {
+        self.leaders.len() as u64
+    }
+
+    /// The last index that any member has applied.
+    pub fn committed(&self) -> Index {
+        self.before + self.history.len() as Index
+    }
+}
+
+fn fingerprint(entry: &Entry) -> u64 {
+    Digest::fingerprint(entry)
+}

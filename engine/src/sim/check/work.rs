@@ -1,0 +1,58 @@
+//! What clients do that work under a lock: each one reads the last number, and writes the next one. If a client overwrites a
+//! number that it hasn't read, it no longer had the lock, and another client's work is lost.
+
+use super::{Found, Property, broken};
+use crate::{
+    base::collections::small::SmallMap,
+    etcd::etcdctl::{Program, Written},
+    sim::{ClientId, World},
+};
+
+/// What was written under each lock, by revision.
+#[derive(Clone, Debug, Default)]
+pub struct Work {
+    written: SmallMap<String, SmallMap<i64, (ClientId, Written)>>,
+}
+
+impl Work {
+    /// Looks at what a client has written.
+    #[inline(never)]
+    pub fn observe(&mut self, world: &World, client: ClientId, found: &mut Found) {
+        let Some(state) = world.client(client) else { return };
+        let programs = state.commands().filter_map(|(_, running)| running.program());
+        for new in programs.filter_map(Program::written) {
+            let all = self.written.get_or_default(new.lock.clone());
+            if all.contains_key(&new.revision) {
+                continue;
+            }
+            all.insert(new.revision, (client, new.clone()));
+            // an answer may come late, so the next write may be the one that has overwritten something
+            let later = all.range(new.revision + 1..).next().map(|(_, (by, later))| (*by, later));
+            for (by, written) in [Some((client, new)), later].into_iter().flatten() {
+                let unread = all.range(written.read + 1..written.revision).next_back();
+                if let Some((revision, (other, lost))) = unread {
+                    broken(found, Property::LockedWork, || {
+                        text!(
+                            "c{} read the count of {} at revision {}, then wrote {} at revision {} and overwrote the \
+                             {} that c{} had written at revision {}",
+                            by,
+                            written.lock,
+                            written.read,
+                            written.number,
+                            written.revision,
+                            lost.number,
+                            other,
+                            revision
+                        )
+                    });
+                }
+            }
+            while all.len() > KEPT {
+                all.pop_first();
+            }
+        }
+    }
+}
+
+/// How many writes under one lock are remembered.
+const KEPT: usize = 100;

@@ -1,0 +1,145 @@
+//! How a client gets its token, after `client/v3/client.go`, `getToken`, and `retry_interceptor.go`, `shouldRefreshToken`.
+//!
+//! A command with `--user` logs in first, and its requests wait until then. If a member refuses the token, the command logs in again
+//! and repeats the request. Simplified: a command has one token for all its endpoints.
+
+use super::{
+    client::{Client, ClientError, Outcome, Outstanding},
+    command::{Work, text_of},
+};
+use crate::{
+    base::Time,
+    etcd::{
+        etcdctl::{Credentials, Printed, Stream, Via, exit::EXIT_BAD_CONNECTION},
+        server::{AuthenticateRequest, Request, Response, RpcError, Token},
+    },
+    sim::{
+        ids::{ClientId, RequestId},
+        world::World,
+    },
+};
+
+/// The state of a command's login.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Login {
+    /// The command has to log in before it sends anything else.
+    Needed,
+    /// This request asks for the token.
+    Asking(RequestId),
+    /// Requests can be sent, with this token if there is one.
+    Done(Option<Token>),
+}
+
+impl Login {
+    pub fn new(credentials: Option<&Credentials>) -> Login {
+        match credentials {
+            None => Login::Done(None),
+            Some(Credentials::Token(token)) => Login::Done(Some(*token)),
+            Some(Credentials::Password(_)) => Login::Needed,
+        }
+    }
+
+    /// Returns true if this request has to wait for the login.
+    pub fn holds(self, request: RequestId) -> bool {
+        !matches!(self, Login::Done(_)) && self != Login::Asking(request)
+    }
+}
+
+impl Client {
+    fn password(&self, command: RequestId) -> Option<&AuthenticateRequest> {
+        pick!(self.commands.get(&command)?.call()?.credentials.as_ref()?, Credentials::Password(login) => login)
+    }
+
+    /// Returns the token that a request carries.
+    pub(super) fn token_of(&self, request: &Outstanding) -> Option<Token> {
+        let Some((command, _)) = request.command else { return self.token };
+        pick!(self.commands.get(&command)?.login, Login::Done(token) => token)?
+    }
+
+    /// Drops a command's token if its request has failed because of it, or if a stream is opened again. Returns true if the command
+    /// can get a new one.
+    pub(super) fn drop_token(&mut self, request: RequestId, error: Option<&RpcError>) -> bool {
+        let is_about_token = |error: &RpcError| {
+            matches!(
+                error,
+                RpcError::InvalidAuthToken | RpcError::AuthOldRevision | RpcError::UserEmpty
+            )
+        };
+        let Some(waiting) = self.requests.get(&request) else { return false };
+        let is_due = error.map_or(waiting.request.is_stream(), is_about_token);
+        let Some((command, _)) =
+            waiting.command.filter(|(command, _)| is_due && self.password(*command).is_some())
+        else {
+            return false;
+        };
+        if let Some(running) = self
+            .commands
+            .get_mut(&command)
+            .filter(|running| matches!(running.login, Login::Done(_)))
+        {
+            running.login = Login::Needed;
+        }
+        true
+    }
+}
+
+impl World {
+    /// Gives a token to a program that is always connected. It also keeps the token of its own logins.
+    pub fn give_token(&mut self, client: ClientId, token: Option<Token>) {
+        self.client_or_new(client).token = token;
+    }
+
+    /// Asks for a token if the command needs one.
+    pub(super) fn log_in(&mut self, client: ClientId, command: RequestId) {
+        let Some(state) = self.client_mut(client) else { return };
+        let (Some(login), next) = (state.password(command).cloned(), state.next_request()) else {
+            return;
+        };
+        let Some(running) =
+            state.commands.get_mut(&command).filter(|running| running.login == Login::Needed)
+        else {
+            return;
+        };
+        running.login = Login::Asking(next);
+        if let Some(Work::Etcdctl(session)) = state.work(command) {
+            let endpoints = session.machines();
+            self.open((client, command, Via::All), &endpoints);
+        }
+        self.client_begin(
+            client,
+            Request::Authenticate(login),
+            Some((command, Via::All)),
+            self.now + DIAL_TIMEOUT,
+        );
+    }
+
+    /// Handles the end of a command's login. If authentication is off, the command continues without a token.
+    pub(super) fn logged_in(&mut self, client: ClientId, command: RequestId, outcome: &Outcome) {
+        let token = match (outcome, text_of(outcome)) {
+            (Ok(Response::Authenticate(answer)), _) => Some(Token::new(&answer.token)),
+            (Err(ClientError::Rpc(RpcError::AuthNotEnabled)), _) | (_, Ok(_)) => None,
+            (_, Err(error)) => {
+                let running = self.client(client).and_then(|state| state.commands.get(&command));
+                let mut printed =
+                    running.and_then(|running| running.written()).cloned().unwrap_or_default();
+                printed.put(Stream::Err, format!("Error: {error}\n"));
+                return self.bury(
+                    client,
+                    command,
+                    Printed { code: EXIT_BAD_CONNECTION, ..printed },
+                );
+            }
+        };
+        let Some(running) =
+            self.client_mut(client).and_then(|state| state.commands.get_mut(&command))
+        else {
+            return;
+        };
+        running.login = Login::Done(token);
+        let channels: Vec<Via> = running.channels.keys().copied().collect();
+        channels.into_iter().for_each(|via| self.send_waiting((client, command, via)));
+    }
+}
+
+/// etcdctl's default for `--dial-timeout`, which limits the login.
+const DIAL_TIMEOUT: Time = Time::from_ms(2000);

@@ -1,0 +1,82 @@
+//! Pauses and resumes a process (`SIGSTOP`, `SIGCONT`), like a virtual machine that stalls or a node that swaps.
+//!
+//! A paused process doesn't tick, read or write. Its kernel keeps working: connections stay open, what arrives waits in the
+//! sockets' buffers, and a disk write that's in progress finishes. When the process continues, it finds all of this at once: what
+//! arrived, the timers that are overdue, and one tick, because a `time.Ticker` keeps no more. Meanwhile its peers receive
+//! nothing, and they give up their connections after 5 s.
+//!
+//! A client is paused in the same way, with all its programs. A program that holds a lock still believes it has the lock when it
+//! continues.
+//!
+//! Left out: buffers that fill up, which would make a real sender wait.
+
+use crate::{
+    base::MachineId,
+    sim::{ids::ClientId, moment::Event, queue::Due, trace, world::World},
+};
+
+impl World {
+    /// Pauses a member's process.
+    pub(crate) fn pause(&mut self, member: MachineId) {
+        self.machine_mut(member).owed = Some(Vec::new());
+        self.tell_of(member, trace::Machine::Paused);
+    }
+
+    /// Resumes a member's process. Its packets continue as on a released link, and everything else that it missed happens now.
+    pub(crate) fn resume_member(&mut self, member: MachineId) {
+        let now = self.now;
+        let owed = self.machine_mut(member).owed.take().unwrap_or_default();
+        self.tell_of(member, trace::Machine::Resumed { owed: owed.len() as u64 });
+        for due in owed {
+            let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
+            if matches!(due, Due::Tick { .. }) {
+                self.machine_mut(member).next_tick = now;
+            }
+            let slot = self.queue.push(now, self.moment, due);
+            if let Some(token) = timer {
+                self.machine_mut(member).timers.insert(token, slot);
+            }
+        }
+        self.accept(member);
+    }
+
+    /// Pauses a client's programs.
+    pub(crate) fn pause_client(&mut self, client: ClientId) {
+        self.client_or_new(client).owed = Some(Vec::new());
+    }
+
+    /// Resumes a client's programs. What they missed happens now.
+    pub(crate) fn resume_client(&mut self, client: ClientId) {
+        let owed = self.client_mut(client).and_then(|state| state.owed.take()).unwrap_or_default();
+        for due in owed {
+            self.queue.push(self.now, self.moment, due);
+        }
+    }
+
+    /// Keeps an event for a paused client until the client is resumed.
+    pub(crate) fn owe_client(&mut self, client: ClientId, due: Due) -> Option<Event> {
+        let owed = self.client_mut(client).and_then(|state| state.owed.as_mut())?;
+        owed.push(due);
+        None
+    }
+
+    /// Keeps an event for a paused process until the process is resumed. Only an fsync is a moment already now, because the
+    /// kernel does it.
+    pub(crate) fn owe(&mut self, member: MachineId, mut due: Due) -> Option<Event> {
+        let machine = self.machine_mut(member);
+        let owed = machine.owed.as_mut()?;
+        let mut event = None;
+        if let Due::Fsync { incarnation, file, written, .. } = &mut due {
+            if *incarnation != machine.incarnation {
+                return None;
+            }
+            // a disk that fails makes nothing durable in the meantime
+            if let (Some(_), Ok(points)) = (machine.fsync, written) {
+                std::mem::take(points).iter().for_each(|point| machine.disk.finish_sync(*point));
+            }
+            event = Some(file.done(member));
+        }
+        owed.push(due);
+        event
+    }
+}

@@ -1,0 +1,120 @@
+//! Replaces a member's process, as an operator does in an upgrade: a clean stop, then a start with another release or other flags.
+
+use super::{flags, machine::Machine};
+use crate::{
+    base::{DiskOp, MachineId, Release, Time},
+    etcd::server::{EtcdServer, Fatal, Input, ServerConfig},
+    sim::{moment::Event, queue::Due, trace, world::World},
+};
+
+/// Changes to the way a machine starts etcd.
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+pub struct Replacement {
+    /// The release from now on; `None` keeps it.
+    pub release: Option<&'static Release>,
+    /// Flags to add, as `name=value` or `name`. Each replaces the flag of the same name.
+    pub flags: Vec<String>,
+    /// The names of flags to leave out.
+    pub without: Vec<String>,
+}
+
+impl Replacement {
+    /// Changes only the release.
+    pub fn to(release: &'static Release) -> Replacement {
+        Replacement { release: Some(release), ..Replacement::default() }
+    }
+
+    fn flags_after(&self, before: &[String]) -> Vec<String> {
+        let name = |flag: &String| flags::split(flag).0.to_string();
+        let gone: Vec<String> = self.flags.iter().chain(&self.without).map(name).collect();
+        before
+            .iter()
+            .filter(|flag| !gone.contains(&name(flag)))
+            .chain(&self.flags)
+            .cloned()
+            .collect()
+    }
+}
+
+impl World {
+    /// Returns how the process on a machine would start after a replacement, from what's on its disk now.
+    ///
+    /// # Errors
+    /// The reason why the process would end.
+    pub fn try_replacement(&self, machine: &Machine, how: &Replacement) -> Result<(), Fatal> {
+        let release = how.release.unwrap_or(machine.release());
+        let mut config = ServerConfig { release, ..machine.config.clone() };
+        flags::configure(&mut config, &self.scenario, &how.flags_after(&machine.flags))
+            .map_err(|why| why.by(release))?;
+        if machine.has_log() {
+            EtcdServer::try_start(&config, &machine.data_dir()).map(|_| ())
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Starts a process with these changes. If one is running, it's stopped first.
+    pub(crate) fn replace(&mut self, member: MachineId, how: Replacement) {
+        if self.machine(member).is_none() {
+            self.add_machine(member, how.release);
+        }
+        let machine = self.machine_mut(member);
+        machine.replacement = Some(how);
+        if machine.is_up() { self.terminate(member) } else { self.boot(member) }
+    }
+
+    /// Asks a process to stop (`SIGTERM`).
+    pub(crate) fn terminate(&mut self, member: MachineId) {
+        self.tell_since(member);
+        self.input(member, Input::Terminate);
+    }
+
+    /// Ends a process that has stopped. It has synced all its files, so nothing is lost.
+    pub(crate) fn exit(&mut self, member: MachineId) {
+        let machine = self.machine_mut(member);
+        let paths: Vec<String> = machine.disk.paths("").map(str::to_string).collect();
+        paths.into_iter().for_each(|path| machine.disk.apply(&DiskOp::Sync { path }));
+        if machine.replacement.is_some() {
+            let due = Due::Boot { member, incarnation: machine.incarnation };
+            self.queue.push(self.now + START_TIME, self.moment, due);
+        }
+        self.remove_process(member, trace::Machine::Exited);
+        self.listen_to_streams();
+        self.update_connections();
+    }
+
+    /// Starts the process that replaces a stopped one, unless another has been started meanwhile.
+    pub(crate) fn boot_replacement(
+        &mut self,
+        member: MachineId,
+        incarnation: u32,
+    ) -> Option<Event> {
+        self.machine(member).filter(|machine| machine.incarnation == incarnation)?;
+        self.boot(member);
+        self.listen_to_streams();
+        self.update_connections();
+        self.process_held_messages(crate::sim::Peer::Member(member));
+        Some(Event::Boot { member })
+    }
+
+    /// Takes over the changes that are waiting for this start, and reads the flags.
+    pub(super) fn configure(&mut self, member: MachineId) -> Result<(), Fatal> {
+        let machine = &mut self.machines[member.place()];
+        if let Some(how) = machine.replacement.take() {
+            machine.flags = how.flags_after(&machine.flags);
+            if let Some(release) = how.release.filter(|release| *release != machine.release()) {
+                machine.config.release = release;
+                machine.releases.push((self.moment, release));
+            }
+        }
+        if machine.past_flags.last().map_or(&[][..], |(_, flags)| flags) != machine.flags {
+            machine.past_flags.push((self.moment, machine.flags.clone()));
+        }
+        let release = machine.release();
+        flags::configure(&mut machine.config, &self.scenario, &machine.flags)
+            .map_err(|why| why.by(release))
+    }
+}
+
+/// The time between the end of one process and the start of the next.
+const START_TIME: Time = Time::from_ms(50);

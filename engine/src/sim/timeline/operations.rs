@@ -1,0 +1,228 @@
+//! Turns the clients' requests and answers into operations on single keys, for [`crate::sim::history`].
+//!
+//! Whatever changes a key is kept, but not everything that looks at one: a transaction's comparisons and reads, reads at an earlier
+//! revision, and most of a very long range are left out. That can hide a stale answer, but never makes a right one look wrong.
+
+use super::Timeline;
+use crate::{
+    base::{
+        Bytes,
+        collections::small::SmallMap,
+        order::{gather, sort, sort_by_key},
+    },
+    etcd::{
+        lease::{LeaseId, trace::Trace::Revoked},
+        server::{
+            self, DeleteRangeRequest, PutRequest, RangeRequest, Request, RequestOp, Response,
+            ResponseOp, TxnRequest, TxnResponse,
+        },
+    },
+    sim::{
+        ClientId, Moment, MomentId, Outcome, RequestId, What, World,
+        history::{Kind, Operation},
+        trace::Client,
+    },
+};
+
+/// An operation of a request that has ended.
+#[derive(Clone, Debug)]
+pub(super) struct Ended {
+    pub moment: MomentId,
+    scope: Scope,
+    operation: Operation,
+}
+
+/// The keys that an operation is about.
+#[derive(Clone, Debug)]
+enum Scope {
+    Key,
+    /// The keys up to this end, except for those in the list.
+    Range(Bytes, Vec<Bytes>),
+    /// The key, once this lease is revoked.
+    Lease(LeaseId),
+    /// No key: a member has revoked this lease.
+    Revoked(LeaseId),
+}
+
+/// The requests that haven't ended, each with the moment at which it began.
+#[derive(Clone, Default, Debug)]
+pub(super) struct OpenRequests(SmallMap<(ClientId, RequestId), (MomentId, Request)>);
+
+impl OpenRequests {
+    /// Looks at a moment, and returns the operations that end in it.
+    pub fn observe(&mut self, world: &World, id: MomentId, moment: &Moment) -> Vec<Ended> {
+        let mut ended = Vec::new();
+        for trace in &moment.traces {
+            if let What::Client(Client::RequestBegun { client, request, .. }) = trace.what
+                && let Some(waiting) = world.client(client).and_then(|it| it.requests.get(&request))
+                && !waiting.request.is_stream()
+            {
+                self.0.insert((client, request), (id, waiting.request.clone()));
+            }
+            if let What::Server(server::Trace::Lease(Revoked { id: lease, .. })) = trace.what {
+                let (key, begin) = (Bytes::new(), 2 * u64::from(id));
+                let operation = Operation { client: 0, key, kind: Kind::Expiry, begin, end: None };
+                ended.push(Ended { moment: id, scope: Scope::Revoked(lease), operation });
+            }
+            if let What::Client(Client::RequestEnded { client, request, .. }) = trace.what
+                && let Some(open) = self.0.remove(&(client, request))
+            {
+                ended.extend(operations(
+                    client,
+                    &open,
+                    id,
+                    world.client(client).and_then(|it| it.outcome(request)),
+                ));
+            }
+        }
+        ended
+    }
+}
+
+impl Timeline {
+    /// Returns the keys that clients have used up to the playhead, in order.
+    pub fn used_keys(&self) -> Vec<Bytes> {
+        let mut keys = Vec::new();
+        self.each_operation(&mut |it| {
+            keys.extend(matches!(it.scope, Scope::Key).then(|| it.operation.key.clone()))
+        });
+        sort(&mut keys);
+        keys.dedup();
+        keys
+    }
+
+    /// Returns the operations on a key up to the playhead, in the order of their calls. [`moment_of`] reads their times.
+    pub fn operations(&self, key: &Bytes) -> Vec<Operation> {
+        let (mut all, mut leased, mut revoked) = (Vec::new(), Vec::new(), Vec::new());
+        self.each_operation(&mut |Ended { scope, operation, .. }| match scope {
+            Scope::Key if operation.key == *key => all.push(operation.clone()),
+            Scope::Range(end, except)
+                if operation.key <= *key
+                    && (**end == [0] || key < end)
+                    && !except.contains(key) =>
+            {
+                all.push(Operation { key: key.clone(), ..operation.clone() });
+            }
+            Scope::Lease(lease) if operation.key == *key => {
+                leased.push((*lease, operation.clone()))
+            }
+            Scope::Revoked(lease) => revoked.push((*lease, operation.begin)),
+            Scope::Key | Scope::Range(..) | Scope::Lease(_) => {}
+        });
+        // a lease only explains a missing key from the time at which it really ended
+        all.extend(leased.into_iter().filter_map(|(lease, expiry)| {
+            let (_, begin) = revoked.iter().find(|(id, at)| *id == lease && *at >= expiry.begin)?;
+            Some(Operation { begin: *begin, ..expiry })
+        }));
+        sort_by_key(&mut all, |operation| operation.begin);
+        all
+    }
+
+    /// Returns how many operations have ended by the playhead, and how many requests are open.
+    pub fn operation_counts(&self) -> (usize, usize) {
+        (self.ended.partition_point(|it| it.moment <= self.cursor()), self.state.open.0.len())
+    }
+
+    fn each_operation(&self, visit: &mut dyn FnMut(&Ended)) {
+        self.ended[..self.operation_counts().0].iter().for_each(&mut *visit);
+        for ((client, _), open) in &self.state.open.0 {
+            operations(*client, open, self.cursor(), None).iter().for_each(&mut *visit);
+        }
+    }
+}
+
+/// Returns the moment of an operation's call or return.
+pub fn moment_of(time: u64) -> MomentId {
+    (time / 2) as MomentId
+}
+
+/// What a request does to keys: the key, the others, and the change or the value seen.
+type Effect = (Bytes, Scope, Kind);
+
+fn operations(
+    client: ClientId,
+    (begun, request): &(MomentId, Request),
+    moment: MomentId,
+    outcome: Option<&Outcome>,
+) -> Vec<Ended> {
+    let response = match outcome {
+        Some(Err(error)) if !error.leaves_open() => return Vec::new(),
+        Some(Ok(response)) => Some(response),
+        Some(Err(_)) | None => None,
+    };
+    let mut effects = Vec::new();
+    match (request, response) {
+        (Request::Range(asked), Some(Response::Range(found))) if shows_values(asked) => {
+            let seen = found.kvs.iter().take(KEYS_READ);
+            effects.extend(
+                seen.map(|kv| (kv.key.clone(), Scope::Key, Kind::Read(Some(kv.value.clone())))),
+            );
+            let keys = || found.kvs.iter().map(|kv| kv.key.clone()).collect();
+            let absent = match asked.range_end.is_empty() {
+                true => found.kvs.is_empty().then_some(Scope::Key),
+                false => (!found.more && found.kvs.len() <= KEYS_LISTED)
+                    .then(|| Scope::Range(asked.range_end.clone(), keys())),
+            };
+            effects.extend(absent.map(|scope| (asked.key.clone(), scope, Kind::Read(None))));
+        }
+        (Request::Put(asked), _) => put(asked, &mut effects),
+        (Request::DeleteRange(asked), _) => delete(asked, &mut effects),
+        (Request::Txn(asked), _) => {
+            txn(asked, response.and_then(|it| pick!(it, Response::Txn(it) => it)), &mut effects)
+        }
+        _ => {}
+    }
+    // in one moment, a client first gets its answer, and then sends its next request
+    let (begin, end) = (2 * u64::from(*begun) + 1, response.map(|_| 2 * u64::from(moment)));
+    gather(effects.into_iter().map(|(key, scope, kind)| {
+        let end = end.filter(|_| kind != Kind::Expiry);
+        Ended { moment, scope, operation: Operation { client, key, kind, begin, end } }
+    }))
+}
+
+fn shows_values(read: &RangeRequest) -> bool {
+    let filters = [
+        read.revision,
+        read.min_mod_revision,
+        read.max_mod_revision,
+        read.min_create_revision,
+        read.max_create_revision,
+    ];
+    !read.keys_only && !read.count_only && filters == [0; 5]
+}
+
+fn put(asked: &PutRequest, effects: &mut Vec<Effect>) {
+    let write = (!asked.ignore_value).then(|| Kind::Write(Some(asked.value.clone())));
+    effects.extend(write.map(|kind| (asked.key.clone(), Scope::Key, kind)));
+    effects.extend(
+        (asked.lease != 0).then(|| (asked.key.clone(), Scope::Lease(asked.lease), Kind::Expiry)),
+    );
+}
+
+fn delete(asked: &DeleteRangeRequest, effects: &mut Vec<Effect>) {
+    let is_one = asked.range_end.is_empty();
+    let scope = if is_one { Scope::Key } else { Scope::Range(asked.range_end.clone(), Vec::new()) };
+    effects.push((asked.key.clone(), scope, Kind::Write(None)));
+}
+
+/// Adds the changes of the branch that ran. Without an answer, either one may have run.
+fn txn(asked: &TxnRequest, response: Option<&TxnResponse>, effects: &mut Vec<Effect>) {
+    let may_run =
+        |(is_success, _): &(bool, _)| response.is_none_or(|it| it.succeeded == *is_success);
+    let branches = [(true, &asked.success), (false, &asked.failure)].into_iter().filter(may_run);
+    for (at, request) in branches.flat_map(|(_, requests)| requests.iter().enumerate()) {
+        let inner =
+            response.and_then(|it| pick!(it.responses.get(at)?, ResponseOp::Txn(inner) => inner));
+        match request {
+            RequestOp::Put(asked) => put(asked, effects),
+            RequestOp::DeleteRange(asked) => delete(asked, effects),
+            RequestOp::Txn(asked) => txn(asked, inner, effects),
+            RequestOp::Range(_) | RequestOp::Nothing => {}
+        }
+    }
+}
+
+/// The most keys of one range that count as read.
+const KEYS_READ: usize = 16;
+/// The longest answer that shows that the other keys of its range are absent.
+const KEYS_LISTED: usize = 64;

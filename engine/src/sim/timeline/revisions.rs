@@ -1,0 +1,40 @@
+//! Which entry of the log made which revision of the store. The two numbers grow side by side, but they aren't the same.
+
+use crate::{
+    base::{CowTree, Index},
+    etcd::server::{self, trace::Apply},
+    sim::{Moment, What},
+};
+
+/// The revision that each entry made, for entries that any member has applied.
+#[derive(Clone, Debug, Default)]
+pub struct Revisions {
+    made: CowTree<Index, i64>,
+    newest: i64,
+}
+
+impl Revisions {
+    /// The store begins at revision 1, before any entry.
+    const FIRST: i64 = 1;
+
+    /// Looks at what happened.
+    pub fn observe(&mut self, moment: &Moment) {
+        for trace in moment.traces.iter() {
+            let What::Server(server::Trace::Apply(Apply::Applied { index, revision, .. })) =
+                trace.what
+            else {
+                continue;
+            };
+            // the first member to apply an entry shows its revision; an entry that changes no key makes none
+            if revision > self.newest.max(Revisions::FIRST) {
+                self.made.insert(index, revision);
+                self.newest = revision;
+            }
+        }
+    }
+
+    /// The revision that an entry made, if it made one.
+    pub fn made_by(&self, index: Index) -> Option<i64> {
+        self.made.get(&index).copied()
+    }
+}

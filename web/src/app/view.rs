@@ -1,0 +1,57 @@
+//! The value that the page is drawn from.
+
+use crate::{
+    app::{look::Look, msg::Selection},
+    lab::playback::Playback,
+    levels::cluster::geometry::Layout,
+    page::panes::Width,
+    present::{
+        branches::{BranchesView, TwinView},
+        cluster::{frame::Frame, headline::Claim},
+        tools::versions::VersionsView,
+    },
+    text::Words,
+    timeline::Mark,
+};
+use engine::sim::check::Violation;
+use std::rc::Rc;
+
+/// Everything that the page is drawn from.
+pub struct View<'a> {
+    pub words: Words,
+    pub look: &'a Look,
+    pub frame: Rc<Frame>,
+    /// The frame of the cluster's picture: `frame`, or an older one while the picture is hidden.
+    pub drawn: Rc<Frame>,
+    pub layout: Rc<Layout>,
+    pub selection: Selection,
+    pub playback: Playback,
+    pub marks: Rc<Vec<Mark>>,
+    /// The violations that raise an alarm. Those that a lesson expects don't.
+    pub violations: Vec<Violation>,
+    /// The first violation of each rule that is broken, expected or not.
+    pub broken: Vec<Violation>,
+    /// The link to the current state, while the dialog with the QR code is open.
+    pub link: Option<String>,
+    pub width: Width,
+    /// The previous run, if the page offers to restore it.
+    pub offered: Option<u32>,
+    /// The runs that can be restored: ID, time, and number of actions.
+    pub runs: Vec<(u32, f64, usize)>,
+    /// No more moments can be recorded.
+    pub full: bool,
+    /// The site has a newer build than this page. True if a reload would lose a run.
+    pub outdated: Option<bool>,
+    /// The branches, once there are two runs.
+    pub branches: Option<BranchesView>,
+    /// The run beside yours.
+    pub twin: Option<(Rc<TwinView>, Rc<Layout>)>,
+    /// The clause of each breakpoint.
+    pub breakpoints: Vec<String>,
+    /// The sentence above the cluster.
+    pub claim: Claim,
+    /// Nothing has been done to this cluster yet.
+    pub fresh: bool,
+    /// The releases and the next step, during the rehearsal of an upgrade.
+    pub rehearsal: Option<Rc<VersionsView>>,
+}

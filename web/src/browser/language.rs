@@ -1,0 +1,136 @@
+//! Chooses the page's language: the one in the link, the visitor's last choice, or the browser's. The English of the first screen
+//! is part of the program. All other text is loaded when it's needed.
+
+use crate::{
+    browser::{dom, loaded},
+    text::Words,
+};
+use std::cell::RefCell;
+
+/// Each language's code, as in `<html lang>`, and its own name.
+pub const ALL: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文")];
+
+/// Returns the language that the page opens in. If that can't be loaded, it's English.
+pub async fn first() -> Words {
+    let hash = crate::browser::address::fragment();
+    load(in_link(&hash).or_else(stored).unwrap_or_else(asked)).await.unwrap_or(Words::EN)
+}
+
+/// Returns the words of a language, or `None` if they can't be loaded. English is always available, with the words that are
+/// loaded so far.
+pub async fn load(code: &'static str) -> Option<Words> {
+    if code == ALL[0].0 { known(code).or(Some(Words::EN)) } else { fetch(code).await }
+}
+
+/// Returns English with the words of all panels.
+pub async fn whole_english() -> Option<Words> {
+    fetch(ALL[0].0).await
+}
+
+async fn fetch(code: &'static str) -> Option<Words> {
+    if let Some(words) = known(code) {
+        return Some(words);
+    }
+    let text = loaded::text(&format!("words-{}", short(code)), "txt").await?;
+    // another caller may have loaded it in the meantime
+    if let Some(words) = known(code) {
+        return Some(words);
+    }
+    let words = Words::parse(code, &text)?;
+    LOADED.with_borrow_mut(|all| all.push(words));
+    Some(words)
+}
+
+fn known(code: &str) -> Option<Words> {
+    LOADED.with_borrow(|all| all.iter().copied().find(|words| words.code() == code))
+}
+
+/// Loads a language as soon as the pointer is on its button, so that it's ready for the click.
+pub fn reach_for(code: &'static str) {
+    wasm_bindgen_futures::spawn_local(async move {
+        load(code).await;
+    });
+}
+
+thread_local! {
+    /// The loaded languages, which are never unloaded.
+    static LOADED: RefCell<Vec<Words>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Returns the short code, such as `zh` for `zh-Hans`. Files and links use it.
+pub fn short(code: &str) -> &str {
+    code.split('-').next().unwrap_or(code)
+}
+
+/// The part of a link that makes it open in the same language.
+pub fn place(words: Words) -> String {
+    match short(words.code()) {
+        "en" => String::new(),
+        other => format!("{PLACE}{other}"),
+    }
+}
+
+/// Returns the language that a link names.
+pub fn in_link(link: &str) -> Option<&'static str> {
+    let (_, rest) = link.split_once(PLACE).or_else(|| link.split_once(&PLACE[1..]))?;
+    known_code(rest.get(..2)?)
+}
+
+const PLACE: &str = "&lang=";
+
+/// Remembers the visitor's choice.
+pub fn remember(words: Words) {
+    dom::store(KEY, short(words.code()));
+    // the visitor's choice replaces the language in the link
+    let link = crate::browser::address::fragment();
+    if in_link(&link).is_some() {
+        dom::set_fragment(&without(&link));
+    }
+}
+
+/// Removes the language from a link's fragment.
+fn without(link: &str) -> String {
+    let parts = link.trim_start_matches('#').split('&');
+    parts.filter(|part| !part.starts_with(&PLACE[1..])).collect::<Vec<_>>().join("&")
+}
+
+fn stored() -> Option<&'static str> {
+    known_code(&dom::stored(KEY)?)
+}
+
+/// Returns the first of the browser's languages that the page has.
+fn asked() -> &'static str {
+    let languages = dom::window().navigator().languages();
+    let mut languages = languages.iter().filter_map(|language| language.as_string());
+    languages.find_map(|language| known_code(short(&language))).unwrap_or(ALL[0].0)
+}
+
+fn known_code(name: &str) -> Option<&'static str> {
+    ALL.into_iter().map(|(code, _)| code).find(|code| short(code) == name)
+}
+
+const KEY: &str = "etcdscope-language";
+
+#[cfg(test)]
+mod tests {
+    use super::{in_link, without};
+
+    #[test]
+    fn whoever_chooses_another_language_is_not_brought_back() {
+        assert_eq!(
+            without("#lesson=07-taken-back.2&lang=zh&embed"),
+            "lesson=07-taken-back.2&embed"
+        );
+        assert_eq!(without("#lang=zh"), "");
+    }
+
+    #[test]
+    fn a_link_names_a_language_whatever_stands_around_it() {
+        assert_eq!(in_link("#s=abc&lang=zh"), Some("zh-Hans"));
+        assert_eq!(in_link("#s=abc&lesson=07.2&lang=zh)."), Some("zh-Hans"));
+        assert_eq!(in_link("#lang=en"), Some("en"));
+        for none in ["", "#s=abc", "#s=abc&lang=", "#s=abc&lang=xx", "#s=abc&lang=语"] {
+            assert_eq!(in_link(none), None, "{none}");
+        }
+    }
+}

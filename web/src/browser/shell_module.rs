@@ -1,0 +1,79 @@
+//! Reaches the shell's interpreter. In the page, it's a WebAssembly module that is loaded when a line first needs it
+//! (`shell/src/exports.rs`). Native tests link it.
+
+pub use module::{Module, prepare};
+
+#[cfg(not(target_arch = "wasm32"))]
+mod module {
+    pub struct Module(shell::Shells);
+
+    impl Module {
+        pub fn load() -> Option<Module> {
+            Some(Module(shell::Shells::default()))
+        }
+
+        pub fn exchange(&mut self, request: &[u8]) -> Option<Vec<u8>> {
+            Some(self.0.exchange(request))
+        }
+    }
+
+    /// A linked interpreter is always ready.
+    pub fn prepare() {}
+}
+
+#[cfg(target_arch = "wasm32")]
+mod module {
+    use crate::browser::{dom, loaded};
+    use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
+    use std::cell::{Cell, RefCell};
+    use wasm_bindgen::{JsCast, JsValue};
+
+    const NAME: &str = "shell-module";
+
+    thread_local! {
+        static IS_REQUESTED: Cell<bool> = const { Cell::new(false) };
+        /// The module in base64, from when it arrives until it's needed.
+        static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
+    }
+
+    /// The exports of a running module.
+    pub struct Module(Object);
+
+    /// Starts to load the module in the background.
+    pub fn prepare() {
+        if !IS_REQUESTED.replace(true) {
+            wasm_bindgen_futures::spawn_local(async { TEXT.set(loaded::text(NAME, "txt").await) });
+        }
+    }
+
+    impl Module {
+        /// Starts the module. If it hasn't arrived yet, this waits for it, because `window.lab.run` has to answer at once.
+        pub fn load() -> Option<Module> {
+            IS_REQUESTED.set(true);
+            let text = TEXT.take().or_else(|| loaded::text_now(NAME, "txt"))?;
+            let bytes: Vec<u8> = dom::window().atob(&text).ok()?.chars().map(|c| c as u8).collect();
+            let module = WebAssembly::Module::new(&Uint8Array::from(&bytes[..])).ok()?;
+            Some(Module(WebAssembly::Instance::new(&module, &Object::new()).ok()?.exports()))
+        }
+
+        /// Returns the reply to a request, or `None` if the module has crashed.
+        pub fn exchange(&mut self, request: &[u8]) -> Option<Vec<u8>> {
+            self.buffer(request.len() as u32)?.copy_from(request);
+            let length = self.call("exchange", 0)?;
+            Some(self.buffer(length)?.to_vec())
+        }
+
+        fn call(&self, name: &str, argument: u32) -> Option<u32> {
+            let function: Function = Reflect::get(&self.0, &name.into()).ok()?.unchecked_into();
+            // WebAssembly returns addresses with a sign
+            Some(function.call1(&JsValue::NULL, &argument.into()).ok()?.as_f64()? as i32 as u32)
+        }
+
+        fn buffer(&self, length: u32) -> Option<Uint8Array> {
+            let address = self.call("buffer", length)?;
+            let memory = Reflect::get(&self.0, &"memory".into()).ok()?;
+            let memory = memory.unchecked_into::<WebAssembly::Memory>().buffer();
+            Some(Uint8Array::new_with_byte_offset_and_length(&memory, address, length))
+        }
+    }
+}

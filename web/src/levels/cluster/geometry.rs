@@ -1,0 +1,246 @@
+//! The layout of the stage in CSS pixels, without drawing anything.
+
+use super::{
+    seating::{Area, Detail, Seating},
+    thread,
+};
+use crate::present::cluster::frame::Seat;
+use engine::{
+    base::MachineId,
+    lab::script::TERMINAL,
+    sim::{ClientId, Peer},
+};
+
+/// A point on the stage, in CSS pixels from its top left corner.
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
+pub struct Point {
+    pub x: f64,
+    pub y: f64,
+}
+
+impl Point {
+    /// The point `part` of the way from `self` to `other`: 0 is `self`, 1 is `other`.
+    pub fn towards(self, other: Point, part: f64) -> Point {
+        Point { x: self.x + (other.x - self.x) * part, y: self.y + (other.y - self.y) * part }
+    }
+
+    /// A point beside the line from `self` to `other`, this many pixels to its right.
+    pub fn beside(self, other: Point, pixels: f64) -> Point {
+        let part = pixels / self.distance(other).max(1.0);
+        Point { x: self.x - (other.y - self.y) * part, y: self.y + (other.x - self.x) * part }
+    }
+
+    pub fn distance(self, other: Point) -> f64 {
+        // `hypot` is several times slower, and a layout measures a lot
+        let (across, down) = (self.x - other.x, self.y - other.y);
+        (across * across + down * down).sqrt()
+    }
+}
+
+/// The line along which messages travel: straight between members, curved from the prompt.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LinkLine {
+    pub from: Point,
+    pub to: Point,
+    /// Points that a message passes, the ends included: two for a straight line, more for a curve.
+    pub points: Vec<Point>,
+}
+
+impl LinkLine {
+    pub fn straight(from: Point, to: Point) -> LinkLine {
+        LinkLine { from, to, points: vec![from, to] }
+    }
+
+    /// The point `part` of the way along the line.
+    pub fn at(&self, part: f64) -> Point {
+        let along = part * (self.points.len() - 1) as f64;
+        let piece = (along as usize).min(self.points.len() - 2);
+        self.points[piece].towards(self.points[piece + 1], along - piece as f64)
+    }
+
+    /// The `d` attribute of an SVG path.
+    pub fn path(&self) -> String {
+        self.points.iter().fold("M".into(), |path, at| path + &format!("{:.1} {:.1} ", at.x, at.y))
+    }
+}
+
+/// The measured size of the stage, and where the prompt touches it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Room {
+    pub width: u32,
+    pub height: u32,
+    /// The point on the prompt's edge that faces the stage, from the stage's top left corner.
+    pub prompt: Option<(i32, i32)>,
+}
+
+impl Room {
+    /// A stage without a prompt beside it.
+    pub fn new(width: u32, height: u32) -> Room {
+        Room { width, height, prompt: None }
+    }
+
+    fn prompt(self) -> Option<Point> {
+        self.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
+    }
+}
+
+/// Where members and clients are drawn. It depends on the stage's size and on how many there are.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Layout {
+    room: Room,
+    pub width: f64,
+    pub height: f64,
+    seats: Vec<Seat>,
+    clients_count: usize,
+    /// The radius of a member's circle, and of everything around it.
+    pub radius: f64,
+    pub disc: f64,
+    /// Sorted by ID: clockwise on the ring.
+    pub members: Vec<(MachineId, Point)>,
+    /// The middle of each client's card. With a prompt beside the stage, client 1 has no card.
+    pub clients: Vec<Point>,
+    /// Half the width and half the height of a client's card.
+    pub card: (f64, f64),
+    pub detail: Detail,
+    /// The way from the prompt to each member.
+    pub(super) threads: Vec<Vec<Point>>,
+    /// Where logs and clients' cards are.
+    taken: Vec<Area>,
+}
+
+impl Layout {
+    pub fn new(room: Room, seats: &[Seat], clients: usize) -> Layout {
+        let (width, height) = (f64::from(room.width), f64::from(room.height));
+        let cards = clients.saturating_sub(usize::from(room.prompt.is_some()));
+        let prompt = room.prompt();
+        let Seating { form, members, clients: places } =
+            Seating::new((width, height), seats, cards, prompt);
+        let middles: Vec<Point> = members.iter().map(|(_, at)| *at).collect();
+        let logs = middles.iter().filter_map(|at| form.log(*at));
+        let cards = places.iter().map(|at| Area { middle: *at, half: form.card });
+        Layout {
+            threads: prompt.map_or(Vec::new(), |at| thread::threads(at, &middles, form.disc())),
+            taken: logs.chain(cards).collect(),
+            room,
+            width,
+            height,
+            seats: seats.to_vec(),
+            clients_count: clients,
+            radius: form.radius,
+            disc: form.disc(),
+            members,
+            clients: places,
+            card: form.card,
+            detail: form.detail,
+        }
+    }
+
+    /// True if this layout was made for the same stage, members and clients.
+    pub fn is_for(&self, room: Room, seats: &[Seat], clients: usize) -> bool {
+        self.room == room && self.seats == seats && self.clients_count == clients
+    }
+
+    /// The middle of a member or client; for client 1, the edge of the prompt.
+    pub fn place(&self, peer: Peer) -> Option<Point> {
+        match (peer, self.room.prompt()) {
+            (Peer::Member(id), _) => {
+                self.members.iter().find(|(member, _)| *member == id).map(|(_, at)| *at)
+            }
+            (Peer::Client(TERMINAL), Some(prompt)) => Some(prompt),
+            (Peer::Client(id), prompt) => {
+                let first = 1 + usize::from(prompt.is_some());
+                self.clients.get(usize::try_from(id).ok()?.checked_sub(first)?).copied()
+            }
+        }
+    }
+
+    /// True for the client that the prompt stands for.
+    pub fn has_prompt(&self, client: ClientId) -> bool {
+        client == TERMINAL && self.room.prompt.is_some()
+    }
+
+    /// True for the stage of a phone. Half of a comparison is as narrow, but has the prompt beside it.
+    pub fn is_narrow(&self) -> bool {
+        self.width < 440.0 && self.room.prompt().is_none_or(thread::is_below)
+    }
+
+    /// True if no member, log or card is in this area.
+    pub(super) fn is_free(&self, area: Area) -> bool {
+        self.members.iter().all(|(_, at)| area.distance(*at) >= self.disc)
+            && !self.taken.iter().any(|taken| taken.meets(area))
+    }
+
+    /// The way of a message, from the edge of its sender to the edge of its receiver.
+    pub fn way(&self, from: Peer, to: Peer) -> Option<LinkLine> {
+        let (a, b) = (self.place(from)?, self.place(to)?);
+        let is_prompt = |peer| peer == Peer::Client(TERMINAL) && self.room.prompt.is_some();
+        if !is_prompt(from) && !is_prompt(to) {
+            return Some(LinkLine::straight(self.rim(from, a, b), self.rim(to, b, a)));
+        }
+        let seat = self.members.iter().position(|(id, _)| [from, to].contains(&Peer::Member(*id)));
+        let mut points = self.threads[seat?].clone();
+        if is_prompt(to) {
+            points.reverse();
+        }
+        Some(LinkLine { from: points[0], to: points[points.len() - 1], points })
+    }
+
+    /// The way of a snapshot: beside the other messages, because it has its own connection.
+    pub fn way_apart(&self, from: Peer, to: Peer) -> Option<LinkLine> {
+        let LinkLine { from: a, to: b, .. } = self.way(from, to)?;
+        Some(LinkLine::straight(a.beside(b, APART), b.beside(a, -APART)))
+    }
+
+    /// The point on the outline of `peer` that faces `other`.
+    fn rim(&self, peer: Peer, at: Point, other: Point) -> Point {
+        let distance = at.distance(other).max(1.0);
+        let part = match peer {
+            Peer::Member(_) => (self.disc + OFF) / distance,
+            Peer::Client(_) => {
+                let (dx, dy) = ((other.x - at.x).abs(), (other.y - at.y).abs());
+                let across = if dx > 0.0 { self.card.0 / dx } else { f64::MAX };
+                let down = if dy > 0.0 { self.card.1 / dy } else { f64::MAX };
+                across.min(down)
+            }
+        };
+        at.towards(other, part.min(0.42))
+    }
+}
+
+/// The distance between a member's outermost ring and the ends of its messages' ways.
+const OFF: f64 = 6.0;
+/// The distance between the two connections of a pair of members.
+const APART: f64 = 16.0;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ring(members: usize) -> Vec<Seat> {
+        MachineId::first(members as u64).map(|id| Seat { id, learner: false }).collect()
+    }
+
+    #[test]
+    fn a_message_travels_from_edge_to_edge() {
+        let layout = Layout::new(Room::new(680, 640), &ring(5), 1);
+        let way = layout.way(Peer::Member(MachineId(1)), Peer::Member(MachineId(2))).unwrap();
+        assert!((way.from.distance(layout.members[0].1) - layout.disc - OFF).abs() < 1e-9);
+        assert!((way.to.distance(layout.members[1].1) - layout.disc - OFF).abs() < 1e-9);
+        let way = layout.way(Peer::Client(1), Peer::Member(MachineId(1))).unwrap();
+        assert!((way.from.x - layout.clients[0].x).abs() <= layout.card.0 + 1e-9);
+        assert_eq!(layout.way(Peer::Client(1), Peer::Member(MachineId(99))), None);
+    }
+
+    #[test]
+    fn your_requests_leave_from_the_prompt() {
+        let room = Room { prompt: Some((-16, 300)), ..Room::new(680, 640) };
+        let layout = Layout::new(room, &ring(5), 2);
+        assert_eq!(layout.clients.len(), 1, "only client 2 has a card");
+        let ask = layout.way(Peer::Client(1), Peer::Member(MachineId(3))).unwrap();
+        assert_eq!(ask.from, Point { x: -16.0, y: 300.0 });
+        let answer = layout.way(Peer::Member(MachineId(3)), Peer::Client(1)).unwrap();
+        assert_eq!((answer.from, answer.to), (ask.to, ask.from));
+        assert!(ask.at(0.3).distance(answer.at(0.7)) < 1e-9, "both follow the same curve");
+        assert_eq!(layout.place(Peer::Client(2)), Some(layout.clients[0]));
+    }
+}

@@ -1,0 +1,55 @@
+//! Notable events. The live region, the timeline and the terminal put them into words.
+
+use engine::{
+    base::{Index, MachineId, Term},
+    sim::{MomentId, check::Property},
+};
+
+/// A notable event.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum News {
+    Elected {
+        member: MachineId,
+        term: Term,
+    },
+    SteppedDown {
+        member: MachineId,
+    },
+    Crashed {
+        member: MachineId,
+    },
+    /// A member dropped its entries from `index` on, because the leader has others there.
+    Dropped {
+        member: MachineId,
+        index: Index,
+    },
+    /// A member answered from its own store, which is behind.
+    Stale {
+        member: MachineId,
+        revision: i64,
+        newest: i64,
+    },
+    Restarted {
+        member: MachineId,
+    },
+    /// A new cluster with this many members.
+    Cluster {
+        members: u64,
+    },
+    Violated(Property),
+    /// No more moments can be recorded.
+    Full {
+        moments: MomentId,
+    },
+    /// A command that broke something.
+    Broke(String),
+    /// A command that repaired something, or sent a request.
+    Did(String),
+}
+
+impl News {
+    /// Returns `no` for commands, because they're the same in every language.
+    pub fn translate(&self) -> Option<&'static str> {
+        matches!(self, News::Broke(_) | News::Did(_)).then_some("no")
+    }
+}

@@ -93,8 +93,8 @@ pub(crate) mod below_base {
 
 /// What was directly below `sim`.
 pub(crate) mod below_sim {
+    pub use crate::etcd::clientv3::{channel, client, load, stream};
     pub use crate::sim::action::{act, error as action_error};
-    pub use crate::sim::clients::{channel, client, load, stream};
     pub use crate::sim::disk::{content, storage};
     pub use crate::sim::network::packet;
     pub use crate::sim::process::{flag_names, flags, machine};

@@ -2,6 +2,7 @@
 
 pub mod backend;
 pub mod bolt;
+pub mod clientv3;
 pub mod data_dir;
 pub mod etcdctl;
 pub mod lease;
@@ -9,4 +10,5 @@ pub mod mvcc;
 pub mod raft;
 pub mod server;
 pub mod snap;
+pub mod transport;
 pub mod wal;

@@ -1,19 +1,30 @@
 //! Handles events that are due, such as ticks, packets and timers, and carries out what servers want done.
 
 use super::{
-    clients::stream::FOREVER,
+    clients::{sockets, streams},
     disk::{Disk, Torn},
-    ids::{ClientId, Peer, RequestId},
+    ids::Peer,
     moment::{Event, Loss, PacketKind},
-    network::packet::{Body, Packet},
+    network::{
+        packet::{Body, Packet},
+        peers,
+    },
     process::machine::Machine,
     queue::Due,
     trace::{self, Trace, What},
     world::World,
 };
+use crate::etcd::server::Failpoint;
+use crate::sim::disk::storage;
+use crate::sim::network::prober;
+use crate::sim::network::transport;
+use crate::sim::process::replace;
 use crate::{
-    base::{MachineId, NOWHERE, NodeId, Time},
-    etcd::server::{Effect, EtcdServer, Fatal, Input, ReplyTo, Request, TimerToken},
+    base::{MachineId, NodeId, Time},
+    etcd::{
+        clientv3::stream::FOREVER,
+        server::{Effect, EtcdServer, Fatal, Input, ReplyTo, Request, TimerToken},
+    },
 };
 
 impl World {
@@ -32,8 +43,8 @@ impl World {
         machine.next_tick = now + machine.tick_interval();
         let next = machine.next_tick;
         self.queue.push(next, self.moment, Due::Tick { member, incarnation });
-        self.probe_clocks(member);
-        self.probe_peers(member);
+        transport::probe_clocks(self, member);
+        prober::probe_peers(self, member);
         self.input(member, Input::Tick);
         Some(Event::Tick { member })
     }
@@ -75,14 +86,14 @@ impl World {
             }
             (Body::Connect { command, via }, Peer::Member(member)) => {
                 let Peer::Client(client) = from else { unreachable!("members hold streams") };
-                self.connect(member, (client, command, via));
+                sockets::connect(self, member, (client, command, via));
             }
             (Body::Cancel { id }, Peer::Member(member)) => {
                 self.machine_mut(member).inboxes.remove(&(from, id));
                 self.input(member, Input::Cancel(from, id));
             }
             (Body::Request { id, .. } | Body::Say { id, .. }, Peer::Member(member))
-                if let Some(strange) = self.stranger(member, from, id) =>
+                if let Some(strange) = sockets::stranger(self, member, from, id) =>
             {
                 let (_, command, via) = strange;
                 self.send(to, from, Body::Closed { command, via });
@@ -99,7 +110,7 @@ impl World {
                 if request.is_stream() {
                     self.stream_message(member, to, 0, request);
                 } else {
-                    self.asked(member, to, request);
+                    self.input(member, Input::Client(to, request));
                 }
             }
             (Body::Say { id, number, request, token }, Peer::Member(member)) => {
@@ -120,17 +131,18 @@ impl World {
             }
             (body, Peer::Client(client)) => {
                 let Peer::Member(from) = from else { unreachable!("clients answer nobody") };
-                self.arrive_at_client(client, from, body);
+                self.with_client(client, |it, cx| it.receive(cx, from, body));
             }
             (_, to) => unreachable!("nobody sends {kind:?} to {to:?}"),
         }
     }
 
-    fn asked(&mut self, member: MachineId, to: ReplyTo, request: Request) {
-        if matches!(request, Request::MemberAdd(_) | Request::MemberRemove(_)) {
-            self.tell_since(member);
+    /// Hands a client's message on a stream to a process, in the order of sending.
+    fn stream_message(&mut self, member: MachineId, to: ReplyTo, number: u64, request: Request) {
+        let inbox = self.machine_mut(member).inboxes.get_or_default((to.caller, to.request));
+        for request in inbox.arrive(number, request) {
+            self.input(member, Input::Client(to, request));
         }
-        self.input(member, Input::Client(to, request));
     }
 
     /// Lets a member process the messages it already has, if the packet that should have followed them didn't arrive.
@@ -152,7 +164,7 @@ impl World {
             let up = self.machine(id).filter(|machine| machine.is_up());
             let Some(machine) = up else { return Some(Loss::Down) };
             if let Peer::Member(from) = from
-                && !self.are_of_one_cluster(from, id)
+                && !peers::are_of_one_cluster(self, from, id)
             {
                 return Some(Loss::OtherCluster);
             }
@@ -166,28 +178,29 @@ impl World {
     /// Handles a packet that doesn't arrive. If the receiver's process is down, its machine's kernel reports that to the sender.
     pub(super) fn lost(&mut self, packet: Packet, why: Loss) {
         if packet.is_of_stream() && why != Loss::Down {
-            return self.send_again(packet);
+            // TCP sends it again
+            return self.put_on_way(packet.from, packet.to, self.now + RETRANSMISSION, packet.body);
         }
         match (packet.from, packet.to, &packet.body) {
             (Peer::Client(client), Peer::Member(member), Body::Connect { command, via }) => {
                 let (command, via) = (*command, *via);
                 if why != Loss::Down {
-                    return self.connect_again((client, command, via), member);
+                    return sockets::connect_again(self, (client, command, via), member);
                 }
                 let body = Body::Connected { command, via, incarnation: None };
                 self.send(packet.to, packet.from, body);
             }
             (Peer::Member(member), Peer::Client(client), Body::Connected { command, via, .. }) => {
-                return self.connect_again((client, *command, *via), member);
+                return sockets::connect_again(self, (client, *command, *via), member);
             }
             (Peer::Member(from), Peer::Member(to), Body::Raft(message)) if why == Loss::Cut => {
-                self.queue_in_pipeline(from, to, message.msg_type);
+                transport::queue_in_pipeline(self, from, to, message.msg_type);
             }
             _ => {}
         }
         match why {
             Loss::Down => {}
-            Loss::OtherCluster => self.tell_strangers(packet.from, packet.to),
+            Loss::OtherCluster => peers::trace_strangers(self, packet.from, packet.to),
             Loss::Cut | Loss::Chance | Loss::Dropped => return,
         }
         match (packet.from, packet.to, packet.body) {
@@ -200,25 +213,17 @@ impl World {
             (Peer::Member(member), Peer::Member(peer), _) => {
                 self.report_no_process(member, self.member_at(peer));
             }
-            (client @ Peer::Client(_), member, Body::Request { id, .. })
-                if self.is_by_itself(client, id) =>
+            // a command learns it from its connection, but a program that's always connected has none
+            (Peer::Client(client), member, Body::Request { id, .. })
+                if self
+                    .client(client)
+                    .and_then(|it| it.of_wire(id))
+                    .is_some_and(|it| it.command.is_none()) =>
             {
-                self.send(member, client, Body::Refused { id, delivered: false });
+                self.send(member, Peer::Client(client), Body::Refused { id, delivered: false });
             }
             _ => {}
         }
-    }
-
-    /// Records at both ends that a member ignores messages from another cluster.
-    fn tell_strangers(&mut self, from: Peer, to: Peer) {
-        let (Peer::Member(from), Peer::Member(to)) = (from, to) else { return };
-        let of = |id| self.machine(id).map_or(0, Machine::cluster_id);
-        let (sender, receiver) = (self.member_at(from), self.member_at(to));
-        let (theirs, ours) = (of(from), of(to));
-        let refuses = trace::Network::ClusterIdMismatch { peer: sender, theirs, ours };
-        let ignored = trace::Network::IgnoredByPeer { peer: receiver, theirs: ours, ours: theirs };
-        self.traces.push(|| Trace { member: to, what: refuses.into() });
-        self.traces.push(|| Trace { member: from, what: ignored.into() });
     }
 
     /// Reports to the sender that no process listens at the peer's address.
@@ -242,7 +247,6 @@ impl World {
         token: TimerToken,
     ) -> Option<Event> {
         self.running(member, incarnation)?.timers.remove(&token);
-        self.tell_since(member);
         self.input(member, Input::Timer(token));
         Some(Event::Timer { member })
     }
@@ -287,7 +291,7 @@ impl World {
         peer: NodeId,
         failed: bool,
     ) -> Option<Event> {
-        let cut = self.is_cut_from(peer, member);
+        let cut = peers::is_cut_from(self, peer, member);
         if self.machine_mut(member).server.is_none() || (cut && !failed) {
             return None;
         }
@@ -297,6 +301,9 @@ impl World {
 
     /// Passes an input to a running process and carries out the effects.
     pub(super) fn input(&mut self, member: MachineId, input: Input) {
+        if let Some(state) = peers::state_for(self, member, &input) {
+            self.input(member, state);
+        }
         let now = self.now;
         let machine = &mut self.machines[member.place()];
         let clock = machine.clock(now);
@@ -308,12 +315,12 @@ impl World {
         if let Some(at) = reached {
             return self.power_fails(member, at);
         }
-        self.accept(member);
+        sockets::accept(self, member);
         if let Err(fatal) = done {
             self.die(member, fatal);
         } else if self.machines[member.place()].server.as_ref().is_some_and(EtcdServer::has_stopped)
         {
-            self.exit(member);
+            replace::exit(self, member);
         }
     }
 
@@ -323,7 +330,7 @@ impl World {
         for effect in effects.drain(..) {
             match effect {
                 Effect::Send(message) => {
-                    if let Some(to) = self.way_to(member, message.to) {
+                    if let Some(to) = peers::way_to(self, member, message.to) {
                         self.send(Peer::Member(member), Peer::Member(to), Body::Raft(message));
                     } else {
                         // The member was added, but its machine doesn't exist yet, so the connection is refused.
@@ -332,24 +339,24 @@ impl World {
                 }
                 Effect::SendSnapshot { message, db } => {
                     let peer = message.to;
-                    if let Some(to) = self.way_to(member, peer) {
+                    if let Some(to) = peers::way_to(self, member, peer) {
                         self.send_apart(member, to, Body::Snapshot { message, db });
                     } else {
                         self.report_snapshot(member, peer, true);
                     }
                 }
                 Effect::SnapshotReceived { from } => {
-                    if let Some(from) = self.way_to(member, from) {
+                    if let Some(from) = peers::way_to(self, member, from) {
                         self.report_snapshot(from, self.member_at(member), false);
                     }
                 }
                 Effect::Gone(to) => {
-                    if let Some(machine) = self.way_to(member, to) {
+                    if let Some(machine) = peers::way_to(self, member, to) {
                         let (from, machine) = (Peer::Member(member), Peer::Member(machine));
                         self.send(from, machine, Body::Gone { to });
                     }
                 }
-                Effect::Disk(token, ops) => self.disk(member, token, &ops),
+                Effect::Disk(token, ops) => storage::write(self, member, token, &ops),
                 Effect::Timer { token, after } => {
                     let machine = &mut self.machines[member.place()];
                     let (end, incarnation) = (self.now + machine.span(after), machine.incarnation);
@@ -369,9 +376,9 @@ impl World {
                     let body = Body::Reply { id: to.request, result };
                     self.send(Peer::Member(member), to.caller, body);
                 }
-                Effect::Push(to, response) => self.push(member, to, *response),
+                Effect::Push(to, response) => streams::push(self, member, to, *response),
                 Effect::Forward { to, request_id, request, timeout } => {
-                    if let Some(to) = self.way_to(member, to) {
+                    if let Some(to) = peers::way_to(self, member, to) {
                         let body = Body::Request { id: request_id, request, timeout, token: None };
                         self.send(Peer::Member(member), Peer::Member(to), body);
                     }
@@ -387,14 +394,21 @@ impl World {
         }
     }
 
+    /// Cuts the power of a machine, because its process has reached the chosen failpoint.
+    fn power_fails(&mut self, member: MachineId, at: Failpoint) {
+        self.trace(member, trace::Machine::PowerFailed { at });
+        self.end_process(member, None);
+        peers::update(self);
+    }
+
     /// Ends a process that had a fatal error.
     pub(super) fn die(&mut self, member: MachineId, fatal: Fatal) {
         // a start that fails has decisions too, which would otherwise count as the next member's
         self.collect_traces(member);
         self.machine_mut(member).died = Some(fatal.to_string());
-        self.tell_of(member, trace::Machine::Died(fatal));
+        self.trace(member, trace::Machine::Died(fatal));
         self.end_process(member, None);
-        self.update_connections();
+        peers::update(self);
     }
 
     /// Ends a member's process. Data that wasn't synced is lost, and clients' connections break.
@@ -418,36 +432,16 @@ impl World {
         machine.timers.clear();
         machine.inboxes.clear();
         machine.owed = None;
-        self.tell_of(member, end);
-        self.forget_pushes(member);
-        self.close_connections(member);
-        let broken: Vec<(ClientId, RequestId)> = (self.clients.values())
-            .flat_map(|c| c.requests.values().map(|r| (c.id, r)))
-            .filter(|(_, request)| request.member == member && request.command.is_none())
-            .map(|(client, request)| (client, request.on_wire()))
-            .collect();
-        for (client, id) in broken {
-            let on_its_way = self.queue.packets().any(|p| {
-                p.from == Peer::Client(client)
-                    && matches!(p.body, Body::Request { id: of, .. } if of == id)
-            });
-            if !on_its_way {
-                let body = Body::Refused { id, delivered: true };
-                self.send(Peer::Member(member), Peer::Client(client), body);
-            }
-        }
-    }
-
-    /// Records a trace about a member's machine.
-    pub(super) fn tell_of(&mut self, member: MachineId, what: trace::Machine) {
-        self.traces.push(|| Trace { member, what: What::Machine(what) });
-    }
-
-    /// Records a trace about the world around the members, such as the network or the clients.
-    pub(super) fn tell(&mut self, what: impl Into<What>) {
-        self.traces.push(|| Trace { member: NOWHERE, what: what.into() });
+        self.trace(member, end);
+        // no process is left to send these again
+        let from = Peer::Member(member);
+        self.network.held.retain(|it| it.from != from || !matches!(it.body, Body::Push { .. }));
+        sockets::close_all(self, member);
     }
 }
+
+/// The shortest time after which Linux sends a segment again (`TCP_RTO_MIN`).
+const RETRANSMISSION: Time = Time::from_ms(200);
 
 impl Packet {
     /// The kind of message that the packet carries.

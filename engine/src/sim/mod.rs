@@ -23,14 +23,14 @@ pub mod timeline;
 pub mod trace;
 pub mod world;
 
+pub use crate::etcd::clientv3::channel::{Channel, ChannelId, Connection, ConnectionState};
+pub use crate::etcd::clientv3::client::{Client, ClientError, Outcome, Outstanding};
+pub use crate::etcd::clientv3::load::{Load, LoadKind, LoadResult};
+pub use crate::etcd::clientv3::stream::Stream;
 pub use crate::etcd::server::{AutoCompaction, Failpoint, ReadMode, Rule, Rules, Upkeep};
 pub use action::check::CLOCK_RATES;
 pub use action::error::ActionError;
 pub use action::{Action, Meaning, Reach};
-pub use clients::channel::{Channel, ChannelId, Connection, ConnectionState};
-pub use clients::client::{Client, ClientError, Outcome, Outstanding};
-pub use clients::load::{Load, LoadKind, LoadResult};
-pub use clients::stream::Stream;
 pub use disk::foreign_files::FoundDisk;
 pub use disk::storage::DiskFile;
 pub use disk::{CHUNK, Disk, SyncPoint, Torn};

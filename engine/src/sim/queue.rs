@@ -1,12 +1,12 @@
 //! The queue of due events, in the order in which they happen.
 
 use super::{
-    clients::channel::ChannelId,
     disk::SyncPoint,
     ids::{ClientId, MomentId, PacketId, Peer, RequestId},
     moment::Event,
     network::packet::{Body, Packet},
 };
+use crate::etcd::clientv3::channel::ChannelId;
 use crate::{
     base::{MachineId, NodeId, Time},
     etcd::{

@@ -4,8 +4,9 @@
 //! action. Both return one [`Moment`]. Neither reads a clock, so the same scenario and actions give the same world, bit for bit,
 //! natively and in a browser.
 
+use super::trace::What;
 use super::{
-    clients::client::Client,
+    clients::{self, Members},
     ids::{ClientId, MomentId, PacketId, Peer},
     moment::{Event, Moment},
     network::{
@@ -20,9 +21,17 @@ use super::{
     scenario::Scenario,
     trace::Trace,
 };
+use crate::sim::disk::storage;
+use crate::sim::network::peers;
+use crate::sim::process::boot;
+use crate::sim::process::pause;
+use crate::sim::process::replace;
 use crate::{
     base::{Digest, MachineId, Sink, Time, collections::small::SmallMap},
-    etcd::server::{Member, Output, ReadMode, Request, Rules, cluster_id},
+    etcd::{
+        clientv3::{self, Client},
+        server::{Member, Output, ReadMode, Request, Rules, cluster_id},
+    },
 };
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -57,6 +66,7 @@ pub struct World {
     pub(super) acts: u32,
     /// Where the current moment collects effects and reasons; empty between moments.
     pub(super) out: Output,
+    pub(super) client_out: clientv3::Output,
     pub(super) traces: Sink<Trace>,
 }
 
@@ -88,6 +98,7 @@ impl World {
             moment: 0,
             acts: 0,
             out: Output { traces: Sink::new(tracing), ..Output::default() },
+            client_out: clientv3::Output { traces: Sink::new(tracing), effects: Vec::new() },
             traces: Sink::new(tracing),
             rules: scenario.rules,
             reads: scenario.reads,
@@ -100,8 +111,8 @@ impl World {
 
     /// Starts all machines.
     pub(super) fn begin(mut self) -> (World, Moment) {
-        self.machine_ids().for_each(|id| self.boot(id));
-        self.update_connections();
+        self.machine_ids().for_each(|id| boot::start(&mut self, id));
+        peers::update(&mut self);
         let start = self.end_moment(0, Event::Start);
         (self, start)
     }
@@ -123,20 +134,20 @@ impl World {
         if let Some(Peer::Member(member)) = due.owner()
             && self.machine(member).is_some_and(Machine::is_paused)
         {
-            return self.owe(member, due);
+            return pause::owe(self, member, due);
         }
         if let Some(Peer::Client(client)) = due.owner()
-            && self.client(client).is_some_and(Client::is_paused)
+            && let Some(timer) = due.of_client()
         {
-            return self.owe_client(client, due);
+            return clients::fire(self, client, timer);
         }
         match due {
             Due::Tick { member, incarnation } => self.tick(member, incarnation),
             Due::Packet(packet) => self.arrive(*packet),
-            Due::Boot { member, incarnation } => self.boot_replacement(member, incarnation),
+            Due::Boot { member, incarnation } => replace::start_next(self, member, incarnation),
             Due::Fsync { member, incarnation, file, token, written, .. } => {
                 let written = written.as_deref().map_err(|error| *error);
-                self.fsync_returns((member, incarnation), file, token, written)
+                storage::fsync_returns(self, (member, incarnation), file, token, written)
             }
             Due::Timer { member, incarnation, token } => self.timer(member, incarnation, token),
             Due::Unreachable { member, incarnation, peer } => {
@@ -145,22 +156,27 @@ impl World {
             Due::SnapshotStatus { member, peer, failed } => {
                 self.snapshot_status(member, peer, failed)
             }
-            Due::Silence { client, request, member } => self.silence(client, request, member),
-            Due::Timeout { client, request } => self.client_timeout(client, request),
-            Due::Retry { client, request } => self.client_retry(client, request),
-            Due::Dial { id, member } => self.redial(id, member),
-            Due::Ping { id, member } => self.ping(id, member),
-            Due::Load { client, number } => self.load(client, number),
-            Due::Wake { client, command, tag } => self.wake(client, command, tag),
+            Due::Silence { .. }
+            | Due::Timeout { .. }
+            | Due::Retry { .. }
+            | Due::Dial { .. }
+            | Due::Ping { .. }
+            | Due::Load { .. }
+            | Due::Wake { .. } => None,
         }
     }
 
     pub(super) fn end_moment(&mut self, cause: MomentId, event: Event) -> Moment {
-        self.tell_connections();
+        peers::trace_changes(self);
         self.moment += 1;
         // allocates the exact size, and keeps the list's capacity for the next moment
         let traces = self.traces.list.drain(..).collect();
         Moment { at: self.now, cause, event, traces }
+    }
+
+    /// Records a reason: about a member's machine, or with `NOWHERE` about the world around the members.
+    pub(super) fn trace(&mut self, member: MachineId, what: impl Into<What>) {
+        self.traces.push(|| Trace { member, what: what.into() });
     }
 
     /// Sends a packet, and a copy of it if chance says so.
@@ -213,17 +229,15 @@ impl World {
             }
             // a ping alone is no moment, but giving up the connection is
             let noticed = if let Due::Ping { id, member } = due {
-                self.gives_up_at(*id, *member).map(|end| end.max(at))
+                let members = Members { machines: &self.machines, network: &self.network };
+                let end = self.client(id.0).and_then(|it| it.gives_up_at(&members, *id, *member));
+                end.map(|end| end.max(at))
             } else {
                 self.matters(at, due).then_some(at)
             };
             next = next.into_iter().chain(noticed).min();
         }
         next
-    }
-
-    fn is_running(&self, peer: Peer) -> bool {
-        matches!(peer, Peer::Member(id) if self.machine(id).is_some_and(Machine::is_up))
     }
 
     /// Returns false for an event that comes too late for a dead process or a finished request, and for a packet that will be
@@ -236,9 +250,9 @@ impl World {
             return matches!(due, Due::Fsync { incarnation, .. } if *incarnation == machine.incarnation);
         }
         if let Some(Peer::Client(client)) = due.owner()
-            && self.client(client).is_some_and(Client::is_paused)
+            && let Some(timer) = due.of_client()
         {
-            return false;
+            return self.client(client).is_some_and(|it| !it.is_paused() && it.awaits(timer));
         }
         match due {
             Due::Tick { member, incarnation } => self.machine(*member).is_some_and(|m| {
@@ -251,26 +265,20 @@ impl World {
                 self.machine(*member).is_some_and(|m| m.incarnation == *incarnation && m.is_up())
             }
             Due::SnapshotStatus { member, peer, failed } => {
-                self.is_running(Peer::Member(*member))
-                    && (*failed || !self.is_cut_from(*peer, *member))
+                self.machine(*member).is_some_and(Machine::is_up)
+                    && (*failed || !peers::is_cut_from(self, *peer, *member))
             }
             Due::Boot { member, incarnation } => {
                 self.machine(*member).is_some_and(|m| m.incarnation == *incarnation)
             }
             Due::Packet(packet) => !self.network.keeps_back(packet),
-            Due::Silence { client, request, member } => self.client(*client).is_some_and(|c| {
-                c.requests.get(request).is_some_and(|waiting| waiting.member == *member)
-            }),
-            Due::Dial { id: (client, command, via), member } => {
-                self.client(*client).is_some_and(|c| c.is_dialing(*command, *via, *member))
-            }
-            Due::Ping { .. } => false,
-            Due::Load { client, number: command } | Due::Wake { client, command, .. } => {
-                self.client(*client).is_some_and(|c| c.is_running(*command))
-            }
-            Due::Timeout { client, request } | Due::Retry { client, request } => {
-                self.client(*client).is_some_and(|c| c.requests.contains_key(request))
-            }
+            Due::Silence { .. }
+            | Due::Timeout { .. }
+            | Due::Retry { .. }
+            | Due::Dial { .. }
+            | Due::Ping { .. }
+            | Due::Load { .. }
+            | Due::Wake { .. } => false,
         }
     }
 
@@ -378,7 +386,7 @@ impl World {
 
     /// Submits a request without recording it as an action, for load in benchmarks.
     pub fn submit(&mut self, client: ClientId, request: Request, endpoints: Vec<MachineId>) {
-        self.client_submit(client, request, endpoints, None);
+        clients::submit(self, client, request, endpoints, None);
     }
 }
 

@@ -3,7 +3,7 @@
 //! ```text
 //! lab    lesson → script → insight
 //! sim    timeline → check → sim
-//! etcd   etcdctl → server → { lease, mvcc, snap, wal, raft }
+//! etcd   clientv3 → { etcdctl, transport } → server → { lease, mvcc, snap, wal, raft }
 //!        lease, mvcc → backend → bolt;  wal, snap → raft::message
 //!        data_dir → lease, mvcc, backend, bolt, wal, snap; raft's and the server's entries; a trial start
 //! base
@@ -64,7 +64,9 @@ const IMPORTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("etcd::etcdctl", &["etcd::server", BELOW_SERVER]),
-    ("sim", &["etcd::etcdctl", "etcd::server", BELOW_SERVER]),
+    ("etcd::transport", &["etcd::server", BELOW_SERVER]),
+    ("etcd::clientv3", &["etcd::etcdctl", "etcd::transport", "etcd::server", BELOW_SERVER]),
+    ("sim", &["etcd::clientv3", "etcd::transport", "etcd::etcdctl", "etcd::server", BELOW_SERVER]),
     ("sim::check", &["sim", "etcd::etcdctl", "etcd::server", BELOW_SERVER]),
     (
         "sim::timeline",

@@ -13,10 +13,10 @@ use super::{
 };
 use crate::{
     base::{Text, ToText},
-    etcd::etcdctl::Printed,
+    etcd::{clientv3::client::OUTCOMES_KEPT, etcdctl::Printed},
     sim::{
-        Action, ClientId, Load, RequestId, What, World, clients::client::OUTCOMES_KEPT,
-        timeline::Timeline, trace::Client::LoadEnded,
+        Action, ClientId, Load, RequestId, What, World, timeline::Timeline,
+        trace::Client::LoadEnded,
     },
 };
 

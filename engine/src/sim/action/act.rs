@@ -1,10 +1,24 @@
 //! Applies an outsider's actions to a world.
 
 use super::{Action, actions, error::ActionError};
+use crate::base::NOWHERE;
+use crate::sim::action::check;
+use crate::sim::disk::foreign_files;
+use crate::sim::disk::storage;
+use crate::sim::network::certificate;
+use crate::sim::network::peers;
+use crate::sim::process::boot;
+use crate::sim::process::pause;
+use crate::sim::process::replace;
+use crate::sim::reseed;
 use crate::{
     base::{MachineId, Time},
-    etcd::server::{ClusterState, Input},
+    etcd::{
+        etcdctl::ProgramEvent,
+        server::{ClusterState, Input},
+    },
     sim::{
+        clients,
         disk::Torn,
         ids::{ClientId, PacketId, Peer, RequestId},
         moment::{Event, Loss, Moment},
@@ -22,8 +36,8 @@ impl World {
     /// # Errors
     /// [`ActionError`] if the action makes no sense in this world. Then nothing has changed.
     pub fn act(&mut self, now: Time, action: Action) -> Result<Moment, ActionError> {
-        self.check_client(&action)?;
-        self.check(&action)?;
+        check::check_client(self, &action)?;
+        check::check_action(self, &action)?;
         debug_assert!(
             self.next_due().is_none_or(|due| due >= now),
             "something is due before {now}"
@@ -32,13 +46,13 @@ impl World {
         let noticed = now.us().checked_sub(1).and_then(|before| self.advance(Time(before)));
         debug_assert!(noticed.is_none(), "{noticed:?} was due before {now}");
         self.now = self.now.max(now);
-        let request = self.carry_out(action);
+        let request = carry_out(self, action);
         match request {
             Some(_) => self.connections.pass(self.now),
             // only actions without a request can change links and processes
             None => {
-                self.listen_to_streams();
-                self.update_connections();
+                clients::streams::listen_to_all(self);
+                peers::update(self);
             }
         }
         self.machine_ids().for_each(|id| self.process_held_messages(Peer::Member(id)));
@@ -46,134 +60,144 @@ impl World {
         let (cause, action) = (self.moment, self.acts - 1);
         Ok(self.end_moment(cause, Event::Act { action, request }))
     }
+}
 
-    /// Carries out the action. For a request or a command, returns the client and the request's ID.
-    fn carry_out(&mut self, action: Action) -> Option<(ClientId, RequestId)> {
-        let free = self.network.act(&action, self.members());
-        self.resume(free);
-        self.set_clocks(&action);
-        if let Action::Certificate { peer, certificate } = action {
-            self.certificate_changed(peer, certificate);
-        }
-        match action {
-            Action::Request { client, request, endpoints, timeout } => {
-                return Some((client, self.client_submit(client, request, endpoints, timeout)));
-            }
-            Action::Call { client, call } => {
-                return Some((client, self.begin_command(client, &call)));
-            }
-            Action::Load { client, load } => {
-                return Some((client, self.begin_load(client, load)));
-            }
-            Action::Cancel { client, command } => self.cancel(client, command),
-            Action::Type { client, command, line } => self.type_line(client, command, &line),
-            Action::Etcdctl { release } => self.etcdctl = release,
-            Action::Reseed { seed } => self.reseed(seed),
-            Action::Crash { member } => self.end_process(member, None),
-            Action::Tear { member, sectors } => {
-                let seed = self.scenario.seed;
-                self.end_process(member, Some(Torn { sectors, seed }));
-            }
-            Action::Pause { member } => self.pause(member),
-            Action::Resume { member } => self.resume_member(member),
-            Action::PauseClient { client } => self.pause_client(client),
-            Action::ResumeClient { client } => self.resume_client(client),
-            Action::Wipe { member, state } => self.wipe(member, state),
-            Action::Restart { member } => self.boot(member),
-            Action::RestartAlone { member } => self.boot_as_new_cluster(member),
-            Action::Start { member } => self.replace(member, Default::default()),
-            Action::Replace { member, how } => self.replace(member, how),
-            Action::Shutdown { member } => self.terminate(member),
-            Action::RestartFrom { member, dir } => self.boot_from(member, &dir),
-            Action::Corrupt { member } => self.corrupt(member),
-            Action::ProposeConfChange { member, changes, transition } => {
-                let change = self.conf_change(&changes, transition);
-                self.input(member, Input::ProposeConfChange(change));
-            }
-            Action::Drop { packet } => {
-                if let Some(packet) = self.take_packet(packet) {
-                    self.tell_dropped(&packet);
-                    self.lost(packet, Loss::Dropped);
-                }
-            }
-            Action::Delay { packet, by } => self.delay(packet, by),
-            Action::Fsync { member, min, max } => self.machine_mut(member).fsync = Some((min, max)),
-            Action::FsyncFails { member } => self.machine_mut(member).fsync = None,
-            Action::Failpoint { member, at } => self.machine_mut(member).failpoint = at,
-            Action::DiskFull { member, full } => self.machine_mut(member).full = full,
-            Action::Flip { member, file, offset } => self.flip(member, file, offset),
-            Action::Campaign { member } => self.input(member, Input::Campaign),
-            Action::Rule { rule, on } => {
-                self.rules.set(rule, on);
-                self.everywhere(|| Input::Rule { rule, on });
-            }
-            Action::Reads { mode } => {
-                self.reads = mode;
-                self.everywhere(|| Input::Reads(mode));
-            }
-            // the network and the clocks have already changed above
-            actions!(links) | Action::ClockRate { .. } => {}
-        }
-        None
+/// Carries out the action. For a request or a command, returns the client and the request's ID.
+fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)> {
+    let free = world.network.act(&action, world.members());
+    release(world, free);
+    set_clocks(world, &action);
+    if let Action::Certificate { peer, certificate } = action {
+        certificate::changed(world, peer, certificate);
     }
-
-    fn delay(&mut self, packet: PacketId, by: Time) {
-        if let Some(mut packet) = self.queue.take_packet(packet) {
-            packet.due = packet.due + by;
-            let (due, cause) = (packet.due, packet.cause);
-            self.queue.push(due, cause, Due::Packet(Box::new(packet)));
+    match action {
+        Action::Request { client, request, endpoints, timeout } => {
+            return Some((client, clients::submit(world, client, request, endpoints, timeout)));
         }
-    }
-
-    fn set_clocks(&mut self, action: &Action) {
-        for member in self.machine_ids() {
-            let before = self.machine_mut(member).clock_per_mille;
-            let per_mille = clock_after(member, before, action);
-            if per_mille != before {
-                self.set_clock(member, per_mille);
-                self.tell_of(member, trace::Machine::ClockSet { per_mille });
+        Action::Call { client, call } => {
+            return Some((client, clients::begin_command(world, client, &call)));
+        }
+        Action::Load { client, load } => {
+            let all: Vec<MachineId> = world.serving().collect();
+            return Some((
+                client,
+                world.with_client(client, |it, cx| it.begin_load(cx, load, &all)),
+            ));
+        }
+        Action::Cancel { client, command } => {
+            world.with_client(client, |it, cx| it.cancel(cx, command))
+        }
+        Action::Type { client, command, line } => {
+            world.with_client(client, |it, cx| {
+                it.notify_program(cx, command, ProgramEvent::Typed(line.as_str().into()))
+            });
+        }
+        Action::Etcdctl { release } => world.etcdctl = release,
+        Action::Reseed { seed } => reseed::reseed(world, seed),
+        Action::Crash { member } => world.end_process(member, None),
+        Action::Tear { member, sectors } => {
+            let seed = world.scenario.seed;
+            world.end_process(member, Some(Torn { sectors, seed }));
+        }
+        Action::Pause { member } => pause::stop(world, member),
+        Action::Resume { member } => pause::resume_member(world, member),
+        Action::PauseClient { client } => world.client_or_new(client).owed = Some(Vec::new()),
+        Action::ResumeClient { client } => pause::resume_client(world, client),
+        Action::Wipe { member, state } => wipe(world, member, state),
+        Action::Restart { member } => boot::start(world, member),
+        Action::RestartAlone { member } => boot::start_alone(world, member),
+        Action::Start { member } => replace::begin(world, member, Default::default()),
+        Action::Replace { member, how } => replace::begin(world, member, how),
+        Action::Shutdown { member } => world.input(member, Input::Terminate),
+        Action::RestartFrom { member, dir } => foreign_files::boot_from(world, member, &dir),
+        Action::Corrupt { member } => storage::corrupt(world, member),
+        Action::ProposeConfChange { member, changes, transition } => {
+            let change = check::conf_change(world, &changes, transition);
+            world.input(member, Input::ProposeConfChange(change));
+        }
+        Action::Drop { packet } => {
+            if let Some(packet) = take_packet(world, packet) {
+                trace_dropped(world, &packet);
+                world.lost(packet, Loss::Dropped);
             }
         }
-    }
-
-    /// Replaces a member's disk with an empty one.
-    fn wipe(&mut self, member: MachineId, state: ClusterState) {
-        let (initial_cluster, moment) = (self.initial_cluster(member), self.moment);
-        let machine = self.machine_mut(member);
-        let bytes = machine.disk.paths("").map(|path| machine.disk.durable(path)).sum();
-        // even a member that was removed can come back: a new process takes its ID from the first peer that answers, which may lag
-        if bytes > 0 {
-            machine.forgot = Some(moment);
+        Action::Delay { packet, by } => delay(world, packet, by),
+        Action::Fsync { member, min, max } => world.machine_mut(member).fsync = Some((min, max)),
+        Action::FsyncFails { member } => world.machine_mut(member).fsync = None,
+        Action::Failpoint { member, at } => world.machine_mut(member).failpoint = at,
+        Action::DiskFull { member, full } => world.machine_mut(member).full = full,
+        Action::Flip { member, file, offset } => storage::flip(world, member, file, offset),
+        Action::Campaign { member } => world.input(member, Input::Campaign),
+        Action::Rule { rule, on } => {
+            world.rules.set(rule, on);
+            everywhere(world, || Input::Rule { rule, on });
         }
-        machine.wipe(state, initial_cluster);
-        self.tell_of(member, trace::Machine::DiskReplaced { bytes, state });
+        Action::Reads { mode } => {
+            world.reads = mode;
+            everywhere(world, || Input::Reads(mode));
+        }
+        // the network and the clocks have already changed above
+        actions!(links) | Action::ClockRate { .. } => {}
     }
+    None
+}
 
-    /// Sends an input to every running process. Processes that are down get the new setting when they start.
-    fn everywhere(&mut self, input: impl Fn() -> Input) {
-        let up: Vec<MachineId> = self.machines().filter(|m| m.is_up()).map(|m| m.id).collect();
-        up.into_iter().for_each(|id| self.input(id, input()));
+fn delay(world: &mut World, packet: PacketId, by: Time) {
+    if let Some(mut packet) = world.queue.take_packet(packet) {
+        packet.due = packet.due + by;
+        let (due, cause) = (packet.due, packet.cause);
+        world.queue.push(due, cause, Due::Packet(Box::new(packet)));
     }
+}
 
-    fn tell_dropped(&mut self, packet: &Packet) {
-        let Packet { id, from, to, cause, .. } = *packet;
-        let kind = packet.kind();
-        self.tell(trace::Network::PacketDropped { packet: id, from, to, kind, sent: cause });
-    }
-
-    /// Lets packets that were held back arrive now, in their original order.
-    fn resume(&mut self, packets: Vec<Packet>) {
-        for mut packet in packets {
-            packet.due = self.now;
-            let cause = packet.cause;
-            self.queue.push(self.now, cause, Due::Packet(Box::new(packet)));
+fn set_clocks(world: &mut World, action: &Action) {
+    for member in world.machine_ids() {
+        let before = world.machine_mut(member).clock_per_mille;
+        let per_mille = clock_after(member, before, action);
+        if per_mille != before {
+            world.set_clock(member, per_mille);
+            world.trace(member, trace::Machine::ClockSet { per_mille });
         }
     }
+}
 
-    fn take_packet(&mut self, id: PacketId) -> Option<Packet> {
-        if let Some(at) = self.network.held.iter().position(|packet| packet.id == id) {
-            return Some(self.network.held.remove(at));
-        }
-        self.queue.take_packet(id)
+/// Replaces a member's disk with an empty one.
+fn wipe(world: &mut World, member: MachineId, state: ClusterState) {
+    let (initial_cluster, moment) = (boot::initial_cluster(world, member), world.moment);
+    let machine = world.machine_mut(member);
+    let bytes = machine.disk.paths("").map(|path| machine.disk.durable(path)).sum();
+    // even a member that was removed can come back: a new process takes its ID from the first peer that answers, which may lag
+    if bytes > 0 {
+        machine.forgot = Some(moment);
     }
+    machine.wipe(state, initial_cluster);
+    world.trace(member, trace::Machine::DiskReplaced { bytes, state });
+}
+
+/// Sends an input to every running process. Processes that are down get the new setting when they start.
+fn everywhere(world: &mut World, input: impl Fn() -> Input) {
+    let up: Vec<MachineId> = world.machines().filter(|m| m.is_up()).map(|m| m.id).collect();
+    up.into_iter().for_each(|id| world.input(id, input()));
+}
+
+fn trace_dropped(world: &mut World, packet: &Packet) {
+    let Packet { id, from, to, cause, .. } = *packet;
+    let kind = packet.kind();
+    world.trace(NOWHERE, trace::Network::PacketDropped { packet: id, from, to, kind, sent: cause });
+}
+
+/// Lets packets that were held back arrive now, in their original order.
+fn release(world: &mut World, packets: Vec<Packet>) {
+    for mut packet in packets {
+        packet.due = world.now;
+        let cause = packet.cause;
+        world.queue.push(world.now, cause, Due::Packet(Box::new(packet)));
+    }
+}
+
+fn take_packet(world: &mut World, id: PacketId) -> Option<Packet> {
+    if let Some(at) = world.network.held.iter().position(|packet| packet.id == id) {
+        return Some(world.network.held.remove(at));
+    }
+    world.queue.take_packet(id)
 }

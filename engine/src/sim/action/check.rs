@@ -1,9 +1,12 @@
 //! Refuses the actions that make no sense in a world, before anything changes.
 
 use super::{Action, error::ActionError};
+use crate::sim::DiskFile;
+use crate::sim::disk::foreign_files;
 use crate::{
     base::{Bytes, MachineId, NOWHERE, Time},
     etcd::{
+        clientv3::{client::Client, load::Load},
         raft::{
             ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2,
             tracker::confchange::Changer,
@@ -11,7 +14,6 @@ use crate::{
         server::{EtcdServer, Member, ReadMode, Request, Rule, peer_url},
     },
     sim::{
-        clients::{client::Client, load::Load},
         ids::{PacketId, Peer},
         network::certificate::Certificate,
         process::machine::Machine,
@@ -20,303 +22,319 @@ use crate::{
     },
 };
 
-impl World {
-    /// A paused client can only be resumed, and only a paused client can be resumed. Its link can always be slowed down.
-    pub(super) fn check_client(&self, action: &Action) -> Result<(), ActionError> {
-        let Some(client) = action.client() else { return Ok(()) };
-        let is_paused = self.client(client).is_some_and(Client::is_paused);
-        match (action, is_paused) {
-            (Action::ResumeClient { .. }, false) => Err(ActionError::ClientNotPaused { client }),
-            (Action::SlowClient { .. } | Action::ResumeClient { .. }, true) | (_, false) => Ok(()),
-            (_, true) => Err(ActionError::ClientIsPaused { client }),
-        }
+/// A paused client can only be resumed, and only a paused client can be resumed. Its link can always be slowed down.
+pub(crate) fn check_client(world: &World, action: &Action) -> Result<(), ActionError> {
+    let Some(client) = action.client() else { return Ok(()) };
+    let is_paused = world.client(client).is_some_and(Client::is_paused);
+    match (action, is_paused) {
+        (Action::ResumeClient { .. }, false) => Err(ActionError::ClientNotPaused { client }),
+        (Action::SlowClient { .. } | Action::ResumeClient { .. }, true) | (_, false) => Ok(()),
+        (_, true) => Err(ActionError::ClientIsPaused { client }),
     }
+}
 
-    pub(crate) fn check(&self, action: &Action) -> Result<(), ActionError> {
-        match action {
-            Action::Call { call, .. } => {
-                self.check_request(&call.request, &call.members(), call.timeout)
+pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionError> {
+    match action {
+        Action::Call { call, .. } => {
+            check_request(world, &call.request, &call.members(), call.timeout)
+        }
+        Action::Request { request, endpoints, timeout, .. } => {
+            check_request(world, request, endpoints, *timeout)
+        }
+        Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
+        Action::Load { load, .. } => check_load(load),
+        Action::Type { client, command, .. } => {
+            let keeps_running = world.client(*client).is_some_and(|c| c.is_running(*command));
+            if keeps_running {
+                Ok(())
+            } else {
+                Err(ActionError::NothingToCancel { client: *client })
             }
-            Action::Request { request, endpoints, timeout, .. } => {
-                self.check_request(request, endpoints, *timeout)
-            }
-            Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
-            Action::Load { load, .. } => check_load(load),
-            Action::Type { client, command, .. } => {
-                let keeps_running = self.client(*client).is_some_and(|c| c.is_running(*command));
-                if keeps_running {
-                    Ok(())
-                } else {
-                    Err(ActionError::NothingToCancel { client: *client })
-                }
-            }
-            Action::Cancel { client, command } => {
-                let waits = self.client(*client).is_some_and(|client| match command {
-                    Some(command) => client.is_running(*command),
-                    None => !client.requests.is_empty() || client.commands().next().is_some(),
-                });
-                if waits { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
-            }
-            Action::Crash { member } | Action::Tear { member, .. } => {
-                self.check_up(*member).map(|_| ())
-            }
-            Action::Campaign { member }
-            | Action::Pause { member }
-            | Action::Shutdown { member } => match self.check_up(*member)?.is_paused() {
+        }
+        Action::Cancel { client, command } => {
+            let waits = world.client(*client).is_some_and(|client| match command {
+                Some(command) => client.is_running(*command),
+                None => !client.requests.is_empty() || client.commands().next().is_some(),
+            });
+            if waits { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
+        }
+        Action::Crash { member } | Action::Tear { member, .. } => {
+            check_up(world, *member).map(|_| ())
+        }
+        Action::Campaign { member } | Action::Pause { member } | Action::Shutdown { member } => {
+            match check_up(world, *member)?.is_paused() {
                 true => Err(ActionError::IsPaused { member: *member }),
                 false => Ok(()),
-            },
-            Action::Resume { member } => match self.check_up(*member)?.is_paused() {
-                true => Ok(()),
-                false => Err(ActionError::NotPaused { member: *member }),
-            },
-            Action::Wipe { member, .. } => self.check_down(*member).map(|_| ()),
-            Action::Restart { member } => {
-                let is_unknown =
-                    self.check_down(*member)?.has_to_join() && self.known_at(*member).is_none();
-                if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
             }
-            Action::Replace { member, .. } => match self.machine(*member) {
-                None => self.check_start(*member),
-                Some(machine) if machine.is_up() => {
-                    self.check(&Action::Shutdown { member: *member })
-                }
-                Some(_) => self.check(&Action::Restart { member: *member }),
-            },
-            Action::RestartAlone { member } => self.check_force_new_cluster(*member),
-            Action::Start { member } => self.check_start(*member),
-            Action::ProposeConfChange { member, changes, transition } => {
-                let machine = self.check_up(*member)?;
-                if machine.is_paused() {
-                    return Err(ActionError::IsPaused { member: *member });
-                }
-                let down = ActionError::AlreadyDown { member: *member };
-                let server = machine.server.as_ref().ok_or(down)?;
-                self.check_conf_change(server, changes, *transition)
+        }
+        Action::Resume { member } => match check_up(world, *member)?.is_paused() {
+            true => Ok(()),
+            false => Err(ActionError::NotPaused { member: *member }),
+        },
+        Action::Wipe { member, .. } => check_down(world, *member).map(|_| ()),
+        Action::Restart { member } => {
+            let is_unknown =
+                check_down(world, *member)?.has_to_join() && world.known_at(*member).is_none();
+            if is_unknown { Err(ActionError::NotAdded { member: *member }) } else { Ok(()) }
+        }
+        Action::Replace { member, .. } => match world.machine(*member) {
+            None => check_start(world, *member),
+            Some(machine) if machine.is_up() => {
+                check_action(world, &Action::Shutdown { member: *member })
             }
-            Action::Isolate { member } => self.check_member(*member),
-            Action::Cut { from, to }
-            | Action::Mend { from, to }
-            | Action::Hold { from, to }
-            | Action::Release { from, to } => self.check_link(*from, *to),
-            Action::Partition { groups } => self.check_groups(groups),
-            Action::Drop { packet } => {
-                self.check_packet(*packet, self.held().iter().any(|held| held.id == *packet))
+            Some(_) => check_action(world, &Action::Restart { member: *member }),
+        },
+        Action::RestartAlone { member } => check_force_new_cluster(world, *member),
+        Action::Start { member } => check_start(world, *member),
+        Action::ProposeConfChange { member, changes, transition } => {
+            let machine = check_up(world, *member)?;
+            if machine.is_paused() {
+                return Err(ActionError::IsPaused { member: *member });
             }
-            Action::Delay { packet, by } => {
-                self.check_packet(*packet, false)?;
-                check_span(*by)
+            let down = ActionError::AlreadyDown { member: *member };
+            let server = machine.server.as_ref().ok_or(down)?;
+            check_conf_change(world, server, changes, *transition)
+        }
+        Action::Isolate { member } => check_member(world, *member),
+        Action::Cut { from, to }
+        | Action::Mend { from, to }
+        | Action::Hold { from, to }
+        | Action::Release { from, to } => check_link(world, *from, *to),
+        Action::Partition { groups } => check_groups(world, groups),
+        Action::Drop { packet } => {
+            check_packet(world, *packet, world.held().iter().any(|held| held.id == *packet))
+        }
+        Action::Delay { packet, by } => {
+            check_packet(world, *packet, false)?;
+            check_span(*by)
+        }
+        Action::Loss { per_mille }
+        | Action::Duplicate { per_mille }
+        | Action::Reorder { per_mille } => check_share(*per_mille),
+        Action::Heal | Action::PauseClient { .. } | Action::ResumeClient { .. } => Ok(()),
+        Action::SlowClient { by, .. } => check_span(*by),
+        Action::ClockRate { member, per_mille } => {
+            check_member(world, *member)?;
+            check_clock(*per_mille)
+        }
+        Action::Rule { rule: Rule::CheckQuorum, on: false } if world.reads == ReadMode::Lease => {
+            Err(ActionError::CheckQuorumUnderLease)
+        }
+        Action::Reads { mode: ReadMode::Lease } if !world.rules.check_quorum => {
+            Err(ActionError::LeaseWithoutCheckQuorum)
+        }
+        Action::Rule { .. } | Action::Reads { .. } => Ok(()),
+        Action::Latency { min, max } => check_range(*min, *max),
+        Action::ZoneLatency { zones, min, max } => {
+            check_groups(world, zones).and(check_range(*min, *max))
+        }
+        Action::Certificate { peer, certificate } => match (peer, certificate) {
+            (Peer::Member(_), Certificate::Missing) | (Peer::Client(_), Certificate::WrongName) => {
+                Err(ActionError::NoSuchCertificate)
             }
-            Action::Loss { per_mille }
-            | Action::Duplicate { per_mille }
-            | Action::Reorder { per_mille } => check_share(*per_mille),
-            Action::Heal | Action::PauseClient { .. } | Action::ResumeClient { .. } => Ok(()),
-            Action::SlowClient { by, .. } => check_span(*by),
-            Action::ClockRate { member, per_mille } => {
-                self.check_member(*member)?;
-                check_clock(*per_mille)
-            }
-            Action::Rule { rule: Rule::CheckQuorum, on: false }
-                if self.reads == ReadMode::Lease =>
+            (Peer::Member(member), _) => check_member(world, *member),
+            (Peer::Client(_), _) => Ok(()),
+        },
+        Action::Corrupt { member } => match check_down(world, *member)?.newest_value() {
+            Some(_) => Ok(()),
+            None => Err(ActionError::NoValue { member: *member }),
+        },
+        Action::RestartFrom { member, dir } => {
+            match check_down(world, *member)
+                .map(|_| foreign_files::directory(world, dir).is_empty())?
             {
-                Err(ActionError::CheckQuorumUnderLease)
-            }
-            Action::Reads { mode: ReadMode::Lease } if !self.rules.check_quorum => {
-                Err(ActionError::LeaseWithoutCheckQuorum)
-            }
-            Action::Rule { .. } | Action::Reads { .. } => Ok(()),
-            Action::Latency { min, max } => check_range(*min, *max),
-            Action::ZoneLatency { zones, min, max } => {
-                self.check_groups(zones).and(check_range(*min, *max))
-            }
-            Action::Certificate { peer, certificate } => match (peer, certificate) {
-                (Peer::Member(_), Certificate::Missing)
-                | (Peer::Client(_), Certificate::WrongName) => Err(ActionError::NoSuchCertificate),
-                (Peer::Member(member), _) => self.check_member(*member),
-                (Peer::Client(_), _) => Ok(()),
-            },
-            Action::Corrupt { member } => match self.check_down(*member)?.newest_value() {
-                Some(_) => Ok(()),
-                None => Err(ActionError::NoValue { member: *member }),
-            },
-            Action::RestartFrom { member, dir } => {
-                match self.check_down(*member).map(|_| self.directory(dir).is_empty())? {
-                    true => Err(ActionError::NoSuchDirectory { dir: dir.clone() }),
-                    false => Ok(()),
-                }
-            }
-            Action::FsyncFails { member } | Action::DiskFull { member, .. } => {
-                self.check_member(*member)
-            }
-            Action::Failpoint { member, .. } => self.check_up(*member).map(|_| ()),
-            Action::Flip { member, file, offset } => self.check_flip(*member, *file, *offset),
-            Action::Fsync { member, min, max } => {
-                self.check_member(*member)?;
-                check_range(*min, *max)
+                true => Err(ActionError::NoSuchDirectory { dir: dir.clone() }),
+                false => Ok(()),
             }
         }
-    }
-
-    fn check_request(
-        &self,
-        request: &Request,
-        endpoints: &[MachineId],
-        timeout: Option<Time>,
-    ) -> Result<(), ActionError> {
-        if matches!(request, Request::MemberAdd(_)) {
-            self.check_members(0)?;
+        Action::FsyncFails { member } | Action::DiskFull { member, .. } => {
+            check_member(world, *member)
         }
-        // no process listens at `NOWHERE`, but clients may try it anyway
-        let mut members = endpoints.iter().filter(|id| **id != NOWHERE);
-        members.try_for_each(|id| self.check_member(*id))?;
-        timeout.map_or(Ok(()), check_span)
-    }
-
-    pub(super) fn check_member(&self, member: MachineId) -> Result<(), ActionError> {
-        let have = self.members();
-        if (1..=have).contains(&member.0) {
-            Ok(())
-        } else {
-            Err(ActionError::NoSuchMember { member, have })
+        Action::Failpoint { member, .. } => check_up(world, *member).map(|_| ()),
+        Action::Flip { member, file, offset } => check_flip(world, *member, *file, *offset),
+        Action::Fsync { member, min, max } => {
+            check_member(world, *member)?;
+            check_range(*min, *max)
         }
     }
+}
 
-    fn check_up(&self, member: MachineId) -> Result<&Machine, ActionError> {
-        self.check_member(member)?;
-        let up = self.machine(member).filter(|machine| machine.is_up());
-        up.ok_or(ActionError::AlreadyDown { member })
+fn check_request(
+    world: &World,
+    request: &Request,
+    endpoints: &[MachineId],
+    timeout: Option<Time>,
+) -> Result<(), ActionError> {
+    if matches!(request, Request::MemberAdd(_)) {
+        check_members(world, 0)?;
     }
+    // no process listens at `NOWHERE`, but clients may try it anyway
+    let mut members = endpoints.iter().filter(|id| **id != NOWHERE);
+    members.try_for_each(|id| check_member(world, *id))?;
+    timeout.map_or(Ok(()), check_span)
+}
 
-    pub(crate) fn check_down(&self, member: MachineId) -> Result<&Machine, ActionError> {
-        self.check_member(member)?;
-        let down = self.machine(member).filter(|machine| !machine.is_up());
-        down.ok_or(ActionError::AlreadyUp { member })
-    }
-
-    /// Checks that the configuration has room for one more member, in addition to `others` new ones.
-    fn check_members(&self, others: u64) -> Result<(), ActionError> {
-        let members = self.cluster().map_or(0, |cluster| cluster.members().count() as u64);
-        let room = members + others < Scenario::MEMBERS_MAX;
-        if room { Ok(()) } else { Err(ActionError::TooManyMembers) }
-    }
-
-    fn check_start(&self, member: MachineId) -> Result<(), ActionError> {
-        let next = self.next_machine();
-        if (MachineId(1)..next).contains(&member) {
-            return Err(ActionError::StartedAlready { member });
-        }
-        if self.known_at(member).is_none() {
-            return Err(ActionError::NotAdded { member });
-        }
-        if member != next {
-            return Err(ActionError::NextMachine { next });
-        }
-        let room = member.0 <= World::MACHINES_MAX;
-        if room { Ok(()) } else { Err(ActionError::TooManyMachines) }
-    }
-
-    /// Refuses changes that could never be valid. Raft itself refuses changes while another one is in progress.
-    fn check_conf_change(
-        &self,
-        server: &EtcdServer,
-        changes: &[(ConfChangeType, MachineId)],
-        transition: ConfChangeTransition,
-    ) -> Result<(), ActionError> {
-        let mut new = 0;
-        for (change, member) in changes {
-            let adds = matches!(change, ConfChangeType::AddNode | ConfChangeType::AddLearnerNode);
-            let id = self.member_on(*member, *change).id;
-            if adds && server.cluster().is_removed(id) {
-                return Err(ActionError::WasRemoved { member: *member });
-            }
-            new += u64::from(adds && server.cluster().member(id).is_none());
-        }
-        if new > 0 {
-            self.check_members(new - 1)?;
-        }
-        let raft = &server.raft().raft;
-        if raft.tracker.config.voters.is_joint() {
-            return Ok(());
-        }
-        let changer = Changer { tracker: &raft.tracker, last_index: raft.raft_log.last_index() };
-        let change = self.conf_change(changes, transition);
-        let changed = match change.enter_joint() {
-            _ if change.leave_joint() => changer.leave_joint(),
-            Some(auto_leave) => changer.enter_joint(auto_leave, &change.changes),
-            None => changer.simple(&change.changes),
-        };
-        changed.map(|_| ()).map_err(|error| ActionError::NoSuchChange { error })
-    }
-
-    pub(super) fn conf_change(
-        &self,
-        changes: &[(ConfChangeType, MachineId)],
-        transition: ConfChangeTransition,
-    ) -> ConfChangeV2 {
-        let known = |machine| self.known_at(machine).is_some();
-        let new = |(kind, machine): &(ConfChangeType, MachineId)| match kind {
-            ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
-                (!known(*machine)).then(|| self.member_on(*machine, *kind))
-            }
-            ConfChangeType::RemoveNode | ConfChangeType::UpdateNode => None,
-        };
-        let new: Vec<Member> = changes.iter().filter_map(new).collect();
-        let single = |(change_type, machine): &(ConfChangeType, MachineId)| ConfChangeSingle {
-            change_type: *change_type,
-            node_id: self.member_on(*machine, *change_type).id,
-        };
-        let changes = changes.iter().map(single).collect();
-        let context = match new.as_slice() {
-            [] => Bytes::new(),
-            new => Bytes::from(Member::list_json(new).as_str()),
-        };
-        ConfChangeV2 { transition, changes, context }
-    }
-
-    /// Returns the member on a machine, or a new one if the cluster knows no member there yet.
-    fn member_on(&self, machine: MachineId, change: ConfChangeType) -> Member {
-        let learner = change == ConfChangeType::AddLearnerNode;
-        let new = || Member::added(vec![peer_url(machine)], learner, self.now);
-        self.known_at(machine).cloned().unwrap_or_else(new)
-    }
-
-    fn check_link(&self, from: Peer, to: Peer) -> Result<(), ActionError> {
-        let clients_only = matches!((from, to), (Peer::Client(_), Peer::Client(_)));
-        if from == to || clients_only {
-            return Err(ActionError::NoLinkToSelf);
-        }
-        for end in [from, to] {
-            if let Peer::Member(id) = end {
-                self.check_member(id)?;
-            }
-        }
+fn check_member(world: &World, member: MachineId) -> Result<(), ActionError> {
+    let have = world.members();
+    if (1..=have).contains(&member.0) {
         Ok(())
+    } else {
+        Err(ActionError::NoSuchMember { member, have })
     }
+}
 
-    fn check_groups(&self, groups: &[Vec<MachineId>]) -> Result<(), ActionError> {
-        let mut seen = Vec::new();
-        for group in groups {
-            if group.is_empty() {
-                return Err(ActionError::EmptyGroup);
-            }
-            for id in group {
-                self.check_member(*id)?;
-                if seen.contains(id) {
-                    return Err(ActionError::MemberTwice { member: *id });
-                }
-                seen.push(*id);
-            }
-        }
-        if groups.is_empty() { Err(ActionError::EmptyGroup) } else { Ok(()) }
-    }
+fn check_up(world: &World, member: MachineId) -> Result<&Machine, ActionError> {
+    check_member(world, member)?;
+    let up = world.machine(member).filter(|machine| machine.is_up());
+    up.ok_or(ActionError::AlreadyDown { member })
+}
 
-    fn check_packet(&self, packet: PacketId, also: bool) -> Result<(), ActionError> {
-        if also || self.packets().any(|flying| flying.id == packet) {
-            Ok(())
-        } else {
-            Err(ActionError::NoSuchPacket { packet })
+fn check_down(world: &World, member: MachineId) -> Result<&Machine, ActionError> {
+    check_member(world, member)?;
+    let down = world.machine(member).filter(|machine| !machine.is_up());
+    down.ok_or(ActionError::AlreadyUp { member })
+}
+
+/// Checks that the configuration has room for one more member, in addition to `others` new ones.
+fn check_members(world: &World, others: u64) -> Result<(), ActionError> {
+    let members = world.cluster().map_or(0, |cluster| cluster.members().count() as u64);
+    let room = members + others < Scenario::MEMBERS_MAX;
+    if room { Ok(()) } else { Err(ActionError::TooManyMembers) }
+}
+
+fn check_start(world: &World, member: MachineId) -> Result<(), ActionError> {
+    let next = world.next_machine();
+    if (MachineId(1)..next).contains(&member) {
+        return Err(ActionError::StartedAlready { member });
+    }
+    if world.known_at(member).is_none() {
+        return Err(ActionError::NotAdded { member });
+    }
+    if member != next {
+        return Err(ActionError::NextMachine { next });
+    }
+    let room = member.0 <= World::MACHINES_MAX;
+    if room { Ok(()) } else { Err(ActionError::TooManyMachines) }
+}
+
+/// Refuses changes that could never be valid. Raft itself refuses changes while another one is in progress.
+fn check_conf_change(
+    world: &World,
+    server: &EtcdServer,
+    changes: &[(ConfChangeType, MachineId)],
+    transition: ConfChangeTransition,
+) -> Result<(), ActionError> {
+    let mut new = 0;
+    for (change, member) in changes {
+        let adds = matches!(change, ConfChangeType::AddNode | ConfChangeType::AddLearnerNode);
+        let id = member_on(world, *member, *change).id;
+        if adds && server.cluster().is_removed(id) {
+            return Err(ActionError::WasRemoved { member: *member });
+        }
+        new += u64::from(adds && server.cluster().member(id).is_none());
+    }
+    if new > 0 {
+        check_members(world, new - 1)?;
+    }
+    let raft = &server.raft().raft;
+    if raft.tracker.config.voters.is_joint() {
+        return Ok(());
+    }
+    let changer = Changer { tracker: &raft.tracker, last_index: raft.raft_log.last_index() };
+    let change = conf_change(world, changes, transition);
+    let changed = match change.enter_joint() {
+        _ if change.leave_joint() => changer.leave_joint(),
+        Some(auto_leave) => changer.enter_joint(auto_leave, &change.changes),
+        None => changer.simple(&change.changes),
+    };
+    changed.map(|_| ()).map_err(|error| ActionError::NoSuchChange { error })
+}
+
+pub(crate) fn conf_change(
+    world: &World,
+    changes: &[(ConfChangeType, MachineId)],
+    transition: ConfChangeTransition,
+) -> ConfChangeV2 {
+    let known = |machine| world.known_at(machine).is_some();
+    let new = |(kind, machine): &(ConfChangeType, MachineId)| match kind {
+        ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
+            (!known(*machine)).then(|| member_on(world, *machine, *kind))
+        }
+        ConfChangeType::RemoveNode | ConfChangeType::UpdateNode => None,
+    };
+    let new: Vec<Member> = changes.iter().filter_map(new).collect();
+    let single = |(change_type, machine): &(ConfChangeType, MachineId)| ConfChangeSingle {
+        change_type: *change_type,
+        node_id: member_on(world, *machine, *change_type).id,
+    };
+    let changes = changes.iter().map(single).collect();
+    let context = match new.as_slice() {
+        [] => Bytes::new(),
+        new => Bytes::from(Member::list_json(new).as_str()),
+    };
+    ConfChangeV2 { transition, changes, context }
+}
+
+/// Returns the member on a machine, or a new one if the cluster knows no member there yet.
+fn member_on(world: &World, machine: MachineId, change: ConfChangeType) -> Member {
+    let learner = change == ConfChangeType::AddLearnerNode;
+    let new = || Member::added(vec![peer_url(machine)], learner, world.now);
+    world.known_at(machine).cloned().unwrap_or_else(new)
+}
+
+fn check_link(world: &World, from: Peer, to: Peer) -> Result<(), ActionError> {
+    let clients_only = matches!((from, to), (Peer::Client(_), Peer::Client(_)));
+    if from == to || clients_only {
+        return Err(ActionError::NoLinkToSelf);
+    }
+    for end in [from, to] {
+        if let Peer::Member(id) = end {
+            check_member(world, id)?;
         }
     }
+    Ok(())
+}
+
+fn check_groups(world: &World, groups: &[Vec<MachineId>]) -> Result<(), ActionError> {
+    let mut seen = Vec::new();
+    for group in groups {
+        if group.is_empty() {
+            return Err(ActionError::EmptyGroup);
+        }
+        for id in group {
+            check_member(world, *id)?;
+            if seen.contains(id) {
+                return Err(ActionError::MemberTwice { member: *id });
+            }
+            seen.push(*id);
+        }
+    }
+    if groups.is_empty() { Err(ActionError::EmptyGroup) } else { Ok(()) }
+}
+
+fn check_packet(world: &World, packet: PacketId, also: bool) -> Result<(), ActionError> {
+    if also || world.packets().any(|flying| flying.id == packet) {
+        Ok(())
+    } else {
+        Err(ActionError::NoSuchPacket { packet })
+    }
+}
+
+fn check_flip(
+    world: &World,
+    member: MachineId,
+    file: DiskFile,
+    offset: u64,
+) -> Result<(), ActionError> {
+    let machine = check_down(world, member)?;
+    let len = file.path(&machine.disk).map_or(0, |path| machine.disk.len(&path));
+    if offset < len { Ok(()) } else { Err(ActionError::NothingThere { member, offset, len }) }
+}
+
+/// Checks that a member is down and has a log, so that it can continue alone.
+fn check_force_new_cluster(world: &World, member: MachineId) -> Result<(), ActionError> {
+    let has_log = check_down(world, member)?.has_log();
+    if has_log { Ok(()) } else { Err(ActionError::NoLog { member }) }
 }
 
 fn check_range(min: Time, max: Time) -> Result<(), ActionError> {

@@ -3,9 +3,8 @@
 use super::check::CLOCK_RATES;
 use crate::{
     base::{MachineId, Time, decisions},
-    etcd::{raft::tracker::confchange::ConfChangeError, server::peer_url},
+    etcd::{clientv3::load::Load, raft::tracker::confchange::ConfChangeError, server::peer_url},
     sim::{
-        clients::load::Load,
         ids::{ClientId, MomentId, PacketId},
         scenario::Scenario,
         world::World,

@@ -5,12 +5,12 @@ pub(crate) mod check;
 pub mod error;
 
 use super::{
-    clients::load::Load,
     disk::storage::DiskFile,
     ids::{ClientId, PacketId, Peer, RequestId},
     network::certificate::Certificate,
     process::{machine::RIGHT_CLOCK, replace::Replacement},
 };
+use crate::etcd::clientv3::load::Load;
 use crate::{
     base::{MachineId, Release, Time},
     etcd::{

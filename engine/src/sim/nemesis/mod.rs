@@ -5,11 +5,11 @@ mod store;
 
 use super::{
     action::Action,
-    clients::load::{Load, LoadKind},
     ids::{ClientId, Peer},
     process::machine::Machine,
     world::World,
 };
+use crate::etcd::clientv3::load::{Load, LoadKind};
 use crate::{
     base::{Bytes, MachineId, NONE, NodeId, Rng, Time},
     etcd::{

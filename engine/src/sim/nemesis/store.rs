@@ -5,13 +5,14 @@ use super::Nemesis;
 use crate::{
     base::Bytes,
     etcd::{
+        clientv3::client::Client,
         etcdctl::{Call, parse::txn::argify},
         server::{
             CompactionRequest, Compare, LeaseGrantRequest, LeaseRevokeRequest, Operand, PutRequest,
             RangeRequest, Request, RequestOp, TxnRequest,
         },
     },
-    sim::{action::Action, clients::client::Client, ids::ClientId, world::World},
+    sim::{action::Action, ids::ClientId, world::World},
 };
 
 impl Nemesis {

@@ -18,7 +18,7 @@ pub struct Connections {
     /// How many connections are cut. This follows from `pairs`, so it isn't part of the state.
     cut: u32,
     /// The connections that were open at the last report. Only reasons depend on them.
-    told: LastReported,
+    reported: LastReported,
 }
 
 /// Pairs that were last reported as connected. They aren't part of the state.
@@ -79,26 +79,27 @@ impl Connections {
             }
             None => {}
         }
-        self.told.stale = true;
+        self.reported.stale = true;
         self.count_cuts();
         is_new
     }
 
     /// Returns the connections that have opened or broken since the last call.
     pub fn changes(&mut self, now: Time) -> Vec<Change> {
-        if !self.told.stale && self.cut == 0 {
+        if !self.reported.stale && self.cut == 0 {
             return Vec::new();
         }
         let standing = self.pairs.iter().filter(|(_, connection)| connection.stands(now));
         let standing: SmallSet<(MachineId, MachineId)> = gather(standing.map(|(pair, _)| *pair));
-        let told = &self.told.pairs;
-        let pairs: SmallSet<(MachineId, MachineId)> = gather(standing.iter().chain(told).copied());
+        let reported = &self.reported.pairs;
+        let pairs: SmallSet<(MachineId, MachineId)> =
+            gather(standing.iter().chain(reported).copied());
         let changes = pairs.into_iter().filter_map(|pair| {
             let stands = standing.contains(&pair);
-            (stands != told.contains(&pair)).then_some(Change { pair, stands })
+            (stands != reported.contains(&pair)).then_some(Change { pair, stands })
         });
         let changes = changes.collect();
-        self.told = LastReported { pairs: standing, stale: false };
+        self.reported = LastReported { pairs: standing, stale: false };
         changes
     }
 

@@ -8,6 +8,7 @@ pub(crate) mod certificate;
 pub(crate) mod connections;
 pub(crate) mod inbox;
 pub mod packet;
+pub(crate) mod peers;
 pub(crate) mod prober;
 pub(crate) mod transport;
 

@@ -4,6 +4,7 @@ use super::replace::Replacement;
 use crate::{
     base::{MachineId, NONE, NodeId, Release, Rng, Time, collections::small::SmallMap},
     etcd::{
+        clientv3::channel::ChannelId,
         server::{
             ClusterState, EtcdServer, Failpoint, Member, ServerConfig, TimerToken, cluster_id,
         },
@@ -11,7 +12,6 @@ use crate::{
     },
     sim::{
         action::Action,
-        clients::channel::ChannelId,
         disk::Disk,
         ids::{MomentId, Peer, RequestId},
         network::inbox::Inbox,

@@ -1,9 +1,9 @@
 //! Machines, and the life of the etcd process on each: start, pause, stop and replacement.
 
-mod boot;
+pub(crate) mod boot;
 mod configuration;
 pub mod flag_names;
 pub mod flags;
 pub mod machine;
-mod pause;
+pub(crate) mod pause;
 pub(crate) mod replace;

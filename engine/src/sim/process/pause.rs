@@ -12,71 +12,56 @@
 
 use crate::{
     base::MachineId,
-    sim::{ids::ClientId, moment::Event, queue::Due, trace, world::World},
+    sim::{clients::sockets, ids::ClientId, moment::Event, queue::Due, trace, world::World},
 };
 
-impl World {
-    /// Pauses a member's process.
-    pub(crate) fn pause(&mut self, member: MachineId) {
-        self.machine_mut(member).owed = Some(Vec::new());
-        self.tell_of(member, trace::Machine::Paused);
-    }
+/// Pauses a member's process.
+pub(crate) fn stop(world: &mut World, member: MachineId) {
+    world.machine_mut(member).owed = Some(Vec::new());
+    world.trace(member, trace::Machine::Paused);
+}
 
-    /// Resumes a member's process. Its packets continue as on a released link, and everything else that it missed happens now.
-    pub(crate) fn resume_member(&mut self, member: MachineId) {
-        let now = self.now;
-        let owed = self.machine_mut(member).owed.take().unwrap_or_default();
-        self.tell_of(member, trace::Machine::Resumed { owed: owed.len() as u64 });
-        for due in owed {
-            let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
-            if matches!(due, Due::Tick { .. }) {
-                self.machine_mut(member).next_tick = now;
-            }
-            let slot = self.queue.push(now, self.moment, due);
-            if let Some(token) = timer {
-                self.machine_mut(member).timers.insert(token, slot);
-            }
+/// Resumes a member's process. Its packets continue as on a released link, and everything else that it missed happens now.
+pub(crate) fn resume_member(world: &mut World, member: MachineId) {
+    let now = world.now;
+    let owed = world.machine_mut(member).owed.take().unwrap_or_default();
+    world.trace(member, trace::Machine::Resumed { owed: owed.len() as u64 });
+    for due in owed {
+        let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
+        if matches!(due, Due::Tick { .. }) {
+            world.machine_mut(member).next_tick = now;
         }
-        self.accept(member);
-    }
-
-    /// Pauses a client's programs.
-    pub(crate) fn pause_client(&mut self, client: ClientId) {
-        self.client_or_new(client).owed = Some(Vec::new());
-    }
-
-    /// Resumes a client's programs. What they missed happens now.
-    pub(crate) fn resume_client(&mut self, client: ClientId) {
-        let owed = self.client_mut(client).and_then(|state| state.owed.take()).unwrap_or_default();
-        for due in owed {
-            self.queue.push(self.now, self.moment, due);
+        let slot = world.queue.push(now, world.moment, due);
+        if let Some(token) = timer {
+            world.machine_mut(member).timers.insert(token, slot);
         }
     }
+    sockets::accept(world, member);
+}
 
-    /// Keeps an event for a paused client until the client is resumed.
-    pub(crate) fn owe_client(&mut self, client: ClientId, due: Due) -> Option<Event> {
-        let owed = self.client_mut(client).and_then(|state| state.owed.as_mut())?;
-        owed.push(due);
-        None
+/// Resumes a client's programs. What they missed happens now.
+pub(crate) fn resume_client(world: &mut World, client: ClientId) {
+    for timer in world.client_or_new(client).owed.take().unwrap_or_default() {
+        world.queue.push(world.now, world.moment, timer.into());
     }
+}
 
-    /// Keeps an event for a paused process until the process is resumed. Only an fsync is a moment already now, because the
-    /// kernel does it.
-    pub(crate) fn owe(&mut self, member: MachineId, mut due: Due) -> Option<Event> {
-        let machine = self.machine_mut(member);
-        let owed = machine.owed.as_mut()?;
-        let mut event = None;
-        if let Due::Fsync { incarnation, file, written, .. } = &mut due {
-            if *incarnation != machine.incarnation {
-                return None;
-            }
-            // a disk that fails makes nothing durable in the meantime
-            if let (Some(_), Ok(points)) = (machine.fsync, written) {
-                std::mem::take(points).iter().for_each(|point| machine.disk.finish_sync(*point));
-            }
-            event = Some(file.done(member));
+/// Keeps an event for a paused process until the process is resumed. Only an fsync is a moment already now, because the
+/// kernel does it.
+pub(crate) fn owe(world: &mut World, member: MachineId, mut due: Due) -> Option<Event> {
+    let machine = world.machine_mut(member);
+    let owed = machine.owed.as_mut()?;
+    let mut event = None;
+    if let Due::Fsync { incarnation, file, written, .. } = &mut due {
+        if *incarnation != machine.incarnation {
+            return None;
         }
-        owed.push(due);
-        event
+        // a disk that fails makes nothing durable in the meantime
+        if let (Some(_), Ok(points)) = (machine.fsync, written) {
+            std::mem::take(points).iter().for_each(|point| machine.disk.finish_sync(*point));
+        }
+        event = Some(file.done(member));
     }
+    owed.push(due);
+    event
 }

@@ -7,6 +7,7 @@ use super::{
 use crate::{
     base::{MachineId, NOWHERE, Sink, decisions::kebab},
     etcd::{
+        clientv3::client::Client,
         mvcc::{
             KeyRange, KeyValue, RangeOptions,
             Trace::{KeyPut, Tombstoned},
@@ -24,7 +25,7 @@ use crate::{
         },
         script::command::TERMINAL,
     },
-    sim::{Moment, MomentId, Trace, What, World, clients::client::Client, timeline::Timeline},
+    sim::{Moment, MomentId, Trace, What, World, timeline::Timeline},
 };
 
 impl Clause {

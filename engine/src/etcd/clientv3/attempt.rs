@@ -98,7 +98,8 @@ pub(crate) fn line(
 pub(super) fn download(
     release: &Release,
     now: Time,
-    (path, endpoint): (&str, &str),
+    path: &str,
+    endpoint: &str,
     outcome: Result<&SnapshotResponse, &RpcError>,
 ) -> String {
     let is_new = release.prints_storage_version();

@@ -4,18 +4,14 @@
 //! and repeats the request. Simplified: a command has one token for all its endpoints.
 
 use super::{
-    client::{Client, ClientError, Outcome, Outstanding},
+    Client, ClientError, Cx, Outcome, Outstanding,
     command::{Work, text_of},
 };
 use crate::{
-    base::Time,
+    base::{RequestId, Time},
     etcd::{
         etcdctl::{Credentials, Printed, Stream, Via, exit::EXIT_BAD_CONNECTION},
         server::{AuthenticateRequest, Request, Response, RpcError, Token},
-    },
-    sim::{
-        ids::{ClientId, RequestId},
-        world::World,
     },
 };
 
@@ -81,63 +77,46 @@ impl Client {
         }
         true
     }
-}
-
-impl World {
-    /// Gives a token to a program that is always connected. It also keeps the token of its own logins.
-    pub fn give_token(&mut self, client: ClientId, token: Option<Token>) {
-        self.client_or_new(client).token = token;
-    }
 
     /// Asks for a token if the command needs one.
-    pub(super) fn log_in(&mut self, client: ClientId, command: RequestId) {
-        let Some(state) = self.client_mut(client) else { return };
-        let (Some(login), next) = (state.password(command).cloned(), state.next_request()) else {
-            return;
-        };
-        let Some(running) =
-            state.commands.get_mut(&command).filter(|running| running.login == Login::Needed)
-        else {
-            return;
-        };
-        running.login = Login::Asking(next);
-        if let Some(Work::Etcdctl(session)) = state.work(command) {
+    pub(super) fn log_in(&mut self, cx: &mut Cx<'_>, command: RequestId) -> Option<RequestId> {
+        let (login, next) = (self.password(command)?.clone(), self.next_request());
+        self.commands.get_mut(&command).filter(|it| it.login == Login::Needed)?.login =
+            Login::Asking(next);
+        if let Some(Work::Etcdctl(session)) = self.work(command) {
             let endpoints = session.machines();
-            self.open((client, command, Via::All), &endpoints);
+            self.open(cx, command, Via::All, &endpoints);
         }
-        self.client_begin(
-            client,
+        Some(self.begin(
+            cx,
             Request::Authenticate(login),
             Some((command, Via::All)),
-            self.now + DIAL_TIMEOUT,
-        );
+            cx.now + DIAL_TIMEOUT,
+        ))
     }
 
     /// Handles the end of a command's login. If authentication is off, the command continues without a token.
-    pub(super) fn logged_in(&mut self, client: ClientId, command: RequestId, outcome: &Outcome) {
+    pub(super) fn logged_in(
+        &mut self,
+        cx: &mut Cx<'_>,
+        command: RequestId,
+        outcome: &Outcome,
+    ) -> Option<()> {
+        let running = self.commands.get_mut(&command)?;
         let token = match (outcome, text_of(outcome)) {
             (Ok(Response::Authenticate(answer)), _) => Some(Token::new(&answer.token)),
             (Err(ClientError::Rpc(RpcError::AuthNotEnabled)), _) | (_, Ok(_)) => None,
             (_, Err(error)) => {
-                let running = self.client(client).and_then(|state| state.commands.get(&command));
-                let mut printed =
-                    running.and_then(|running| running.written()).cloned().unwrap_or_default();
+                let mut printed = running.written().cloned().unwrap_or_default();
                 printed.put(Stream::Err, format!("Error: {error}\n"));
-                return self.bury(
-                    client,
-                    command,
-                    Printed { code: EXIT_BAD_CONNECTION, ..printed },
-                );
+                self.exit(cx, command, Printed { code: EXIT_BAD_CONNECTION, ..printed });
+                return None;
             }
-        };
-        let Some(running) =
-            self.client_mut(client).and_then(|state| state.commands.get_mut(&command))
-        else {
-            return;
         };
         running.login = Login::Done(token);
         let channels: Vec<Via> = running.channels.keys().copied().collect();
-        channels.into_iter().for_each(|via| self.send_waiting((client, command, via)));
+        channels.into_iter().for_each(|via| self.send_waiting(cx, (self.id, command, via)));
+        Some(())
     }
 }
 

@@ -4,20 +4,18 @@
 //! after `Unavailable`. A write may be sent again only if it was never delivered, or if the member's own deadline ended before it
 //! began the write (`client/v3/retry.go`, `isSafeRetryImmutableRPC`, `isSafeRetryMutableRPC`).
 
-use super::{channel::Channel, command::Running, stream::Stream};
+use super::{Slot, Timer, channel::Channel, command::Running, stream::Stream};
 use crate::{
-    base::{Bytes, MachineId, NOWHERE, Time, collections::small::SmallMap},
+    base::{Bytes, ClientId, MachineId, NOWHERE, RequestId, Time, collections::small::SmallMap},
     etcd::{
         etcdctl::{Printed, Task, Via},
         server::{Code, Request, Response, RpcError, Token},
     },
-    sim::{
-        ids::{ClientId, RequestId},
-        queue::{Due, Slot},
-    },
 };
-use std::collections::{BTreeMap, VecDeque};
-use std::fmt;
+use std::{
+    collections::{BTreeMap, VecDeque},
+    fmt,
+};
 
 /// One client.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -39,9 +37,9 @@ pub struct Client {
     /// Files that the client's commands wrote, by name.
     pub files: SmallMap<String, Bytes>,
     /// The member that the client last sent a request to.
-    pub(crate) asked: Option<MachineId>,
-    /// Events that came due while the client's programs are paused; `None` while they run.
-    pub(crate) owed: Option<Vec<Due>>,
+    pub(super) last_member: Option<MachineId>,
+    /// Timers that fired while the client's programs are paused; `None` while they run.
+    pub(crate) owed: Option<Vec<Timer>>,
 }
 
 /// Endpoints that are tried in turn.
@@ -206,7 +204,6 @@ impl Client {
     pub fn new(id: ClientId) -> Client {
         Client {
             id,
-
             standing: Ring::default(),
             token: None,
             next_request: 1,
@@ -215,7 +212,7 @@ impl Client {
             commands: BTreeMap::new(),
             printed: VecDeque::new(),
             files: SmallMap::new(),
-            asked: None,
+            last_member: None,
             owed: None,
         }
     }
@@ -227,7 +224,7 @@ impl Client {
 
     /// The member that the client last sent a request to.
     pub fn asked(&self) -> Option<MachineId> {
-        self.asked
+        self.last_member
     }
 
     /// The ID that the next request will get.
@@ -345,12 +342,6 @@ impl Client {
         self.commands.contains_key(&command)
     }
 
-    /// Returns true if a command is trying to connect to this endpoint.
-    pub(crate) fn is_dialing(&self, command: RequestId, via: Via, member: MachineId) -> bool {
-        let channel = self.commands.get(&command).and_then(|running| running.channels.get(&via));
-        channel.is_some_and(|channel| channel.is_dialing(member))
-    }
-
     /// The running commands, by the ID of their first request.
     pub fn commands(&self) -> impl Iterator<Item = (RequestId, &Running)> {
         self.commands.iter().map(|(command, running)| (*command, running))
@@ -386,7 +377,7 @@ impl Client {
     }
 
     /// The outstanding request with this ID on the network. The ID of a stream's earlier attempt no longer counts.
-    pub(super) fn of_wire(&self, on_wire: RequestId) -> Option<&Outstanding> {
+    pub(crate) fn of_wire(&self, on_wire: RequestId) -> Option<&Outstanding> {
         let waiting = self.requests.get(&(on_wire & u64::from(u32::MAX)))?;
         (waiting.on_wire() == on_wire).then_some(waiting)
     }

@@ -1,23 +1,16 @@
 //! Load: a program that sends requests at a steady rate, as etcd's own `tools/benchmark` does, and reports at the end how long
 //! they took.
 //!
-//! A load is one action. Its requests are drawn from the world's seed. Each request is sent when it's due, even if earlier ones
+//! Its requests are drawn from the run's seed. Each request is sent when it's due, even if earlier ones
 //! have no answer yet, so a slow cluster shows up as longer times and not as fewer requests. Each client of the load has its own
 //! connections to all members, and uses them in turn.
 
-use super::command::Work;
+use super::{Client, Cx, Timer, command::Work, trace};
 use crate::{
-    base::{Bytes, MachineId, Rng, Text, Time, ToText, collections::small::SmallMap},
+    base::{Bytes, MachineId, RequestId, Rng, Text, Time, ToText, collections::small::SmallMap},
     etcd::{
         etcdctl::{Printed, Stream, Via, parse::value::go_duration},
         server::{PutRequest, RangeRequest, Request},
-    },
-    sim::{
-        ids::{ClientId, RequestId},
-        moment::Event,
-        queue::Due,
-        trace,
-        world::World,
     },
 };
 
@@ -126,10 +119,10 @@ impl LoadResult {
     /// The time in which this percentage of the answers arrived; `None` if there were no answers.
     pub fn percentile(&self, of_hundred: u64) -> Option<Time> {
         let rank = (self.answered() * of_hundred).div_ceil(100).max(1);
-        let mut seen = 0;
+        let mut so_far = 0;
         let reaches = |(_, count): &(&Time, &u64)| {
-            seen += **count;
-            seen >= rank
+            so_far += **count;
+            so_far >= rank
         };
         self.took.iter().find(reaches).map(|(time, _)| *time)
     }
@@ -199,43 +192,39 @@ impl Generator {
     }
 }
 
-impl World {
-    /// Starts a load for a client. Returns its ID, which is used like that of an etcdctl command.
-    pub(crate) fn begin_load(&mut self, client: ClientId, load: Load) -> RequestId {
-        let (now, seed) = (self.now, self.scenario.seed);
-        let endpoints: Vec<MachineId> = self.serving().collect();
-        let number = self.client_or_new(client).take_number();
-        let rng = Rng::stream(seed, "load", client << 32 | number);
-        let generator = Generator::new(load, rng, now, endpoints.clone());
-        self.client_or_new(client).start_command(number, Work::Load(Box::new(generator)), now);
-        for at in 0..load.clients as usize {
-            self.open((client, number, Via::One(at)), &endpoints);
-        }
-        self.queue.push(now, self.moment, Due::Load { client, number });
+impl Client {
+    /// Starts a load. Returns its ID, which is used like that of an etcdctl command.
+    pub(crate) fn begin_load(
+        &mut self,
+        cx: &mut Cx<'_>,
+        load: Load,
+        endpoints: &[MachineId],
+    ) -> RequestId {
+        let (client, number) = (self.id, self.take_number());
+        let rng = Rng::stream(cx.seed, "load", client << 32 | number);
+        let generator = Generator::new(load, rng, cx.now, endpoints.to_vec());
+        self.start_command(number, Work::Load(Box::new(generator)), cx.now);
+        (0..load.clients as usize).for_each(|at| self.open(cx, number, Via::One(at), endpoints));
+        cx.set_timer(cx.now, Timer::Load { client, number });
         number
     }
 
-    /// Sends the next request of a load. Returns `None` if the load was canceled.
-    pub(crate) fn load(&mut self, client: ClientId, number: RequestId) -> Option<Event> {
-        let deadline = self.now + self.scenario.timings.command_timeout;
-        let Work::Load(generator) = self.client_mut(client)?.work(number)? else { return None };
+    /// Sends the next request of a load, and returns its ID.
+    pub(super) fn send_load(&mut self, cx: &mut Cx<'_>, number: RequestId) -> Option<RequestId> {
+        let Work::Load(generator) = self.work(number)? else { return None };
         let (request, via, next) = generator.next();
         if let Some(next) = next {
-            self.queue.push(next.max(self.now), self.moment, Due::Load { client, number });
+            cx.set_timer(next.max(cx.now), Timer::Load { client: self.id, number });
         }
-        let request = self.client_begin(client, request, Some((number, via)), deadline);
-        Some(Event::Load { client, request })
+        Some(self.begin(cx, request, Some((number, via)), cx.now + cx.command_timeout))
     }
 
     /// Ends a load after its last request, and keeps the result as its output.
-    pub(super) fn end_load(&mut self, client: ClientId, number: RequestId, result: LoadResult) {
+    pub(super) fn end_load(&mut self, cx: &mut Cx<'_>, number: RequestId, result: LoadResult) {
         let mut printed = Printed::default();
         printed.put(Stream::Lab, result.to_text() + "\n");
-        if let Some(state) = self.client_mut(client) {
-            state.end(number, printed);
-        }
-        self.tell(trace::Client::LoadEnded { client, result: Box::new(result) });
-        self.tell(trace::Client::CommandEnded { client, command: number, code: 0 });
+        cx.trace(trace::Client::LoadEnded { client: self.id, result: Box::new(result) });
+        self.end(cx, number, printed);
     }
 }
 

@@ -1,0 +1,28 @@
+//! Puts the messages of a stream back into the order in which they were sent, as TCP does.
+
+use super::small::SmallMap;
+
+/// Puts messages in order. They're numbered from 0.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub(crate) struct InOrder<T> {
+    /// How many messages were delivered, which is also the number of the next one.
+    pub delivered: u64,
+    /// Messages that overtook an earlier one, by number.
+    early: SmallMap<u64, T>,
+}
+
+impl<T> Default for InOrder<T> {
+    fn default() -> Self {
+        InOrder { delivered: 0, early: SmallMap::new() }
+    }
+}
+
+impl<T> InOrder<T> {
+    /// Takes a message and returns those that can be delivered now: one, none, or several if it filled a gap.
+    pub fn arrive(&mut self, number: u64, message: T) -> Vec<T> {
+        self.early.insert(number, message);
+        let ready: Vec<T> = (self.delivered..).map_while(|next| self.early.remove(&next)).collect();
+        self.delivered += ready.len() as u64;
+        ready
+    }
+}

@@ -1,9 +1,10 @@
 //! The context that every part of a process needs besides its own state: the time, new IDs, and the output for effects and
 //! traces. With it, a part can set timers, write and reply without knowing the server.
 
-use super::ids::IdGenerator;
-use super::{DiskToken, Effect, Failpoint, Output, ReplyTo, Response, RpcError};
-use super::{Timer, TimerToken, Trace, Waiter, Write, trace};
+use super::{
+    DiskToken, Effect, Failpoint, Output, ReplyTo, Response, RpcError, Timer, TimerToken, Trace,
+    Waiter, Write, ids::IdGenerator, trace,
+};
 use crate::base::{DiskOp, NodeId, Release, Term, Time};
 
 /// The context of one input.

@@ -1,10 +1,10 @@
 //! One etcd process, after `server/etcdserver/server.go`. It holds the parts and passes each input to the part that it's for.
 
 use super::{
-    Effect, Fatal, Input, Output, ReadMode, RpcError, Rules, Snapshots, Timer, TimerToken,
-    apply::applied::Applied,
+    Applied, Cx, Effect, Fatal, GiveUp, Input, Limits, Output, ReadMode, RpcError, Rules,
+    Snapshots, Timer, TimerToken,
     auth::EarlyTokens,
-    cx::{Counters, Cx},
+    cx::Counters,
     failure::fault,
     forward::Forwards,
     lease::Leases,
@@ -20,12 +20,11 @@ use super::{
     read::Reads,
     stop::Stopping,
     storage::database::Commits,
-    timeouts::GiveUp,
     trace,
     watch::Watches,
 };
 use crate::{
-    base::{MachineId, NONE, NodeId, Release, Time},
+    base::{MachineId, NONE, NodeId, Release, Rng, Time},
     etcd::{raft::RawNode, wal::Wal},
 };
 
@@ -62,14 +61,13 @@ pub struct EtcdServer {
     pub(super) corruption: CorruptionChecker,
     pub(super) early_tokens: EarlyTokens,
     pub(super) progress_interval: Time,
-    pub(super) limits: super::Limits,
+    pub(super) limits: Limits,
     /// When this process started, by the machine's own clock. Its periodic loops are timed from here.
     pub(super) begun: Time,
     pub(super) heartbeat: Time,
     pub(super) election_timeout: Time,
     pub(super) last_tick: Time,
-    /// How often this server has checked for a leader, and how many checks in a row found none.
-    pub(super) leaderless: (u64, u32),
+    pub(super) leader_checks: LeaderChecks,
     pub(super) membership: Membership,
     pub(super) versions: Versions,
     /// Set once the process has been asked to stop.
@@ -82,9 +80,17 @@ pub struct EtcdServer {
     pub(super) read_mode: ReadMode,
 }
 
+/// How often a server has checked for a leader.
+#[derive(Clone, Default, Hash, Debug)]
+pub(super) struct LeaderChecks {
+    count: u64,
+    /// How many checks in a row have found none.
+    failed: u32,
+}
+
 impl EtcdServer {
     /// Takes random numbers from `rng` from now on.
-    pub fn reseed(&mut self, rng: crate::base::Rng) {
+    pub fn reseed(&mut self, rng: Rng) {
         self.node.raft.reseed(rng);
     }
 
@@ -94,11 +100,14 @@ impl EtcdServer {
     /// [`Fatal`] if raft can't continue.
     pub fn start(&mut self, now: Time, clock: Time, out: &mut Output) -> Result<(), Fatal> {
         let mut cx = self.context(now, clock, out);
-        self.compact_rows(&mut cx);
-        self.auto_compact_later(&mut cx);
-        self.check_downgrade_later(&mut cx);
+        self.storage().compact_rows(&mut cx);
+        self.compactor.check_later(&mut cx, self.applied.store.revision());
+        self.versions.check_downgrade_later(&mut cx, &self.applied.cluster);
         self.versions.has_changed = true;
-        self.start_checks(&mut cx)?;
+        match self.corruption.start(&mut cx, &self.applied) {
+            true => self.end_hash_checks(&mut cx, None)?,
+            false => self.proposer().publish(&mut cx)?,
+        }
         self.counters = cx.counters;
         Ok(())
     }
@@ -122,7 +131,7 @@ impl EtcdServer {
             self.drain_raft_traces(&mut cx);
         } else {
             self.drive(&mut cx).inspect_err(|_| self.drain_raft_traces(&mut cx))?;
-            self.watch_batch(&mut cx);
+            self.storage().watch_batch(&mut cx);
             self.continue_stop(&mut cx)?;
         }
         self.counters = cx.counters;
@@ -132,7 +141,7 @@ impl EtcdServer {
     fn context<'a>(&mut self, now: Time, clock: Time, out: &'a mut Output) -> Cx<'a> {
         self.node.set_tracing(out.traces.on);
         let EtcdServer { id, cluster_id, release, begun, request_timeout, .. } = *self;
-        let (reported_term, counters) = (self.applied.reported.1, self.counters.clone());
+        let (reported_term, counters) = (self.applied.reported.term, self.counters.clone());
         Cx {
             now,
             clock,
@@ -161,8 +170,12 @@ impl EtcdServer {
             // Raft itself rejects messages that it mustn't process, such as responses from unknown peers and local messages from
             // outside.
             Input::Receive { message, .. } => fault(self.node.step(*message))?,
-            Input::ReceiveSnapshot { message, db } => self.receive_snapshot(cx, message, db),
-            Input::SnapshotStatus { to, failed } => self.snapshot_status(cx, to, failed)?,
+            Input::ReceiveSnapshot { message, db } => {
+                self.snapshots.transfers.receive(cx, message, db)
+            }
+            Input::SnapshotStatus { to, failed } => {
+                self.storage().snapshot_status(cx, to, failed)?
+            }
             Input::Connections { since, refused } => {
                 self.membership.connections_changed(since, refused)
             }
@@ -178,7 +191,8 @@ impl EtcdServer {
             }
             Input::Unreachable(peer) => {
                 fault(self.node.report_unreachable(peer))?;
-                self.hash_unreachable(cx, peer)?;
+                self.corruption.unreachable(cx, peer);
+                self.end_hash_checks(cx, None)?;
             }
             Input::DiskDone(token) => self.disk_done(cx, token)?,
             Input::DiskFailed(token, error) => self.disk_failed(cx, token, error)?,
@@ -196,7 +210,8 @@ impl EtcdServer {
                 self.watches.window_grows(cx, &self.applied.store, (caller, request), bytes)
             }
             Input::Answer { from, request, result } => {
-                self.hash_answered(cx, (from, request), &result)?;
+                self.corruption.answered(cx, &self.applied, &self.node, (from, request), &result);
+                self.end_hash_checks(cx, None)?;
                 self.forwards.answered(cx, (from, request), result, self.applied.store.revision())
             }
             Input::Rule { rule, on } => {
@@ -221,14 +236,22 @@ impl EtcdServer {
             Timer::RetryReadIndex => self.reads.retry(cx, &mut self.node)?,
             Timer::EndReadIndex => self.reads.fail_round(cx, &mut self.node, RpcError::Timeout)?,
             Timer::RetryForward(request_id) => self.forwards.retry(cx, request_id),
-            Timer::EndOwn(request_id) => self.own_failed(cx, request_id, None)?,
+            Timer::EndOwn(request_id) => self.proposer().own_failed(cx, request_id, None)?,
             Timer::MonitorVersions => self.decide_version(cx)?,
             Timer::MonitorDowngrade => self.check_downgrade(cx)?,
             Timer::ExpireLeases => self.expire_leases(cx)?,
-            Timer::AutoCompact => self.auto_compact(cx)?,
-            Timer::CompactRows => self.continue_compaction(cx),
-            Timer::CommitBatch => self.commit_batch(cx),
-            Timer::CheckHashes(check) => self.check_hashes(cx, check)?,
+            Timer::AutoCompact => {
+                if let Some(revision) = self.compactor.check(cx, self.is_leader(), store.revision())
+                {
+                    self.proposer().compact(cx, revision)?;
+                }
+            }
+            Timer::CompactRows => self.storage().continue_compaction(cx),
+            Timer::CommitBatch => self.storage().commit_batch(cx),
+            Timer::CheckHashes(check) => {
+                self.corruption.begin(cx, &self.applied, self.is_leader(), check);
+                self.end_hash_checks(cx, None)?;
+            }
             Timer::EndHashCheck(check) => self.end_hash_checks(cx, Some(check))?,
             Timer::SyncWatchers => self.watches.sync(cx, store),
             Timer::MoveVictims => self.watches.move_victims(cx, store),
@@ -241,7 +264,8 @@ impl EtcdServer {
 
     /// Ends the wait of one request, in whichever part it's waiting.
     fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) {
-        self.give_up_proposal(cx, why)
+        self.proposer()
+            .give_up(cx, why)
             .or_else(|| self.forwards.give_up(cx, why))
             .or_else(|| self.reads.give_up(cx, why))
             .or_else(|| self.moves.give_up(cx, why))
@@ -257,19 +281,19 @@ impl EtcdServer {
         self.tick_raft(cx);
         self.monitor_leader(cx);
         self.moves.check(cx, self.node.raft.lead);
-        self.tick_snapshots(cx)
+        self.storage().tick_snapshots(cx)
     }
 
     /// Looks for a leader once per election timeout. If there's none three times in a row, streams that need one end
     /// (`v3rpc/interceptor.go`, `monitorLeader`). Clients continue lease keepalives at another member, but etcdctl's watches are over.
     fn monitor_leader(&mut self, cx: &mut Cx<'_>) {
-        let looks = cx.clock.since(self.begun).us() / self.election_timeout.us();
-        if looks == self.leaderless.0 {
+        let count = cx.clock.since(self.begun).us() / self.election_timeout.us();
+        if count == self.leader_checks.count {
             return;
         }
-        let times = if self.node.raft.lead == NONE { self.leaderless.1 + 1 } else { 0 };
-        self.leaderless = (looks, times);
-        if times >= 3 {
+        let failed = if self.node.raft.lead == NONE { self.leader_checks.failed + 1 } else { 0 };
+        self.leader_checks = LeaderChecks { count, failed };
+        if failed >= 3 {
             self.watches.leader_lost(cx);
             for to in self.leases.take_streams().into_values() {
                 self.give_up(cx, GiveUp::Cancelled(to.caller, to.request));

@@ -1,7 +1,7 @@
 //! The two ways in which a step of a process can fail. A refusal is an answer for the caller. A fault means that the process's
 //! own state is broken, and ends the process. Neither is ever ignored.
 
-use super::{api::error::RpcError, input::Fatal};
+use super::{Cx, Fatal, ReplyTo, RpcError, trace};
 use crate::etcd::raft::RaftError;
 
 /// The reason why a request can't continue.
@@ -46,4 +46,13 @@ pub(super) fn refused<T>(done: Result<T, Failure>) -> Result<Result<T, RpcError>
         Err(Failure::Refused(error)) => Ok(Err(error)),
         Err(Failure::Fatal(fatal)) => Err(fatal),
     }
+}
+
+/// Answers with the error if the request was refused. Otherwise the request is under way, and its answer comes later.
+pub(super) fn settle(cx: &mut Cx<'_>, to: ReplyTo, done: Result<(), Failure>) -> Result<(), Fatal> {
+    if let Err(error) = refused(done)? {
+        cx.trace(|| trace::Propose::Refused { error: error.clone() });
+        cx.answer(to, Err(error));
+    }
+    Ok(())
 }

@@ -4,9 +4,10 @@
 //! The answer comes back the same way. If an answer is lost, the member sends the request again. This is harmless, because
 //! forwarded requests either change nothing or can only succeed once.
 
-use super::read::READ_INDEX_RETRY;
-use super::timeouts::GiveUp;
-use super::{Cx, Effect, ReplyTo, Request, Response, RpcError, Timer, TimerToken, Waiter, trace};
+use super::{
+    Cx, Effect, GiveUp, ReplyTo, Request, Response, RpcError, Timer, TimerToken, Waiter,
+    read::READ_INDEX_RETRY, trace,
+};
 use crate::base::{NONE, NodeId, Time};
 use std::collections::BTreeMap;
 

@@ -1,9 +1,8 @@
 //! The inputs and outputs of a process, as values.
 
 use super::{
-    Connection, Failpoint, Method, ReadMode, Refusal, Request, Response, RpcError, Rule, Token,
-    token::{DiskToken, TimerToken},
-    trace::Trace,
+    Connection, DiskToken, Failpoint, Method, ReadMode, Refusal, Request, Response, RpcError, Rule,
+    TimerToken, Token, Trace,
 };
 use crate::{
     base::{
@@ -12,7 +11,7 @@ use crate::{
     },
     etcd::{
         mvcc::Revision,
-        raft::{ConfChangeV2, RaftError, StorageError, message::Message},
+        raft::{ConfChangeV2, Message, RaftError, StorageError},
     },
 };
 use std::fmt;

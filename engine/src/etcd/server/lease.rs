@@ -4,9 +4,7 @@
 //! Only the leader knows how much time a lease has left, so the other members forward these requests. If a leader hasn't ticked
 //! for a while, because its disk or its machine is slow, another member may have replaced it. So it asks a quorum first.
 
-use super::{
-    Cx, ReplyTo, Response, RpcError, Timer, TimerToken, api::messages::*, apply::applied::Applied,
-};
+use super::{Applied, Cx, ReplyTo, Response, RpcError, Timer, TimerToken, api::messages::*};
 use crate::{
     base::{Peer, RequestId, Sink, Time, collections::small::SmallMap},
     etcd::lease::{self, Checkpoint, LeaseId, Lessor, primary::REVOKE_RATE},
@@ -151,14 +149,14 @@ fn kept_alive(applied: &Applied, id: LeaseId, ttl: i64) -> Response {
 pub(super) fn time_to_live(
     applied: &Applied,
     clock: Time,
-    asked: &LeaseTimeToLiveRequest,
+    request: &LeaseTimeToLiveRequest,
 ) -> Result<Response, RpcError> {
-    let (header, id) = (applied.header(), asked.id);
+    let (header, id) = (applied.header(), request.id);
     let mut response = LeaseTimeToLiveResponse { header, id, ttl: -1, ..Default::default() };
     if let Some(lease) = applied.lessor.lookup(id) {
         response.ttl = lease.remaining(clock).ok_or(RpcError::LeaderChanged)?;
         response.granted_ttl = lease.ttl;
-        if asked.keys {
+        if request.keys {
             response.keys = lease.keys.iter().cloned().collect();
         }
     }

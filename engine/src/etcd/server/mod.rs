@@ -12,7 +12,8 @@
 //!
 //! [`read`], [`lease`], [`watch`], [`membership`], `forward` and `leader_move` each own their state and don't know the server. Their
 //! methods take what they need, put their effects into the context (`cx`), and return what another part has to do. [`EtcdServer`]
-//! joins them: for inputs and timers in [`etcd_server`], for requests in `v3_server`, and for committed entries in `apply_entry`.
+//! joins them: for inputs and timers in [`etcd_server`], for requests in `v3_server`, and for committed entries in `apply::entry`.
+//! Work that needs several parts borrows just those: a `Proposer` puts entries into the log, and a `Storage` writes files.
 //!
 //! # What blocks what
 //!
@@ -83,7 +84,6 @@ pub use bootstrap::refusal::Refusal;
 pub use bootstrap::restore::{Restore, Restored, restore};
 pub use bootstrap::trial::try_files;
 pub use bootstrap::{ClusterState, ServerConfig};
-use cx::Cx;
 pub use etcd_server::EtcdServer;
 pub use failpoint::Failpoint;
 pub use forward::Forwarded;
@@ -106,3 +106,11 @@ pub use storage::snapshot_transfer::snapshot_time;
 pub use timeouts::Waiter;
 pub use token::{DiskToken, Timer, TimerToken, Write};
 pub use trace::Trace;
+use {
+    apply::{Reasons, applied::Applied},
+    cx::Cx,
+    failure::Failure,
+    propose::Proposer,
+    storage::Storage,
+    timeouts::GiveUp,
+};

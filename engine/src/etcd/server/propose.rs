@@ -2,17 +2,19 @@
 //! `configure`.
 
 use super::{
-    AuthInfo, AuthenticateRequest, ClusterChange, ClusterRequest, ClusterVersion, Cx, EtcdServer,
-    Fatal, ReplyTo, Request, RpcError, Waiter,
+    Applied, AuthInfo, AuthenticateRequest, Cx, EtcdServer, Failure, Fatal, GiveUp, Limits,
+    ReplyTo, Request, RpcError, Trace, Waiter,
     api::codec,
     bootstrap::REQUEST_BASE,
-    failure::{Failure, refused, taken},
-    timeouts::GiveUp,
-    trace::{self, TimeoutReason, Trace},
+    failure::{refused, taken},
+    lease::Leases,
+    maintenance::upkeep::Compactor,
+    membership::{Membership, server_proposals::ServerProposals},
+    trace::{self, TimeoutReason},
 };
 use crate::{
-    base::{Bytes, Index, NONE, Time, encoding::message::encode},
-    etcd::raft::{ConfChange, EntryType},
+    base::{Bytes, Index, MachineId, NONE, Time, encoding::message::encode},
+    etcd::raft::{ConfChange, EntryType, RawNode, Role},
 };
 use std::collections::BTreeMap;
 
@@ -84,6 +86,40 @@ impl EtcdServer {
         &self.proposals.parked
     }
 
+    /// Lends out the parts that proposing needs.
+    pub(super) fn proposer(&mut self) -> Proposer<'_> {
+        Proposer {
+            node: &mut self.node,
+            applied: &mut self.applied,
+            proposals: &mut self.proposals,
+            own: &mut self.own,
+            leases: &mut self.leases,
+            compactor: &mut self.compactor,
+            membership: &self.membership,
+            limits: &self.limits,
+            lead_elected: &self.lead_elected,
+            machine: self.machine,
+        }
+    }
+}
+
+/// The parts of a process that put entries into the log, for clients and on the server's own account. It can't apply anything or
+/// reach the disk, so a proposal has no effect until raft hands it back.
+pub(crate) struct Proposer<'a> {
+    pub(super) node: &'a mut RawNode,
+    pub(super) applied: &'a mut Applied,
+    pub(super) proposals: &'a mut Proposals,
+    pub(super) own: &'a mut ServerProposals,
+    /// These two learn at once if raft drops their proposal.
+    pub(super) leases: &'a mut Leases,
+    pub(super) compactor: &'a mut Compactor,
+    membership: &'a Membership,
+    limits: &'a Limits,
+    lead_elected: &'a Option<Time>,
+    pub(super) machine: MachineId,
+}
+
+impl Proposer<'_> {
     /// Proposes a request that goes through the log. Returns its ID, or the reason why it's refused.
     pub(super) fn propose(
         &mut self,
@@ -92,12 +128,12 @@ impl EtcdServer {
         request: &Request,
     ) -> Result<u64, Failure> {
         let committed = self.node.raft.raft_log.committed;
-        if committed > self.applied.reported.0 + MAX_GAP_BETWEEN_APPLY_AND_COMMIT {
+        if committed > self.applied.reported.index + MAX_GAP_BETWEEN_APPLY_AND_COMMIT {
             return Err(RpcError::TooManyRequests.into());
         }
         let request_id = cx.next_id();
         let is_login = matches!(request, Request::Authenticate(_));
-        let sender = if is_login { AuthInfo::default() } else { self.auth_info(cx, to)? };
+        let sender = if is_login { AuthInfo::default() } else { self.applied.sender(cx, to)? };
         let data = codec::encode(request_id, &sender, request).ok_or(RpcError::NotCapable)?;
         self.limits.check_size(&data)?;
         let bytes = data.len() as u64;
@@ -107,29 +143,6 @@ impl EtcdServer {
             false => trace::Propose::Proposed { request_id, bytes }.into(),
         };
         self.submit(cx, to, entry, proposed).map(|()| request_id)
-    }
-
-    /// Proposes to begin or to end a downgrade.
-    pub(super) fn propose_downgrade(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        target: Option<ClusterVersion>,
-    ) -> Result<(), Failure> {
-        let request_id = cx.next_id();
-        let data = ClusterRequest {
-            id: request_id,
-            change: ClusterChange::Downgrade(target),
-            is_v2: false,
-        }
-        .encode();
-        let proposed = trace::Propose::Proposed { request_id, bytes: data.len() as u64 };
-        self.submit(
-            cx,
-            to,
-            Parked { request_id, entry_type: EntryType::Normal, data },
-            proposed.into(),
-        )
     }
 
     /// Proposes a membership change (etcd `configure`).
@@ -147,7 +160,7 @@ impl EtcdServer {
     }
 
     /// Passes an entry to raft, or keeps it until there's a leader. The answer comes when the entry is applied.
-    fn submit(
+    pub(super) fn submit(
         &mut self,
         cx: &mut Cx<'_>,
         to: ReplyTo,
@@ -156,7 +169,7 @@ impl EtcdServer {
     ) -> Result<(), Failure> {
         let request_id = entry.request_id;
         // etcd's own limit only applies to writes; a configuration change waits until its client's deadline (`configure`)
-        let most = (entry.entry_type == EntryType::Normal).then_some(self.request_timeout);
+        let most = (entry.entry_type == EntryType::Normal).then_some(cx.request_timeout);
         let waiter = cx.wait(to, most);
         self.proposals.waiting.insert(request_id, Proposal { waiter, index: 0, login: None });
         if self.node.raft.lead == NONE {
@@ -178,7 +191,7 @@ impl EtcdServer {
             self.proposals.end(cx, request_id);
             return Err(RpcError::ProposalDropped.into());
         }
-        if self.is_leader() {
+        if self.node.raft.role == Role::Leader {
             let index = self.node.raft.raft_log.last_index();
             if let Some(proposal) = self.proposals.waiting.get_mut(&request_id) {
                 proposal.index = index;
@@ -190,8 +203,8 @@ impl EtcdServer {
     /// Proposes the entries that were waiting for a leader (etcd node.go: `propc` is nil without a leader).
     pub(super) fn propose_parked(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         for entry in std::mem::take(&mut self.proposals.parked) {
-            if let Some(own) = self.own_proposals().get(&entry.request_id) {
-                self.hand_own_to_raft(cx, entry, own.own)?;
+            if let Some(own) = self.own.get(entry.request_id) {
+                self.hand_own_to_raft(cx, entry, own)?;
                 continue;
             }
             let Some(proposal) = self.proposals.waiting.get(&entry.request_id) else { continue };
@@ -207,7 +220,7 @@ impl EtcdServer {
 
     /// Ends a client's wait for its entry. An entry that raft already has may still be applied, but no client gets the answer.
     /// Returns `None` if the waiter isn't here.
-    pub(super) fn give_up_proposal(&mut self, cx: &mut Cx<'_>, end: GiveUp) -> Option<()> {
+    pub(super) fn give_up(&mut self, cx: &mut Cx<'_>, end: GiveUp) -> Option<()> {
         let left = self.proposals.waiting.extract_if(.., |_, p| end.is_for(&p.waiter)).next();
         let (request_id, Proposal { waiter, .. }) = left?;
         let (since, why) = (waiter.since, self.reason_of_timeout(cx, waiter.since));
@@ -226,7 +239,7 @@ impl EtcdServer {
     /// Returns the reason why a proposal made at `since` hasn't come back, as far as this member can tell. Either a leader failed
     /// around that time, or the connection to the current leader was lost.
     pub(super) fn reason_of_timeout(&self, cx: &Cx<'_>, since: Time) -> TimeoutReason {
-        let elections = self.request_timeout.since(REQUEST_BASE);
+        let elections = cx.request_timeout.since(REQUEST_BASE);
         let about_then = |elected: &Time| since < *elected && *elected < since + elections;
         if let Some(elected) = self.lead_elected.filter(about_then) {
             return TimeoutReason::LeaderFailed { elected };

@@ -6,14 +6,11 @@
 
 use super::{
     Cx, DiskError, DiskToken, Effect, EtcdServer, Failpoint, Fatal, LeaseKeepAliveRequest, Request,
-    RpcError, Write, trace,
+    RpcError, Write, apply::applied::Position, trace,
 };
 use crate::{
     base::{NONE, Time},
-    etcd::raft::{
-        Ready,
-        message::{Entry, Message},
-    },
+    etcd::raft::{Entry, Message, Ready},
 };
 
 /// A `Ready` whose fsync is under way. Meanwhile, raft accepts messages but provides no further `Ready`.
@@ -47,7 +44,7 @@ impl EtcdServer {
         for state in std::mem::take(&mut ready.read_states) {
             let applied = self.applied.index;
             if let Some(expired) = self.reads.index_known(cx, &self.node, &state, applied) {
-                self.revoke(cx, expired)?;
+                self.proposer().revoke(cx, expired)?;
                 self.serve_confirmed(cx)?;
             }
         }
@@ -60,7 +57,7 @@ impl EtcdServer {
             self.contention.reset();
         }
         let mut messages = std::mem::take(&mut ready.messages);
-        self.take_snapshot_messages(&mut messages);
+        self.snapshots.transfers.take_requests(&mut messages);
         let durable_first = ready.must_sync || ready.snapshot.is_some();
         if self.is_leader() {
             if durable_first && !messages.is_empty() {
@@ -77,7 +74,7 @@ impl EtcdServer {
         let mut ops = Vec::new();
         if let Some(snapshot) = &ready.snapshot {
             cx.reach(Failpoint::RaftBeforeSaveSnap);
-            self.save_leaders_snapshot(cx, snapshot, &mut ops);
+            self.storage().save_leaders_snapshot(cx, snapshot, &mut ops);
         }
         cx.reach(Failpoint::RaftBeforeSave);
         let (state, traces) = (ready.hard_state.as_ref(), &mut cx.out.traces);
@@ -111,10 +108,10 @@ impl EtcdServer {
     pub(super) fn disk_done(&mut self, cx: &mut Cx<'_>, token: DiskToken) -> Result<(), Fatal> {
         match token.what {
             Write::Log => self.log_written(cx, token)?,
-            Write::SnapshotFile => self.snapshot_file_written(cx),
-            Write::SnapshotRecord => self.snapshot_saved(cx)?,
-            Write::ReceivedDatabase => self.snapshot_stored(cx, token)?,
-            Write::Batch => self.batch_written(cx, token),
+            Write::SnapshotFile => self.storage().snapshot_file_written(cx),
+            Write::SnapshotRecord => self.storage().snapshot_saved(cx)?,
+            Write::ReceivedDatabase => self.storage().snapshot_stored(cx, token)?,
+            Write::Batch => self.storage().batch_written(cx, token),
             Write::NewDatabase => self.defrag_written(cx, token)?,
             Write::Names => {}
         }
@@ -200,8 +197,8 @@ impl EtcdServer {
         send(cx, messages);
         cx.reach(Failpoint::RaftBeforeAdvance);
         self.node.advance()?;
-        self.trigger_snapshot(cx)?;
-        self.send_snapshot(cx);
+        self.storage().trigger_snapshot(cx)?;
+        self.storage().send_snapshot(cx);
         Ok(())
     }
 
@@ -227,7 +224,7 @@ impl EtcdServer {
             self.request(cx, to, request)?;
         }
         if lead != NONE {
-            self.propose_parked(cx)?;
+            self.proposer().propose_parked(cx)?;
         }
         Ok(())
     }
@@ -247,14 +244,18 @@ impl EtcdServer {
             }
             self.apply_entry(cx, entry)?;
             (self.applied.index, self.applied.term) = (entry.index, entry.term);
-            (self.applied.reported, cx.reported_term) = ((entry.index, entry.term), entry.term);
+            self.applied.reported = Position { index: entry.index, term: entry.term };
+            cx.reported_term = entry.term;
         }
         if !entries.is_empty() {
             if self.versions.has_changed {
-                self.follow_versions(cx);
+                self.versions.follow(cx, &mut self.applied);
             }
             self.serve_confirmed(cx)?;
-            self.resume_early_tokens(cx)?;
+            for (waiter, request) in self.early_tokens.take_due(self.applied.index) {
+                let to = waiter.end(cx);
+                self.request(cx, to, request)?;
+            }
         }
         Ok(())
     }

@@ -6,8 +6,8 @@
 //! have been acknowledged in between.
 
 use super::{
-    Cx, Fatal, ReplyTo, Request, RpcError, Timer, TimerToken, Waiter, failure::fault,
-    storage::database::WARNING_APPLY_DURATION, timeouts::GiveUp, trace,
+    Cx, Fatal, GiveUp, ReplyTo, Request, RpcError, Timer, TimerToken, Waiter, failure::fault,
+    storage::database::WARNING_APPLY_DURATION, trace,
 };
 use crate::{
     base::{Index, Time, encoding::message},
@@ -80,8 +80,8 @@ impl Reads {
 
     /// Returns true if this lease is revoked as soon as the member knows that it still leads.
     pub fn will_revoke(&self, id: LeaseId) -> bool {
-        let asked = self.round.as_ref().map_or(&[][..], |round| &round.expired);
-        self.expired.iter().chain(asked).any(|expired| *expired == id)
+        let in_round = self.round.as_ref().map_or(&[][..], |round| &round.expired);
+        self.expired.iter().chain(in_round).any(|expired| *expired == id)
     }
 
     /// Returns true if the loop is waiting for the leader's answer or for an index to be applied.

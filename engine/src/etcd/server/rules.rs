@@ -1,116 +1,79 @@
 //! The safety rules that can be switched off, to show what each of them is for.
 //!
 //! Etcd has a flag only for the first rule, and the others are always on. Some rules are enforced by raft (`raft::Config`), one
-//! by the order of two steps in `raft_loop`, others by the lessor, the watch service or a client (`client::program`).
+//! by the order of two steps in `raft_loop`, others by the lessor, the watch service or a client (`etcdctl::program`).
 
 use crate::{base::Release, etcd::raft};
 
-/// One safety rule.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Rule {
-    /// A member asks for votes before it raises its term (etcd `--pre-vote`; thesis 9.6).
-    PreVote,
-    /// A leader steps down if it doesn't hear from a quorum (thesis 6.2).
-    CheckQuorum,
-    /// A member ignores candidates while it hears from a live leader (thesis 4.2.3).
-    VoteLease,
-    /// A leader counts replicas only for entries of its own term (thesis 3.6.2).
-    CommitCurrentTerm,
-    /// A follower answers only after its fsync (thesis 3.8).
-    PersistBeforeAnswer,
-    /// A leader confirms with a quorum that it's still the leader before it answers a read (thesis 6.4).
-    ReadIndex,
-    /// A new leader renews all leases for their full TTL (etcd `lessor.Promote`).
-    LeaseFullTtl,
-    /// A watcher that starts in the past catches up before it gets new events (etcd `watchableStore`).
-    WatchCatchUp,
-    /// A write under a lock fails if the client no longer holds the lock (clientv3 `Mutex.IsOwner`).
-    LockFencing,
-}
-
-impl Rule {
-    /// All rules.
-    pub const ALL: [Rule; 9] = [
-        Rule::PreVote,
-        Rule::CheckQuorum,
-        Rule::VoteLease,
-        Rule::CommitCurrentTerm,
-        Rule::PersistBeforeAnswer,
-        Rule::ReadIndex,
-        Rule::LeaseFullTtl,
-        Rule::WatchCatchUp,
-        Rule::LockFencing,
-    ];
-
-    /// Returns the name of the rule, as used for the flag of `cluster` and after `rule`.
-    pub fn name(self) -> &'static str {
-        [
-            "pre-vote",
-            "check-quorum",
-            "vote-lease",
-            "commit-current-term",
-            "persist-before-answer",
-            "read-index",
-            "lease-full-ttl",
-            "watch-catch-up",
-            "lock-fencing",
-        ][self as usize]
-    }
-
-    /// Returns the rule with this name.
-    pub fn named(name: &str) -> Option<Rule> {
-        Rule::ALL.into_iter().find(|rule| rule.name() == name)
-    }
-}
-
-/// The rules that are on.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Rules {
-    pub pre_vote: bool,
-    pub check_quorum: bool,
-    pub vote_lease: bool,
-    pub commit_current_term: bool,
-    pub persist_before_answer: bool,
-    pub read_index: bool,
-    pub lease_full_ttl: bool,
-    pub watch_catch_up: bool,
-    pub lock_fencing: bool,
-}
-
-impl Default for Rules {
-    fn default() -> Rules {
-        Rules {
-            pre_vote: true,
-            check_quorum: true,
-            vote_lease: true,
-            commit_current_term: true,
-            persist_before_answer: true,
-            read_index: true,
-            lease_full_ttl: true,
-            watch_catch_up: true,
-            lock_fencing: true,
+/// Declares each rule once: its variant, its switch and its name.
+macro_rules! rules {
+    ($( $(#[$doc:meta])* $rule:ident($switch:ident) = $name:literal, )*) => {
+        /// One safety rule.
+        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+        pub enum Rule {
+            $( $(#[$doc])* $rule, )*
         }
-    }
+
+        impl Rule {
+            /// All rules.
+            pub const ALL: [Rule; 9] = [$( Rule::$rule ),*];
+
+            /// Returns the name of the rule, as used for the flag of `cluster` and after `rule`.
+            pub fn name(self) -> &'static str {
+                [$( $name ),*][self as usize]
+            }
+
+            /// Returns the rule with this name.
+            pub fn named(name: &str) -> Option<Rule> {
+                Rule::ALL.into_iter().find(|rule| rule.name() == name)
+            }
+        }
+
+        /// The rules that are on.
+        #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+        pub struct Rules {
+            $( $(#[$doc])* pub $switch: bool, )*
+        }
+
+        impl Default for Rules {
+            fn default() -> Rules {
+                Rules { $( $switch: true ),* }
+            }
+        }
+
+        impl Rules {
+            fn switch(&mut self, rule: Rule) -> &mut bool {
+                match rule { $( Rule::$rule => &mut self.$switch ),* }
+            }
+        }
+    };
+}
+
+rules! {
+    /// A member asks for votes before it raises its term (etcd `--pre-vote`; thesis 9.6).
+    PreVote(pre_vote) = "pre-vote",
+    /// A leader steps down if it doesn't hear from a quorum (thesis 6.2).
+    CheckQuorum(check_quorum) = "check-quorum",
+    /// A member ignores candidates while it hears from a live leader (thesis 4.2.3).
+    VoteLease(vote_lease) = "vote-lease",
+    /// A leader counts replicas only for entries of its own term (thesis 3.6.2).
+    CommitCurrentTerm(commit_current_term) = "commit-current-term",
+    /// A follower answers only after its fsync (thesis 3.8).
+    PersistBeforeAnswer(persist_before_answer) = "persist-before-answer",
+    /// A leader confirms with a quorum that it's still the leader before it answers a read (thesis 6.4).
+    ReadIndex(read_index) = "read-index",
+    /// A new leader renews all leases for their full TTL (etcd `lessor.Promote`).
+    LeaseFullTtl(lease_full_ttl) = "lease-full-ttl",
+    /// A watcher that starts in the past catches up before it gets new events (etcd `watchableStore`).
+    WatchCatchUp(watch_catch_up) = "watch-catch-up",
+    /// A write under a lock fails if the client no longer holds the lock (clientv3 `Mutex.IsOwner`).
+    LockFencing(lock_fencing) = "lock-fencing",
 }
 
 impl Rules {
     /// Switches one rule on or off.
     pub fn set(&mut self, rule: Rule, on: bool) {
         *self.switch(rule) = on;
-    }
-
-    fn switch(&mut self, rule: Rule) -> &mut bool {
-        match rule {
-            Rule::PreVote => &mut self.pre_vote,
-            Rule::CheckQuorum => &mut self.check_quorum,
-            Rule::VoteLease => &mut self.vote_lease,
-            Rule::CommitCurrentTerm => &mut self.commit_current_term,
-            Rule::PersistBeforeAnswer => &mut self.persist_before_answer,
-            Rule::ReadIndex => &mut self.read_index,
-            Rule::LeaseFullTtl => &mut self.lease_full_ttl,
-            Rule::WatchCatchUp => &mut self.watch_catch_up,
-            Rule::LockFencing => &mut self.lock_fencing,
-        }
     }
 
     /// Returns true if a rule is on.

@@ -1,8 +1,7 @@
 //! A clean stop, after `embed/etcd.go`, `Close`, and `etcdserver/server.go`, `Stop`. The process finishes the requests that it has
 //! accepted, hands the leadership over, and commits its batch. That's why a rolling upgrade needs no election.
 
-use super::failure::fault;
-use super::{Cx, EtcdServer, Fatal, RpcError, trace};
+use super::{Cx, EtcdServer, Fatal, RpcError, failure::fault, trace};
 use crate::base::{NodeId, Time};
 
 /// The step that a stopping process is at.
@@ -83,7 +82,7 @@ impl EtcdServer {
         cx.trace(|| trace::Stop::Closing { peers: peers.collect() });
         // a defragmentation has committed the batch, and holds all later entries back
         if !self.defrag.is_under_way() {
-            self.commit(cx);
+            self.storage().commit(cx);
         }
     }
 }

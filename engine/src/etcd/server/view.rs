@@ -1,7 +1,8 @@
 //! The parts of a member's state that others may read: the simulator, the observers and the page.
 
 use super::{
-    Cluster, EtcdServer, Forwarded, ReadMode, Rules, raft_loop::InFsync, read::Reads,
+    AuthStore, Cluster, ClusterVersion, EtcdServer, Forwarded, Quota, ReadMode, Rules, Snapshots,
+    maintenance::defrag::Defrag, raft_loop::InFsync, read::Reads, storage::database::Commits,
     watch::Watches,
 };
 use crate::{
@@ -17,7 +18,7 @@ use std::collections::BTreeMap;
 
 impl EtcdServer {
     /// `--quota-backend-bytes`
-    pub fn quota(&self) -> super::Quota {
+    pub fn quota(&self) -> Quota {
         self.applied.quota
     }
 
@@ -101,7 +102,7 @@ impl EtcdServer {
     /// Returns the consistent index of the database when this process loaded it. The database already contains the effects of all
     /// entries up to this index.
     pub fn consistent_index(&self) -> Index {
-        self.applied.consistent.0
+        self.applied.consistent.index
     }
 
     /// Returns the current term.
@@ -152,5 +153,37 @@ impl EtcdServer {
     /// Returns the reads that are waiting.
     pub fn reads(&self) -> &Reads {
         &self.reads
+    }
+
+    /// Returns the users and roles, as of the last entry that this member has applied.
+    pub fn auth_store(&self) -> AuthStore<'_> {
+        self.applied.users()
+    }
+
+    /// Returns the version of the database's format, if this release knows one.
+    pub fn storage_version(&self) -> Option<ClusterVersion> {
+        self.applied.storage_version(self.release)
+    }
+
+    /// Returns the state of defragmentations.
+    pub fn defrag(&self) -> &Defrag {
+        &self.defrag
+    }
+
+    /// Returns the transactions that are being written to the disk.
+    pub fn commits(&self) -> &Commits {
+        &self.commits
+    }
+
+    /// Returns the state of this process's snapshots.
+    pub fn snapshots(&self) -> &Snapshots {
+        &self.snapshots
+    }
+
+    /// Returns true while an fsync is under way.
+    pub fn is_writing(&self) -> bool {
+        self.in_fsync.is_some()
+            || self.snapshots.saving.is_some()
+            || self.snapshots.transfers.is_receiving()
     }
 }

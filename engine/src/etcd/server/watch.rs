@@ -6,9 +6,8 @@
 //! asked for them.
 
 use super::{
-    Cx, MAX_MESSAGE_BYTES, ReplyTo, Response, RpcError, Timer, TimerToken,
-    api::messages::{ResponseHeader, WatchCreateRequest, WatchRequest, WatchResponse, WatchSay},
-    trace,
+    Cx, MAX_MESSAGE_BYTES, ReplyTo, Response, ResponseHeader, RpcError, Timer, TimerToken,
+    WatchCreateRequest, WatchRequest, WatchResponse, WatchSay, trace,
 };
 use crate::{
     base::{
@@ -127,8 +126,8 @@ impl Watches {
         let is_negative = |create: &WatchCreateRequest| {
             create.start_revision < 0 && release.refuses_negative_watches()
         };
-        for say in request.says {
-            match say {
+        for message in request.says {
+            match message {
                 WatchSay::Create(create)
                     if !is_negative(&create)
                         && let Err(error) = (config.check)(&create) =>

@@ -14,8 +14,8 @@ use crate::{
         order::sort_by_key,
     },
     etcd::{
-        raft::message::{Entry, EntryType},
-        server::auth::AuthInfo,
+        raft::{Entry, EntryType},
+        server::AuthInfo,
     },
 };
 use std::fmt;
@@ -219,7 +219,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_encoded_comes_back(
+        fn an_encoded_request_decodes_to_itself(
             id in any::<u64>(),
             request in prop_oneof![some_put(), some_range(), some_delete()],
         ) {
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn it_has_the_bytes_of_a_real_etcd() {
+    fn a_proposal_has_the_same_bytes_as_in_a_real_etcd() {
         let id = 0x8a7b_a1fa_47b3_2508;
         let put = PutRequest {
             key: "key0".into(),
@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known_is_named() {
+    fn the_error_names_an_unknown_request() {
         let error = |data: &[u8]| InternalRaftRequest::decode(data).unwrap_err().to_string();
         let header = b"\xa2\x06\x02\x08\x07";
         let with = |field: &[u8]| [field, header].concat();

@@ -25,12 +25,12 @@ macro_rules! errors {
     (
         $(#[$attribute:meta])*
         pub enum $name:ident { $(
-            $(#[$about:meta])* $variant:ident $({ $($fields:tt)* })? = $code:ident $said:expr
+            $(#[$about:meta])* $variant:ident $({ $($fields:tt)* })? = $code:ident $text:expr
         ),* $(,)? }
     ) => {
         decisions! {
             $(#[$attribute])*
-            pub enum $name { $( $(#[$about])* $variant $({ $($fields)* })? = $said ),* }
+            pub enum $name { $( $(#[$about])* $variant $({ $($fields)* })? = $text ),* }
         }
 
         impl $name {

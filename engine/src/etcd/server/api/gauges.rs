@@ -1,7 +1,7 @@
 //! A member's state in numbers. Its `/metrics` shows them under etcd 3.5.16's names, in `script::metrics`, and the page draws
 //! them over time.
 
-use crate::etcd::{backend::Bucket, server::etcd_server::EtcdServer};
+use crate::etcd::{backend::Bucket, server::EtcdServer};
 
 /// The values that can be read from a member at any moment.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]

@@ -5,12 +5,14 @@
 
 use crate::{
     base::{
-        NONE, Release,
+        NONE, NodeId, Release,
         encoding::json::{Object, quote},
     },
     etcd::server::{
-        AlarmType, ClusterVersion, Cx, EtcdServer, Fatal, HealthRequest, HealthResponse, Member,
-        ReplyTo, Request, Response, RpcError, apply::alarm::has_alarm, trace,
+        AlarmType, Applied, ClusterChange, ClusterVersion, Cx, EtcdServer, Fatal, HealthRequest,
+        HealthResponse, Member, ReplyTo, Request, Response, RpcError, ServerRequest,
+        apply::alarm::{alarms, has_alarm},
+        trace,
     },
 };
 
@@ -37,9 +39,8 @@ impl HealthRequest {
 
     /// Returns the checks of `/livez` or `/readyz` that the request asks for, or `None` for another path.
     fn checks(&self, release: &Release) -> Option<Vec<&'static str>> {
-        let is_asked =
-            |(root, _): &&(&str, _)| self.route().starts_with(root) && !self.at_peer_port;
-        let (root, all) = PROBES.iter().find(is_asked)?;
+        let is_root = |(root, _): &&(&str, _)| self.route().starts_with(root) && !self.at_peer_port;
+        let (root, all) = PROBES.iter().find(is_root)?;
         let mut all = all
             .iter()
             .copied()
@@ -73,6 +74,37 @@ impl HealthRequest {
             (false, false) => (OK, "ok\n".into()),
         }
     }
+
+    fn failing_alarm(&self, applied: &Applied) -> Option<(AlarmType, u64)> {
+        let mut all = alarms(applied.store.backend())
+            .into_iter()
+            .filter_map(|it| Some((it.alarm_type()?, it.member_id)));
+        all.find(|(alarm, _)| !self.has(&format!("exclude={}", alarm.name())))
+    }
+
+    /// Returns the answer, assuming that reads work.
+    pub(crate) fn answer(&self, cx: &Cx<'_>, applied: &Applied, lead: NodeId) -> Response {
+        let routes = if self.at_peer_port { PEER_ROUTES } else { &["/health", "/version"] };
+        let (status, body) = match (self.route(), self.checks(cx.release)) {
+            (route, None) if !routes.contains(&route) => (404, "404 page not found\n".into()),
+            _ if self.method != "GET" => (405, "Method Not Allowed\n".into()),
+            (_, Some(checks)) => self.report(&checks, &|check| fault(cx, applied, check)),
+            ("/version", _) => (OK, versions_json(cx, applied)),
+            ("/members", _) => {
+                let members: Vec<String> = applied.cluster.members().map(Member::to_json).collect();
+                (OK, format!("[{}]\n", members.join(",")))
+            }
+            ("/downgrade/enabled", _) => (OK, applied.cluster.downgrade().is_some().to_string()),
+            _ => match self.failing_alarm(applied) {
+                Some((alarm, _)) => unhealthy(&format!("ALARM {}", alarm.name())),
+                None if lead == NONE && !self.has("serializable=true") => {
+                    unhealthy("RAFT NO LEADER")
+                }
+                None => (OK, r#"{"health":"true","reason":""}"#.into()),
+            },
+        };
+        Response::Health(HealthResponse { header: applied.header(), status, body })
+    }
 }
 
 impl EtcdServer {
@@ -83,88 +115,56 @@ impl EtcdServer {
         to: ReplyTo,
         request: Request,
     ) -> Result<(), Fatal> {
-        let Request::Health(asked) = &request else { return Ok(()) };
-        self.probe_v2(cx, asked)?;
-        let is_health = asked.route() == "/health" && !asked.at_peer_port;
-        if let Some((alarm, from)) = self.failing_alarm(asked).filter(|_| is_health) {
+        let Request::Health(probe) = &request else { return Ok(()) };
+        // with `--enable-v2`, the probe also reads the v2 store through the log (`checkV2Health`)
+        if self.serves_v2 && probe.path.starts_with("/health") {
+            let read = ClusterChange::Other { method: "QGET".into(), path: String::new() };
+            self.proposer().propose_to_cluster(cx, ServerRequest::V2Read, read)?;
+        }
+        let is_health = probe.route() == "/health" && !probe.at_peer_port;
+        if let Some((alarm, from)) = probe.failing_alarm(&self.applied).filter(|_| is_health) {
             cx.trace(|| trace::Alarm::HealthFails { alarm, from });
         }
-        let response = self.health(asked);
+        let response = probe.answer(cx, &self.applied, self.node.raft.lead);
         if let Response::Health(HealthResponse { status: UNAVAILABLE, body, .. }) = &response
             && !is_health
         {
             cx.trace(|| trace::Alarm::ProbeFails {
-                path: asked.route().into(),
+                path: probe.route().into(),
                 reason: body.trim_end().into(),
             });
         }
-        let reads = is_health && !asked.has("serializable=true")
-            || asked.checks(self.release).is_some_and(|all| all.contains(&LINEARIZABLE));
+        let reads = is_health && !probe.has("serializable=true")
+            || probe.checks(self.release).is_some_and(|all| all.contains(&LINEARIZABLE));
         if reads && matches!(&response, Response::Health(answer) if answer.status == OK) {
             return self.reads.queue(cx, &mut self.node, to, request);
         }
         cx.reply(to, Ok(response));
         Ok(())
     }
+}
 
-    fn failing_alarm(&self, asked: &HealthRequest) -> Option<(AlarmType, u64)> {
-        let mut all =
-            self.alarms().into_iter().filter_map(|it| Some((it.alarm_type()?, it.member_id)));
-        all.find(|(alarm, _)| !asked.has(&format!("exclude={}", alarm.name())))
+fn versions_json(cx: &Cx<'_>, applied: &Applied) -> String {
+    let cluster = applied.cluster.version().map_or("not_decided".into(), ClusterVersion::semver);
+    let mut json = Object::default();
+    json.raw("etcdserver", &quote(cx.release.version));
+    json.raw("etcdcluster", &quote(&cluster));
+    if let Some(storage) = applied.storage_version(cx.release) {
+        json.raw("storage", &quote(&storage.semver()));
     }
+    json.finish()
+}
 
-    /// Returns the answer, assuming that reads work.
-    pub(crate) fn health(&self, asked: &HealthRequest) -> Response {
-        let routes = if asked.at_peer_port { PEER_ROUTES } else { &["/health", "/version"] };
-        let (status, body) = match (asked.route(), asked.checks(self.release)) {
-            (route, None) if !routes.contains(&route) => (404, "404 page not found\n".into()),
-            _ if asked.method != "GET" => (405, "Method Not Allowed\n".into()),
-            (_, Some(checks)) => asked.report(&checks, &|check| self.fault(check)),
-            ("/version", _) => (OK, self.versions_json()),
-            ("/members", _) => {
-                let members: Vec<String> =
-                    self.applied.cluster.members().map(Member::to_json).collect();
-                (OK, format!("[{}]\n", members.join(",")))
-            }
-            ("/downgrade/enabled", _) => {
-                (OK, self.applied.cluster.downgrade().is_some().to_string())
-            }
-            _ => match self.failing_alarm(asked) {
-                Some((alarm, _)) => unhealthy(&format!("ALARM {}", alarm.name())),
-                None if self.node.raft.lead == NONE && !asked.has("serializable=true") => {
-                    unhealthy("RAFT NO LEADER")
-                }
-                None => (OK, r#"{"health":"true","reason":""}"#.into()),
-            },
-        };
-        Response::Health(HealthResponse { header: self.applied.header(), status, body })
-    }
-
-    fn versions_json(&self) -> String {
-        let cluster = self.applied.cluster.version();
-        let mut json = Object::default();
-        json.raw("etcdserver", &quote(self.release.version));
-        json.raw(
-            "etcdcluster",
-            &quote(&cluster.map_or("not_decided".into(), ClusterVersion::semver)),
-        );
-        if let Some(storage) = self.storage_version() {
-            json.raw("storage", &quote(&storage.semver()));
+/// Returns why a check fails, if it does.
+fn fault(cx: &Cx<'_>, applied: &Applied, check: &str) -> Option<String> {
+    match check {
+        CORRUPTION if has_alarm(applied.store.backend(), AlarmType::Corrupt) => {
+            Some("alarm activated: CORRUPT".into())
         }
-        json.finish()
-    }
-
-    /// Returns why a check fails, if it does.
-    fn fault(&self, check: &str) -> Option<String> {
-        match check {
-            CORRUPTION if has_alarm(self.applied.store.backend(), AlarmType::Corrupt) => {
-                Some("alarm activated: CORRUPT".into())
-            }
-            NON_LEARNER if self.applied.cluster.is_learner(self.id) => {
-                Some("not supported for learner".into())
-            }
-            _ => None,
+        NON_LEARNER if applied.cluster.is_learner(cx.id) => {
+            Some("not supported for learner".into())
         }
+        _ => None,
     }
 }
 

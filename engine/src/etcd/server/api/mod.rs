@@ -11,4 +11,3 @@ pub(crate) mod range_stream;
 pub mod rpc;
 pub mod sort;
 pub mod validate;
-mod validate_txn;

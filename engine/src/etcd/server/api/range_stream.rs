@@ -9,9 +9,8 @@ use crate::{
     etcd::{
         mvcc::{self, ReadTxn},
         server::{
-            RangeRequest, RangeResponse, RpcError,
+            Failure, RangeRequest, RangeResponse, RpcError,
             apply::{self, SORT_ASCEND, SORT_KEY, SORT_NONE},
-            failure::Failure,
         },
     },
 };

@@ -1,4 +1,5 @@
-//! All requests that etcd accepts. Each has one row with its messages, its names and the way it takes.
+//! All requests that etcd accepts. Each has one row: its messages, its [`Service`], [`Who`] may send it, its names, whether
+//! clients repeat it, and its field in a log entry.
 //!
 //! To add a request, write its messages in [`messages`](super::messages), and add a row here. Requests that go through the log
 //! are applied in [`apply`](crate::etcd::server::apply). All others are answered by the member that receives them: `EtcdServer::dispatch`.
@@ -9,12 +10,13 @@ use crate::{
         message::{self, Message},
         wire::WireError,
     },
-    etcd::server::apply::txn::{TxnRequest, TxnResponse},
+    etcd::server::{TxnRequest, TxnResponse, auth::Who},
 };
 
 /// The properties of one kind of request.
 struct Rpc {
     name: &'static str,
+    service: Service,
     /// One word for the request.
     verb: &'static str,
     /// The etcdctl command that sends it. A row names the command only if it isn't the verb.
@@ -23,6 +25,20 @@ struct Rpc {
     /// The number and name of its field in `InternalRaftRequest`.
     field: Option<(u32, &'static str)>,
 }
+
+/// The gRPC services of `rpc.proto`.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Service {
+    KV,
+    Watch,
+    Lease,
+    Cluster,
+    Maintenance,
+    Auth,
+}
+
+/// The one method that shares its request with another.
+const RANGE_STREAM: &str = "RangeStream";
 
 /// What clientv3 does after a temporary error (`client/v3/retry.go`).
 #[derive(PartialEq)]
@@ -40,12 +56,14 @@ macro_rules! rpcs {
         logged { $(
             $(#[$doc:meta])*
             $name:ident($request:ident) -> $response:ident,
+                $service:ident $who:ident $(($message:ident))?,
                 $verb:literal $(= $command:literal)? $retry:ident
                 $number:literal $field:literal;
         )* }
         served { $(
             $(#[$served_doc:meta])*
             $served:ident($served_request:ident) -> $served_response:ident,
+                $served_service:ident $served_who:ident $(($served_message:ident))?,
                 $served_verb:literal $(= $served_command:literal)? $served_retry:ident;
         )* }
     ) => {
@@ -68,6 +86,7 @@ macro_rules! rpcs {
                 match self {
                     $( Request::$name(_) => Rpc {
                         name: stringify!($request),
+                        service: Service::$service,
                         verb: $verb,
                         command: rpcs!(@command $verb $($command)?),
                         retry: Retry::$retry,
@@ -75,11 +94,21 @@ macro_rules! rpcs {
                     }, )*
                     $( Request::$served(_) => Rpc {
                         name: stringify!($served_request),
+                        service: Service::$served_service,
                         verb: $served_verb,
                         command: rpcs!(@command $served_verb $($served_command)?),
                         retry: Retry::$served_retry,
                         field: None,
                     }, )*
+                }
+            }
+
+            /// Returns who may send the request while authentication is on.
+            pub(crate) fn who(&self) -> Who<'_> {
+                match self {
+                    $( Request::$name { $(0: $message,)? .. } => Who::$who $(($message))?, )*
+                    $( Request::$served { $(0: $served_message,)? .. } =>
+                        Who::$served_who $(($served_message))?, )*
                 }
             }
 
@@ -157,6 +186,18 @@ macro_rules! rpcs {
             }
         }
 
+        impl Method {
+            /// Returns `None` for the default value, which is no method.
+            fn service(self) -> Option<Service> {
+                match self.0 {
+                    $( stringify!($request) => Some(Service::$service), )*
+                    $( stringify!($served_request) => Some(Service::$served_service), )*
+                    RANGE_STREAM => Some(Service::KV),
+                    _ => None,
+                }
+            }
+        }
+
         /// A pattern that matches every request that goes through the log.
         macro_rules! logged { () => { $( Request::$name(_) )|* }; }
         /// A pattern that matches every request that is answered by the member that receives it.
@@ -168,118 +209,129 @@ macro_rules! rpcs {
 rpcs! {
     logged {
         /// `KV.Range`. Only goes through the log if the read mode says so.
-        Range(RangeRequest) -> RangeResponse, "get" Again 3 "range";
+        Range(RangeRequest) -> RangeResponse, KV Reader(get), "get" Again 3 "range";
         /// `KV.Put`
-        Put(PutRequest) -> PutResponse, "put" Once 4 "put";
+        Put(PutRequest) -> PutResponse, KV Writer(put), "put" Once 4 "put";
         /// `KV.DeleteRange`
-        DeleteRange(DeleteRangeRequest) -> DeleteRangeResponse, "del" Once 5 "delete_range";
+        DeleteRange(DeleteRangeRequest) -> DeleteRangeResponse,
+            KV Deleter(delete), "del" Once 5 "delete_range";
         /// `KV.Txn`
-        Txn(TxnRequest) -> TxnResponse, "txn" Once 6 "txn";
+        Txn(TxnRequest) -> TxnResponse, KV Transactor(txn), "txn" Once 6 "txn";
         /// `KV.Compact`
         Compact(CompactionRequest) -> CompactionResponse,
-            "compact" = "compaction" Once 7 "compaction";
+            KV GuardedRoot, "compact" = "compaction" Once 7 "compaction";
         /// `Lease.LeaseGrant`
         LeaseGrant(LeaseGrantRequest) -> LeaseGrantResponse,
-            "grant" = "lease grant" Again 8 "lease_grant";
+            Lease GuardedUser, "grant" = "lease grant" Again 8 "lease_grant";
         /// `Lease.LeaseRevoke`
         LeaseRevoke(LeaseRevokeRequest) -> LeaseRevokeResponse,
-            "revoke" = "lease revoke" Again 9 "lease_revoke";
+            Lease Revoker(revoke), "revoke" = "lease revoke" Again 9 "lease_revoke";
         /// `Maintenance.Alarm`
-        Alarm(AlarmRequest) -> AlarmResponse, "alarms" = "alarm list" Again 10 "alarm";
+        Alarm(AlarmRequest) -> AlarmResponse,
+            Maintenance RootToChange(alarm), "alarms" = "alarm list" Again 10 "alarm";
         /// The leader's record of the remaining time of long leases. Clients never send this request, and its response isn't
         /// used.
         LeaseCheckpoint(LeaseCheckpointRequest) -> LeaseCheckpointResponse,
-            "checkpoint" = "lease" Once 11 "lease_checkpoint";
+            Lease GuardedUser, "checkpoint" = "lease" Once 11 "lease_checkpoint";
         /// `Auth.AuthEnable`
         AuthEnable(AuthEnableRequest) -> AuthEnableResponse,
-            "auth" = "auth enable" Once 1000 "auth_enable";
+            Auth RootWhenApplied, "auth" = "auth enable" Once 1000 "auth_enable";
         /// `Auth.AuthDisable`
         AuthDisable(AuthDisableRequest) -> AuthDisableResponse,
-            "auth" = "auth disable" Once 1011 "auth_disable";
+            Auth RootWhenApplied, "auth" = "auth disable" Once 1011 "auth_disable";
         /// `Auth.Authenticate`
         Authenticate(AuthenticateRequest) -> AuthenticateResponse,
-            "login" Once 1012 "authenticate";
+            Auth Anyone, "login" Once 1012 "authenticate";
         /// `Auth.AuthStatus`
         AuthStatus(AuthStatusRequest) -> AuthStatusResponse,
-            "auth" = "auth status" Once 1013 "auth_status";
+            Auth RootUnlessOpen, "auth" = "auth status" Once 1013 "auth_status";
         /// `Auth.UserAdd`
         AuthUserAdd(AuthUserAddRequest) -> AuthUserAddResponse,
-            "user" = "user add" Once 1100 "auth_user_add";
+            Auth RootWhenApplied, "user" = "user add" Once 1100 "auth_user_add";
         /// `Auth.UserDelete`
         AuthUserDelete(AuthUserDeleteRequest) -> AuthUserDeleteResponse,
-            "user" = "user delete" Once 1101 "auth_user_delete";
+            Auth RootWhenApplied, "user" = "user delete" Once 1101 "auth_user_delete";
         /// `Auth.UserGet`
         AuthUserGet(AuthUserGetRequest) -> AuthUserGetResponse,
-            "user" = "user get" Again 1102 "auth_user_get";
+            Auth RootOrUser(get), "user" = "user get" Again 1102 "auth_user_get";
         /// `Auth.UserChangePassword`
         AuthUserChangePassword(AuthUserChangePasswordRequest) -> AuthUserChangePasswordResponse,
-            "user" = "user passwd" Once 1103 "auth_user_change_password";
+            Auth RootWhenApplied, "user" = "user passwd" Once 1103 "auth_user_change_password";
         /// `Auth.UserGrantRole`
         AuthUserGrantRole(AuthUserGrantRoleRequest) -> AuthUserGrantRoleResponse,
-            "user" = "user grant-role" Once 1104 "auth_user_grant_role";
+            Auth RootWhenApplied, "user" = "user grant-role" Once 1104 "auth_user_grant_role";
         /// `Auth.UserRevokeRole`
         AuthUserRevokeRole(AuthUserRevokeRoleRequest) -> AuthUserRevokeRoleResponse,
-            "user" = "user revoke-role" Once 1105 "auth_user_revoke_role";
+            Auth RootWhenApplied, "user" = "user revoke-role" Once 1105 "auth_user_revoke_role";
         /// `Auth.UserList`
         AuthUserList(AuthUserListRequest) -> AuthUserListResponse,
-            "users" = "user list" Again 1106 "auth_user_list";
+            Auth RootWhenApplied, "users" = "user list" Again 1106 "auth_user_list";
         /// `Auth.RoleList`
         AuthRoleList(AuthRoleListRequest) -> AuthRoleListResponse,
-            "roles" = "role list" Again 1107 "auth_role_list";
+            Auth RootWhenApplied, "roles" = "role list" Again 1107 "auth_role_list";
         /// `Auth.RoleAdd`
         AuthRoleAdd(AuthRoleAddRequest) -> AuthRoleAddResponse,
-            "role" = "role add" Once 1200 "auth_role_add";
+            Auth RootWhenApplied, "role" = "role add" Once 1200 "auth_role_add";
         /// `Auth.RoleDelete`
         AuthRoleDelete(AuthRoleDeleteRequest) -> AuthRoleDeleteResponse,
-            "role" = "role delete" Once 1201 "auth_role_delete";
+            Auth RootWhenApplied, "role" = "role delete" Once 1201 "auth_role_delete";
         /// `Auth.RoleGet`
         AuthRoleGet(AuthRoleGetRequest) -> AuthRoleGetResponse,
-            "role" = "role get" Again 1202 "auth_role_get";
+            Auth RootOrRole(get), "role" = "role get" Again 1202 "auth_role_get";
         /// `Auth.RoleGrantPermission`
         AuthRoleGrantPermission(AuthRoleGrantPermissionRequest) -> AuthRoleGrantPermissionResponse,
-            "role" = "role grant-permission" Once 1203 "auth_role_grant_permission";
+            Auth RootWhenApplied, "role" = "role grant-permission" Once 1203 "auth_role_grant_permission";
         /// `Auth.RoleRevokePermission`
         AuthRoleRevokePermission(AuthRoleRevokePermissionRequest) -> AuthRoleRevokePermissionResponse,
-            "role" = "role revoke-permission" Once 1204 "auth_role_revoke_permission";
+            Auth RootWhenApplied, "role" = "role revoke-permission" Once 1204 "auth_role_revoke_permission";
     }
     served {
         /// `Cluster.MemberAdd`
-        MemberAdd(MemberAddRequest) -> MemberAddResponse, "add" = "member add" Once;
+        MemberAdd(MemberAddRequest) -> MemberAddResponse, Cluster Root, "add" = "member add" Once;
         /// `Cluster.MemberRemove`
-        MemberRemove(MemberRemoveRequest) -> MemberRemoveResponse, "remove" = "member remove" Once;
+        MemberRemove(MemberRemoveRequest) -> MemberRemoveResponse,
+            Cluster Root, "remove" = "member remove" Once;
         /// `Cluster.MemberUpdate`
-        MemberUpdate(MemberUpdateRequest) -> MemberUpdateResponse, "update" = "member update" Once;
+        MemberUpdate(MemberUpdateRequest) -> MemberUpdateResponse,
+            Cluster Root, "update" = "member update" Once;
         /// `Cluster.MemberPromote`
         MemberPromote(MemberPromoteRequest) -> MemberPromoteResponse,
-            "promote" = "member promote" Once;
+            Cluster Root, "promote" = "member promote" Once;
         /// `Cluster.MemberList`
-        MemberList(MemberListRequest) -> MemberListResponse, "members" = "member list" Again;
+        MemberList(MemberListRequest) -> MemberListResponse,
+            Cluster GuardedUser, "members" = "member list" Again;
         /// `Maintenance.MoveLeader`
-        MoveLeader(MoveLeaderRequest) -> MoveLeaderResponse, "move-leader" Again;
+        MoveLeader(MoveLeaderRequest) -> MoveLeaderResponse,
+            Maintenance GuardedRoot, "move-leader" Again;
         /// `Maintenance.Status`
-        Status(StatusRequest) -> StatusResponse, "status" = "endpoint status" Again;
+        Status(StatusRequest) -> StatusResponse,
+            Maintenance GuardedUser, "status" = "endpoint status" Again;
         /// `Maintenance.Hash`
-        Hash(HashRequest) -> HashResponse, "hash" Again;
+        Hash(HashRequest) -> HashResponse, Maintenance Root, "hash" Again;
         /// `Maintenance.Downgrade`
-        Downgrade(DowngradeRequest) -> DowngradeResponse, "downgrade" = "downgrade validate" Again;
+        Downgrade(DowngradeRequest) -> DowngradeResponse,
+            Maintenance GuardedRoot, "downgrade" = "downgrade validate" Again;
         /// Not gRPC, but HTTP: `/health`, `/livez`, `/readyz` and `/version`.
-        Health(HealthRequest) -> HealthResponse, "health" Once;
+        Health(HealthRequest) -> HealthResponse, Maintenance Anyone, "health" Once;
         /// `Maintenance.HashKV`
-        HashKV(HashKVRequest) -> HashKVResponse, "hashkv" = "endpoint hashkv" Again;
+        HashKV(HashKVRequest) -> HashKVResponse,
+            Maintenance Root, "hashkv" = "endpoint hashkv" Again;
         /// `Maintenance.Defragment`
-        Defragment(DefragmentRequest) -> DefragmentResponse, "defrag" Once;
+        Defragment(DefragmentRequest) -> DefragmentResponse, Maintenance Root, "defrag" Once;
         /// `Maintenance.Snapshot`
-        Snapshot(SnapshotRequest) -> SnapshotResponse, "snapshot" = "snapshot save" Again;
+        Snapshot(SnapshotRequest) -> SnapshotResponse,
+            Maintenance Root, "snapshot" = "snapshot save" Again;
         /// `Lease.LeaseKeepAlive`: one message of its stream.
         LeaseKeepAlive(LeaseKeepAliveRequest) -> LeaseKeepAliveResponse,
-            "keep-alive" = "lease keep-alive" Again;
+            Lease Renewer(renewal), "keep-alive" = "lease keep-alive" Again;
         /// `Lease.LeaseTimeToLive`
         LeaseTimeToLive(LeaseTimeToLiveRequest) -> LeaseTimeToLiveResponse,
-            "timetolive" = "lease timetolive" Again;
+            Lease LeaseReader(lease), "timetolive" = "lease timetolive" Again;
         /// `Lease.LeaseLeases`
-        LeaseLeases(LeaseLeasesRequest) -> LeaseLeasesResponse, "leases" = "lease list" Again;
+        LeaseLeases(LeaseLeasesRequest) -> LeaseLeasesResponse,
+            Lease ReaderOfAllLeases, "leases" = "lease list" Again;
         /// `Watch.Watch`: messages of its stream.
-        Watch(WatchRequest) -> WatchResponse, "watch" Again;
+        Watch(WatchRequest) -> WatchResponse, Watch Watcher, "watch" Again;
     }
 }
 
@@ -289,9 +341,14 @@ impl Request {
         self.rpc().name
     }
 
+    /// Returns the gRPC service that takes the request.
+    pub(crate) fn service(&self) -> Service {
+        self.rpc().service
+    }
+
     /// Returns the gRPC method that takes the request.
     pub fn method(&self) -> Method {
-        Method(if self.is_range_stream() { "RangeStream" } else { self.name() })
+        Method(if self.is_range_stream() { RANGE_STREAM } else { self.name() })
     }
 
     /// Returns true if the request is a call of `KV.RangeStream`.
@@ -347,23 +404,6 @@ impl Request {
         matches!(self, LeaseKeepAlive(_) | LeaseTimeToLive(_) | MemberPromote(_))
     }
 
-    /// Returns true if the sender's permission is checked as soon as the request arrives. Other requests are checked when they're
-    /// applied or read, or not at all.
-    pub(crate) fn is_checked_on_arrival(&self) -> bool {
-        use Request::*;
-        matches!(
-            self,
-            MemberAdd(_)
-                | MemberRemove(_)
-                | MemberUpdate(_)
-                | MemberPromote(_)
-                | Hash(_)
-                | HashKV(_)
-                | Defragment(_)
-                | Snapshot(_)
-        ) || matches!(self, LeaseTimeToLive(asked) if asked.keys)
-    }
-
     /// Returns true if the responses come on a stream, which stays open until one side ends it.
     pub fn is_stream(&self) -> bool {
         matches!(self, Request::Watch(_) | Request::LeaseKeepAlive(_))
@@ -378,17 +418,16 @@ impl Method {
     /// Returns the names of the service and of the method, such as `KV` and `Put`.
     pub fn names(self) -> (&'static str, &'static str) {
         let name = self.0.trim_end_matches("Request");
-        match name {
-            "Range" | "RangeStream" | "Put" | "DeleteRange" | "Txn" => ("KV", name),
-            "Compaction" => ("KV", "Compact"),
-            "Watch" => ("Watch", name),
-            _ if name.starts_with("Lease") => ("Lease", name),
-            _ if name.starts_with("Member") => ("Cluster", name),
-            _ if name.starts_with("AuthUser") || name.starts_with("AuthRole") => {
+        match self.service() {
+            Some(Service::KV) => ("KV", if name == "Compaction" { "Compact" } else { name }),
+            Some(Service::Watch) => ("Watch", name),
+            Some(Service::Lease) => ("Lease", name),
+            Some(Service::Cluster) => ("Cluster", name),
+            Some(Service::Auth) if name.starts_with("AuthUser") || name.starts_with("AuthRole") => {
                 ("Auth", &name[4..])
             }
-            _ if name.starts_with("Auth") => ("Auth", name),
-            _ => ("Maintenance", name),
+            Some(Service::Auth) => ("Auth", name),
+            Some(Service::Maintenance) | None => ("Maintenance", name),
         }
     }
 }

@@ -5,9 +5,11 @@ use super::{
     messages::{PutRequest, RangeRequest},
     range_stream,
     rpc::{Request, logged, served},
-    validate_txn::check_txn,
 };
-use crate::base::{Release, encoding::message};
+use crate::{
+    base::{Bytes, Release, collections::small::SmallSet, encoding::message},
+    etcd::server::{RequestOp, TxnRequest},
+};
 use std::hash::{Hash, Hasher};
 
 /// `--max-request-bytes` and `--max-txn-ops`.
@@ -45,11 +47,8 @@ impl Limits {
 
     /// Checks the size of an encoded proposal (etcd `processInternalRaftRequestOnce`).
     pub(crate) fn check_size(self, proposal: &[u8]) -> Result<(), RpcError> {
-        if proposal.len() as u64 > self.request_bytes {
-            Err(RpcError::RequestTooLarge)
-        } else {
-            Ok(())
-        }
+        let fits = proposal.len() as u64 <= self.request_bytes;
+        if fits { Ok(()) } else { Err(RpcError::RequestTooLarge) }
     }
 }
 
@@ -80,7 +79,7 @@ pub const MAX_REQUEST_BYTES: u64 = 1536 * 1024;
 /// `--max-request-bytes` plus 512 KiB of overhead (`server/etcdserver/api/v3rpc/grpc.go`, `grpcOverheadBytes`).
 pub const MAX_MESSAGE_BYTES: u64 = MAX_REQUEST_BYTES + 512 * 1024;
 
-pub(crate) fn check_range(range: &RangeRequest, release: &Release) -> Result<(), RpcError> {
+fn check_range(range: &RangeRequest, release: &Release) -> Result<(), RpcError> {
     if range.key.is_empty() {
         return Err(RpcError::EmptyKey);
     }
@@ -92,7 +91,7 @@ pub(crate) fn check_range(range: &RangeRequest, release: &Release) -> Result<(),
     Ok(())
 }
 
-pub(crate) fn check_put(put: &PutRequest) -> Result<(), RpcError> {
+fn check_put(put: &PutRequest) -> Result<(), RpcError> {
     if put.key.is_empty() {
         Err(RpcError::EmptyKey)
     } else if put.ignore_value && !put.value.is_empty() {
@@ -104,6 +103,89 @@ pub(crate) fn check_put(put: &PutRequest) -> Result<(), RpcError> {
     }
 }
 
+/// Checks a transaction and all transactions nested in it (`checkTxnRequest` and `checkIntervals`). It's refused if it has too many
+/// operations, or if two of them change the same key, because their order would be unclear.
+///
+/// Two quirks of etcd are kept. Two puts of the same key are refused even in separate nested transactions of which at most one
+/// can run. They're only allowed in the two paths of the same transaction. And a delete from a key to the end (`"\0"`) counts as
+/// an empty range here, so a put into that range is accepted.
+fn check_txn(txn: &TxnRequest, release: &Release, most: usize) -> Result<(), RpcError> {
+    check_ops(txn, release, most)?;
+    changes(&txn.success)?;
+    changes(&txn.failure)?;
+    Ok(())
+}
+
+fn check_ops(txn: &TxnRequest, release: &Release, most: usize) -> Result<(), RpcError> {
+    let lengths = [txn.compare.len(), txn.success.len(), txn.failure.len()];
+    let count = lengths.into_iter().max().unwrap_or(0);
+    let left = most.checked_sub(count).ok_or(RpcError::TooManyOps)?;
+    if txn.compare.iter().any(|compare| compare.key.is_empty()) {
+        return Err(RpcError::EmptyKey);
+    }
+    txn.success.iter().chain(&txn.failure).try_for_each(|op| match op {
+        RequestOp::Range(range) => check_range(range, release),
+        RequestOp::Put(put) => check_put(put),
+        RequestOp::DeleteRange(delete) if delete.key.is_empty() => Err(RpcError::EmptyKey),
+        RequestOp::DeleteRange(_) => Ok(()),
+        RequestOp::Txn(inner) => check_ops(inner, release, left),
+        RequestOp::Nothing => Err(RpcError::KeyNotFound),
+    })
+}
+
+/// The keys that some operations change.
+#[derive(Default)]
+struct Changes {
+    puts: SmallSet<Bytes>,
+    /// Ranges `[from, to)`.
+    deletes: Vec<(Bytes, Bytes)>,
+}
+
+impl Changes {
+    fn deletes(&self, key: &Bytes) -> bool {
+        self.deletes.iter().any(|(from, to)| from <= key && key < to)
+    }
+
+    fn put(&mut self, key: &Bytes) -> Result<(), RpcError> {
+        if self.deletes(key) || !self.puts.insert(key.clone()) {
+            return Err(RpcError::DuplicateKey);
+        }
+        Ok(())
+    }
+}
+
+fn changes(ops: &[RequestOp]) -> Result<Changes, RpcError> {
+    let mut all = Changes::default();
+    for op in ops {
+        if let RequestOp::DeleteRange(delete) = op {
+            let to = match &*delete.range_end {
+                [] => Bytes::from([&delete.key[..], &[0]].concat()),
+                _ => delete.range_end.clone(),
+            };
+            all.deletes.push((delete.key.clone(), to));
+        }
+    }
+    for op in ops {
+        let RequestOp::Txn(inner) = op else { continue };
+        let (then, other) = (changes(&inner.success)?, changes(&inner.failure)?);
+        then.puts.iter().try_for_each(|key| all.put(key))?;
+        for key in &other.puts {
+            // only one of the two paths runs
+            if all.deletes(key) || (all.puts.contains(key) && !then.puts.contains(key)) {
+                return Err(RpcError::DuplicateKey);
+            }
+            all.puts.insert(key.clone());
+        }
+        all.deletes.extend(then.deletes.into_iter().chain(other.deletes));
+    }
+    for op in ops {
+        if let RequestOp::Put(put) = op {
+            all.put(&put.key)?;
+        }
+    }
+    Ok(all)
+}
+
 /// `RangeRequest.SortOrder`: none, ascend, descend.
 const MAX_SORT_ORDER: i32 = 2;
 /// `RangeRequest.SortTarget`: key, version, create, mod, value.
@@ -112,7 +194,6 @@ const MAX_SORT_TARGET: i32 = 4;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::etcd::server::apply::txn::{RequestOp, TxnRequest};
 
     fn check(request: &Request) -> Result<(), RpcError> {
         super::check(request, &crate::base::V3_6_17, Limits::default())
@@ -133,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_to_be_kept_must_not_be_given() {
+    fn a_put_that_ignores_its_value_or_lease_must_not_have_one() {
         let put = PutRequest { key: "a".into(), ignore_value: true, ..PutRequest::default() };
         assert_eq!(check(&Request::Put(put.clone())), Ok(()));
         let with_value = PutRequest { value: "v".into(), ..put.clone() };
@@ -156,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_byte_of_a_message_counts() {
+    fn a_message_one_byte_over_the_limit_is_refused() {
         // a key takes 3 bytes here, and a value of this size takes 4 more than its own length
         let fits = MAX_MESSAGE_BYTES as usize - 3 - 4;
         assert_eq!(Limits::default().check_message_size(&Request::Put(put(fits))), Ok(()));

@@ -6,15 +6,12 @@
 use super::{Applier, chain::Links};
 use crate::{
     base::{
-        Bytes, NodeId,
+        Bytes,
         encoding::message::{decode, encode},
     },
     etcd::{
         backend::{Backend, Bucket},
-        server::{
-            AlarmMember, AlarmRequest, AlarmResponse, Cx, EtcdServer, Fatal, ReplyTo, Request,
-            ServerRequest, trace,
-        },
+        server::{AlarmMember, AlarmRequest, AlarmResponse, EtcdServer, trace},
     },
 };
 
@@ -106,18 +103,5 @@ impl EtcdServer {
     pub fn ignores_an_alarm(&self) -> bool {
         self.release.obeys_one_alarm()
             && self.applied.links.lack_one_of(self.applied.store.backend())
-    }
-
-    /// Proposes an alarm in the name of `member_id`. A `refused` client gets its error once the alarm is applied.
-    pub(crate) fn raise_alarm(
-        &mut self,
-        cx: &mut Cx<'_>,
-        alarm: AlarmType,
-        member_id: NodeId,
-        refused: Option<ReplyTo>,
-    ) -> Result<(), Fatal> {
-        let request =
-            AlarmRequest { action: AlarmRequest::ACTIVATE, member_id, alarm: alarm as i32 };
-        self.propose_own_for(cx, ServerRequest::Alarm(alarm), &Request::Alarm(request), refused)
     }
 }

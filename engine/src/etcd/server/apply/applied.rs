@@ -15,15 +15,20 @@ use crate::{
         backend::{Backend, schema},
         lease::{Lessor, LessorConfig},
         mvcc::{self, Event, Store},
-        raft::message::{ConfState, Snapshot},
+        raft::{ConfState, Snapshot},
         server::{
-            Cluster, Cx, Fatal, InternalRaftRequest, Response, ResponseHeader,
-            auth::{AuthInfo, Tokens},
-            failure::Failure,
-            membership::v2store,
+            AuthInfo, Cluster, ClusterVersion, Cx, Failure, Fatal, InternalRaftRequest, Response,
+            ResponseHeader, auth::Tokens, membership::v2store,
         },
     },
 };
+
+/// An entry's place in the log.
+#[derive(Clone, Copy, Default, Hash, Debug)]
+pub(crate) struct Position {
+    pub index: Index,
+    pub term: Term,
+}
 
 /// The state that results from the applied entries.
 #[derive(Clone, Hash, Debug)]
@@ -44,12 +49,12 @@ pub(crate) struct Applied {
     /// The last applied entry, and its term.
     pub index: Index,
     pub term: Term,
-    /// Index and term of the last entry that this process applied itself, as it reports them. A snapshot doesn't count (etcd
+    /// The last entry that this process applied itself, as it reports them. A snapshot doesn't count (etcd
     /// `setAppliedIndex`, `setTerm`).
-    pub reported: (Index, Term),
-    /// The last entry whose effect was already in the database when this process loaded it, and its term. Entries up to here
+    pub reported: Position,
+    /// The last entry whose effect was already in the database when this process loaded it. Entries up to here
     /// aren't applied to the database again.
-    pub consistent: (Index, Term),
+    pub consistent: Position,
     /// The index of the entry that created each revision, starting at `first_revision`, the first revision after the store was
     /// loaded.
     revisions: SharedVec<Index>,
@@ -70,8 +75,8 @@ impl Applied {
             quota,
             index: 0,
             term: 0,
-            reported: (0, 0),
-            consistent: (0, 0),
+            reported: Position::default(),
+            consistent: Position::default(),
             revisions: SharedVec::new(),
             first_revision: FIRST_REVISION,
         }
@@ -115,10 +120,7 @@ impl Applied {
             tokens: &mut self.tokens,
             links: &mut self.links,
             quota: self.quota,
-            keeps_checkpoints: self
-                .cluster
-                .version()
-                .is_some_and(|it| it > crate::base::release::ClusterVersion::V3_5),
+            keeps_checkpoints: self.cluster.version() > Some(ClusterVersion::V3_5),
             gates: Gates::default(),
             reasons,
             events: Vec::new(),
@@ -144,7 +146,8 @@ impl Applied {
         clock: Time,
         trace: &mut Sink<mvcc::Trace>,
     ) -> Result<(), Fatal> {
-        self.consistent = schema::consistent_index(&backend);
+        let (index, term) = schema::consistent_index(&backend);
+        self.consistent = Position { index, term };
         self.links = Links::restored(&backend);
         let store = Store::restore_traced(backend, release, trace);
         let mut store = store.map_err(|error| Fatal::Backend(error.to_string()))?;
@@ -164,7 +167,7 @@ impl Applied {
     pub fn save_progress(&mut self, conf: &ConfState) {
         // After a restart, entries that are already in the database come again. Until they have all passed, the database's own
         // index is newer.
-        if self.index < self.consistent.0 {
+        if self.index < self.consistent.index {
             return;
         }
         let backend = self.store.backend_mut();
@@ -174,15 +177,11 @@ impl Applied {
 
     /// Returns the members in the format of etcd 2's store. While 3.6 replays its log, its rows are ahead of the applied entry.
     pub fn v2_store(&self) -> Bytes {
-        let replayed = self.v2.as_ref().filter(|_| self.index < self.consistent.0);
+        let replayed = self.v2.as_ref().filter(|_| self.index < self.consistent.index);
         let cluster = replayed.unwrap_or(&self.cluster);
-        let removed: Vec<NodeId> = cluster.removed().collect();
-        Bytes::from(&*v2store::save(
-            cluster.members(),
-            &removed,
-            self.cluster.version(),
-            self.index,
-        ))
+        let (removed, version): (Vec<NodeId>, _) =
+            (cluster.removed().collect(), self.cluster.version());
+        Bytes::from(&*v2store::save(cluster.members(), &removed, version, self.index))
     }
 }
 

@@ -18,7 +18,7 @@ use crate::{
     base::Release,
     etcd::{
         backend::Backend,
-        server::{Request, Response, RpcError, failure::Failure},
+        server::{Failure, Request, Response, RpcError, api::rpc::Service},
     },
 };
 
@@ -38,7 +38,7 @@ pub enum Gate {
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub struct Gates {
     /// The gates that looked at the request, with a bit for each.
-    asked: u8,
+    visited: u8,
     /// The gate that refused the request.
     pub closed: Option<Gate>,
 }
@@ -46,13 +46,13 @@ pub struct Gates {
 impl Gates {
     /// Returns true if this gate looked at the request.
     pub fn asked(self, gate: Gate) -> bool {
-        self.asked & 1 << gate as u8 != 0
+        self.visited & 1 << gate as u8 != 0
     }
 
     /// Records a gate's verdict, and passes it on.
-    fn record(&mut self, gate: Gate, verdict: Result<(), RpcError>) -> Result<(), RpcError> {
-        self.asked |= 1 << gate as u8;
-        verdict.inspect_err(|_| self.closed = Some(gate))
+    fn record(&mut self, gate: Gate, refusal: Option<RpcError>) -> Result<(), RpcError> {
+        self.visited |= 1 << gate as u8;
+        refusal.map_or(Ok(()), Err).inspect_err(|_| self.closed = Some(gate))
     }
 }
 
@@ -123,11 +123,9 @@ fn remove_needless_ranges(
 /// During a `CORRUPT` alarm, refuses everything that touches keys or leases (`applierV3Corrupt`).
 fn corrupt(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
     if applier.links.corrupt {
-        let touches = request.method().names().0 == "KV"
+        let touches = request.service() == Service::KV
             || matches!(request, Request::LeaseGrant(_) | Request::LeaseRevoke(_));
-        applier
-            .gates
-            .record(Gate::Corrupt, if touches { Err(RpcError::Corrupt) } else { Ok(()) })?;
+        applier.gates.record(Gate::Corrupt, touches.then_some(RpcError::Corrupt))?;
     }
     next.apply(applier, request)
 }
@@ -136,9 +134,7 @@ fn corrupt(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<
 fn capped(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
     if applier.links.capped {
         let needs_space = quota::cost(request, applier.release) > 0;
-        applier
-            .gates
-            .record(Gate::Capped, if needs_space { Err(RpcError::NoSpace) } else { Ok(()) })?;
+        applier.gates.record(Gate::Capped, needs_space.then_some(RpcError::NoSpace))?;
     }
     next.apply(applier, request)
 }
@@ -146,9 +142,9 @@ fn capped(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<R
 /// Refuses what the user in the entry's header may not do (`authApplierV3`).
 fn auth(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Response, Failure> {
     if !applier.links.is_bare && applier.auth_store().is_enabled() {
-        let verdict =
-            applier.auth_store().check(applier.sender, request, (applier.lessor, applier.release));
-        applier.gates.record(Gate::Auth, verdict)?;
+        let Applier { sender, release, .. } = *applier;
+        let verdict = applier.auth_store().check_use(sender, request, applier.lessor, release);
+        applier.gates.record(Gate::Auth, verdict.err())?;
     }
     next.apply(applier, request)
 }
@@ -162,7 +158,7 @@ fn quota(applier: &mut Applier<'_>, request: &Request, next: Chain) -> Result<Re
     }
     let exceeded = applier.quota.exceeded_by(applier.store.backend(), cost);
     let response = next.apply(applier, request)?;
-    applier.gates.record(Gate::Quota, exceeded.map_or(Ok(()), |_| Err(RpcError::NoSpace)))?;
+    applier.gates.record(Gate::Quota, exceeded.map(|_| RpcError::NoSpace))?;
     Ok(response)
 }
 

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     base::Time,
     etcd::{
-        raft::{message::Entry, tracker::confchange::ConfChangeError},
+        raft::{Entry, tracker::confchange::ConfChangeError},
         server::{
             Cx, EntryData, EtcdServer, Fatal, Gate, InternalRaftRequest, Request, Response,
             RpcError, ServerProposal, ServerRequest, failure::refused, trace,
@@ -33,15 +33,16 @@ impl EtcdServer {
             // Raft drops such a change, unless the leader was defragmenting and hadn't applied the joint change yet.
             EntryData::ConfChange(_)
                 if self.node.raft.tracker.config.voters.is_joint()
-                    && (self.release.has_v2_store() || index > self.applied.consistent.0) =>
+                    && (self.release.has_v2_store() || index > self.applied.consistent.index) =>
             {
                 let error = Some(ConfChangeError::SimpleInJoint);
                 cx.trace(|| trace::Membership::ConfChangeV2Rejected { index, error });
             }
             EntryData::ConfChange(change) => {
-                let (request_id, asked) = (change.id, self.proposals().contains_key(&change.id));
+                let (request_id, has_client) =
+                    (change.id, self.proposals().contains_key(&change.id));
                 let members = (&mut self.applied, &mut self.node);
-                let result = self.membership.apply(cx, members, index, change, asked)?;
+                let result = self.membership.apply(cx, members, index, change, has_client)?;
                 if let Some(to) = self.proposals.end(cx, request_id) {
                     cx.reply(to, result);
                 }
@@ -68,7 +69,7 @@ impl EtcdServer {
         entry: &Entry,
         internal: &InternalRaftRequest,
     ) -> Result<(), Fatal> {
-        let (index, term, consistent) = (entry.index, entry.term, self.applied.consistent.0);
+        let (index, term, consistent) = (entry.index, entry.term, self.applied.consistent.index);
         let (request_id, request) = (internal.id, &internal.request);
         let need_result = self.proposals().contains_key(&request_id);
         let is_read = request.has_no_side_effect();
@@ -103,23 +104,17 @@ impl EtcdServer {
         let is_done = result.is_ok() || gates.closed == Some(Gate::Quota);
         self.watches.notify(cx, &self.applied.store, &events);
         self.answer_waiter(cx, internal, result)?;
-        if is_done
-            && matches!(
-                request,
-                Request::Compact(_)
-                    | Request::AuthEnable(_)
-                    | Request::AuthDisable(_)
-                    // a batch that deletes a row is committed at once (`batch_tx.go`, `Unlock`)
-                    | Request::LeaseRevoke(_)
-            )
-        {
-            // these commit a transaction that includes this entry, so the applied index must already include it
+        let is_compaction = matches!(request, Request::Compact(_));
+        // a batch that deletes a row, as the end of a lease does, is committed at once (`batch_tx.go`, `Unlock`)
+        let commits = matches!(
+            request,
+            Request::AuthEnable(_) | Request::AuthDisable(_) | Request::LeaseRevoke(_)
+        );
+        if is_done && (is_compaction || commits) {
+            // the transaction includes this entry, so the applied index must already include it
             (self.applied.index, self.applied.term) = (index, term);
-            if let Request::Compact(_) = request {
-                self.begin_compaction(cx)
-            } else {
-                self.commit(cx)
-            }
+            let mut storage = self.storage();
+            if is_compaction { storage.begin_compaction(cx) } else { storage.commit(cx) }
         }
         if gates.closed.is_none() || is_done {
             self.lease_request_applied(cx, request)
@@ -138,8 +133,10 @@ impl EtcdServer {
         if let Some(ServerProposal { own, since, .. }) = self.own.end(cx, *id)
             && let ServerRequest::Compact { revision } = own
         {
-            let done = matches!(result, Ok(_) | Err(RpcError::Compacted));
-            self.auto_compacted(cx, revision, done.then_some(since));
+            if matches!(result, Ok(_) | Err(RpcError::Compacted)) {
+                self.compactor.compacted(cx, revision, since);
+            }
+            self.compactor.check_later(cx, self.applied.store.revision());
         }
         let is_login = matches!(result, Ok(Response::Authenticate(_)));
         let stale = is_login
@@ -149,14 +146,14 @@ impl EtcdServer {
         if matches!(result, Err(RpcError::NoSpace)) && !has_alarm(backend, AlarmType::NoSpace) {
             let (size, quota) = (backend.size(), self.applied.quota.bytes().unwrap_or_default());
             cx.trace(|| trace::Alarm::QuotaExceeded { size, quota });
-            return self.raise_alarm(cx, AlarmType::NoSpace, self.id, waiting);
+            return self.proposer().raise_alarm(cx, AlarmType::NoSpace, cx.id, waiting);
         }
         let Some(to) = waiting else { return Ok(()) };
         if let Some(login) = stale {
             return self.request(cx, to, Request::Authenticate(login));
         }
         match matches!(request, Request::Compact(compaction) if compaction.physical) {
-            true => self.answer_when_compacted(cx, to, result),
+            true => self.storage().answer_when_compacted(cx, to, result),
             false => cx.reply(to, result),
         }
         Ok(())

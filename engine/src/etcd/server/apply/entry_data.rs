@@ -3,11 +3,8 @@
 use crate::{
     base::encoding::message::decode,
     etcd::{
-        raft::message::{ConfChange, ConfChangeV2, Entry, EntryType},
-        server::{
-            api::codec::{CodecError, InternalRaftRequest},
-            membership::cluster_request::ClusterRequest,
-        },
+        raft::{ConfChange, ConfChangeV2, Entry, EntryType},
+        server::{ClusterRequest, CodecError, InternalRaftRequest},
     },
 };
 
@@ -35,24 +32,20 @@ impl EntryData {
         let data = &entry.data;
         match entry.entry_type {
             EntryType::Normal if data.is_empty() => Ok(EntryData::Empty),
-            EntryType::Normal => match InternalRaftRequest::decode(data) {
-                Ok(request) => Ok(EntryData::Request(request)),
-                // this may be a request from 3.6 or from the old store, which uses the same field numbers for other fields
-                Err(error) => match ClusterRequest::decode_v3(data) {
-                    Ok(Some(request)) => Ok(EntryData::Cluster(request)),
-                    _ => match ClusterRequest::decode(data)? {
-                        Some(request) => Ok(EntryData::Cluster(request)),
-                        None => Err(error),
-                    },
-                },
-            },
+            EntryType::Normal => {
+                InternalRaftRequest::decode(data).map(EntryData::Request).or_else(|error| {
+                    // this may be a request from 3.6 or from the old store, which uses the same field numbers for other fields
+                    match ClusterRequest::decode_v3(data) {
+                        Ok(Some(request)) => Ok(EntryData::Cluster(request)),
+                        _ => ClusterRequest::decode(data)?.map(EntryData::Cluster).ok_or(error),
+                    }
+                })
+            }
             EntryType::ConfChange => {
-                let change = decode::<ConfChange>(data).map_err(CodecError::ConfChange)?;
-                Ok(EntryData::ConfChange(change))
+                decode(data).map(EntryData::ConfChange).map_err(CodecError::ConfChange)
             }
             EntryType::ConfChangeV2 => {
-                let change = decode::<ConfChangeV2>(data).map_err(CodecError::ConfChange)?;
-                Ok(EntryData::ConfChangeV2(change))
+                decode(data).map(EntryData::ConfChangeV2).map_err(CodecError::ConfChange)
             }
         }
     }
@@ -86,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_none_of_them_is_an_error() {
+    fn an_entry_of_no_known_kind_is_an_error() {
         assert_eq!(decode_as(EntryType::Normal, "\x22\0".into()), Err(CodecError::NoHeader));
         let error = decode_as(EntryType::ConfChange, "\x08".into()).expect_err("cut off");
         assert_eq!(error.to_string(), "unexpected EOF");

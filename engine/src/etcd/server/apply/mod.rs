@@ -3,27 +3,25 @@
 //! Every member applies the same entries in the same order, so the result may depend only on the store, the leases and the
 //! request. The time that a lease has left isn't part of this shared state: see [`crate::etcd::lease`].
 //!
-//! This is the innermost applier. Committed requests reach it through `apply_chain`.
+//! This is the innermost applier. Committed requests reach it through `chain`.
 
 pub mod alarm;
 pub(crate) mod applied;
 pub(crate) mod chain;
-mod checkpoint;
 mod entry;
 pub(crate) mod entry_data;
 pub(crate) mod quota;
 pub mod txn;
 
 use super::{
-    Fatal, RpcError, Trace,
+    AuthInfo, Failure, Fatal, Request, Response, RpcError, Trace,
     api::{
         messages::*,
         range_stream,
-        rpc::{Request, Response, logged, served},
+        rpc::{logged, served},
         sort,
     },
-    auth::{AuthInfo, Tokens},
-    failure::Failure,
+    auth::Tokens,
     trace,
 };
 use crate::{
@@ -190,10 +188,21 @@ impl Applier<'_> {
     }
 
     fn grant(&mut self, request: &LeaseGrantRequest) -> Result<LeaseGrantResponse, Failure> {
-        let (id, asked) = (request.id, request.ttl);
+        let (id, ttl) = (request.id, request.ttl);
         let (backend, trace) = (self.store.backend_mut(), &mut self.reasons.lease);
-        let ttl = self.lessor.grant(backend, (id, asked), self.clock, trace)?;
+        let ttl = self.lessor.grant(backend, (id, ttl), self.clock, trace)?;
         Ok(LeaseGrantResponse { header: self.header(), id, ttl })
+    }
+
+    /// Records how much time leases have left (`LeaseCheckpoint`, and `shouldPersistCheckpoints` in `lease/lessor.go`).
+    fn checkpoint(&mut self, request: &LeaseCheckpointRequest) -> LeaseCheckpointResponse {
+        for &lease::Checkpoint { id, remaining_ttl } in &request.checkpoints {
+            self.lessor.checkpoint(self.store.backend_mut(), id, remaining_ttl, self.clock);
+            if self.keeps_checkpoints && !self.lessor.config().checkpoint_persist {
+                self.lessor.persist(self.store.backend_mut(), id);
+            }
+        }
+        LeaseCheckpointResponse { header: self.header() }
     }
 
     /// Ends a lease and deletes all its keys in one revision.
@@ -459,7 +468,7 @@ mod tests {
     }
 
     #[test]
-    fn ignore_value_keeps_the_value_and_prev_kv_tells_it() {
+    fn ignore_value_keeps_the_value_and_prev_kv_returns_it() {
         let mut store = Store::new();
         put_kv(&mut store, "a", "1");
         let (key, prev_kv, ignore_value) = ("a".into(), true, true);
@@ -494,7 +503,7 @@ mod tests {
     }
 
     #[test]
-    fn any_limit_is_understood() {
+    fn a_range_accepts_any_limit() {
         let mut store = Store::new();
         put_kv(&mut store, "a", "1");
         for limit in [i64::MIN, -1, 0, 1, i64::MAX] {

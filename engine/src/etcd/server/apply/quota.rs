@@ -58,11 +58,7 @@ fn of_txn(txn: &TxnRequest, release: &Release) -> u64 {
         | RequestOp::DeleteRange(_)
         | RequestOp::Nothing => 0,
     };
-    [&txn.success, &txn.failure]
-        .map(|ops| ops.iter().map(of_op).sum())
-        .into_iter()
-        .max()
-        .unwrap_or(0)
+    u64::max(txn.success.iter().map(of_op).sum(), txn.failure.iter().map(of_op).sum())
 }
 
 const KV_OVERHEAD: u64 = 256;

@@ -17,14 +17,8 @@ use crate::{
     etcd::{
         mvcc::{KeyRange, KeyValue, RangeOptions, ReadTxn, WriteTxn},
         server::{
-            RpcError,
-            api::messages::{
-                DeleteRangeRequest, DeleteRangeResponse, PutRequest, PutResponse, RangeRequest,
-                RangeResponse, ResponseHeader,
-            },
-            apply,
-            failure::Failure,
-            trace,
+            DeleteRangeRequest, DeleteRangeResponse, Failure, PutRequest, PutResponse,
+            RangeRequest, RangeResponse, ResponseHeader, RpcError, apply, trace,
         },
     },
 };

@@ -39,13 +39,13 @@ impl Applier<'_> {
     )]
     pub(crate) fn auth(&mut self, request: &Request) -> Result<Response, RpcError> {
         let store = self.auth_store();
-        let before = (store.is_enabled(), store.revision());
+        let (enabled, auth_revision) = (store.is_enabled(), store.revision());
         let response = match request {
             Request::AuthEnable(_) => self.enable()?,
             Request::AuthDisable(_) => self.disable(),
             Request::Authenticate(login) => self.authenticate(login)?,
             Request::AuthStatus(_) => {
-                respond!(self, AuthStatus(AuthStatusResponse, enabled: before.0, auth_revision: before.1))
+                respond!(self, AuthStatus(AuthStatusResponse, enabled: enabled, auth_revision: auth_revision))
             }
             Request::AuthUserAdd(add) => self.add_user(add)?,
             Request::AuthUserDelete(delete) => self.delete_user(&delete.name)?,
@@ -81,7 +81,7 @@ impl Applier<'_> {
             _ => return Err(RpcError::NotCapable),
         };
         let revision = self.auth_store().revision();
-        if before != (self.auth_store().is_enabled(), revision) {
+        if enabled != self.auth_store().is_enabled() || auth_revision != revision {
             self.reasons
                 .auth
                 .push(|| trace::Auth::AuthChanged { request: Box::new(request.clone()), revision });
@@ -227,11 +227,8 @@ impl Applier<'_> {
         self.store.backend_mut().delete(Bucket::AuthRoles, name.as_bytes());
         for mut user in self.auth_store().users().into_iter().filter(|user| user.has_role(name)) {
             user.roles.retain(|role| role != name);
-            self.store.backend_mut().put(
-                Bucket::AuthUsers,
-                user.name.clone(),
-                encode(&user).into(),
-            );
+            let row = encode(&user).into();
+            self.store.backend_mut().put(Bucket::AuthUsers, user.name, row);
         }
         self.commit_revision();
         Ok(respond!(self, AuthRoleDelete(AuthRoleDeleteResponse)))
@@ -248,11 +245,8 @@ impl Applier<'_> {
         let mut role = self.role(&grant.name)?;
         let all = &mut role.key_permission;
         // etcd only compares with the first permission that begins at this key, so a range may end up in the list twice
-        match all
-            .iter_mut()
-            .find(|old| old.key == new.key)
-            .filter(|old| old.range_end == new.range_end)
-        {
+        let first = all.iter_mut().find(|old| old.key == new.key);
+        match first.filter(|old| old.range_end == new.range_end) {
             Some(old) => old.perm_type = new.perm_type,
             None => {
                 all.push(new.clone());

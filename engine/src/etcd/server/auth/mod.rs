@@ -15,10 +15,11 @@ mod service;
 mod token;
 
 pub use permission::Access;
+pub(crate) use permission::Who;
 pub use token::Token;
 pub(super) use {service::EarlyTokens, token::Tokens};
 
-use super::api::messages::{Role, User};
+use super::{Role, User};
 use crate::{
     base::encoding::message::{Message, decode},
     etcd::backend::{Backend, Bucket},

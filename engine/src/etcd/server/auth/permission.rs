@@ -4,13 +4,58 @@ use super::{AuthInfo, AuthStore, ROOT};
 use crate::{
     base::Release,
     etcd::{
-        lease::{LeaseId, Lessor},
+        lease::{Lease, LeaseId, Lessor},
         server::{
-            Request, RequestOp, RpcError, TxnRequest,
-            api::messages::{DeleteRangeRequest, Permission, PutRequest, User},
+            AlarmRequest, AuthRoleGetRequest, AuthUserGetRequest, DeleteRangeRequest,
+            LeaseKeepAliveRequest, LeaseRevokeRequest, LeaseTimeToLiveRequest, Permission,
+            PutRequest, RangeRequest, Request, RequestOp, RpcError, TxnRequest, User,
+            WatchCreateRequest, api::rpc::Service,
         },
     },
 };
+
+/// Who may send a request while authentication is on: a column in the table of requests. Root may send them all.
+///
+/// A member checks a request twice: when it arrives, and when it's read or applied. 3.5.16 leaves out the checks that are called
+/// *guarded* here.
+#[derive(Clone, Copy)]
+pub(crate) enum Who<'a> {
+    Anyone,
+    /// Only root, checked on arrival.
+    Root,
+    /// Only root, checked by every member that applies the request.
+    RootWhenApplied,
+    /// Only root, unless the release shows anyone whether authentication is on.
+    RootUnlessOpen,
+    /// The user that the request is about.
+    RootOrUser(&'a AuthUserGetRequest),
+    /// A user with the role that the request is about.
+    RootOrRole(&'a AuthRoleGetRequest),
+    /// Guarded: only root.
+    GuardedRoot,
+    /// Guarded: any user who has logged in.
+    GuardedUser,
+    /// Guarded: any user may list the alarms, but only root may change them.
+    RootToChange(&'a AlarmRequest),
+    /// A user who may read these keys.
+    Reader(&'a RangeRequest),
+    /// A user who may write this key, and all keys of its lease.
+    Writer(&'a PutRequest),
+    /// A user who may write these keys.
+    Deleter(&'a DeleteRangeRequest),
+    /// A user who may do everything in the transaction.
+    Transactor(&'a TxnRequest),
+    /// Anyone may open the stream, but a watcher needs a user who may read its keys.
+    Watcher,
+    /// A user who may write all keys of the lease.
+    Revoker(&'a LeaseRevokeRequest),
+    /// Guarded: a user who may write all keys of the lease.
+    Renewer(&'a LeaseKeepAliveRequest),
+    /// A user who may read the lease's keys, if the request asks for them. Otherwise guarded: any user.
+    LeaseReader(&'a LeaseTimeToLiveRequest),
+    /// Guarded: a user who may read the keys of all leases.
+    ReaderOfAllLeases,
+}
 
 /// What a user wants to do with keys. The numbers are those of `Permission.permType`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -76,7 +121,7 @@ impl AuthStore<'_> {
     }
 
     /// Checks the access to a range of keys (etcd `isOpPermitted`).
-    pub(crate) fn check_keys(
+    fn check_keys(
         self,
         who: &AuthInfo,
         access: Access,
@@ -106,37 +151,89 @@ impl AuthStore<'_> {
         if user.has_role(ROOT) { Ok(()) } else { Err(RpcError::PermissionDenied) }
     }
 
-    /// Checks a request that reads or that goes through the log. Compactions, new leases and alarms aren't checked here.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the service says who may send the others")]
-    pub(crate) fn check(
+    /// Checks a request that has just arrived. `sender` is only called if it matters, because looking up a token renews it.
+    pub(super) fn check_arrival(
         self,
-        who: &AuthInfo,
+        sender: impl FnOnce() -> Result<AuthInfo, RpcError>,
         request: &Request,
-        (lessor, release): (&Lessor, &Release),
+        lessor: &Lessor,
+        release: &Release,
     ) -> Result<(), RpcError> {
-        let has_role = |role| self.user(&who.username).is_some_and(|user| user.has_role(role));
-        match request {
-            _ if !self.is_enabled() => Ok(()),
-            Request::Range(get) => self.check_keys(who, Access::Read, &get.key, &get.range_end),
-            Request::Put(put) => self.check_put(who, put, lessor),
-            Request::DeleteRange(delete) => self.check_delete(who, delete),
-            Request::Txn(txn) => self.check_txn(who, txn, (lessor, release)),
-            Request::LeaseRevoke(revoke) => self.check_lease(who, Access::Write, revoke.id, lessor),
-            Request::LeaseTimeToLive(asked) if asked.keys => match who.revision {
-                0 => Err(RpcError::UserEmpty),
-                _ => self.check_lease(who, Access::Read, asked.id, lessor),
-            },
-            Request::Authenticate(_) | Request::MemberList(_) => Ok(()),
-            Request::AuthStatus(_) if release.has_open_auth_status() => Ok(()),
-            Request::AuthUserGet(get) if get.name == who.username => Ok(()),
-            Request::AuthRoleGet(get) if has_role(&get.role) => Ok(()),
-            _ if matches!(request.method().names().0, "Auth" | "Cluster") => self.check_admin(who),
-            _ => Ok(()),
+        use Who::*;
+        let user = || match sender()? {
+            who if who.username.is_empty() => Err(RpcError::UserEmpty),
+            who => Ok(who),
+        };
+        match request.who() {
+            Root if request.service() == Service::Maintenance && !release.has_exact_codes() => {
+                let checked = user().and_then(|who| self.check_admin(&who));
+                checked.map_err(|error| RpcError::Unconverted { error: Box::new(error) })
+            }
+            Root => self.check_admin(&user()?),
+            LeaseReader(lease) if lease.keys => {
+                self.check_lease(&user()?, Access::Read, lease.id, lessor)
+            }
+            Anyone | Watcher => Ok(()),
+            // these are checked when they're read or applied
+            Reader(_) | Writer(_) | Deleter(_) | Transactor(_) => Ok(()),
+            RootWhenApplied | RootUnlessOpen | RootOrUser(_) | RootOrRole(_) => Ok(()),
+            // the others are guarded
+            _ if !release.guards_all_requests() => Ok(()),
+            GuardedRoot => self.check_admin(&user()?),
+            RootToChange(alarm) if alarm.action != 0 => self.check_admin(&user()?),
+            GuardedUser | RootToChange(_) | Revoker(_) | LeaseReader(_) => user().map(drop),
+            Renewer(renewal) => self.check_lease(&user()?, Access::Write, renewal.id, lessor),
+            ReaderOfAllLeases => {
+                let who = user()?;
+                let check = |lease: &Lease| self.check_lease(&who, Access::Read, lease.id, lessor);
+                lessor.leases().into_iter().try_for_each(check)
+            }
         }
     }
 
+    /// Checks a request that is about to be read or applied. Only call it while authentication is on.
+    pub(crate) fn check_use(
+        self,
+        who: &AuthInfo,
+        request: &Request,
+        lessor: &Lessor,
+        release: &Release,
+    ) -> Result<(), RpcError> {
+        use Who::*;
+        let has_role = |role| self.user(&who.username).is_some_and(|user| user.has_role(role));
+        match request.who() {
+            Reader(get) => self.check_keys(who, Access::Read, &get.key, &get.range_end),
+            Writer(put) => self.check_put(who, put, lessor),
+            Deleter(delete) => self.check_delete(who, delete),
+            Transactor(txn) => self.check_txn(who, txn, lessor, release),
+            Revoker(revoke) => self.check_lease(who, Access::Write, revoke.id, lessor),
+            RootUnlessOpen if release.has_open_auth_status() => Ok(()),
+            RootOrUser(get) if get.name == who.username => Ok(()),
+            RootOrRole(get) if has_role(&get.role) => Ok(()),
+            RootWhenApplied | RootUnlessOpen | RootOrUser(_) | RootOrRole(_) => {
+                self.check_admin(who)
+            }
+            Anyone | Watcher => Ok(()),
+            // these were checked on arrival
+            Root | GuardedRoot | GuardedUser | RootToChange(_) => Ok(()),
+            Renewer(_) | LeaseReader(_) | ReaderOfAllLeases => Ok(()),
+        }
+    }
+
+    /// Checks a new watcher. 3.5.16 checks only the first key of a watch without an end.
+    pub(crate) fn check_watcher(
+        self,
+        who: &AuthInfo,
+        create: &WatchCreateRequest,
+        release: &Release,
+    ) -> Result<(), RpcError> {
+        let is_cut = *create.range_end == [0] && !release.guards_all_requests();
+        let key = if create.key.is_empty() { &[0] } else { &*create.key };
+        self.check_keys(who, Access::Read, key, if is_cut { &[] } else { &create.range_end })
+    }
+
     /// Checks the access to every key of a lease.
-    pub(super) fn check_lease(
+    fn check_lease(
         self,
         who: &AuthInfo,
         access: Access,
@@ -166,7 +263,8 @@ impl AuthStore<'_> {
         self,
         who: &AuthInfo,
         txn: &TxnRequest,
-        (lessor, release): (&Lessor, &Release),
+        lessor: &Lessor,
+        release: &Release,
     ) -> Result<(), RpcError> {
         let checks_all = release.guards_all_requests();
         for compare in &txn.compare {
@@ -177,7 +275,7 @@ impl AuthStore<'_> {
             RequestOp::Put(put) if checks_all => self.check_put(who, put, lessor),
             RequestOp::Put(put) => self.check_keys(who, Access::Write, &put.key, &[]),
             RequestOp::DeleteRange(delete) => self.check_delete(who, delete),
-            RequestOp::Txn(inner) if checks_all => self.check_txn(who, inner, (lessor, release)),
+            RequestOp::Txn(inner) if checks_all => self.check_txn(who, inner, lessor, release),
             RequestOp::Txn(_) | RequestOp::Nothing => Ok(()),
         })
     }

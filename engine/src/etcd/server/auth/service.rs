@@ -1,14 +1,11 @@
 //! What a member does with tokens and passwords before a request goes into the log, after `etcdserver/v3_server.go`.
 
-use super::{Access, AuthInfo, AuthStore, ROOT, Token};
+use super::{AuthInfo, AuthStore, Token, Tokens};
 use crate::{
-    base::{Rng, encoding::base64, hash::bcrypt},
-    etcd::{
-        lease::Lease,
-        server::{
-            AuthenticateRequest, Cx, EtcdServer, Fatal, ReplyTo, Request, RpcError, Waiter,
-            failure::Failure, timeouts::GiveUp, trace,
-        },
+    base::{Index, Rng, encoding::base64, hash::bcrypt},
+    etcd::server::{
+        Applied, AuthenticateRequest, Cx, Failure, GiveUp, Proposer, ReplyTo, Request, RpcError,
+        Waiter, trace,
     },
 };
 
@@ -23,119 +20,89 @@ impl EarlyTokens {
         why.end(cx, waiter, RpcError::InvalidAuthToken);
         Some(())
     }
-}
-
-impl EtcdServer {
-    /// Returns the users and roles, as of the last entry that this member has applied.
-    pub fn auth_store(&self) -> AuthStore<'_> {
-        AuthStore(self.applied.store.backend())
-    }
 
     /// Keeps a request if this member can't know its token yet, and returns true then.
-    pub(crate) fn waits_for_token(
+    pub(crate) fn keep(
         &mut self,
         cx: &mut Cx<'_>,
+        applied: &Applied,
         to: ReplyTo,
         request: &Request,
     ) -> bool {
-        let Some(Token { index, .. }) = to.token.filter(|token| token.index > self.applied.index)
-        else {
-            return false;
-        };
-        if !self.auth_store().is_enabled() {
-            return false;
-        }
-        cx.trace(|| trace::Auth::TokenWaits { index, applied: self.applied.index });
-        self.early_tokens.0.push((cx.wait(to, None), request.clone()));
+        let is_early = |token: &Token| token.index > applied.index && applied.users().is_enabled();
+        let Some(Token { index, .. }) = to.token.filter(is_early) else { return false };
+        cx.trace(|| trace::Auth::TokenWaits { index, applied: applied.index });
+        self.0.push((cx.wait(to, None), request.clone()));
         true
     }
 
-    /// Handles the requests whose token's entry has been applied by now.
-    pub(crate) fn resume_early_tokens(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        let applied = self.applied.index;
-        let is_due = |(waiter, _): &mut (Waiter, Request)| {
-            waiter.reply_to.token.is_some_and(|token| token.index <= applied)
-        };
-        for (waiter, request) in self.early_tokens.0.extract_if(.., is_due).collect::<Vec<_>>() {
-            let to = waiter.end(cx);
-            self.request(cx, to, request)?;
-        }
-        Ok(())
+    /// Removes and returns the requests whose token's entry has been applied by now.
+    pub(crate) fn take_due(&mut self, applied: Index) -> Vec<(Waiter, Request)> {
+        let is_due = |to: ReplyTo| to.token.is_some_and(|token| token.index <= applied);
+        self.0.extract_if(.., |(waiter, _)| is_due(waiter.reply_to)).collect()
     }
+}
 
+impl Tokens {
     /// Looks up the sender of a request by its token (etcd `AuthInfoFromCtx`).
-    pub(crate) fn auth_info(&mut self, cx: &mut Cx<'_>, to: ReplyTo) -> Result<AuthInfo, RpcError> {
-        let Some(token) = to.token.filter(|_| self.auth_store().is_enabled()) else {
+    fn sender(
+        &mut self,
+        cx: &mut Cx<'_>,
+        users: AuthStore<'_>,
+        to: ReplyTo,
+    ) -> Result<AuthInfo, RpcError> {
+        let Some(token) = to.token.filter(|_| users.is_enabled()) else {
             return Ok(AuthInfo::default());
         };
-        let Some(username) = self.applied.tokens.renew(token, cx.clock) else {
+        let Some(username) = self.renew(token, cx.clock) else {
             cx.trace(|| trace::Auth::TokenUnknown);
             return Err(RpcError::InvalidAuthToken);
         };
-        Ok(AuthInfo { username, revision: self.auth_store().revision() })
+        Ok(AuthInfo { username, revision: users.revision() })
+    }
+}
+
+impl Applied {
+    /// Returns the users and roles.
+    pub(crate) fn users(&self) -> AuthStore<'_> {
+        AuthStore(self.store.backend())
     }
 
-    /// Returns the sender of the server's own requests, such as the end of a lease (etcd `WithRoot`).
-    pub(crate) fn root_info(&self) -> AuthInfo {
-        match self.auth_store().is_enabled() {
-            true => AuthInfo { username: ROOT.into(), revision: self.auth_store().revision() },
-            false => AuthInfo::default(),
-        }
+    /// Looks up the sender of a request.
+    pub(crate) fn sender(&mut self, cx: &mut Cx<'_>, to: ReplyTo) -> Result<AuthInfo, RpcError> {
+        self.tokens.sender(cx, AuthStore(self.store.backend()), to)
     }
 
-    /// Checks a request that doesn't go through the log. One that another member has forwarded was checked there.
-    pub(crate) fn check_permission(
+    /// Checks a request that has just arrived. One that another member has forwarded was checked there.
+    pub(crate) fn check_arrival(
         &mut self,
         cx: &mut Cx<'_>,
         to: ReplyTo,
         request: &Request,
     ) -> Result<(), RpcError> {
-        if !to.is_client() || !self.auth_store().is_enabled() {
+        let (users, release) = (AuthStore(self.store.backend()), cx.release);
+        if !to.is_client() || !users.is_enabled() {
             return Ok(());
         }
-        let who = self.auth_info(cx, to);
-        let store = self.auth_store();
-        if request.method().names().0 == "Maintenance" {
-            let checked = who.and_then(|who| store.check_admin(&who));
-            return checked.map_err(|error| match self.release.has_exact_codes() {
-                true => error,
-                false => RpcError::Unconverted { error: Box::new(error) },
-            });
-        }
-        store.check(&who?, request, (&self.applied.lessor, self.release))
+        users.check_arrival(|| self.tokens.sender(cx, users, to), request, &self.lessor, release)
     }
 
-    /// Checks the requests that 3.5.16 takes from any client, as soon as they arrive.
-    pub(crate) fn check_sender(
+    /// Does the same for a read that is about to be served or forwarded.
+    pub(crate) fn check_read(
         &mut self,
         cx: &mut Cx<'_>,
         to: ReplyTo,
         request: &Request,
     ) -> Result<(), RpcError> {
-        use Request::*;
-        let needs_root = matches!(request, Compact(_) | MoveLeader(_) | Downgrade(_))
-            || matches!(request, Alarm(asked) if asked.action != 0);
-        let needs_token = needs_root
-            || matches!(request, Status(_) | Alarm(_) | MemberList(_))
-            || request.method().names().0 == "Lease";
-        let is_guarded = self.release.guards_all_requests() && self.auth_store().is_enabled();
-        if !(needs_token && is_guarded && to.is_client()) {
+        if !to.is_client() || !self.users().is_enabled() {
             return Ok(());
         }
-        let who = self.auth_info(cx, to)?;
-        let (store, lessor) = (self.auth_store(), &self.applied.lessor);
-        if needs_root || who.username.is_empty() {
-            store.check_admin(&who)
-        } else if let LeaseKeepAlive(renewal) = request {
-            store.check_lease(&who, Access::Write, renewal.id, lessor)
-        } else if let LeaseLeases(_) = request {
-            let check = |lease: &Lease| store.check_lease(&who, Access::Read, lease.id, lessor);
-            lessor.leases().into_iter().try_for_each(check)
-        } else {
-            Ok(())
-        }
+        let who = self.sender(cx, to)?;
+        self.users().check_use(&who, request, &self.lessor, cx.release)
     }
+}
 
+impl Proposer<'_> {
     /// Checks a password, now that this member's users are up to date, and proposes the token.
     pub(crate) fn log_in(
         &mut self,
@@ -143,7 +110,7 @@ impl EtcdServer {
         to: ReplyTo,
         login: &AuthenticateRequest,
     ) -> Result<(), Failure> {
-        let store = self.auth_store();
+        let store = self.applied.users();
         if !store.is_enabled() {
             return Err(RpcError::AuthNotEnabled.into());
         }

@@ -11,15 +11,8 @@ use crate::{
     },
     etcd::{
         backend::schema,
-        raft::{
-            ConfChange, ConfChangeType,
-            message::{Entry, EntryType, Snapshot},
-        },
-        server::{
-            ServerConfig,
-            membership::{member::Member, removal},
-            storage::snapshot_load::Loaded,
-        },
+        raft::{ConfChange, ConfChangeType, Entry, EntryType, Snapshot},
+        server::{Member, ServerConfig, membership::removal, storage::snapshot_load::Loaded},
         wal::{ReadAll, Trace, Wal},
     },
 };
@@ -73,10 +66,8 @@ pub(crate) fn force_new_cluster<T: From<Trace>>(
 /// Returns the members after these entries. 3.5.16 misses a learner that only the snapshot knows (etcd `getIDs`).
 fn members(release: &Release, snapshot: Option<&Snapshot>, entries: &[Entry]) -> SmallSet<NodeId> {
     let voters = snapshot.into_iter().flat_map(|snapshot| &snapshot.metadata.conf_state.voters);
-    let learners = snapshot
-        .filter(|_| release.forces_learners_out())
-        .into_iter()
-        .flat_map(|snapshot| &snapshot.metadata.conf_state.learners);
+    let learners = snapshot.iter().flat_map(|snapshot| &snapshot.metadata.conf_state.learners);
+    let learners = learners.filter(|_| release.forces_learners_out());
     let mut known: SmallSet<NodeId> = gather(voters.chain(learners).copied());
     for entry in entries.iter().filter(|entry| entry.entry_type == EntryType::ConfChange) {
         // an unreadable change ends the process when it's applied
@@ -108,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_stands_alone_removes_the_others_and_adds_itself_first() {
+    fn a_forced_new_cluster_adds_its_member_before_it_removes_the_others() {
         let kinds = |me, known: &[NodeId]| -> Vec<(ConfChangeType, NodeId)> {
             let changes = changes(me, &known.iter().copied().collect());
             changes.iter().map(|change| (change.change_type, change.node_id)).collect()

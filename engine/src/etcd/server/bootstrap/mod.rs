@@ -6,17 +6,13 @@ pub mod restore;
 pub(crate) mod trial;
 
 use super::{
-    EtcdServer, Fatal, Member, Output, ReadMode, Refusal, Rules,
-    apply::applied::{Applied, cluster_of},
+    Applied, EtcdServer, Fatal, Member, Output, ReadMode, Refusal, Rules, Snapshots, Upkeep,
+    apply::applied::cluster_of,
     cx::Counters,
-    maintenance::{
-        contention::TimeoutDetector,
-        corrupt::CorruptionChecker,
-        upkeep::{Compactor, Upkeep},
-    },
+    maintenance::{contention::TimeoutDetector, corrupt::CorruptionChecker, upkeep::Compactor},
     membership::rows,
     storage::{
-        snapshot::{Snapshots, put_file_of, record_of},
+        snapshot::{put_file_of, record_of},
         snapshot_load::{Loaded, load},
     },
     trace,
@@ -27,7 +23,7 @@ use crate::{
         backend::Backend,
         lease::LessorConfig,
         mvcc::Store,
-        raft::{self, MemoryStorage, Peer, RawNode, message::HardState},
+        raft::{self, HardState, MemoryStorage, Peer, RawNode},
         snap,
         wal::{self, Metadata, ReadAll, Wal},
     },
@@ -181,22 +177,14 @@ impl EtcdServer {
         }
         let mut reasons = Sink::new(out.traces.on);
         server.applied.restore_store((loaded.backend, release), now.1, &mut reasons)?;
-        server.commits.committed = server.applied.consistent.0;
+        server.commits.committed = server.applied.consistent.index;
         out.traces.give(&mut reasons);
         server.applied.recover_members(release, v2.unwrap_or_default(), &mut out.traces);
-        let checked = server.check_cluster_version().and_then(|()| server.check_learners());
+        let checked = server.applied.check_cluster_version(release);
+        let checked = checked.and_then(|()| check_learners(&server.applied, release));
         let then = if checked.is_ok() { trace::Then::Starts } else { trace::Then::Ends };
         server.applied.trace_members(release, then, &mut out.traces);
         checked.map(|()| server)
-    }
-
-    /// Ends the process if its rows name more learners than it allows (`ValidateMaxLearnerConfig`).
-    fn check_learners(&self) -> Result<(), Fatal> {
-        let (learners, max) = (self.applied.cluster.learners(), self.applied.max_learners);
-        if self.release.reads_member_rows() && learners.len() as u64 > max {
-            return Err(Refusal::TooManyLearners { learners, max }.by(self.release));
-        }
-        Ok(())
     }
 
     fn assemble(
@@ -253,7 +241,7 @@ impl EtcdServer {
             heartbeat: config.heartbeat,
             election_timeout: election,
             last_tick: now,
-            leaderless: (0, 0),
+            leader_checks: Default::default(),
             membership: Default::default(),
             versions: Default::default(),
             stopping: None,
@@ -263,6 +251,15 @@ impl EtcdServer {
             read_mode: config.reads,
         }
     }
+}
+
+/// Ends the process if its rows name more learners than it allows (`ValidateMaxLearnerConfig`).
+fn check_learners(applied: &Applied, release: &'static Release) -> Result<(), Fatal> {
+    let (learners, max) = (applied.cluster.learners(), applied.max_learners);
+    if release.reads_member_rows() && learners.len() as u64 > max {
+        return Err(Refusal::TooManyLearners { learners, max }.by(release));
+    }
+    Ok(())
 }
 
 /// Returns what raft starts from: the snapshot, the hard state and the entries after the snapshot.

@@ -7,14 +7,11 @@ use crate::{
         backend::{Backend, Bucket, schema, split_sum},
         mvcc::Revision,
         raft::{
-            ConfChangeType,
-            message::{ConfState, Entry, EntryType, HardState, Snapshot, SnapshotMetadata},
+            ConfChangeType, ConfState, Entry, EntryType, HardState, Snapshot, SnapshotMetadata,
         },
         server::{
-            membership::{
-                member::{Member, cluster_id},
-                v2store,
-            },
+            Member, cluster_id,
+            membership::v2store,
             storage::snapshot::{put_file, record_of},
         },
         snap,

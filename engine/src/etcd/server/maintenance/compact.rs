@@ -5,14 +5,7 @@ use crate::{
     base::Time,
     etcd::{
         mvcc::{Batch, compaction::BATCH_LIMIT},
-        server::{
-            Failpoint, Response, RpcError,
-            apply::Reasons,
-            cx::Cx,
-            etcd_server::EtcdServer,
-            input::ReplyTo,
-            token::{Timer, TimerToken},
-        },
+        server::{Cx, Failpoint, Reasons, ReplyTo, Response, RpcError, Storage, Timer, TimerToken},
     },
 };
 
@@ -25,7 +18,7 @@ pub struct CompactionLoop {
     waiting: Vec<(i64, ReplyTo, Result<Response, RpcError>)>,
 }
 
-impl EtcdServer {
+impl Storage<'_> {
     /// Sends an answer once all scheduled compactions are finished.
     pub(crate) fn answer_when_compacted(
         &mut self,

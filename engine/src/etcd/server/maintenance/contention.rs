@@ -4,7 +4,7 @@
 use crate::{
     base::{NodeId, Time, collections::small::SmallMap},
     etcd::{
-        raft::message::{Message, MessageType},
+        raft::{Message, MessageType},
         server::{Cx, trace},
     },
 };
@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_comes_later_than_expected_is_told_with_the_excess() {
+    fn a_late_heartbeat_is_reported_with_its_delay() {
         let ms = Time::from_ms;
         let mut detector = TimeoutDetector::new(ms(100));
         let mut observe = |at| detector.observe(2, ms(at));

@@ -11,9 +11,10 @@ use crate::{
     etcd::{
         backend::Bucket,
         mvcc::KeyHash,
+        raft::{RawNode, Role},
         server::{
-            AlarmType, Cx, Effect, EtcdServer, Fatal, HashKVRequest, Request, Response, RpcError,
-            Timer, TimerToken, Upkeep, trace,
+            AlarmType, Applied, Cx, Effect, EtcdServer, Fatal, HashKVRequest, Request, Response,
+            RpcError, Timer, TimerToken, Upkeep, membership::rows, trace,
         },
     },
 };
@@ -75,6 +76,11 @@ impl Round {
             None => vec![NONE],
         }
     }
+
+    fn trace_missing(&self, cx: &mut Cx<'_>, peer: NodeId) {
+        let (check, revision) = (self.check, self.ours.revision);
+        cx.trace(|| trace::Alarm::HashMissing { check, peer, revision });
+    }
 }
 
 impl CorruptionChecker {
@@ -93,125 +99,95 @@ impl CorruptionChecker {
             HashCheck::Periodic => self.periodic,
             HashCheck::Compaction => self.compaction,
         };
-        interval
-            .into_iter()
-            .for_each(|interval| _ = cx.set_timer(Timer::CheckHashes(check), interval));
-    }
-}
-
-impl EtcdServer {
-    /// Starts the checks, and publishes this member once the initial one has passed.
-    pub(crate) fn start_checks(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.corruption.check_later(cx, HashCheck::Periodic);
-        self.corruption.check_later(cx, HashCheck::Compaction);
-        let has_data = self.applied.consistent.0 > 0;
-        if self.corruption.is_initial_on && has_data {
-            self.check_hashes(cx, HashCheck::Initial)
-        } else {
-            self.publish(cx)
+        if let Some(interval) = interval {
+            cx.set_timer(Timer::CheckHashes(check), interval);
         }
+    }
+
+    /// Starts the checks. Returns true if the member has to wait for the initial one before it's published.
+    pub fn start(&mut self, cx: &mut Cx<'_>, applied: &Applied) -> bool {
+        self.check_later(cx, HashCheck::Periodic);
+        self.check_later(cx, HashCheck::Compaction);
+        let waits = self.is_initial_on && applied.consistent.index > 0;
+        if waits {
+            self.begin(cx, applied, false, HashCheck::Initial);
+        }
+        waits
     }
 
     /// Asks the other members for their hashes.
-    pub(crate) fn check_hashes(&mut self, cx: &mut Cx<'_>, check: HashCheck) -> Result<(), Fatal> {
-        let store = &self.applied.store;
+    pub fn begin(&mut self, cx: &mut Cx<'_>, applied: &Applied, is_leader: bool, check: HashCheck) {
+        let store = &applied.store;
+        let is_new = |hash: &KeyHash| hash.revision > self.checked_revision;
         let ours = match check {
-            HashCheck::Periodic | HashCheck::Compaction if !self.is_leader() => None,
+            HashCheck::Periodic | HashCheck::Compaction if !is_leader => None,
             HashCheck::Initial | HashCheck::Periodic => store.hash(0).ok(),
-            HashCheck::Compaction => store
-                .compaction_hashes()
-                .last()
-                .copied()
-                .filter(|hash| hash.revision > self.corruption.checked_revision),
+            HashCheck::Compaction => store.compaction_hashes().last().copied().filter(is_new),
         };
         let Some(ours) = ours else {
-            if check == HashCheck::Compaction && self.is_leader() {
+            if check == HashCheck::Compaction && is_leader {
                 cx.trace(|| trace::Alarm::HashesMatch { check, matched: [].into(), asked: 0 });
             }
-            self.corruption.check_later(cx, check);
-            return Ok(());
+            return self.check_later(cx, check);
         };
         // the database knows the members even before the log is applied again
-        let ids = store
-            .backend()
-            .rows(Bucket::Members)
-            .filter_map(|(id, _)| NodeId::from_str_radix(std::str::from_utf8(id).ok()?, 16).ok());
-        let waiting: Vec<NodeId> = ids.filter(|id| *id != self.id).collect();
-        let (request_id, revision, timeout) = (cx.next_id(), ours.revision, self.request_timeout);
+        let ids = rows::ids(store.backend(), Bucket::Members);
+        let waiting: Vec<NodeId> = ids.filter(|id| *id != cx.id).collect();
+        let (request_id, revision, timeout) = (cx.next_id(), ours.revision, cx.request_timeout);
         cx.trace(|| trace::Alarm::HashesAsked { check, revision });
-        for to in &waiting {
-            cx.effect(Effect::Forward {
-                to: *to,
-                request_id,
-                request: Request::HashKV(HashKVRequest { revision }),
-                timeout,
-            });
+        for &to in &waiting {
+            let request = Request::HashKV(HashKVRequest { revision });
+            cx.effect(Effect::Forward { to, request_id, request, timeout });
         }
-        let (peers, deadline) =
-            (waiting.len() as u64, cx.set_timer(Timer::EndHashCheck(check), timeout));
-        self.corruption.rounds.push(Round {
-            check,
-            request_id,
-            ours,
-            waiting,
-            peers,
-            matched: Vec::new(),
-            differing: Vec::new(),
-            deadline,
-        });
-        self.end_hash_checks(cx, None)
+        let deadline = cx.set_timer(Timer::EndHashCheck(check), timeout);
+        let (peers, matched, differing) = (waiting.len() as u64, Vec::new(), Vec::new());
+        let round = Round { check, request_id, ours, waiting, peers, matched, differing, deadline };
+        self.rounds.push(round);
     }
 
     /// Compares a peer's hash with this member's. Hashes only count if both members have compacted up to the same revision.
-    pub(crate) fn hash_answered(
+    pub fn answered(
         &mut self,
         cx: &mut Cx<'_>,
+        applied: &Applied,
+        node: &RawNode,
         (peer, request_id): (NodeId, u64),
         result: &Result<Response, RpcError>,
-    ) -> Result<(), Fatal> {
-        let own = self.applied.header();
+    ) {
+        let (revision, term) = (applied.store.revision(), node.raft.term);
         let is_current =
-            self.is_leader() && self.applied.index == self.node.raft.raft_log.committed;
-        let term = self.term();
+            node.raft.role == Role::Leader && applied.index == node.raft.raft_log.committed;
         let is_it =
             |round: &&mut Round| round.request_id == request_id && round.waiting.contains(&peer);
-        let Some(round) = self.corruption.rounds.iter_mut().find(is_it) else { return Ok(()) };
+        let Some(round) = self.rounds.iter_mut().find(is_it) else { return };
         round.waiting.retain(|id| *id != peer);
         let Round { check, ours, .. } = *round;
-        let Ok(Response::HashKV(theirs)) = result else { return self.end_hash_checks(cx, None) };
+        let Ok(Response::HashKV(theirs)) = result else { return };
         let is_comparable = theirs.compact_revision == ours.compact_revision;
-        let is_ahead = theirs.header.revision > own.revision && theirs.header.raft_term == term;
+        let is_ahead = theirs.header.revision > revision && theirs.header.raft_term == term;
         if check == HashCheck::Periodic && is_current && is_ahead {
             round.differing.push((peer, theirs.hash));
-            cx.trace(|| trace::Alarm::FollowerAhead {
-                peer,
-                ours: own.revision,
-                theirs: theirs.header.revision,
-            });
+            let theirs = theirs.header.revision;
+            cx.trace(|| trace::Alarm::FollowerAhead { peer, ours: revision, theirs });
         } else if is_comparable && theirs.hash == ours.hash {
             round.matched.push(peer);
         } else if is_comparable {
             round.differing.push((peer, theirs.hash));
             cx.trace(|| trace::Alarm::HashesDiffer { check, peer, ours, theirs: theirs.hash });
         }
-        self.end_hash_checks(cx, None)
     }
 
     /// Stops waiting for a peer whose process is down.
-    pub(crate) fn hash_unreachable(&mut self, cx: &mut Cx<'_>, peer: NodeId) -> Result<(), Fatal> {
-        for round in self.corruption.rounds.iter_mut().filter(|round| round.waiting.contains(&peer))
-        {
+    pub fn unreachable(&mut self, cx: &mut Cx<'_>, peer: NodeId) {
+        for round in self.rounds.iter_mut().filter(|round| round.waiting.contains(&peer)) {
             round.waiting.retain(|id| *id != peer);
-            cx.trace(|| trace::Alarm::HashMissing {
-                check: round.check,
-                peer,
-                revision: round.ours.revision,
-            });
+            round.trace_missing(cx, peer);
         }
-        self.end_hash_checks(cx, None)
     }
+}
 
-    /// Ends the checks that have all their answers, and the one that has `timed_out`.
+impl EtcdServer {
+    /// Ends the checks that have all their answers, and the one that has `timed_out`. Must follow every step of the checker.
     pub(crate) fn end_hash_checks(
         &mut self,
         cx: &mut Cx<'_>,
@@ -223,13 +199,7 @@ impl EtcdServer {
             let (check, differs) = (round.check, !round.differing.is_empty());
             cx.stop_timer(Some(round.deadline));
             self.corruption.check_later(cx, check);
-            for peer in round.waiting.iter().copied() {
-                cx.trace(|| trace::Alarm::HashMissing {
-                    check,
-                    peer,
-                    revision: round.ours.revision,
-                });
-            }
+            round.waiting.iter().for_each(|peer| round.trace_missing(cx, *peer));
             if !differs {
                 cx.trace(|| trace::Alarm::HashesMatch {
                     check,
@@ -239,15 +209,13 @@ impl EtcdServer {
             }
             match (check, differs) {
                 (HashCheck::Initial, true) => {
-                    return Err(Fatal::Start(format!(
-                        "{:x} found data inconsistency with peers",
-                        self.id
-                    )));
+                    let why = format!("{:x} found data inconsistency with peers", self.id);
+                    return Err(Fatal::Start(why));
                 }
-                (HashCheck::Initial, false) => self.publish(cx)?,
+                (HashCheck::Initial, false) => self.proposer().publish(cx)?,
                 (HashCheck::Periodic | HashCheck::Compaction, true) => {
                     for suspect in round.suspects(self.id, self.release) {
-                        self.raise_alarm(cx, AlarmType::Corrupt, suspect, None)?;
+                        self.proposer().raise_alarm(cx, AlarmType::Corrupt, suspect, None)?;
                     }
                 }
                 (HashCheck::Compaction, false) if round.matched.len() as u64 == round.peers => {

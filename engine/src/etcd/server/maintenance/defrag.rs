@@ -10,15 +10,11 @@
 use crate::{
     base::{Bytes, DiskOp, Index, Time},
     etcd::{
-        raft::message::Entry,
+        raft::Entry,
         server::{
-            DefragmentResponse, Failpoint, Request, Response, ResponseHeader, RpcError,
-            cx::Cx,
-            etcd_server::EtcdServer,
-            input::{Effect, Fatal, ReplyTo},
-            storage::snapshot::put_file_of,
-            token::{DiskToken, Write},
-            trace,
+            Cx, DefragmentResponse, DiskToken, Effect, EtcdServer, Failpoint, Fatal, ReplyTo,
+            Request, Response, ResponseHeader, RpcError, Storage, Write, failure::settle,
+            storage::snapshot::put_file_of, trace,
         },
         snap,
     },
@@ -29,7 +25,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
 pub struct Defrag {
     /// The callers to answer. The first defragmentation is under way.
-    asked: VecDeque<ReplyTo>,
+    callers: VecDeque<ReplyTo>,
     new: Option<NewFile>,
     /// Committed entries that are waiting until the defragmentation is over.
     pub(crate) held: Vec<Entry>,
@@ -70,18 +66,43 @@ impl Defrag {
     pub fn new_size(&self) -> Option<u64> {
         self.new.as_ref().map(|new| new.bytes.len() as u64)
     }
+
+    /// Holds a read until the defragmentation is over.
+    pub(crate) fn hold_read(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: ReplyTo,
+        request: &Request,
+        needed: Index,
+        linearizable: bool,
+    ) {
+        cx.trace(|| trace::Database::ReadStalled);
+        let request = request.clone();
+        self.reads.push(HeldRead { to, request, needed, linearizable });
+    }
+
+    /// Writes the new file under a temporary name, because the old file is now complete.
+    pub(crate) fn write_new_database(&mut self, cx: &mut Cx<'_>) {
+        let token = cx.next_token(Write::NewDatabase);
+        let Some(new) = &mut self.new else { return };
+        let mut ops = Vec::new();
+        put_file_of(TEMPORARY, new.bytes.clone(), new.len, &mut ops);
+        ops.extend((1..new.fsyncs).map(|_| DiskOp::Sync { path: TEMPORARY.into() }));
+        new.token = Some(token);
+        cx.effect(Effect::Disk(token, ops));
+    }
 }
 
-impl EtcdServer {
+impl Storage<'_> {
     /// Handles a request to defragment the database.
     pub(crate) fn defragment(&mut self, cx: &mut Cx<'_>, to: ReplyTo) {
-        self.defrag.asked.push_back(to);
+        self.defrag.callers.push_back(to);
         self.defrag_next(cx);
     }
 
     /// Starts the next defragmentation. Everything in the batch is committed to the old file first.
     fn defrag_next(&mut self, cx: &mut Cx<'_>) {
-        if self.defrag.asked.is_empty() || self.defrag.is_under_way() {
+        if self.defrag.callers.is_empty() || self.defrag.is_under_way() {
             return;
         }
         self.commit(cx);
@@ -94,30 +115,16 @@ impl EtcdServer {
         self.defrag.new = Some(NewFile { bytes, len, fsyncs, since: cx.now, token: None });
     }
 
-    /// Holds a read until the defragmentation is over.
-    pub(crate) fn hold_read(
-        &mut self,
-        cx: &mut Cx<'_>,
-        to: ReplyTo,
-        request: &Request,
-        (needed, linearizable): (Index, bool),
-    ) {
-        cx.trace(|| trace::Database::ReadStalled);
-        let request = request.clone();
-        self.defrag.reads.push(HeldRead { to, request, needed, linearizable });
+    /// Restarts the defragmentation with a leader's database, which has replaced this member's.
+    pub(crate) fn defrag_again(&mut self, cx: &mut Cx<'_>) {
+        if self.defrag.new.take().is_some() {
+            self.defrag.held.clear();
+            self.defrag_next(cx);
+        }
     }
+}
 
-    /// Writes the new file under a temporary name, because the old file is now complete.
-    pub(crate) fn write_new_database(&mut self, cx: &mut Cx<'_>) {
-        let token = cx.next_token(Write::NewDatabase);
-        let Some(new) = &mut self.defrag.new else { return };
-        let mut ops = Vec::new();
-        put_file_of(TEMPORARY, new.bytes.clone(), new.len, &mut ops);
-        ops.extend((1..new.fsyncs).map(|_| DiskOp::Sync { path: TEMPORARY.into() }));
-        new.token = Some(token);
-        cx.effect(Effect::Disk(token, ops));
-    }
-
+impl EtcdServer {
     /// Replaces the database with the new file, which is now safe. Does nothing if the defragmentation has been restarted in the
     /// meantime.
     ///
@@ -163,28 +170,22 @@ impl EtcdServer {
         cx: &mut Cx<'_>,
         result: Result<Response, RpcError>,
     ) -> Result<(), Fatal> {
-        if let Some(to) = self.defrag.asked.pop_front() {
+        if let Some(to) = self.defrag.callers.pop_front() {
             cx.reply(to, result);
         }
         for HeldRead { to, request, needed, linearizable } in std::mem::take(&mut self.defrag.reads)
         {
-            match matches!(request, Request::Snapshot(_) | Request::HashKV(_)) {
-                true => self.request(cx, to, request)?,
-                false => self.serve_read(cx, to, &request, needed, linearizable)?,
+            if matches!(request, Request::Snapshot(_) | Request::HashKV(_)) {
+                self.request(cx, to, request)?;
+            } else {
+                let done = self.serve_read(cx, to, &request, needed, linearizable);
+                settle(cx, to, done)?;
             }
         }
         let held = std::mem::take(&mut self.defrag.held);
         self.apply_committed(cx, &held)?;
-        self.defrag_next(cx);
+        self.storage().defrag_next(cx);
         Ok(())
-    }
-
-    /// Restarts the defragmentation with a leader's database, which has replaced this member's.
-    pub(crate) fn defrag_again(&mut self, cx: &mut Cx<'_>) {
-        if self.defrag.new.take().is_some() {
-            self.defrag.held.clear();
-            self.defrag_next(cx);
-        }
     }
 }
 

@@ -4,4 +4,5 @@ pub mod compact;
 pub(crate) mod contention;
 pub(crate) mod corrupt;
 pub mod defrag;
+pub(super) mod status;
 pub mod upkeep;

@@ -3,10 +3,7 @@
 
 use crate::{
     base::Time,
-    etcd::server::{
-        CompactionRequest, Cx, EtcdServer, Fatal, Quota, Request, ServerRequest, Timer, TimerToken,
-        trace,
-    },
+    etcd::server::{Cx, Limits, Quota, Timer, TimerToken, trace},
 };
 use std::collections::VecDeque;
 
@@ -29,7 +26,7 @@ pub struct Upkeep {
     pub corrupt_check_time: Option<Time>,
     /// `--experimental-compact-hash-check-time`, if `--experimental-compact-hash-check-enabled` is set.
     pub compact_hash_check_time: Option<Time>,
-    pub limits: crate::etcd::server::Limits,
+    pub limits: Limits,
 }
 
 impl Default for Upkeep {
@@ -109,47 +106,34 @@ impl Compactor {
             }
         }
     }
-}
 
-impl EtcdServer {
-    /// Records the current revision and schedules the next check.
-    pub(crate) fn auto_compact_later(&mut self, cx: &mut Cx<'_>) {
-        let mode = self.compactor.mode;
-        let Some(interval) = mode.interval() else { return };
-        if let AutoCompaction::Periodic(period) = mode {
-            self.compactor.revisions.push_back(self.applied.store.revision());
+    /// Records the store's `current` revision and schedules the next check.
+    pub(crate) fn check_later(&mut self, cx: &mut Cx<'_>, current: i64) {
+        let Some(interval) = self.mode.interval() else { return };
+        if let AutoCompaction::Periodic(period) = self.mode {
+            self.revisions.push_back(current);
             let kept = (period.us() / interval.us() + 1) as usize;
-            let surplus = self.compactor.revisions.len().saturating_sub(kept);
-            self.compactor.revisions.drain(..surplus);
+            self.revisions.drain(..self.revisions.len().saturating_sub(kept));
         }
-        self.compactor.timer = Some(cx.set_timer(Timer::AutoCompact, interval));
+        self.timer = Some(cx.set_timer(Timer::AutoCompact, interval));
     }
 
-    /// Requests a compaction if one is due and this member is the leader.
-    pub(crate) fn auto_compact(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.compactor.timer = None;
-        let revision = self.applied.store.revision();
-        let due = if self.is_leader() { self.compactor.due(cx.clock, revision) } else { None };
-        let is_idle =
-            |at: &i64| self.release.skips_idle_compaction() && *at == self.compactor.previous;
-        match due.filter(|at| !is_idle(at)) {
-            Some(revision) => {
-                let request = Request::Compact(CompactionRequest { revision, physical: false });
-                self.propose_own(cx, ServerRequest::Compact { revision }, &request)?;
-            }
-            None => self.auto_compact_later(cx),
+    /// Returns the revision to propose, if a compaction is due and this member is the leader. Otherwise checks again later.
+    pub(crate) fn check(&mut self, cx: &mut Cx<'_>, is_leader: bool, current: i64) -> Option<i64> {
+        self.timer = None;
+        let due = if is_leader { self.due(cx.clock, current) } else { None };
+        let due = due.filter(|at| !(cx.release.skips_idle_compaction() && *at == self.previous));
+        if due.is_none() {
+            self.check_later(cx, current);
         }
-        Ok(())
+        due
     }
 
-    /// Continues the loop after a compaction that was requested at `since`. `since` is `None` if the request failed.
-    pub(crate) fn auto_compacted(&mut self, cx: &mut Cx<'_>, revision: i64, since: Option<Time>) {
-        if let Some(since) = since {
-            let took = cx.now.since(since);
-            cx.trace(|| trace::Publish::AutoCompacted { revision, took });
-            (self.compactor.since, self.compactor.previous) = (cx.clock, revision);
-        }
-        self.auto_compact_later(cx);
+    /// Records a compaction that was requested at `since`.
+    pub(crate) fn compacted(&mut self, cx: &mut Cx<'_>, revision: i64, since: Time) {
+        let took = cx.now.since(since);
+        cx.trace(|| trace::Publish::AutoCompacted { revision, took });
+        (self.since, self.previous) = (cx.clock, revision);
     }
 }
 
@@ -163,7 +147,7 @@ mod tests {
     const MINUTE: u64 = 60_000;
 
     #[test]
-    fn periodic_keeps_the_history_of_a_period() {
+    fn periodic_compaction_keeps_the_history_of_a_period() {
         let period = AutoCompaction::Periodic(Time::from_ms(120 * MINUTE));
         assert_eq!(period.interval(), Some(Time::from_ms(6 * MINUTE)));
         let mut compactor = Compactor::new(period, Time(0));
@@ -177,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn by_revision_keeps_so_many() {
+    fn compaction_by_revision_keeps_that_many_revisions() {
         let mut compactor = Compactor::new(AutoCompaction::Revision(10), Time(0));
         assert_eq!(compactor.due(Time(0), 10), None, "there is nothing before");
         assert_eq!(compactor.due(Time(0), 15), Some(5));

@@ -13,7 +13,7 @@ use crate::{
     },
     etcd::{
         raft::{ConfChange, ConfChangeType, ConfState},
-        server::api::error::RpcError,
+        server::RpcError,
     },
 };
 
@@ -107,6 +107,7 @@ impl Cluster {
             return Err(RpcError::MemberNotFound);
         }
         let known = self.members.get(&id);
+        let is_full = || self.learners().len() as u64 >= max_learners;
         match change {
             MemberChange::Promoted(_) => match known {
                 None => Err(RpcError::MemberNotFound),
@@ -117,13 +118,8 @@ impl Cluster {
             MemberChange::Added(member) if self.has_peer_url(&member.peer_urls) => {
                 Err(RpcError::PeerUrlExist)
             }
-            MemberChange::Added(member) => {
-                let learners = self.learners().len() as u64;
-                if member.is_learner && learners >= max_learners {
-                    Err(RpcError::TooManyLearners)
-                } else {
-                    Ok(())
-                }
+            MemberChange::Added(member) if member.is_learner && is_full() => {
+                Err(RpcError::TooManyLearners)
             }
             MemberChange::Removed(_) | MemberChange::Updated(_) if known.is_none() => {
                 Err(RpcError::MemberNotFound)
@@ -131,7 +127,7 @@ impl Cluster {
             MemberChange::Updated(member) if self.others_have_peer_url(member) => {
                 Err(RpcError::PeerUrlExist)
             }
-            MemberChange::Removed(_) | MemberChange::Updated(_) => Ok(()),
+            MemberChange::Added(_) | MemberChange::Removed(_) | MemberChange::Updated(_) => Ok(()),
         }
     }
 
@@ -179,9 +175,9 @@ impl Cluster {
         gone.into_iter().for_each(|id| self.carry_out(MemberChange::Removed(id)));
         for id in all {
             let is_learner = state.learners.contains(&id);
-            let told = new.iter().find(|member| member.id == id).cloned();
-            let told = told.unwrap_or(Member { id, ..Member::default() });
-            let member = self.members.get_or_insert_with(id, || told);
+            let described = new.iter().find(|member| member.id == id).cloned();
+            let described = described.unwrap_or(Member { id, ..Member::default() });
+            let member = self.members.get_or_insert_with(id, || described);
             member.is_learner = is_learner;
         }
     }
@@ -353,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn a_joint_configuration_keeps_those_who_are_needed_until_it_is_left() {
+    fn outgoing_voters_stay_members_until_the_joint_configuration_is_left() {
         let mut cluster = cluster(3, 0);
         let joint = ConfState {
             voters: vec![1, 2, 4],

@@ -13,7 +13,7 @@ use crate::{
             wire::{self, Fields, Value, WireError},
         },
     },
-    etcd::server::api::codec::RequestHeader,
+    etcd::server::{Member, api::codec::RequestHeader},
 };
 
 /// An entry about the cluster that isn't a change of raft's configuration.
@@ -88,10 +88,8 @@ impl ClusterRequest {
         Some(match self.change.clone() {
             _ if self.is_v2 => return None,
             ClusterChange::Attributes(MemberAttributes { member, name, client_urls }) => {
-                let set = AttributesSet {
-                    member_id: member,
-                    member_attributes: Attributes { name, client_urls },
-                };
+                let member_attributes = Attributes { name, client_urls };
+                let set = AttributesSet { member_id: member, member_attributes };
                 (ATTRIBUTES_SET, "cluster_member_attr_set", Box::new(set))
             }
             ClusterChange::Version(version) => {
@@ -99,11 +97,8 @@ impl ClusterRequest {
             }
             ClusterChange::Downgrade(target) => {
                 let ver = target.map(ClusterVersion::semver).unwrap_or_default();
-                (
-                    DOWNGRADE_SET,
-                    "downgrade_info_set",
-                    Box::new(DowngradeSet { enabled: target.is_some(), ver }),
-                )
+                let set = DowngradeSet { enabled: target.is_some(), ver };
+                (DOWNGRADE_SET, "downgrade_info_set", Box::new(set))
             }
             ClusterChange::Other { .. } => return None,
         })
@@ -174,21 +169,15 @@ impl ClusterRequest {
                     change = ClusterVersion::from_semver(&set.ver).map(ClusterChange::Version);
                 }
                 (ATTRIBUTES_SET, Value::Bytes(set)) => {
-                    let AttributesSet {
-                        member_id: member,
-                        member_attributes: Attributes { name, client_urls },
-                    } = message::decode(set)?;
-                    change = Some(ClusterChange::Attributes(MemberAttributes {
-                        member,
-                        name,
-                        client_urls,
-                    }));
+                    let set: AttributesSet = message::decode(set)?;
+                    let Attributes { name, client_urls } = set.member_attributes;
+                    let attributes = MemberAttributes { member: set.member_id, name, client_urls };
+                    change = Some(ClusterChange::Attributes(attributes));
                 }
                 (DOWNGRADE_SET, Value::Bytes(set)) => {
                     let set: DowngradeSet = message::decode(set)?;
-                    change = Some(ClusterChange::Downgrade(
-                        ClusterVersion::from_semver(&set.ver).filter(|_| set.enabled),
-                    ));
+                    let target = ClusterVersion::from_semver(&set.ver).filter(|_| set.enabled);
+                    change = Some(ClusterChange::Downgrade(target));
                 }
                 _ => {}
             }
@@ -217,8 +206,7 @@ impl ClusterChange {
         }
         let member = member_of(path)?;
         let json = Json::parse(value).ok()?;
-        let list = json.get("clientURLs").and_then(Json::list).unwrap_or_default();
-        let client_urls = list.iter().filter_map(Json::text).map(str::to_string).collect();
+        let client_urls = Member::from_value(&json).0.client_urls;
         let name = json.get("name").and_then(Json::text)?.to_string();
         Some(ClusterChange::Attributes(MemberAttributes { member, name, client_urls }))
     }
@@ -281,7 +269,7 @@ mod tests {
     use crate::etcd::server::{EntryData, InternalRaftRequest, client_url};
 
     #[test]
-    fn a_name_comes_back_and_is_no_request() {
+    fn published_attributes_decode_as_a_cluster_request() {
         let client_urls = vec![client_url(crate::base::MachineId(6))];
         let attributes = MemberAttributes { member: 6, name: "n6".into(), client_urls };
         let request =

@@ -5,10 +5,8 @@ use crate::{
     etcd::{
         raft::RawNode,
         server::{
-            Cluster, Cx, MoveLeaderResponse, ReplyTo, Response, RpcError, Waiter,
-            failure::{Failure, fault},
-            timeouts::GiveUp,
-            trace,
+            Cluster, Cx, Failure, GiveUp, MoveLeaderResponse, ReplyTo, Response, RpcError, Waiter,
+            failure::fault, trace,
         },
     },
 };

@@ -13,7 +13,7 @@ use crate::{
     },
     etcd::{
         raft::{ConfChange, ConfChangeType},
-        server::api::address::{client_url, machine_of_peer_url, peer_url},
+        server::{client_url, machine_of_peer_url, peer_url},
     },
 };
 
@@ -116,7 +116,7 @@ impl Member {
         Ok(Member::from_value(&Json::parse(text)?))
     }
 
-    fn from_value(json: &Json) -> (Member, bool) {
+    pub(super) fn from_value(json: &Json) -> (Member, bool) {
         let texts = |name| {
             let list = json.get(name).and_then(Json::list).unwrap_or_default();
             list.iter().filter_map(|url| url.text().map(str::to_string)).collect()
@@ -193,7 +193,7 @@ mod tests {
 
     /// The IDs that a real 3.5.16 gave to three members at these addresses and to their cluster.
     #[test]
-    fn ids_are_those_of_a_real_etcd() {
+    fn ids_match_those_of_a_real_etcd() {
         let members: Vec<Member> = MachineId::first(3).map(Member::initial).collect();
         let ids: Vec<NodeId> = members.iter().map(|member| member.id).collect();
         assert_eq!(ids, [0xbdae_9bbc_11dd_390d, 0x0294_3212_f5e2_cf73, 0x3760_a4ec_3b84_f7fa]);
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_added_a_second_later_is_somebody_else() {
+    fn a_member_added_a_second_later_gets_another_id() {
         let urls = vec![peer_url(MachineId(2))];
         let at = |us| Member::added(urls.clone(), false, Time(us)).id;
         assert_eq!(at(0), at(999_999));
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn the_json_is_gos() {
+    fn a_member_has_the_same_json_as_in_etcd() {
         let initial = Member::initial(MachineId(3));
         let text =
             r#"{"id":3990370604368066554,"peerURLs":["http://127.0.0.1:23803"],"name":"n3"}"#;

@@ -17,9 +17,8 @@ use crate::{
     etcd::{
         raft::ConfState,
         server::{
-            Cluster, Cx, Fatal, Member, MemberAttributes, MemberChange, RpcError, Trace,
-            apply::applied::Applied,
-            bootstrap::refusal::Refusal,
+            Applied, Cluster, Cx, Fatal, Member, MemberAttributes, MemberChange, Refusal, RpcError,
+            Trace,
             trace::{Row, Then},
         },
     },
@@ -48,12 +47,9 @@ impl Applied {
     /// Traces the members that have just been read.
     pub fn trace_members(&self, release: &Release, then: Then, traces: &mut Sink<Trace>) {
         if self.cluster.members().next().is_some() {
-            let cluster = || Box::new(self.cluster.clone());
-            traces.push(|| Row::MembersRecovered {
-                cluster: cluster(),
-                from_rows: release.reads_member_rows(),
-                then,
-            });
+            let (cluster, from_rows) =
+                (|| Box::new(self.cluster.clone()), release.reads_member_rows());
+            traces.push(|| Row::MembersRecovered { cluster: cluster(), from_rows, then });
         }
     }
 
@@ -64,10 +60,8 @@ impl Applied {
                 None => traces.push(|| Row::RowUnchecked { member: row.id }),
                 Some(known) if row.is_learner && !known.is_learner => {
                     traces.push(|| Row::RowCorrected { member: row.id, by_snapshot: true });
-                    rows::save_member(
-                        self.store.backend_mut(),
-                        &Member { is_learner: false, ..row.clone() },
-                    );
+                    let voter = Member { is_learner: false, ..row.clone() };
+                    rows::save_member(self.store.backend_mut(), &voter);
                 }
                 Some(_) => {}
             }
@@ -95,11 +89,8 @@ impl Applied {
         change: &MemberChange,
         is_new: bool,
     ) -> Result<(), RpcError> {
-        let then = if is_new || !cx.release.reads_member_rows() {
-            Some(&self.cluster)
-        } else {
-            self.v2.as_ref()
-        };
+        let is_current = is_new || !cx.release.reads_member_rows();
+        let then = if is_current { Some(&self.cluster) } else { self.v2.as_ref() };
         then.map_or(Ok(()), |cluster| cluster.validate(change, self.max_learners))
     }
 

@@ -7,7 +7,6 @@
 
 pub mod cluster;
 pub(crate) mod cluster_request;
-mod downgrade;
 pub(crate) mod leader_move;
 pub mod member;
 pub(crate) mod member_stores;
@@ -17,9 +16,8 @@ pub(crate) mod v2store;
 pub mod version;
 
 use super::{
-    Cx, Fatal, Response, RpcError,
+    Applied, Cx, Fatal, Response, RpcError,
     api::messages::*,
-    apply::applied::Applied,
     trace::{self, MemberRequest},
 };
 use crate::{
@@ -104,7 +102,7 @@ impl Membership {
     }
 
     /// Returns the release that a member answers with, or why it doesn't answer (`getVersion`).
-    pub fn release_of(&self, cx: &Cx<'_>, member: &Member) -> Result<&'static Release, Silent> {
+    fn release_of(&self, cx: &Cx<'_>, member: &Member) -> Result<&'static Release, Silent> {
         let peer = self.connections.get(&member.id).map(|peer| peer.release);
         peer.or((member.id == cx.id).then_some(cx.release)).ok_or_else(|| Silent {
             member: member.id,
@@ -184,7 +182,7 @@ impl Membership {
         Err(RpcError::ClusterUnhealthy)
     }
 
-    /// Applies the change at `index`, and returns the answer for the client. `asked` is true if that client is waiting here. If
+    /// Applies the change at `index`, and returns the answer for the client. `has_client` is true if it is waiting here. If
     /// the change is no longer valid, raft gets it with the member ID `NONE`, so that it accepts the next change.
     pub fn apply(
         &mut self,
@@ -192,12 +190,12 @@ impl Membership {
         (applied, node): (&mut Applied, &mut RawNode),
         index: Index,
         mut change: ConfChange,
-        asked: bool,
+        has_client: bool,
     ) -> Result<Result<Response, RpcError>, Fatal> {
         let what = MemberChange::from_conf_change(&change);
         let what = what.map_err(|reason| Fatal::BadEntry { index, reason })?;
         let (member, kind) = (change.node_id, change.change_type);
-        let is_new = index > applied.consistent.0;
+        let is_new = index > applied.consistent.index;
         let remove_zombies = |cx: &mut Cx<'_>, applied: &mut Applied| {
             if is_new {
                 applied.remove_zombies(cx, "if needed after confState changed");
@@ -228,7 +226,7 @@ impl Membership {
                 member,
                 peer_urls,
                 promoted,
-                asked,
+                asked: has_client,
                 is_ignored,
             }
         });
@@ -246,7 +244,7 @@ impl Membership {
         index: Index,
         change: &ConfChangeV2,
     ) -> Result<(), Fatal> {
-        let is_new = index > applied.consistent.0;
+        let is_new = index > applied.consistent.index;
         if !is_new && !cx.release.has_v2_store() {
             return Ok(());
         }
@@ -275,6 +273,22 @@ impl Membership {
             cx.trace(|| trace::Membership::RemovedSelf { index });
             self.removed_at = Some(cx.now);
         }
+    }
+
+    /// Asks all members for their releases. Returns the answers, and the members that don't answer (`getMembersVersions`).
+    pub fn ask_releases(
+        &self,
+        cx: &Cx<'_>,
+        cluster: &Cluster,
+    ) -> (Vec<(NodeId, &'static Release)>, Vec<Silent>) {
+        let (mut known, mut unknown) = (Vec::new(), Vec::new());
+        for member in cluster.members() {
+            match self.release_of(cx, member) {
+                Ok(release) => known.push((member.id, release)),
+                Err(silent) => unknown.push(silent),
+            }
+        }
+        (known, unknown)
     }
 }
 

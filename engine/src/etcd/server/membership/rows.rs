@@ -13,8 +13,7 @@ use crate::{
 /// Returns the cluster as the rows describe it (`MustReadMembersFromBackend`).
 pub fn read(backend: &Backend) -> Cluster {
     let members = backend.rows(Bucket::Members).filter_map(|(_, row)| Member::from_json(row).ok());
-    let id = |key: &[u8]| NodeId::from_str_radix(str::from_utf8(key).ok()?, 16).ok();
-    let removed = backend.rows(Bucket::MembersRemoved).filter_map(|(key, _)| id(key));
+    let removed = ids(backend, Bucket::MembersRemoved);
     let version = version(backend, Bucket::Cluster, CLUSTER_VERSION);
     let mut cluster = Cluster::from_members(members.map(|(member, _)| member), removed, version);
     let target = json(backend, Bucket::Cluster, DOWNGRADE)
@@ -30,12 +29,8 @@ pub(crate) fn conf_state(backend: &Backend) -> ConfState {
     let saved = json(backend, Bucket::Meta, "confState");
     let field = |name| saved.as_ref().and_then(|it| it.get(name));
     let ids = |name| -> Vec<NodeId> {
-        field(name)
-            .and_then(Json::list)
-            .unwrap_or_default()
-            .iter()
-            .filter_map(Json::number)
-            .collect()
+        let list = field(name).and_then(Json::list).unwrap_or_default();
+        list.iter().filter_map(Json::number).collect()
     };
     if !ids("voters_outgoing").is_empty() {
         return ConfState {
@@ -49,6 +44,12 @@ pub(crate) fn conf_state(backend: &Backend) -> ConfState {
     let cluster = read(backend);
     let voters = cluster.voting_members().map(|member| member.id).collect();
     ConfState { voters, learners: cluster.learners(), ..ConfState::default() }
+}
+
+/// Returns the member IDs that are the keys of a bucket.
+pub(crate) fn ids(backend: &Backend, bucket: Bucket) -> impl Iterator<Item = NodeId> {
+    let id = |key: &[u8]| NodeId::from_str_radix(str::from_utf8(key).ok()?, 16).ok();
+    backend.rows(bucket).filter_map(move |(key, _)| id(key))
 }
 
 pub(super) fn save_member(backend: &mut Backend, member: &Member) {

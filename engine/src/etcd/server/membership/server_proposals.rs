@@ -5,16 +5,18 @@
 //! its data is never older than its start. These entries are in the log just as in etcd's: after three members have started, the
 //! log has 8 entries.
 
+use super::version::answer_downgrade;
 use crate::{
-    base::{Bytes, Index, NONE, Time},
+    base::{Bytes, Index, NONE, NodeId, Time},
     etcd::{
-        lease::LeaseId,
+        lease::{Checkpoint, LeaseId},
         raft::EntryType,
         server::{
-            AlarmType, AuthInfo, ClusterChange, ClusterRequest, ClusterVersion, Cx, EtcdServer,
-            Fatal, HealthRequest, MemberAttributes, Parked, Refusal, ReplyTo, Request, RpcError,
-            Timer, TimerToken, Waiter, api::codec, client_url, failure::taken, timeouts::GiveUp,
-            trace,
+            AlarmRequest, AlarmType, AuthInfo, ClusterChange, ClusterRequest, ClusterVersion,
+            CompactionRequest, Cx, EtcdServer, Fatal, GiveUp, LeaseCheckpointRequest,
+            LeaseRevokeRequest, MemberAttributes, Parked, Proposer, Refusal, ReplyTo, Request,
+            RpcError, Timer, TimerToken, Waiter, api::codec, auth::ROOT, client_url,
+            failure::taken, trace,
         },
     },
 };
@@ -85,69 +87,35 @@ impl ServerProposals {
         }
         Some(())
     }
+
+    /// Returns what a proposal is for, if it's one of the server's own.
+    pub fn get(&self, request_id: u64) -> Option<ServerRequest> {
+        Some(self.waiting.get(&request_id)?.own)
+    }
 }
 
-impl EtcdServer {
-    /// Returns true if this process serves clients.
-    pub fn is_ready(&self) -> bool {
-        self.membership.is_published()
-    }
-
-    /// Returns the server's own proposals, by request ID.
-    pub fn own_proposals(&self) -> &BTreeMap<u64, ServerProposal> {
-        &self.own.waiting
-    }
-
-    /// Pretends that this member has just proposed to revoke a lease.
-    #[cfg(test)]
-    pub(crate) fn pretend_to_revoke(&mut self, id: LeaseId, since: Time) {
-        let timer = TimerToken { number: 0, what: Timer::EndOwn(0) };
-        self.own.waiting.insert(
-            7,
-            ServerProposal { own: ServerRequest::Revoke(id), since, timer, refused: None },
-        );
-    }
-
+impl Proposer<'_> {
     /// Publishes this member's name and client addresses.
     pub(crate) fn publish(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         let (name, client_urls) = (self.machine.to_string(), vec![client_url(self.machine)]);
-        let attributes = MemberAttributes { member: self.id, name, client_urls };
+        let attributes = MemberAttributes { member: cx.id, name, client_urls };
         self.propose_to_cluster(cx, ServerRequest::Publish, ClusterChange::Attributes(attributes))
     }
 
-    /// With `--enable-v2`, a probe of `/health` reads the v2 store through the log (`checkV2Health`).
-    pub(crate) fn probe_v2(&mut self, cx: &mut Cx<'_>, probe: &HealthRequest) -> Result<(), Fatal> {
-        if !self.serves_v2 || !probe.path.starts_with("/health") {
-            return Ok(());
-        }
-        let read = ClusterChange::Other { method: "QGET".into(), path: String::new() };
-        self.propose_to_cluster(cx, ServerRequest::V2Read, read)
-    }
-
     /// Proposes an entry about the cluster, in the form that this release writes.
-    pub(super) fn propose_to_cluster(
+    pub(crate) fn propose_to_cluster(
         &mut self,
         cx: &mut Cx<'_>,
         own: ServerRequest,
         change: ClusterChange,
     ) -> Result<(), Fatal> {
         let (id, is_v2) =
-            (cx.next_id(), !self.release.writes_v3_entries() && own != ServerRequest::EndDowngrade);
+            (cx.next_id(), !cx.release.writes_v3_entries() && own != ServerRequest::EndDowngrade);
         self.submit_own(cx, own, (id, ClusterRequest { id, change, is_v2 }.encode()), None)
     }
 
-    /// Proposes a request on the server's own account.
-    pub(crate) fn propose_own(
-        &mut self,
-        cx: &mut Cx<'_>,
-        own: ServerRequest,
-        request: &Request,
-    ) -> Result<(), Fatal> {
-        self.propose_own_for(cx, own, request, None)
-    }
-
-    /// Does the same, and keeps a `refused` client waiting until the proposal is over.
-    pub(crate) fn propose_own_for(
+    /// Proposes a request on the server's own account. A `refused` client waits until the proposal is over.
+    fn propose_own(
         &mut self,
         cx: &mut Cx<'_>,
         own: ServerRequest,
@@ -155,8 +123,10 @@ impl EtcdServer {
         refused: Option<ReplyTo>,
     ) -> Result<(), Fatal> {
         let id = cx.next_id();
-        let sender = if matches!(own, ServerRequest::Revoke(_)) {
-            self.root_info()
+        // a lease ends in root's name, so that no permission on its keys can keep it alive (etcd `WithRoot`)
+        let sender = if matches!(own, ServerRequest::Revoke(_)) && self.applied.users().is_enabled()
+        {
+            AuthInfo { username: ROOT.into(), revision: self.applied.users().revision() }
         } else {
             AuthInfo::default()
         };
@@ -172,7 +142,7 @@ impl EtcdServer {
         (request_id, data): (u64, Bytes),
         refused: Option<ReplyTo>,
     ) -> Result<(), Fatal> {
-        let timer = cx.set_timer(Timer::EndOwn(request_id), self.request_timeout);
+        let timer = cx.set_timer(Timer::EndOwn(request_id), cx.request_timeout);
         self.own.waiting.insert(request_id, ServerProposal { own, since: cx.now, timer, refused });
         let entry = Parked { request_id, entry_type: EntryType::Normal, data };
         if self.node.raft.lead == NONE {
@@ -215,7 +185,9 @@ impl EtcdServer {
         cx.trace(|| trace::Publish::OwnTimedOut { request_id, own, since, error: why });
         match own {
             ServerRequest::Publish => self.publish(cx)?,
-            ServerRequest::Compact { revision } => self.auto_compacted(cx, revision, None),
+            ServerRequest::Compact { .. } => {
+                self.compactor.check_later(cx, self.applied.store.revision())
+            }
             ServerRequest::Checkpoint { renewed: Some(id) } => {
                 self.leases.checkpoint_failed(cx, id, &error)
             }
@@ -229,6 +201,62 @@ impl EtcdServer {
         Ok(())
     }
 
+    /// Proposes an alarm in the name of `member_id`. A `refused` client gets its error once the alarm is applied.
+    pub(crate) fn raise_alarm(
+        &mut self,
+        cx: &mut Cx<'_>,
+        alarm: AlarmType,
+        member_id: NodeId,
+        refused: Option<ReplyTo>,
+    ) -> Result<(), Fatal> {
+        let request =
+            AlarmRequest { action: AlarmRequest::ACTIVATE, member_id, alarm: alarm as i32 };
+        self.propose_own(cx, ServerRequest::Alarm(alarm), &Request::Alarm(request), refused)
+    }
+
+    pub(crate) fn revoke(&mut self, cx: &mut Cx<'_>, expired: Vec<LeaseId>) -> Result<(), Fatal> {
+        expired.into_iter().try_for_each(|id| {
+            let request = Request::LeaseRevoke(LeaseRevokeRequest { id });
+            self.propose_own(cx, ServerRequest::Revoke(id), &request, None)
+        })
+    }
+
+    pub(crate) fn checkpoint(
+        &mut self,
+        cx: &mut Cx<'_>,
+        checkpoints: Vec<Checkpoint>,
+        renewed: Option<LeaseId>,
+    ) -> Result<(), Fatal> {
+        let request = Request::LeaseCheckpoint(LeaseCheckpointRequest { checkpoints });
+        self.propose_own(cx, ServerRequest::Checkpoint { renewed }, &request, None)
+    }
+
+    /// Proposes to compact old revisions.
+    pub(crate) fn compact(&mut self, cx: &mut Cx<'_>, revision: i64) -> Result<(), Fatal> {
+        let request = Request::Compact(CompactionRequest { revision, physical: false });
+        self.propose_own(cx, ServerRequest::Compact { revision }, &request, None)
+    }
+}
+
+impl EtcdServer {
+    /// Returns true if this process serves clients.
+    pub fn is_ready(&self) -> bool {
+        self.membership.is_published()
+    }
+
+    /// Returns the server's own proposals, by request ID.
+    pub fn own_proposals(&self) -> &BTreeMap<u64, ServerProposal> {
+        &self.own.waiting
+    }
+
+    /// Pretends that this member has just proposed to revoke a lease.
+    #[cfg(test)]
+    pub(crate) fn pretend_to_revoke(&mut self, id: LeaseId, since: Time) {
+        let timer = TimerToken { number: 0, what: Timer::EndOwn(0) };
+        let own = ServerRequest::Revoke(id);
+        self.own.waiting.insert(7, ServerProposal { own, since, timer, refused: None });
+    }
+
     /// Applies the entry at `index`, which is about the cluster.
     pub(crate) fn apply_to_cluster(
         &mut self,
@@ -236,7 +264,7 @@ impl EtcdServer {
         index: Index,
         request: ClusterRequest,
     ) -> Result<(), Fatal> {
-        let (is_new, release) = (index > self.applied.consistent.0, self.release);
+        let (is_new, release) = (index > self.applied.consistent.index, self.release);
         match request.change {
             ClusterChange::Other { method, path } => {
                 // 3.7 mistakes a v2 request without a path for an empty read
@@ -251,12 +279,20 @@ impl EtcdServer {
                 cx.trace(|| trace::Publish::Published { index, member: attributes.member });
                 self.applied.set_attributes(cx, attributes, is_new);
             }
-            ClusterChange::Version(version) => self.set_version(cx, index, version)?,
+            ClusterChange::Version(version) => self.versions.set_version(
+                cx,
+                (&mut self.applied, &mut self.snapshots),
+                index,
+                version,
+            )?,
             ClusterChange::Downgrade(target) => {
-                self.set_downgrade(cx, (index, request.id), target);
-                // 3.5 applies this entry, but doesn't tell the waiter
+                self.versions.set_downgrade(cx, &mut self.applied, index, target);
+                // 3.5 applies this entry, but lets whatever waits for it time out
                 if !release.leads_downgrades() {
                     return Ok(());
+                }
+                if let Some(to) = self.proposals.end(cx, request.id) {
+                    answer_downgrade(cx, &self.applied, to);
                 }
             }
         }

@@ -76,20 +76,10 @@ pub(crate) fn load(text: &[u8]) -> Option<Loaded> {
         let leaf = |name: &str| -> Option<Json> {
             Json::parse(child(&node, name)?.get("Value")?.text()?.as_bytes()).ok()
         };
-        let (raft, own) = (leaf("raftAttributes"), leaf("attributes"));
-        let urls = |json: &Option<Json>, name: &str| -> Vec<String> {
-            let list = json.as_ref().and_then(|json| json.get(name)?.list()).unwrap_or_default();
-            list.iter().filter_map(|url| url.text().map(str::to_string)).collect()
-        };
-        let name = own.as_ref().and_then(|own| own.get("name")?.text()).unwrap_or_default();
-        Member {
-            id,
-            peer_urls: urls(&raft, "peerURLs"),
-            is_learner: raft.as_ref().and_then(|raft| raft.get("isLearner"))
-                == Some(&Json::Bool(true)),
-            name: name.to_string(),
-            client_urls: urls(&own, "clientURLs"),
-        }
+        let part = |name| leaf(name).map(|json| Member::from_value(&json).0).unwrap_or_default();
+        let (Member { peer_urls, is_learner, .. }, own) =
+            (part("raftAttributes"), part("attributes"));
+        Member { id, peer_urls, is_learner, ..own }
     });
     let removed = ids(child(&cluster, "removed_members")).into_iter().map(|(id, _)| id);
     let version = child(&cluster, "version");
@@ -150,7 +140,7 @@ mod tests {
     use serde_json::Value;
 
     #[test]
-    fn the_members_stand_where_etcd_looks_for_them() {
+    fn members_are_saved_at_the_paths_that_etcd_reads() {
         let member = Member {
             id: 26,
             peer_urls: vec!["http://10.0.0.1:2380".into()],

@@ -16,13 +16,8 @@ use crate::{
     etcd::{
         backend::{Db, Written},
         server::{
-            Failpoint, InternalRaftRequest, Response, ResponseHeader, SnapshotResponse,
-            cx::Cx,
-            etcd_server::EtcdServer,
-            input::ReplyTo,
-            maintenance::defrag::Defrag,
-            token::{DiskToken, Timer, TimerToken, Write},
-            trace,
+            Cx, DiskToken, Failpoint, InternalRaftRequest, ReplyTo, Response, ResponseHeader,
+            SnapshotResponse, Storage, Timer, TimerToken, Write, trace,
         },
         snap,
     },
@@ -76,9 +71,25 @@ impl Commits {
     pub fn current(&self) -> Option<&Commit> {
         self.writing.front()
     }
+
+    /// Writes the new pages of the first transaction. None of them is in use yet.
+    fn write_pages(&mut self, cx: &mut Cx<'_>) {
+        let Some(commit) = self.writing.front_mut() else { return };
+        commit.since = cx.now;
+        let write = |(offset, data): &(u64, _)| write_page(*offset, data);
+        let mut ops = Vec::with_capacity(commit.written.pages.len() + 3);
+        if let Some(len) = commit.written.grow {
+            ops.push(DiskOp::Truncate { path: snap::DB.into(), len });
+            ops.push(DiskOp::Sync { path: snap::DB.into() });
+        }
+        ops.extend(commit.written.pages.iter().map(write));
+        ops.push(DiskOp::Sync { path: snap::DB.into() });
+        commit.token = Some(cx.write(Write::Batch, ops));
+        cx.reach(Failpoint::BeforeSyncDataPages);
+    }
 }
 
-impl EtcdServer {
+impl Storage<'_> {
     /// Commits the batch if it's full, or makes sure that it's committed in time.
     pub(crate) fn watch_batch(&mut self, cx: &mut Cx<'_>) {
         let pending = self.applied.store.backend().pending();
@@ -106,37 +117,16 @@ impl EtcdServer {
         let changes = self.applied.store.backend().pending() as u64;
         let conf_state = self.conf_state();
         self.applied.save_progress(&conf_state);
-        let index = self.applied.consistent.0.max(self.applied.index);
+        let index = self.applied.consistent.index.max(self.applied.index);
         let Some(written) = self.applied.store.backend_mut().commit() else { return };
         cx.reach(Failpoint::BeforeCommit);
         let (txid, pages) = (written.txid, written.pages.len() as u64);
         cx.trace(|| trace::Database::BatchCommitting { txid, changes, pages, index });
-        self.commits.writing.push_back(Commit {
-            index,
-            pages_safe: false,
-            written,
-            token: None,
-            since: cx.now,
-        });
+        let commit = Commit { index, pages_safe: false, written, token: None, since: cx.now };
+        self.commits.writing.push_back(commit);
         if self.commits.writing.len() == 1 {
-            self.write_pages(cx);
+            self.commits.write_pages(cx);
         }
-    }
-
-    /// Writes the new pages of the first transaction. None of them is in use yet.
-    fn write_pages(&mut self, cx: &mut Cx<'_>) {
-        let Some(commit) = self.commits.writing.front_mut() else { return };
-        commit.since = cx.now;
-        let write = |(offset, data): &(u64, _)| write_page(*offset, data);
-        let mut ops = Vec::with_capacity(commit.written.pages.len() + 3);
-        if let Some(len) = commit.written.grow {
-            ops.push(DiskOp::Truncate { path: snap::DB.into(), len });
-            ops.push(DiskOp::Sync { path: snap::DB.into() });
-        }
-        ops.extend(commit.written.pages.iter().map(write));
-        ops.push(DiskOp::Sync { path: snap::DB.into() });
-        commit.token = Some(cx.write(Write::Batch, ops));
-        cx.reach(Failpoint::BeforeSyncDataPages);
     }
 
     /// Handles the end of one of a transaction's two writes. Does nothing if another file has replaced the database in the
@@ -163,10 +153,10 @@ impl EtcdServer {
             self.commits.committed = index;
             match self.commits.writing.is_empty() {
                 true => {
-                    self.database_safe(cx);
-                    self.write_new_database(cx);
+                    self.snapshots.database_safe(cx);
+                    self.defrag.write_new_database(cx);
                 }
-                false => self.write_pages(cx),
+                false => self.commits.write_pages(cx),
             }
             return;
         }
@@ -180,10 +170,10 @@ impl EtcdServer {
 
     /// Drops all transactions for the old file, because another file has replaced the database.
     pub(super) fn database_replaced(&mut self, cx: &mut Cx<'_>) {
-        let (timer, committed) = (self.commits.timer, self.applied.consistent.0);
-        self.commits = Commits { committed, ..Commits::default() };
+        let (timer, committed) = (self.commits.timer, self.applied.consistent.index);
+        *self.commits = Commits { committed, ..Commits::default() };
         cx.stop_timer(timer);
-        self.database_safe(cx);
+        self.snapshots.database_safe(cx);
         self.defrag_again(cx);
     }
 
@@ -194,20 +184,10 @@ impl EtcdServer {
         let bytes = blob.len() as u64;
         cx.trace(|| trace::Database::CopySent { bytes });
         blob.extend(sha256(&blob));
-        let version = self.storage_version().map(|version| version.semver());
+        let version = self.applied.storage_version(cx.release).map(|version| version.semver());
         let (header, version) = (ResponseHeader::default(), version.unwrap_or_default());
         let response = SnapshotResponse { header, blob: blob.into(), version };
         cx.reply(to, Ok(Response::Snapshot(response)));
-    }
-
-    /// Returns the state of defragmentations.
-    pub fn defrag(&self) -> &Defrag {
-        &self.defrag
-    }
-
-    /// Returns the transactions that are being written to the disk.
-    pub fn commits(&self) -> &Commits {
-        &self.commits
     }
 }
 

@@ -17,11 +17,8 @@ use super::snapshot_transfer::Transfers;
 use crate::{
     base::{Bytes, DiskOp, Index},
     etcd::{
-        raft::{
-            StorageError,
-            message::{ConfState, Snapshot},
-        },
-        server::{Failpoint, cx::Cx, etcd_server::EtcdServer, input::Fatal, token::Write, trace},
+        raft::{ConfState, Snapshot, StorageError},
+        server::{Cx, Failpoint, Fatal, Storage, Write, trace},
         snap, wal,
     },
 };
@@ -64,7 +61,19 @@ enum SnapshotStage {
     Disk,
 }
 
-impl EtcdServer {
+impl Snapshots {
+    /// Writes the `.snap` file of a waiting snapshot, because the database now has all applied entries on the disk.
+    pub(super) fn database_safe(&mut self, cx: &mut Cx<'_>) {
+        let Some(saving) = &mut self.saving else { return };
+        let SnapshotStage::Database(file) = &mut saving.step else { return };
+        let mut ops = Vec::new();
+        put_file(&saving.path, std::mem::take(file), &mut ops);
+        saving.step = SnapshotStage::Disk;
+        cx.write(Write::SnapshotFile, ops);
+    }
+}
+
+impl Storage<'_> {
     /// Begins a snapshot if enough entries have been applied since the last one.
     pub(crate) fn trigger_snapshot(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         let (applied, last, count) =
@@ -92,16 +101,6 @@ impl EtcdServer {
         Ok(())
     }
 
-    /// Writes the `.snap` file of a waiting snapshot, because the database now has all applied entries on the disk.
-    pub(super) fn database_safe(&mut self, cx: &mut Cx<'_>) {
-        let Some(saving) = &mut self.snapshots.saving else { return };
-        let SnapshotStage::Database(file) = &mut saving.step else { return };
-        let mut ops = Vec::new();
-        put_file(&saving.path, std::mem::take(file), &mut ops);
-        saving.step = SnapshotStage::Disk;
-        cx.write(Write::SnapshotFile, ops);
-    }
-
     /// Adds the snapshot's record to the log, because the `.snap` file is safe.
     pub(crate) fn snapshot_file_written(&mut self, cx: &mut Cx<'_>) {
         let Some(saving) = &self.snapshots.saving else { return };
@@ -125,7 +124,7 @@ impl EtcdServer {
     /// more than the catch-up entries always gets a snapshot.
     fn cut_log(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         let (applied, snapshots) = (self.applied.index, &mut self.snapshots);
-        if !self.release.cuts_log_often()
+        if !cx.release.cuts_log_often()
             || applied <= snapshots.last_cut.max(snapshots.last) + CUT_EVERY
         {
             return Ok(());
@@ -178,18 +177,6 @@ impl EtcdServer {
     /// Returns the configuration as of the last applied entry.
     pub(crate) fn conf_state(&self) -> ConfState {
         self.node.raft.tracker.conf_state()
-    }
-
-    /// Returns the state of this process's snapshots.
-    pub fn snapshots(&self) -> &Snapshots {
-        &self.snapshots
-    }
-
-    /// Returns true while an fsync is under way.
-    pub fn is_writing(&self) -> bool {
-        self.in_fsync.is_some()
-            || self.snapshots.saving.is_some()
-            || self.snapshots.transfers.is_receiving()
     }
 }
 

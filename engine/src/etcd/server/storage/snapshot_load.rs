@@ -7,11 +7,10 @@ use crate::{
     base::{Bytes, DiskOp, Index, Release, collections::small::SmallMap},
     etcd::{
         backend::{Backend, schema},
-        raft::message::{Snapshot, SnapshotMetadata},
+        raft::{Snapshot, SnapshotMetadata},
         server::{
-            Cluster, Refusal, ServerConfig,
+            Cluster, Fatal, Output, Refusal, ServerConfig,
             bootstrap::new_database,
-            input::{Fatal, Output},
             membership::{rows, v2store},
             trace,
         },

@@ -20,15 +20,10 @@ use crate::{
     base::{Bytes, DiskOp, Index, NodeId, Sink, Time, collections::small::SmallMap},
     etcd::{
         backend::{Backend, Db},
-        raft::message::{Message, MessageType, Snapshot, SnapshotMetadata},
+        raft::{Message, MessageType, Snapshot, SnapshotMetadata},
         server::{
-            apply::applied::cluster_of,
-            cx::Cx,
-            etcd_server::EtcdServer,
-            failure::fault,
-            input::{Effect, Fatal},
-            token::{DiskToken, Write},
-            trace,
+            Cx, DiskToken, Effect, EtcdServer, Fatal, Storage, Write, apply::applied::cluster_of,
+            failure::fault, trace,
         },
         snap,
     },
@@ -101,19 +96,32 @@ impl Transfers {
     pub(crate) fn found(&mut self, index: Index, db: Bytes) {
         self.received.insert(index, db);
     }
-}
 
-impl EtcdServer {
     /// Takes `MsgSnap` out of raft's messages, because snapshots are sent separately.
-    pub(crate) fn take_snapshot_messages(&mut self, messages: &mut Vec<Message>) {
-        let requested = &mut self.snapshots.transfers.requested;
+    pub(crate) fn take_requests(&mut self, messages: &mut Vec<Message>) {
         for message in messages.extract_if(.., |m| m.msg_type == MessageType::Snap) {
-            if requested.len() < REQUESTED_MAX {
-                requested.push_back(message);
+            if self.requested.len() < REQUESTED_MAX {
+                self.requested.push_back(message);
             }
         }
     }
 
+    /// Handles a leader's snapshot. Its database must be safe on the disk first.
+    pub(crate) fn receive(&mut self, cx: &mut Cx<'_>, message: Box<Message>, db: Bytes) {
+        let Some(snapshot) = &message.snapshot else { return };
+        let (index, token) = (snapshot.metadata.index, cx.next_token(Write::ReceivedDatabase));
+        let (from, bytes) = (message.from, db.len() as u64);
+        cx.trace(|| trace::Snapshot::SnapshotReceiving { from, index, bytes });
+        let temporary = format!("{}tmp{}", snap::DIR, token.number);
+        let mut ops = Vec::new();
+        put_file(&temporary, db.clone(), &mut ops);
+        ops.push(DiskOp::Rename { from: temporary, to: snap::db_name(index) });
+        cx.effect(Effect::Disk(token, ops));
+        self.incoming.insert(token, Incoming { message, db });
+    }
+}
+
+impl Storage<'_> {
     /// Sends the snapshot that was requested first, if any (etcd `createMergedSnapshotMessage`).
     pub(crate) fn send_snapshot(&mut self, cx: &mut Cx<'_>) {
         // a database can't be written while it's being defragmented
@@ -132,10 +140,8 @@ impl EtcdServer {
         message.snapshot = Some(Rc::new(Snapshot { data, metadata }));
         let bytes = db.len() as u64;
         cx.trace(|| trace::Snapshot::SnapshotSending { to, index, bytes });
-        self.snapshots
-            .transfers
-            .sent
-            .insert(to, Sent { index, since: cx.now, bytes, arrived: None });
+        let sent = Sent { index, since: cx.now, bytes, arrived: None };
+        self.snapshots.transfers.sent.insert(to, sent);
         cx.effect(Effect::SendSnapshot { message: Box::new(message), db });
     }
 
@@ -180,20 +186,6 @@ impl EtcdServer {
         late.into_iter().try_for_each(|to| self.snapshot_status(cx, to, true))
     }
 
-    /// Handles a leader's snapshot. Its database must be safe on the disk first.
-    pub(crate) fn receive_snapshot(&mut self, cx: &mut Cx<'_>, message: Box<Message>, db: Bytes) {
-        let Some(snapshot) = &message.snapshot else { return };
-        let (index, token) = (snapshot.metadata.index, cx.next_token(Write::ReceivedDatabase));
-        let (from, bytes) = (message.from, db.len() as u64);
-        cx.trace(|| trace::Snapshot::SnapshotReceiving { from, index, bytes });
-        let temporary = format!("{}tmp{}", snap::DIR, token.number);
-        let mut ops = Vec::new();
-        put_file(&temporary, db.clone(), &mut ops);
-        ops.push(DiskOp::Rename { from: temporary, to: snap::db_name(index) });
-        cx.effect(Effect::Disk(token, ops));
-        self.snapshots.transfers.incoming.insert(token, Incoming { message, db });
-    }
-
     /// Passes an incoming snapshot to raft, because its database is now safe. Also reports this to the sender.
     pub(crate) fn snapshot_stored(
         &mut self,
@@ -225,7 +217,9 @@ impl EtcdServer {
         self.wal.save_snapshot(&record_of(snapshot), ops, &mut cx.out.traces);
         self.snapshots.files.push(path);
     }
+}
 
+impl EtcdServer {
     /// Replaces this member's state with the leader's, once the file and the record are safe (etcd `applySnapshot`). Requests
     /// whose entries are part of the snapshot are never answered, because this member didn't apply these entries itself.
     pub(crate) fn apply_snapshot(
@@ -250,26 +244,23 @@ impl EtcdServer {
         let mut reasons = Sink::new(cx.out.traces.on);
         self.applied.restore_store((backend, self.release), cx.clock, &mut reasons)?;
         cx.out.traces.give(&mut reasons);
-        self.database_replaced(cx);
+        self.storage().database_replaced(cx);
         self.watches.restore(cx);
-        self.compact_rows(cx);
-        self.applied.recover_members(
-            self.release,
-            cluster_of(self.release, snapshot)?,
-            &mut cx.out.traces,
-        );
+        self.storage().compact_rows(cx);
+        let v2 = cluster_of(self.release, snapshot)?;
+        self.applied.recover_members(self.release, v2, &mut cx.out.traces);
         self.applied.trace_members(self.release, trace::Then::Reconnects, &mut cx.out.traces);
         if self.release.rewrites_member_rows() && !self.release.reads_member_rows() {
             self.applied.remove_zombies(cx, "during snapshot restore");
             self.applied.correct_learner_rows(&self.applied.cluster.clone(), &mut cx.out.traces);
         }
-        self.check_cluster_version()?;
-        self.follow_versions(cx);
+        self.applied.check_cluster_version(self.release)?;
+        self.versions.follow(cx, &mut self.applied);
         (self.applied.index, self.applied.term, self.snapshots.last) = (index, term, index);
         self.node.storage_mut().apply_snapshot(snapshot.clone())?;
         let revision = self.applied.store.revision();
         cx.trace(|| trace::Snapshot::SnapshotApplied { index, term, applied, revision });
-        self.release_segments(cx, index);
+        self.storage().release_segments(cx, index);
         self.serve_confirmed(cx)
     }
 }

@@ -1,43 +1,13 @@
-//! The reasons for a server's decisions, with one file per subject. `Display` gives a log line in etcd's style, and in etcd's own
+//! The reasons for a server's decisions, with one enum per subject. `Display` gives a log line in etcd's style, and in etcd's own
 //! words where etcd logs the same event.
 
-mod alarm;
-mod apply;
-mod auth;
-mod boot;
-mod database;
-mod forward;
-mod fsync;
-mod leader;
-mod membership;
-mod propose;
-mod publish;
-mod read;
-mod row;
-mod snapshot;
-mod stop;
-mod switch;
-mod version;
-mod watch;
+mod cluster;
+mod request;
+mod storage;
 
-pub use alarm::Alarm;
-pub use apply::Apply;
-pub use auth::Auth;
-pub use boot::{Boot, Stored};
-pub use database::Database;
-pub use forward::Forward;
-pub use fsync::Fsync;
-pub use leader::Leader;
-pub use membership::{MemberRequest, Membership};
-pub use propose::{Propose, TimeoutReason};
-pub use publish::Publish;
-pub use read::Read;
-pub use row::{Row, Then};
-pub use snapshot::Snapshot;
-pub use stop::Stop;
-pub use switch::Switch;
-pub use version::Version;
-pub use watch::Watch;
+pub use cluster::{Leader, MemberRequest, Membership, Publish, Row, Then, Version};
+pub use request::{Alarm, Apply, Auth, Forward, Propose, Read, TimeoutReason, Watch};
+pub use storage::{Boot, Database, Fsync, Snapshot, Stop, Stored, Switch};
 
 use crate::{
     base::decisions,

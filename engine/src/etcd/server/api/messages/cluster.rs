@@ -3,7 +3,7 @@
 use super::ResponseHeader;
 use crate::{
     base::{NodeId, encoding::message::messages},
-    etcd::server::membership::member::Member,
+    etcd::server::Member,
 };
 
 messages! {

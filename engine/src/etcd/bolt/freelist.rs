@@ -11,10 +11,18 @@ use std::collections::BTreeMap;
 pub struct Freelist {
     /// The free pages, ascending.
     free: Vec<u64>,
-    /// Pending pages by the transaction that replaced them. Each has the transaction that wrote it, or 0 if that isn't known.
-    pending: SmallMap<u64, Vec<(u64, u64)>>,
+    /// Pending pages by the transaction that replaced them.
+    pending: SmallMap<u64, Vec<Pending>>,
     /// The transaction that wrote each page, for pages that were written since the file was opened.
     written: BTreeMap<u64, u64>,
+}
+
+/// A page that was replaced.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Pending {
+    page: u64,
+    /// The transaction that wrote it, or 0 if that isn't known.
+    written_by: u64,
 }
 
 impl Freelist {
@@ -26,8 +34,8 @@ impl Freelist {
     /// Takes `count` free pages in a row, and returns the first. None if there aren't that many in a row.
     pub fn allocate(&mut self, txid: u64, count: u64) -> Option<u64> {
         let count = count as usize;
-        let runs = self.free.windows(count.max(1));
-        let at = runs.into_iter().position(|run| run[count - 1] - run[0] == count as u64 - 1)?;
+        let mut runs = self.free.windows(count.max(1));
+        let at = runs.position(|run| run[count - 1] - run[0] == count as u64 - 1)?;
         let first = self.free[at];
         self.free.drain(at..at + count);
         self.written.insert(first, txid);
@@ -36,8 +44,8 @@ impl Freelist {
 
     /// Makes a page and its overflow pages pending, because a transaction has replaced them.
     pub fn free(&mut self, txid: u64, page: u64, overflow: u64) {
-        let by = self.written.remove(&page).unwrap_or(0);
-        let pages = (page..=page + overflow).map(|page| (page, by));
+        let written_by = self.written.remove(&page).unwrap_or(0);
+        let pages = (page..=page + overflow).map(|page| Pending { page, written_by });
         self.pending.get_or_default(txid).extend(pages);
     }
 
@@ -48,20 +56,13 @@ impl Freelist {
         // pages that were replaced before the oldest reader began, and pages that were written and replaced between two readers
         let between = readers.iter().map(|reader| reader + 1);
         let ends = readers.iter().skip(1).map(|reader| reader - 1).chain([u64::MAX]);
-        let gaps: Vec<(u64, u64)> = between.zip(ends).filter(|(from, to)| from <= to).collect();
+        let gaps: Vec<_> = between.zip(ends).map(|(from, to)| from..=to).collect();
         self.pending.retain(|by, pages| {
-            if *by < oldest {
-                freed.extend(pages.iter().map(|(page, _)| *page));
-                return false;
-            }
-            let unseen = |written: u64| {
-                gaps.iter().any(|(from, to)| {
-                    (*from..=*to).contains(by) && (*from..=*to).contains(&written)
-                })
+            let is_unused = |pending: &mut Pending| {
+                let mut gaps = gaps.iter().filter(|gap| gap.contains(by));
+                *by < oldest || gaps.any(|gap| gap.contains(&pending.written_by))
             };
-            freed.extend(
-                pages.extract_if(.., |(_, written)| unseen(*written)).map(|(page, _)| page),
-            );
+            freed.extend(pages.extract_if(.., is_unused).map(|pending| pending.page));
             !pages.is_empty()
         });
         self.free.extend(freed);
@@ -75,7 +76,7 @@ impl Freelist {
 
     /// Returns the pages that were replaced but may still be read, ascending.
     pub fn pending_pages(&self) -> Vec<u64> {
-        let mut pages: Vec<u64> = self.pending.values().flatten().map(|(page, _)| *page).collect();
+        let mut pages: Vec<u64> = self.pending.values().flatten().map(|old| old.page).collect();
         pages.sort_unstable();
         pages
     }

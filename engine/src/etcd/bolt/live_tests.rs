@@ -70,8 +70,8 @@ proptest! {
                 0 => readers.push((db.begin_read(), model.clone())),
                 1 if !readers.is_empty() => {
                     let (reader, before) = readers.remove(0);
-                    let seen = read(&reader.image()).unwrap_or_else(|error| panic!("{error}"));
-                    prop_assert_eq!(rows(&seen), before);
+                    let file = read(&reader.image()).unwrap_or_else(|error| panic!("{error}"));
+                    prop_assert_eq!(rows(&file), before);
                     db.end_read(&reader);
                 }
                 2 => {
@@ -121,9 +121,9 @@ fn what_a_reader_sees_is_not_written_over() {
     let reader = db.begin_read();
     let before = file.clone();
     (2..9).for_each(|value| write(&mut db, &mut file, value));
-    let seen = reader.page_count() as usize * 4096;
+    let end = reader.page_count() as usize * 4096;
     // the meta pages change, and the list of free pages that the file began with
-    assert!(file[4 * 4096..seen] == before[4 * 4096..seen], "its pages are as they were");
+    assert!(file[4 * 4096..end] == before[4 * 4096..end], "its pages are as they were");
     let (count, pending) = (db.page_count(), db.freelist().pending_pages().len());
     db.end_read(&reader);
     (9..19).for_each(|value| write(&mut db, &mut file, value));

@@ -188,14 +188,14 @@ fn order(reports: &[Named<'_>], oldest: &Report) -> Option<(Outcome, Text)> {
                 .map_or(format!("{id:x}"), |(name, _)| name.to_string())
         };
         let (reason, remedy) = (why.reason(release, &name_of), why.real_remedy());
-        let said = text!(
+        let sentence = text!(
             "Don't upgrade to etcd {} yet, because {} wouldn't start. {} {}",
             release.version,
             name,
             reason,
             remedy
         );
-        return Some((Outcome::Problem, said));
+        return Some((Outcome::Problem, sentence));
     }
     // the files don't name a patch release, so the newest one always comes first
     let patch = Release::named(&oldest.version()?.to_string())?.version;

@@ -107,26 +107,26 @@ impl Lessor {
     pub fn grant(
         &mut self,
         backend: &mut Backend,
-        (id, asked): (LeaseId, i64),
+        (id, requested_ttl): (LeaseId, i64),
         clock: Time,
         trace: &mut Sink<Trace>,
     ) -> Result<i64, Error> {
         if id == 0 {
             return Err(Error::NotFound);
         }
-        if asked > MAX_TTL {
+        if requested_ttl > MAX_TTL {
             return Err(Error::TtlTooLarge);
         }
         if self.leases.get(&id).is_some() {
             return Err(Error::Exists);
         }
-        let ttl = asked.max(self.config.min_ttl);
+        let ttl = requested_ttl.max(self.config.min_ttl);
         let keys = SmallSet::new();
         let lease =
             Lease { id, ttl, remaining_ttl: 0, keys, expiry: None, granted: clock, due: None };
         lease.persist(backend);
         self.leases.insert(id, Rc::new(lease));
-        trace.push(|| Trace::Granted { id, asked, ttl });
+        trace.push(|| Trace::Granted { id, asked: requested_ttl, ttl });
         self.keep_time(id, clock, Time(0));
         self.schedule_checkpoint(id, clock);
         Ok(ttl)

@@ -1,10 +1,7 @@
 //! The remaining time of leases, after `server/lease/lessor.go`: `Promote`, `Renew`, `findExpiredLeases`,
 //! `findDueScheduledCheckpoints`. Only the leader keeps it, by its own clock.
 
-use super::{
-    lessor::{Error, LeaseId, Lessor},
-    trace::Trace,
-};
+use super::{Error, LeaseId, Lessor, Trace};
 use crate::base::{CowTree, Sink, Time, encoding::message::messages};
 use std::rc::Rc;
 
@@ -144,7 +141,7 @@ impl Lessor {
             if clock < due {
                 break;
             }
-            self.look_at(id, clock + self.config.retry);
+            self.schedule_check(id, clock + self.config.retry);
             let expiry = self.lookup(id).and_then(|lease| lease.expiry);
             if let Some(expiry) = expiry.filter(|expiry| *expiry <= clock) {
                 trace.push(|| Trace::Expired { id, since: clock.since(expiry) });
@@ -184,11 +181,11 @@ impl Lessor {
         let lease = Rc::make_mut(lease);
         let expiry = clock + lease.whole() + extend;
         lease.expiry = Some(expiry);
-        self.look_at(id, expiry);
+        self.schedule_check(id, expiry);
     }
 
     /// Sets the time at which the primary checks a lease next. This replaces the earlier time.
-    fn look_at(&mut self, id: LeaseId, at: Time) {
+    fn schedule_check(&mut self, id: LeaseId, at: Time) {
         self.forget_time(id);
         let Some(lease) = self.leases.get_mut(&id) else { return };
         Rc::make_mut(lease).due = Some(at);
@@ -261,7 +258,7 @@ mod tests {
         assert_eq!(
             expired(&mut lessor, seconds(6)),
             [2],
-            "it was not revoked, and is told of again"
+            "it was not revoked, and is returned again"
         );
         assert_eq!(expired(&mut lessor, seconds(9)), [1, 2, 3]);
         assert_eq!(lessor.renew(9, seconds(4), &mut Sink::off()), Err(Error::NotFound));

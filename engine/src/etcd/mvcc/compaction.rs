@@ -8,10 +8,7 @@
 //! The compaction also hashes the rows that it reads, before it deletes any. Members compare these hashes to find out whether one
 //! of them has different data ([`Store::hash`]).
 
-use super::{
-    Error, Revision, Store, Trace,
-    hash::{KeyHash, RowHasher},
-};
+use super::{Error, KeyHash, Revision, Store, Trace, hash::RowHasher};
 use crate::{
     base::{Bytes, Sink, Time},
     etcd::backend::{Bucket, schema},

@@ -40,8 +40,8 @@ impl EventKind {
 }
 
 impl Store {
-    /// Calls `tell` with every change from one revision on and before another, in order, as far as the rows still exist.
-    pub fn changes(&self, from: i64, before: i64, mut tell: impl FnMut(Event)) {
+    /// Calls `found` with every change from one revision on and before another, in order, as far as the rows still exist.
+    pub fn changes(&self, from: i64, before: i64, mut found: impl FnMut(Event)) {
         let [from, before] = [from, before].map(|main| Revision { main, sub: 0 }.row_key(false));
         if from >= before {
             return;
@@ -51,7 +51,7 @@ impl Store {
             let Ok(kv) = KeyValue::decode(row) else { continue };
             let kind = if tombstone { EventKind::Delete } else { EventKind::Put };
             let kv = KeyValue { mod_revision: at.main, ..kv };
-            tell(Event { kind, kv, prev_kv: None });
+            found(Event { kind, kv, prev_kv: None });
         }
     }
 }

@@ -10,8 +10,8 @@ use crate::base::Bytes;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// The end of a range: before a key, or never.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+/// The end of a range: before a key, or never. `Never` comes last, so that it sorts after every key.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum End {
     Before(Bytes),
     Never,
@@ -24,23 +24,6 @@ impl End {
             End::Before(end) => key < &**end,
             End::Never => true,
         }
-    }
-}
-
-impl Ord for End {
-    fn cmp(&self, other: &End) -> Ordering {
-        match (self, other) {
-            (End::Before(a), End::Before(b)) => a.cmp(b),
-            (End::Before(_), End::Never) => Ordering::Less,
-            (End::Never, End::Before(_)) => Ordering::Greater,
-            (End::Never, End::Never) => Ordering::Equal,
-        }
-    }
-}
-
-impl PartialOrd for End {
-    fn partial_cmp(&self, other: &End) -> Option<Ordering> {
-        Some(self.cmp(other))
     }
 }
 
@@ -192,21 +175,16 @@ fn balance<V: Clone>(mut rc: Rc<Node<V>>) -> Rc<Node<V>> {
     let node = Rc::make_mut(&mut rc);
     let (left, right) = (height(&node.left), height(&node.right));
     if left > right + 1 {
-        let child =
-            node.left.take().map(|child| match height(&child.left) < height(&child.right) {
-                true => turn_left(child),
-                false => child,
-            });
-        node.left = child;
+        if let Some(child) = node.left.take_if(|child| height(&child.left) < height(&child.right)) {
+            node.left = Some(turn_left(child));
+        }
         return turn_right(rc);
     }
     if right > left + 1 {
-        let child =
-            node.right.take().map(|child| match height(&child.right) < height(&child.left) {
-                true => turn_right(child),
-                false => child,
-            });
-        node.right = child;
+        if let Some(child) = node.right.take_if(|child| height(&child.right) < height(&child.left))
+        {
+            node.right = Some(turn_right(child));
+        }
         return turn_left(rc);
     }
     count(node);

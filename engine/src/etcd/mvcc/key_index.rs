@@ -105,13 +105,15 @@ impl KeyIndex {
         (tombstone.main > at).then_some(generation)
     }
 
+    /// Returns how many generations ended before main revision `at`.
+    fn ended_before(&self, at: i64) -> usize {
+        self.ended.partition_point(|ended| ended.revisions.last().is_some_and(|end| end.main < at))
+    }
+
     /// Finds what a compaction at main revision `at` keeps (etcd `doCompact`). Returns the position of the generation, where the
     /// present one comes after the ended ones, and in it the position of the newest revision that isn't above `at`.
     fn find_compacted(&self, at: i64) -> (usize, Option<usize>) {
-        let is_over = |generation: &Rc<Generation>| {
-            generation.revisions.last().is_some_and(|tombstone| tombstone.main < at)
-        };
-        let place = self.ended.partition_point(is_over);
+        let place = self.ended_before(at);
         let revisions = self.ended.get(place).map_or(&self.live.revisions, |g| &g.revisions);
         (place, revisions.count_up_to(at).checked_sub(1))
     }
@@ -150,14 +152,9 @@ impl KeyIndex {
     /// Returns the revision that counts for the hash of the store at main revision `at` (etcd `keep`). A tombstone doesn't count,
     /// because servers before 3.5.16 remove it and must get the same hash.
     pub fn keep(&self, at: i64) -> Option<Revision> {
-        let (generation, newest) = self.find_compacted(at);
-        match self.ended.get(generation) {
-            Some(ended) => {
-                let kept = newest.and_then(|newest| ended.revisions.get(newest));
-                kept.filter(|kept| Some(*kept) != ended.revisions.last())
-            }
-            None => newest.and_then(|newest| self.live.revisions.get(newest)),
-        }
+        let (generation, _) = self.find_compacted(at);
+        let tombstone = self.ended.get(generation).and_then(|ended| ended.revisions.last());
+        self.kept(at).filter(|kept| Some(*kept) != tombstone)
     }
 
     fn is_known(&self) -> bool {
@@ -185,10 +182,7 @@ impl KeyIndex {
         from: i64,
         to: i64,
     ) -> impl Iterator<Item = GenerationView<'_>> {
-        let over = |generation: &Rc<Generation>| {
-            generation.revisions.last().is_some_and(|tombstone| tombstone.main < from)
-        };
-        let lives = self.generations_from(self.ended.partition_point(over));
+        let lives = self.generations_from(self.ended_before(from));
         lives.take_while(move |generation| generation.created().main <= to)
     }
 
@@ -290,8 +284,8 @@ mod tests {
 
     /// Finds the version by going through every change, the oldest first.
     fn naive(changes: &[(Revision, bool)], at: i64) -> Option<KeyVersion> {
-        let seen: Vec<_> = changes.iter().filter(|(revision, _)| revision.main <= at).collect();
-        let life = seen.rsplit(|(_, put)| !put).next().filter(|life| !life.is_empty())?;
+        let earlier: Vec<_> = changes.iter().filter(|(revision, _)| revision.main <= at).collect();
+        let life = earlier.rsplit(|(_, put)| !put).next().filter(|life| !life.is_empty())?;
         Some(KeyVersion {
             modified: life.last()?.0,
             created: life[0].0,

@@ -24,7 +24,6 @@ pub mod revision;
 pub mod store;
 pub mod trace;
 pub mod tree_index;
-mod watch_streams;
 pub mod watchable;
 pub mod watcher;
 pub mod watcher_group;

@@ -134,8 +134,8 @@ mod tests {
         ) {
             let mut store = Store::new();
             for ops in txns {
-                let mut unheard = Sink::off();
-                let mut txn = store.write(&mut unheard);
+                let mut no_trace = Sink::off();
+                let mut txn = store.write(&mut no_trace);
                 for (key, put) in ops {
                     if put {
                         txn.put(&[key].into(), &"value".into(), 0);

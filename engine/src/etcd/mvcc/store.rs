@@ -147,8 +147,8 @@ mod tests {
     fn the_changes_of_one_transaction_share_main_and_count_sub() {
         let mut store = Store::new();
         put(&mut store, "a", "1");
-        let mut unheard = Sink::off();
-        let mut txn = store.write(&mut unheard);
+        let mut no_trace = Sink::off();
+        let mut txn = store.write(&mut no_trace);
         txn.put(&"b".into(), &"1".into(), 0);
         assert_eq!(txn.delete_range(KeyRange::From(b"a")), (2, 3), "it sees its own put");
         txn.put(&"a".into(), &"2".into(), 0);
@@ -256,8 +256,8 @@ mod tests {
             let (mut store, mut changes) = (Store::new(), Vec::<Change>::new());
             for txn in txns {
                 let main = store.revision() + 1;
-                let mut unheard = Sink::off();
-                let mut writes = store.write(&mut unheard);
+                let mut no_trace = Sink::off();
+                let mut writes = store.write(&mut no_trace);
                 let mut sub = 0;
                 for op in txn {
                     match op {

@@ -1,10 +1,6 @@
 //! The index of all keys, after `mvcc/index.go`: a B-tree from user keys to their generations.
 
-use super::{
-    key_index::{KeyIndex, KeyVersion},
-    read::KeyRange,
-    revision::Revision,
-};
+use super::{KeyIndex, KeyRange, Revision, key_index::KeyVersion};
 use crate::base::{Bytes, CowTree};
 use std::collections::BTreeSet;
 use std::rc::Rc;

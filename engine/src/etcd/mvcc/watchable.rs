@@ -7,13 +7,8 @@
 //! gets one twice.
 
 use super::{
-    Event, Store,
-    watch_streams::WatchStreams,
-    watcher::{
-        FirstRevision, StreamId, WatchError, WatchStream, Watched, Watcher, WatcherId,
-        WatcherResponse,
-    },
-    watcher_group::{Ids, WatcherGroup},
+    Event, Ids, Store, WatchStream, Watched, Watcher, WatcherGroup, WatcherId, WatcherResponse,
+    watcher::{FirstRevision, StreamId, WatchError, WatchStreams},
 };
 use crate::base::{
     CowTree, Release,
@@ -174,32 +169,33 @@ impl Watchable {
         if self.synced.is_empty() || events.is_empty() {
             return;
         }
-        let mut heard: Vec<(WatcherId, usize)> = Vec::new();
+        // each watcher with the position of each event that concerns it
+        let mut matches: Vec<(WatcherId, usize)> = Vec::new();
         for (n, event) in events.iter().enumerate() {
-            let mut see = |ids: &Ids| heard.extend(ids.iter().map(|id| (*id, n)));
-            self.synced.of_key(&event.kv.key, &mut see);
+            let mut found = |ids: &Ids| matches.extend(ids.iter().map(|id| (*id, n)));
+            self.synced.of_key(&event.kv.key, &mut found);
         }
-        heard.sort_unstable();
+        matches.sort_unstable();
         // most watchers of a transaction get the same events, so they share one list
         let (mut of, mut same): (Vec<usize>, Rc<Vec<Event>>) = Default::default();
-        let mut unheard = Vec::new();
+        let mut blocked = Vec::new();
         let streams = &mut self.streams;
-        let each = heard.chunk_by(|(one, _), (other, _)| one == other).map(|of| (of[0].0, of));
-        self.watchers.update_each(each, |id, watcher, heard| {
+        let each = matches.chunk_by(|(one, _), (other, _)| one == other).map(|of| (of[0].0, of));
+        self.watchers.update_each(each, |id, watcher, own| {
             if revision < watcher.min_revision {
                 return;
             }
             watcher.min_revision = revision + 1;
-            if !heard.iter().map(|(_, n)| n).eq(&of) {
-                of = heard.iter().map(|(_, n)| *n).collect();
+            if !own.iter().map(|(_, n)| n).eq(&of) {
+                of = own.iter().map(|(_, n)| *n).collect();
                 same = Rc::new(of.iter().map(|n| events[*n].clone()).collect());
             }
-            if !streams.tell(watcher, &same, revision) {
+            if !streams.enqueue_events(watcher, &same, revision) {
                 watcher.is_victim = true;
-                unheard.push((*id, Rc::clone(&same)));
+                blocked.push((*id, Rc::clone(&same)));
             }
         });
-        unheard.into_iter().for_each(|(id, events)| self.victimize(id, events));
+        blocked.into_iter().for_each(|(id, events)| self.victimize(id, events));
     }
 
     /// Turns a synced watcher into a victim, because its stream had no room for these events.
@@ -215,10 +211,10 @@ impl Watchable {
         watcher.is_some_and(|watcher| event.kv.mod_revision >= watcher.min_revision)
     }
 
-    /// Sends a watcher the events that it missed. Returns false if there's no room.
-    fn make_up(&mut self, id: WatcherId, missed: &Batch, revision: i64) -> bool {
+    /// Enqueues the events that a watcher missed. Returns false if there's no room.
+    fn enqueue_missed(&mut self, id: WatcherId, missed: &Batch, revision: i64) -> bool {
         let watcher = self.watchers.get(&id);
-        watcher.is_none_or(|watcher| self.streams.tell(watcher, &missed.events, revision))
+        watcher.is_none_or(|watcher| self.streams.enqueue_events(watcher, &missed.events, revision))
     }
 
     /// Returns the streams that may have something to send since the last call, the oldest first.
@@ -251,9 +247,10 @@ impl Watchable {
             // its revisions were compacted, and the client learns that as soon as there's room
             chosen.remove(&id);
             let (watch_id, compact_revision) = (watcher.watch_id, compacted);
-            let told = WatcherResponse { watch_id, compact_revision, ..WatcherResponse::default() };
+            let response =
+                WatcherResponse { watch_id, compact_revision, ..WatcherResponse::default() };
             let watcher = watcher.clone();
-            if self.streams.say(watcher.stream, told) {
+            if self.streams.enqueue(watcher.stream, response) {
                 self.unsynced.remove(id, &watcher);
             }
         }
@@ -261,7 +258,8 @@ impl Watchable {
         for id in chosen {
             let batch = batches.remove(&id);
             let more = batch.as_ref().and_then(|batch| batch.more);
-            let said = batch.as_ref().is_none_or(|batch| self.make_up(id, batch, current));
+            let is_enqueued =
+                batch.as_ref().is_none_or(|batch| self.enqueue_missed(id, batch, current));
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
             // 3.5.16 forgets here that a watcher may start later, and then sends it older events
             let start = if release.respects_watch_start() { watcher.min_revision } else { 0 };
@@ -270,11 +268,11 @@ impl Watchable {
                 self.has_forgotten_a_start = true;
             }
             watcher.min_revision = more.unwrap_or(start.max(current + 1));
-            if said && more.is_some() {
+            if is_enqueued && more.is_some() {
                 continue;
             }
             self.unsynced.remove(id, watcher);
-            if said {
+            if is_enqueued {
                 self.synced.add(id, watcher);
             } else {
                 watcher.is_victim = true;
@@ -312,7 +310,7 @@ impl Watchable {
     pub fn move_victims(&mut self, current: i64) {
         for (id, batch) in std::mem::take(&mut self.victims) {
             let until = self.watchers.get(&id).map_or(0, |watcher| watcher.min_revision - 1);
-            if !self.make_up(id, &batch, until) {
+            if !self.enqueue_missed(id, &batch, until) {
                 self.victims.insert(id, batch);
                 continue;
             }
@@ -331,7 +329,7 @@ impl Watchable {
     /// Reports the revision to one watcher, or with −1 to all watchers of a stream, if they have got every event so far.
     pub fn progress(&mut self, stream: StreamId, watch_id: i64, revision: i64, release: &Release) {
         let Some(of) = self.streams.all.get_mut(&stream) else { return };
-        let asked: Vec<WatcherId> = match watch_id {
+        let ids: Vec<WatcherId> = match watch_id {
             ALL => of.watchers.values().copied().collect(),
             one => of.watchers.get(&one).copied().into_iter().collect(),
         };
@@ -340,9 +338,11 @@ impl Watchable {
         let is_ready = |id: &WatcherId| {
             self.synced.contains(*id) && !self.watchers.get(id).is_some_and(is_early)
         };
-        if !asked.is_empty() && asked.iter().all(is_ready) {
-            self.streams
-                .say(stream, WatcherResponse { watch_id, revision, ..WatcherResponse::default() });
+        if !ids.is_empty() && ids.iter().all(is_ready) {
+            self.streams.enqueue(
+                stream,
+                WatcherResponse { watch_id, revision, ..WatcherResponse::default() },
+            );
         }
     }
 

@@ -1,8 +1,8 @@
-//! One watcher, and the stream that it shares with others, after `mvcc/watcher.go`.
+//! One watcher, the stream that it shares with others, and all streams of a member, after `mvcc/watcher.go`.
 
 use super::{Event, event::EventKind, interval_tree::End};
 use crate::base::{Bytes, collections::small::SmallMap};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 /// Identifies a watcher at its member. The first watcher has ID 1, and later ones have higher IDs.
@@ -105,23 +105,53 @@ impl Watcher {
 }
 
 impl WatchStream {
-    /// Adds a response to the queue. Returns false if there's no room.
-    pub(super) fn say(&mut self, told: WatcherResponse) -> bool {
-        let has_room = self.queue.len() < QUEUE_MAX;
-        if has_room {
-            self.queue.push_back(told);
-        }
-        has_room
-    }
-
     /// Takes the next response from the queue.
     pub(super) fn take(&mut self) -> Option<WatcherResponse> {
-        let told = self.queue.pop_front();
+        let response = self.queue.pop_front();
         if self.queue.is_empty() {
             // the queue starts at its front again, so ten thousand short queues use fewer cache lines
             self.queue.clear();
         }
-        told
+        response
+    }
+}
+
+/// All streams at one member.
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+pub(super) struct WatchStreams {
+    pub all: BTreeMap<StreamId, WatchStream>,
+    /// The streams that have something to send. A stream may be in the list more than once.
+    pub ready: Vec<StreamId>,
+}
+
+impl WatchStreams {
+    /// Enqueues events for a watcher. Returns false if there's no room. Returns true if the watcher wants none of the events.
+    pub fn enqueue_events(
+        &mut self,
+        watcher: &Watcher,
+        events: &Rc<Vec<Event>>,
+        revision: i64,
+    ) -> bool {
+        let events = watcher.wanted(events);
+        if events.is_empty() {
+            return true;
+        }
+        let response =
+            WatcherResponse { watch_id: watcher.watch_id, events, revision, compact_revision: 0 };
+        self.enqueue(watcher.stream, response)
+    }
+
+    /// Adds a response to a stream. Returns false if there's no room.
+    pub fn enqueue(&mut self, id: StreamId, response: WatcherResponse) -> bool {
+        let Some(stream) = self.all.get_mut(&id) else { return true };
+        if stream.queue.len() >= QUEUE_MAX {
+            return false;
+        }
+        stream.queue.push_back(response);
+        if self.ready.last() != Some(&id) {
+            self.ready.push(id);
+        }
+        true
     }
 }
 

@@ -54,10 +54,10 @@ impl WatcherGroup {
         true
     }
 
-    /// Calls `see` with the watchers of a key, one list at a time.
-    pub fn of_key<'a>(&'a self, key: &Bytes, see: &mut impl FnMut(&'a Ids)) {
-        self.keys.get(&**key).into_iter().for_each(&mut *see);
-        self.ranges.stab(key, see);
+    /// Calls `found` with the watchers of a key, one list at a time.
+    pub fn of_key<'a>(&'a self, key: &Bytes, found: &mut impl FnMut(&'a Ids)) {
+        self.keys.get(&**key).into_iter().for_each(&mut *found);
+        self.ranges.stab(key, found);
     }
 
     /// Returns the number of watchers.

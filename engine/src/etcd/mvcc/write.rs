@@ -42,7 +42,7 @@ impl<'a> WriteTxn<'a> {
             revision,
             version: kv.version,
             create_revision: kv.create_revision,
-            generation: generation_of(index.key_index(key).map(|i| i.generation_count())),
+            generation: index.key_index(key).map_or(0, |known| known.generation_count() as u64),
         });
         self.changes.push(Event { kind: EventKind::Put, kv, prev_kv: None });
         revision.main
@@ -72,7 +72,7 @@ impl<'a> WriteTxn<'a> {
         self.trace.push(|| Trace::Tombstoned {
             key: key.clone(),
             revision,
-            generation: generation_of(index.key_index(key).map(|i| i.generation_count())),
+            generation: index.key_index(key).map_or(0, |known| known.generation_count() as u64),
         });
         let kv = KeyValue { mod_revision: revision.main, ..row };
         self.changes.push(Event { kind: EventKind::Delete, kv, prev_kv: None });
@@ -100,9 +100,4 @@ impl<'a> WriteTxn<'a> {
     pub fn read_traced(&mut self) -> (ReadTxn<'_>, &mut Sink<Trace>) {
         (self.store.read(), self.trace)
     }
-}
-
-/// Generations are counted from 1.
-fn generation_of(count: Option<usize>) -> u64 {
-    count.unwrap_or(0) as u64
 }

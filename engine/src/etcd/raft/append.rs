@@ -1,15 +1,8 @@
 //! How a leader replicates and commits entries, after `maybeSendAppend`, `sendHeartbeat`, `appendEntry` and
 //! `maybeCommit` in etcd's raft.go.
 
-use super::{
-    core::Raft,
-    error::RaftError,
-    log::EntryId,
-    message::{Entry, Message, MessageType},
-    trace,
-    tracker::progress::ProgressState,
-};
-use crate::base::{Bytes, Index, Term};
+use super::{Entry, EntryId, Message, MessageType, ProgressState, Raft, RaftError, Role, trace};
+use crate::base::{Index, Term};
 
 impl Raft {
     /// Appends entries of this term to the leader's own log. The leader acknowledges them with a message to
@@ -50,9 +43,14 @@ impl Raft {
 
     /// Sends every follower the entries that it lacks, or only the commit index.
     pub(super) fn broadcast_append(&mut self) {
+        self.send_appends(true);
+    }
+
+    /// Sends every follower the entries that it lacks. One that lacks none gets a message only if `even_if_empty`.
+    pub(super) fn send_appends(&mut self, even_if_empty: bool) {
         for at in 0..self.tracker.progress.len() {
             if self.tracker.progress[at].0 != self.id {
-                self.maybe_send_append(at, true);
+                self.maybe_send_append(at, even_if_empty);
             }
         }
     }
@@ -61,16 +59,9 @@ impl Raft {
     /// sends only if `even_if_empty`. Returns true if a message was sent.
     pub(super) fn maybe_send_append(&mut self, at: usize, even_if_empty: bool) -> bool {
         let (to, pr) = &self.tracker.progress[at];
-        let (to, next, state) = (*to, pr.next, pr.state);
+        let (id, to, next, state) = (self.id, *to, pr.next, pr.state);
         if pr.is_paused() {
-            if self.tracer.on {
-                let (id, progress) = (self.id, pr.brief());
-                self.tracer.push(|| trace::Append::SendPaused {
-                    id,
-                    to,
-                    progress: Box::new(progress),
-                });
-            }
+            self.tracer.push(|| trace::Append::SendPaused { id, to, progress: pr.boxed() });
             return false;
         }
         let last = self.raft_log.last_index();
@@ -116,19 +107,14 @@ impl Raft {
     pub(super) fn broadcast_heartbeat(&mut self) {
         let context = self.read_only.heartbeat_context();
         for at in 0..self.tracker.progress.len() {
-            let to = self.tracker.progress[at].0;
-            if to != self.id {
-                self.send_heartbeat(at, context.clone());
+            let (to, pr) = &mut self.tracker.progress[at];
+            if *to != self.id {
+                let commit = pr.matched.min(self.raft_log.committed);
+                pr.sent_commit = commit;
+                let (to, msg_type, context) = (*to, MessageType::Heartbeat, context.clone());
+                self.send(Message { msg_type, to, commit, context, ..Message::default() });
             }
         }
-    }
-
-    fn send_heartbeat(&mut self, at: usize, context: Bytes) {
-        let (to, pr) = &mut self.tracker.progress[at];
-        let commit = pr.matched.min(self.raft_log.committed);
-        pr.sent_commit = commit;
-        let (to, msg_type) = (*to, MessageType::Heartbeat);
-        self.send(Message { msg_type, to, commit, context, ..Message::default() });
     }
 
     /// Commits the entries that a quorum has, if the last of them is of this term. An entry of an older term
@@ -149,10 +135,8 @@ impl Raft {
             return Ok(false);
         }
         self.raft_log.commit_to(index)?;
-        if self.tracer.on {
-            let matches = self.tracker.matches();
-            self.tracer.push(|| trace::Log::CommitAdvanced { id, from, to: index, matches });
-        }
+        let matches = || self.tracker.matches();
+        self.tracer.push(|| trace::Log::CommitAdvanced { id, from, to: index, matches: matches() });
         Ok(true)
     }
 

@@ -1,16 +1,15 @@
-//! The state of one member, after `type raft struct` and `newRaft` in etcd's raft.go.
+//! The state of one member and its changes of role, after `type raft struct`, `newRaft` and the `become…`
+//! functions in etcd's raft.go.
 //!
 //! The design is flat on purpose: there's one struct, and the other files say what happens to it. Messages
 //! come in only through `step`, and time only through `tick`. The work that results collects in `msgs`,
 //! `msgs_after_append`, `read_states` and the log until a `Ready` takes it out.
 
 use super::{
-    config::Config,
-    error::{Fault, RaftError},
-    log::{RaftLog, memory::MemoryStorage},
-    message::{HardState, Message, MessageType},
-    read_index::{ReadOnly, ReadState},
-    trace::{self, Trace},
+    Config, Entry, Fault, HardState, MemoryStorage, Message, MessageType, Progress, RaftError,
+    RaftLog, ReadState, Trace,
+    read_index::ReadOnly,
+    trace,
     tracker::{ProgressTracker, confchange},
 };
 use crate::base::{Index, NONE, NodeId, Rng, Sink, Term};
@@ -145,16 +144,14 @@ impl Raft {
             self.raft_log.applied_to(self.config.applied, 0)?;
         }
         self.become_follower(self.term, NONE);
-        if self.tracer.on {
-            self.tracer.push(|| trace::Role::NewRaft {
-                id: self.id,
-                peers: self.tracker.config.voters.ids().ids().to_vec(),
-                term: self.term,
-                commit: self.raft_log.committed,
-                applied: self.raft_log.applied,
-                last,
-            });
-        }
+        self.tracer.push(|| trace::Role::NewRaft {
+            id: self.id,
+            peers: self.tracker.config.voters.ids().ids().to_vec(),
+            term: self.term,
+            commit: self.raft_log.committed,
+            applied: self.raft_log.applied,
+            last,
+        });
         Ok(())
     }
 
@@ -180,7 +177,7 @@ impl Raft {
     }
 
     /// Draws a new random election timeout: at least `election_tick`, and less than twice that.
-    pub(super) fn reset_randomized_election_timeout(&mut self) {
+    fn reset_randomized_election_timeout(&mut self) {
         let base = self.config.election_tick;
         self.randomized_election_timeout = base + self.rng.below(u64::from(base)) as u32;
     }
@@ -228,6 +225,77 @@ impl Raft {
             true => self.msgs_after_append.push(message),
             false => self.msgs.push(message),
         }
+    }
+
+    /// Resets everything that belongs to the previous role and term.
+    fn reset(&mut self, term: Term) {
+        if self.term != term {
+            self.term = term;
+            self.vote = NONE;
+        }
+        self.lead = NONE;
+        self.election_elapsed = 0;
+        self.heartbeat_elapsed = 0;
+        self.reset_randomized_election_timeout();
+        self.lead_transferee = NONE;
+        self.tracker.reset_votes();
+        let last = self.raft_log.last_index();
+        for at in 0..self.tracker.progress.len() {
+            let inflights = self.tracker.new_inflights();
+            let (id, old) = &mut self.tracker.progress[at];
+            let mut new = Progress::new(last + 1, inflights, old.is_learner);
+            if *id == self.id {
+                new.matched = last;
+            }
+            *old = new;
+        }
+        self.pending_conf_index = 0;
+        self.uncommitted_size = 0;
+        self.read_only = ReadOnly::default();
+    }
+
+    /// Becomes a follower of `lead`, or waits for a leader of `term`.
+    pub(super) fn become_follower(&mut self, term: Term, lead: NodeId) {
+        self.reset(term);
+        self.lead = lead;
+        self.role = Role::Follower;
+        self.tracer.push(|| trace::Role::BecameFollower { id: self.id, term });
+    }
+
+    /// Starts a new term and votes for itself.
+    pub(super) fn become_candidate(&mut self) {
+        assert!(self.role != Role::Leader, "invalid transition [leader -> candidate]");
+        self.reset(self.term + 1);
+        self.vote = self.id;
+        self.role = Role::Candidate;
+        self.tracer.push(|| trace::Role::BecameCandidate { id: self.id, term: self.term });
+    }
+
+    /// Starts a pre-vote. Neither the term nor the vote changes.
+    pub(super) fn become_pre_candidate(&mut self) {
+        assert!(self.role != Role::Leader, "invalid transition [leader -> pre-candidate]");
+        self.tracker.reset_votes();
+        self.lead = NONE;
+        self.role = Role::PreCandidate;
+        self.tracer.push(|| trace::Role::BecamePreCandidate { id: self.id, term: self.term });
+    }
+
+    /// Becomes leader and appends an empty entry, because a leader can commit only through an entry of its
+    /// own term.
+    pub(super) fn become_leader(&mut self) -> Result<(), RaftError> {
+        assert!(self.role != Role::Follower, "invalid transition [follower -> leader]");
+        self.reset(self.term);
+        self.lead = self.id;
+        self.role = Role::Leader;
+        if let Some(own) = self.tracker.get_mut(self.id) {
+            own.become_replicate();
+            own.recent_active = true;
+        }
+        // The entries that aren't applied yet may include a configuration change.
+        self.pending_conf_index = self.raft_log.last_index();
+        self.append_entries(vec![Entry::default()])?;
+        self.tracer.push(|| trace::Role::BecameLeader { id: self.id, term: self.term });
+        Ok(())
     }
 }
 

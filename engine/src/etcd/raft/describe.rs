@@ -2,12 +2,8 @@
 //! util.go.
 
 use super::{
-    core::SoftState,
-    message::{
-        ConfChange, ConfChangeSingle, ConfChangeType, ConfChangeV2, ConfState, Entry, EntryType,
-        HardState, Message, Snapshot,
-    },
-    ready::Ready,
+    ConfChange, ConfChangeSingle, ConfChangeType, ConfChangeV2, ConfState, Entry, EntryType,
+    HardState, Message, Ready, Snapshot, SoftState,
 };
 use crate::base::{NONE, encoding::message::decode, quote::go};
 
@@ -78,21 +74,19 @@ pub fn ready(ready: &Ready) -> String {
         text += &format!("HardState {}\n", hard_state(state));
     }
     if !ready.read_states.is_empty() {
-        let states = ready.read_states.iter().map(|state| {
-            let bytes: Vec<String> = state.context.iter().map(u8::to_string).collect();
-            format!("{{{} [{}]}}", state.index, bytes.join(" "))
-        });
+        let states = ready.read_states.iter();
+        let states = states.map(|state| format!("{{{} {}}}", state.index, list(&state.context)));
         text += &format!("ReadStates [{}]\n", states.collect::<Vec<_>>().join(" "));
     }
-    let list = |title: &str, entries: &[Entry]| -> String {
+    let titled = |title: &str, entries: &[Entry]| -> String {
         let lines: String = entries.iter().map(|e| format!("{}\n", entry(e))).collect();
         if entries.is_empty() { lines } else { format!("{title}:\n{lines}") }
     };
-    text += &list("Entries", &ready.entries);
+    text += &titled("Entries", &ready.entries);
     if let Some(snap) = &ready.snapshot {
         text += &format!("Snapshot {}\n", snapshot(snap));
     }
-    text += &list("CommittedEntries", &ready.committed_entries);
+    text += &titled("CommittedEntries", &ready.committed_entries);
     if !ready.messages.is_empty() {
         text += "Messages:\n";
         ready.messages.iter().for_each(|m| text += &format!("{}\n", message(m)));
@@ -123,10 +117,6 @@ pub fn snapshot(snapshot: &Snapshot) -> String {
 
 /// `Voters:[1 2 3] VotersOutgoing:[] Learners:[] LearnersNext:[] AutoLeave:false`
 pub fn conf_state(state: &ConfState) -> String {
-    let list = |ids: &[u64]| {
-        let ids: Vec<String> = ids.iter().map(u64::to_string).collect();
-        format!("[{}]", ids.join(" "))
-    };
     format!(
         "Voters:{} VotersOutgoing:{} Learners:{} LearnersNext:{} AutoLeave:{}",
         list(&state.voters),
@@ -148,6 +138,11 @@ pub fn conf_change(change: &ConfChangeV2) -> String {
         text += &format!(" context:{}", go(&change.context));
     }
     text
+}
+
+/// `[1 2 3]`, as Go prints a slice.
+pub(super) fn list<T: ToString>(numbers: &[T]) -> String {
+    format!("[{}]", numbers.iter().map(T::to_string).collect::<Vec<_>>().join(" "))
 }
 
 /// `v1`, `l2`, `r3`, `u4`

@@ -2,13 +2,8 @@
 //! raft.go.
 
 use super::{
-    core::{Raft, Role},
-    error::RaftError,
-    log::EntryId,
-    message::{EntryType, Message, MessageType},
-    step::campaign_transfer,
-    trace::{self, Ballot},
-    tracker::quorum::VoteResult,
+    EntryId, EntryType, Message, MessageType, Raft, RaftError, Role, step::CAMPAIGN_TRANSFER,
+    trace, tracker::quorum::VoteResult,
 };
 use crate::base::{Bytes, NONE};
 
@@ -99,7 +94,7 @@ impl Raft {
                 term: self.term,
             });
             let transfer = kind == Campaign::Transfer;
-            let context = if transfer { campaign_transfer() } else { Bytes::new() };
+            let context = if transfer { Bytes::from(CAMPAIGN_TRANSFER) } else { Bytes::new() };
             self.send(Message {
                 msg_type: request,
                 to,
@@ -120,27 +115,31 @@ impl Raft {
             || (self.vote == NONE && self.lead == NONE)
             || (is_pre_vote && message.term > self.term);
         let theirs = EntryId { term: message.log_term, index: message.index };
-        let (to, msg_type) = (message.from, message.msg_type.vote_response());
+        if !can_vote || !self.raft_log.is_up_to_date(theirs) {
+            return self.reject_vote(message);
+        }
         let ballot = self.ballot(message);
-        if can_vote && self.raft_log.is_up_to_date(theirs) {
-            self.tracer.push(|| trace::Election::VoteCast { ballot });
-            // The answer carries the term of the request. For a pre-vote, that isn't this member's term.
-            let term = message.term;
-            self.send(Message { msg_type, to, term, ..Message::default() });
-            if !is_pre_vote {
-                self.election_elapsed = 0;
-                self.vote = message.from;
-            }
-        } else {
-            self.tracer.push(|| trace::Election::VoteRejected { ballot });
-            let term = self.term;
-            self.send(Message { msg_type, to, term, reject: true, ..Message::default() });
+        self.tracer.push(|| trace::Election::VoteCast { ballot });
+        let (to, msg_type) = (message.from, message.msg_type.vote_response());
+        self.send(Message { msg_type, to, term: message.term, ..Message::default() });
+        if !is_pre_vote {
+            debug_assert!(self.vote == NONE || self.vote == to, "a second vote in one term");
+            self.election_elapsed = 0;
+            self.vote = to;
         }
     }
 
+    /// Rejects a vote request. The answer carries this member's term, so a candidate that is behind learns it.
+    pub(super) fn reject_vote(&mut self, request: &Message) {
+        let ballot = self.ballot(request);
+        self.tracer.push(|| trace::Election::VoteRejected { ballot });
+        let (to, msg_type, term) = (request.from, request.msg_type.vote_response(), self.term);
+        self.send(Message { msg_type, to, term, reject: true, ..Message::default() });
+    }
+
     /// Returns both sides of a vote request, for a trace.
-    pub(super) fn ballot(&self, message: &Message) -> Ballot {
-        Ballot {
+    pub(super) fn ballot(&self, message: &Message) -> trace::Ballot {
+        trace::Ballot {
             id: self.id,
             last: self.raft_log.last_id(),
             vote: self.vote,
@@ -155,28 +154,23 @@ impl Raft {
     /// Handles a message to a candidate or pre-candidate.
     pub(super) fn step_candidate(&mut self, message: Message) -> Result<(), RaftError> {
         use MessageType::*;
-        let pre = self.role == Role::PreCandidate;
+        let (id, term, role, from) = (self.id, self.term, self.role, message.from);
+        let pre = role == Role::PreCandidate;
         match message.msg_type {
             Prop => {
-                self.tracer.push(|| trace::Proposal::ProposalWithoutLeader {
-                    id: self.id,
-                    term: self.term,
-                });
+                self.tracer.push(|| trace::Proposal::ProposalWithoutLeader { id, term });
                 return Err(RaftError::ProposalDropped);
             }
             App | Heartbeat | Snap => {
                 // Another member has won this term.
-                self.become_follower(self.term, message.from);
+                self.become_follower(term, from);
                 return self.step_follower(message);
             }
             PreVoteResp if pre => return self.count_vote(&message),
             VoteResp if !pre => return self.count_vote(&message),
-            TimeoutNow => self.tracer.push(|| trace::Transfer::TimeoutNowIgnored {
-                id: self.id,
-                term: self.term,
-                role: self.role,
-                from: message.from,
-            }),
+            TimeoutNow => {
+                self.tracer.push(|| trace::Transfer::TimeoutNowIgnored { id, term, role, from });
+            }
             Hup | Beat | AppResp | Vote | VoteResp | HeartbeatResp | Unreachable | SnapStatus
             | CheckQuorum | TransferLeader | ReadIndex | ReadIndexResp | PreVote | PreVoteResp
             | StorageAppend | StorageAppendResp | StorageApply | StorageApplyResp

@@ -2,13 +2,7 @@
 //! etcd's raft.go.
 
 use super::{
-    config::ReadOnlyOption,
-    core::Raft,
-    election::Campaign,
-    error::RaftError,
-    log::EntryId,
-    message::{Message, MessageType},
-    read_index::ReadState,
+    EntryId, Message, MessageType, Raft, RaftError, ReadOnlyOption, ReadState, election::Campaign,
     trace,
 };
 use crate::base::NONE;
@@ -17,34 +11,30 @@ impl Raft {
     /// Handles a message to a follower.
     pub(super) fn step_follower(&mut self, message: Message) -> Result<(), RaftError> {
         use MessageType::*;
+        let (id, term, from) = (self.id, self.term, message.from);
         match message.msg_type {
             Prop => return self.forward_proposal(message),
             App => {
-                self.heard_from_leader(&message);
+                self.follow_sender(&message);
                 return self.handle_append(&message);
             }
             Heartbeat => {
-                self.heard_from_leader(&message);
+                self.follow_sender(&message);
                 return self.handle_heartbeat(message);
             }
             Snap => {
-                self.heard_from_leader(&message);
+                self.follow_sender(&message);
                 return self.handle_snapshot(message);
             }
             TransferLeader if self.lead == NONE => {
-                self.tracer.push(|| trace::Transfer::TransferWithoutLeader {
-                    id: self.id,
-                    term: self.term,
-                });
+                self.tracer.push(|| trace::Transfer::TransferWithoutLeader { id, term });
             }
             ReadIndex if self.lead == NONE => {
-                self.tracer
-                    .push(|| trace::Read::ReadWithoutLeader { id: self.id, term: self.term });
+                self.tracer.push(|| trace::Read::ReadWithoutLeader { id, term });
             }
             TransferLeader | ReadIndex => self.send(Message { to: self.lead, ..message }),
             ForgetLeader => self.forget_leader(),
             TimeoutNow => {
-                let (id, term, from) = (self.id, self.term, message.from);
                 self.tracer.push(|| trace::Transfer::TimeoutNowReceived { id, term, from });
                 self.hup(Campaign::Transfer);
             }
@@ -57,7 +47,7 @@ impl Raft {
     }
 
     /// Records that the leader of this term is alive.
-    fn heard_from_leader(&mut self, message: &Message) {
+    fn follow_sender(&mut self, message: &Message) {
         self.election_elapsed = 0;
         if self.lead != message.from {
             self.lead = message.from;
@@ -86,11 +76,11 @@ impl Raft {
     /// Appends the new entries if the logs agree up to them. Otherwise answers with an index where the logs
     /// may agree.
     fn handle_append(&mut self, m: &Message) -> Result<(), RaftError> {
-        let (to, msg_type) = (m.from, MessageType::AppResp);
+        let (id, to, msg_type) = (self.id, m.from, MessageType::AppResp);
         let committed = self.raft_log.committed;
         if m.index < committed {
             // This is an old message. Everything up to the commit index certainly agrees.
-            let (id, from, prev) = (self.id, m.from, m.index);
+            let (from, prev) = (m.from, m.index);
             self.tracer.push(|| trace::Append::AppendStale { id, from, prev, committed });
             self.send(Message { msg_type, to, index: committed, ..Message::default() });
             return Ok(());
@@ -98,16 +88,13 @@ impl Raft {
         let prev = EntryId { term: m.log_term, index: m.index };
         let appended = self.raft_log.maybe_append(prev, &m.entries, m.commit, &mut self.tracer)?;
         if let Some(index) = appended {
-            if self.tracer.on {
-                let (id, last) = (self.id, index);
-                self.tracer.push(|| trace::Append::AppendAccepted { id, from: to, prev, last });
-                self.trace_commit(committed, m.from);
-            }
+            self.tracer.push(|| trace::Append::AppendAccepted { id, from: to, prev, last: index });
+            self.trace_commit(committed, m.from);
             self.send(Message { msg_type, to, index, ..Message::default() });
             return Ok(());
         }
         self.tracer.push(|| trace::Append::AppendRejected {
-            id: self.id,
+            id,
             ours: self.raft_log.term_or_zero(m.index),
             prev,
             from: m.from,

@@ -1,12 +1,6 @@
 //! How a leader handles messages and ticks, after `tickHeartbeat` and `stepLeader` in etcd's raft.go.
 
-use super::{
-    core::{Raft, Role},
-    error::RaftError,
-    message::{Message, MessageType},
-    trace,
-    tracker::progress::ProgressState,
-};
+use super::{Message, MessageType, ProgressState, Raft, RaftError, Role, trace};
 use crate::base::NONE;
 
 impl Raft {
@@ -32,12 +26,9 @@ impl Raft {
     /// Steps down if no quorum has answered since the last check.
     fn check_quorum(&mut self) {
         let id = self.id;
-        if self.tracer.on {
-            let members = self.tracker.progress.iter();
-            let active = members.map(|(peer, pr)| (*peer, pr.recent_active || *peer == id));
-            let active = active.collect();
-            self.tracer.push(|| trace::Role::QuorumChecked { id, active });
-        }
+        let members = self.tracker.progress.iter();
+        let active = members.map(|(peer, pr)| (*peer, pr.recent_active || *peer == id));
+        self.tracer.push(|| trace::Role::QuorumChecked { id, active: active.collect() });
         if !self.tracker.quorum_active() {
             self.tracer.push(|| trace::Role::SteppedDown { id });
             self.become_follower(self.term, NONE);
@@ -103,7 +94,7 @@ impl Raft {
             return Ok(());
         }
         let first_index = self.raft_log.first_index();
-        let (id, from) = (self.id, m.from);
+        let (id, to) = (self.id, m.from);
         let pr = &mut self.tracker.progress[at].1;
         // An answered probe matters even if it only confirms a known index: the logs agree, so streaming can
         // start.
@@ -116,16 +107,15 @@ impl Raft {
                 pr.become_replicate();
                 self.tracer.push(|| trace::Append::ReplicateStarted {
                     id,
-                    to: from,
+                    to,
                     matched: pr.matched,
                 });
             }
             ProgressState::Snapshot if pr.matched + 1 >= first_index => {
-                let progress = pr.brief();
                 self.tracer.push(|| trace::Snapshot::SnapshotNotNeeded {
                     id,
-                    to: from,
-                    progress: Box::new(progress),
+                    to,
+                    progress: pr.boxed(),
                 });
                 pr.become_probe();
                 pr.become_replicate();
@@ -137,12 +127,12 @@ impl Raft {
         if self.maybe_commit()? {
             self.release_pending_reads();
             self.broadcast_append();
-        } else if from != id && can_bump {
+        } else if to != id && can_bump {
             // The follower may not know about the commit yet.
             self.maybe_send_append(at, true);
         }
         // The window may have room for several messages now.
-        if from != id {
+        if to != id {
             while self.maybe_send_append(at, false) {}
         }
         self.finish_transfer(at);
@@ -166,12 +156,8 @@ impl Raft {
         }
         let pr = &mut self.tracker.progress[at].1;
         if pr.maybe_decrease(m.index, next_probe) {
-            let progress = pr.brief();
-            self.tracer.push(|| trace::Append::ProgressDecreased {
-                id: self.id,
-                to: m.from,
-                progress: Box::new(progress),
-            });
+            let (id, to) = (self.id, m.from);
+            self.tracer.push(|| trace::Append::ProgressDecreased { id, to, progress: pr.boxed() });
             if pr.state == ProgressState::Replicate {
                 pr.become_probe();
             }
@@ -198,11 +184,7 @@ impl Raft {
         if pr.state == ProgressState::Replicate {
             pr.become_probe();
         }
-        let progress = pr.brief();
-        self.tracer.push(|| trace::Append::PeerUnreachable {
-            id: self.id,
-            to: *to,
-            progress: Box::new(progress),
-        });
+        let (id, to) = (self.id, *to);
+        self.tracer.push(|| trace::Append::PeerUnreachable { id, to, progress: pr.boxed() });
     }
 }

@@ -3,10 +3,8 @@
 //! change may be proposed, and what a member does when the configuration switches.
 
 use super::{
-    core::{Raft, Role},
-    error::{Fault, RaftError},
-    message::{ConfChange, ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType},
-    trace,
+    ConfChange, ConfChangeV2, ConfState, Entry, EntryType, Fault, Message, MessageType, Raft,
+    RaftError, Role, trace,
     tracker::{GroupConfig, ProgressMap, confchange::Changer},
 };
 use crate::base::{Index, NONE, encoding::message::decode};
@@ -47,10 +45,8 @@ impl Raft {
         self.tracker.config = config;
         self.tracker.progress = progress;
         let id = self.id;
-        if self.tracer.on {
-            let config = self.tracker.config.clone();
-            self.tracer.push(|| trace::Membership::SwitchedConfig { id, config: Box::new(config) });
-        }
+        let config = || Box::new(self.tracker.config.clone());
+        self.tracer.push(|| trace::Membership::SwitchedConfig { id, config: config() });
         let state = self.tracker.conf_state();
         let own = self.tracker.get(id);
         let is_member = own.is_some();
@@ -66,15 +62,8 @@ impl Raft {
         }
         // A smaller quorum may be able to commit more. And a new member shouldn't have to wait for the next
         // heartbeat.
-        if self.maybe_commit()? {
-            self.broadcast_append();
-        } else {
-            for at in 0..self.tracker.progress.len() {
-                if self.tracker.progress[at].0 != id {
-                    self.maybe_send_append(at, false);
-                }
-            }
-        }
+        let has_committed = self.maybe_commit()?;
+        self.send_appends(has_committed);
         if !self.tracker.config.voters.contains(self.lead_transferee) {
             self.lead_transferee = NONE;
         }
@@ -94,16 +83,12 @@ impl Raft {
             let change = change.map_err(RaftError::ConfChangeData)?;
             match self.refuse_conf_change(&change) {
                 Some(why) if !self.config.disable_conf_change_validation => {
-                    if self.tracer.on {
-                        let config = self.tracker.config.clone();
-                        let id = self.id;
-                        self.tracer.push(|| trace::Membership::ConfChangeIgnored {
-                            id,
-                            change: Box::new(change),
-                            config: Box::new(config),
-                            why,
-                        });
-                    }
+                    self.tracer.push(|| trace::Membership::ConfChangeIgnored {
+                        id: self.id,
+                        change: Box::new(change),
+                        config: Box::new(self.tracker.config.clone()),
+                        why,
+                    });
                     *entry = Entry::default();
                 }
                 Some(_) | None => self.pending_conf_index = index,

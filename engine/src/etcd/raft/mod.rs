@@ -21,8 +21,7 @@
 //!
 //! # Where to read
 //!
-//! - `core` is the state. `step` is the entry point for every message, and `roles` changes the state from
-//!   role to role.
+//! - `core` is the state, and how it changes from role to role. `step` is the entry point for every message.
 //! - `election` holds the votes: first a pre-vote, which asks without increasing the term, then the real
 //!   vote. [`tracker::quorum`] counts them.
 //! - `leader`, `append` and `follower` replicate the log. The leader keeps a [`Progress`] for each member. It
@@ -59,7 +58,6 @@ pub mod message;
 pub mod rawnode;
 pub mod read_index;
 pub mod ready;
-mod roles;
 mod snapshot;
 pub mod status;
 mod step;

@@ -5,16 +5,8 @@
 //! and its own acknowledgements. They count only in `advance`, after the disk write.
 
 use super::{
-    config::Config,
-    core::{Raft, SoftState},
-    error::RaftError,
-    log::{EntryId, memory::MemoryStorage},
-    message::{
-        ConfChange, ConfChangeV2, ConfState, Entry, EntryType, HardState, Message, MessageType,
-        Snapshot,
-    },
-    ready::Ready,
-    trace::Trace,
+    ConfChange, ConfChangeV2, ConfState, Config, Entry, EntryId, EntryType, HardState,
+    MemoryStorage, Message, MessageType, Raft, RaftError, Ready, Snapshot, SoftState, Trace,
 };
 use crate::base::{Bytes, Index, NONE, NodeId, Rng, Term, encoding::message::encode};
 use std::rc::Rc;
@@ -48,9 +40,17 @@ struct Accepted {
     /// The last entry that is being written, and the member's term when the write was handed out.
     stable: Option<(Term, EntryId)>,
     snapshot: Option<Rc<Snapshot>>,
-    /// The last index that is being applied, the size of these entries in bytes, and the size of their data
-    /// alone.
-    applied: Option<(Index, u64, u64)>,
+    applying: Option<Applying>,
+}
+
+/// The committed entries that the application is working on.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Applying {
+    last: Index,
+    /// The size of the entries in bytes.
+    size: u64,
+    /// The size of their data alone.
+    data_size: u64,
 }
 
 impl RawNode {
@@ -251,15 +251,15 @@ impl RawNode {
             if own { &mut accepted.messages } else { &mut ready.messages }.push(message);
         }
         let unstable = &mut raft.raft_log.unstable;
-        if !unstable.entries.is_empty() {
-            accepted.stable =
-                unstable.entries.last().map(|last| (raft.term, EntryId::from_entry(last)));
-        }
+        accepted.stable =
+            unstable.entries.last().map(|last| (raft.term, EntryId::from_entry(last)));
         accepted.snapshot = ready.snapshot.clone();
         unstable.accept_in_progress();
         if let Some(last) = ready.committed_entries.last() {
-            let data = ready.committed_entries.iter().map(|entry| entry.data.len() as u64).sum();
-            accepted.applied = Some((last.index, committed_size, data));
+            let data_size =
+                ready.committed_entries.iter().map(|entry| entry.data.len() as u64).sum();
+            accepted.applying =
+                Some(Applying { last: last.index, size: committed_size, data_size });
             raft.raft_log.accept_applying(last.index, committed_size);
         }
     }
@@ -281,9 +281,9 @@ impl RawNode {
         if let Some(snapshot) = accepted.snapshot {
             self.raft.applied_snapshot(&snapshot)?;
         }
-        if let Some((index, size, data)) = accepted.applied {
-            self.raft.applied_to(index, size)?;
-            self.raft.uncommitted_size = self.raft.uncommitted_size.saturating_sub(data);
+        if let Some(Applying { last, size, data_size }) = accepted.applying {
+            self.raft.applied_to(last, size)?;
+            self.raft.uncommitted_size = self.raft.uncommitted_size.saturating_sub(data_size);
         }
         Ok(())
     }

@@ -12,12 +12,7 @@
 //! ID if the answer is late. An old answer to a heartbeat then confirms the repeated request, and with it all
 //! reads that are waiting in front of it. Here, that's an old number which counts as the newer one.
 
-use super::{
-    config::ReadOnlyOption,
-    core::Raft,
-    message::{Message, MessageType, number_bytes},
-    trace,
-};
+use super::{Message, MessageType, Raft, ReadOnlyOption, message::number_bytes, trace};
 use crate::base::{Bytes, Index, NONE, NodeId};
 use std::collections::VecDeque;
 
@@ -102,14 +97,9 @@ impl Raft {
             self.answer_read(message, index);
             return;
         }
-        let term = self.raft_log.term_or_zero(index);
-        if term != self.term {
-            self.tracer.push(|| trace::Read::ReadHeld {
-                id,
-                committed: index,
-                term,
-                current: self.term,
-            });
+        let (term, current) = (self.raft_log.term_or_zero(index), self.term);
+        if term != current {
+            self.tracer.push(|| trace::Read::ReadHeld { id, committed: index, term, current });
             self.pending_reads.push(message);
             return;
         }
@@ -155,15 +145,8 @@ impl Raft {
             if !self.config.rules.unique_read_numbers {
                 self.read_only.remember(&request);
             }
-            if self.tracer.on {
-                let acks = self.read_only.acked_by(number);
-                self.tracer.push(|| trace::Read::ReadConfirmed {
-                    id: self.id,
-                    index,
-                    number,
-                    acks,
-                });
-            }
+            let (id, acks) = (self.id, || self.read_only.acked_by(number));
+            self.tracer.push(|| trace::Read::ReadConfirmed { id, index, number, acks: acks() });
             self.answer_read(request, index);
         }
     }

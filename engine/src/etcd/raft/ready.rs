@@ -1,10 +1,6 @@
 //! The work that a member hands out, after `Ready` in etcd's node.go.
 
-use super::{
-    core::SoftState,
-    message::{Entry, HardState, Message, Snapshot},
-    read_index::ReadState,
-};
+use super::{Entry, HardState, Message, ReadState, Snapshot, SoftState};
 use std::rc::Rc;
 
 /// A batch of work for the server. The order matters. `hard_state`, `entries` and `snapshot` are written to

@@ -2,12 +2,8 @@
 //! `handleSnapshot` and `restore` in etcd's raft.go.
 
 use super::{
-    core::{Raft, Role},
-    error::{Fault, RaftError},
-    log::EntryId,
-    message::{Message, MessageType, Snapshot},
-    trace,
-    tracker::{ProgressTracker, confchange, progress::ProgressState},
+    EntryId, Fault, Message, MessageType, ProgressState, Raft, RaftError, Role, Snapshot, trace,
+    tracker::{ProgressTracker, confchange},
 };
 use crate::base::NONE;
 use std::rc::Rc;
@@ -35,15 +31,10 @@ impl Raft {
             commit: self.raft_log.committed,
             snapshot: EntryId { term: metadata.term, index: metadata.index },
             to,
-            progress: Box::new(pr.brief()),
+            progress: pr.boxed(),
         });
         pr.become_snapshot(metadata.index);
-        let progress = pr.brief();
-        self.tracer.push(|| trace::Snapshot::ReplicationPaused {
-            id,
-            to,
-            progress: Box::new(progress),
-        });
+        self.tracer.push(|| trace::Snapshot::ReplicationPaused { id, to, progress: pr.boxed() });
         let (msg_type, snapshot) = (MessageType::Snap, Some(snapshot));
         self.send(Message { msg_type, to, snapshot, ..Message::default() });
         true
@@ -59,12 +50,12 @@ impl Raft {
             pr.pending_snapshot = 0;
         }
         pr.become_probe();
-        let (id, to, progress) = (self.id, *to, pr.brief());
+        let (id, to) = (self.id, *to);
         self.tracer.push(|| trace::Snapshot::SnapshotReported {
             id,
             to,
             failed,
-            progress: Box::new(progress),
+            progress: pr.boxed(),
         });
         // The follower's answer or the next heartbeat response resumes sending.
         pr.msg_app_flow_paused = true;
@@ -163,8 +154,8 @@ mod tests {
         let message = Message { snapshot: Some(snapshot.into()), ..Message::default() };
         node.raft.handle_snapshot(message).unwrap();
         assert_eq!((node.raft.role, node.raft.term, node.raft.lead), (Role::Follower, 2, 0));
-        let said: Vec<String> = node.take_traces().iter().map(ToString::to_string).collect();
+        let lines: Vec<String> = node.take_traces().iter().map(ToString::to_string).collect();
         let line = "1 attempted to restore snapshot as leader; should never happen";
-        assert_eq!(said[0], line);
+        assert_eq!(lines[0], line);
     }
 }

@@ -1,11 +1,6 @@
 //! A summary of a member's state, after etcd's status.go.
 
-use super::{
-    core::{Role, SoftState},
-    message::HardState,
-    rawnode::RawNode,
-    tracker::{GroupConfig, progress::ProgressBrief},
-};
+use super::{HardState, ProgressBrief, RawNode, Role, SoftState, tracker::GroupConfig};
 use crate::base::{Index, NodeId};
 
 /// The state of one member.

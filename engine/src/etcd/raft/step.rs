@@ -1,13 +1,8 @@
 //! The entry point for all messages, after `Step` in etcd's raft.go. It compares the terms first. Then the
 //! member's role decides what happens.
 
-use super::{
-    core::{Raft, Role},
-    error::RaftError,
-    message::{Message, MessageType},
-    trace,
-};
-use crate::base::{Bytes, NONE};
+use super::{Message, MessageType, Raft, RaftError, Role, trace};
+use crate::base::NONE;
 
 impl Raft {
     /// Handles a message from another member or from the member itself.
@@ -71,37 +66,19 @@ impl Raft {
     /// rejection. All other messages are ignored.
     fn answer_lower_term(&mut self, message: &Message) {
         use MessageType::*;
-        let to = message.from;
+        let (id, term, kind, from) = (self.id, self.term, message.msg_type, message.from);
+        let (to, theirs) = (from, message.term);
         let from_leader = matches!(message.msg_type, Heartbeat | App);
         if from_leader && (self.config.check_quorum || self.config.pre_vote) {
-            self.tracer.push(|| trace::Role::OldLeaderAnswered {
-                id: self.id,
-                term: self.term,
-                from: message.from,
-                theirs: message.term,
-            });
+            self.tracer.push(|| trace::Role::OldLeaderAnswered { id, term, from, theirs });
             self.send(Message { msg_type: AppResp, to, ..Message::default() });
         } else if message.msg_type == PreVote {
-            let ballot = self.ballot(message);
-            self.tracer.push(|| trace::Election::VoteRejected { ballot });
-            let (msg_type, term) = (PreVoteResp, self.term);
-            self.send(Message { msg_type, to, term, reject: true, ..Message::default() });
+            self.reject_vote(message);
         } else {
-            self.tracer.push(|| trace::Role::LowerTerm {
-                id: self.id,
-                term: self.term,
-                kind: message.msg_type,
-                from: message.from,
-                theirs: message.term,
-            });
+            self.tracer.push(|| trace::Role::LowerTerm { id, term, kind, from, theirs });
         }
     }
 }
 
 /// The context of a vote request if the leader asked for the election.
 pub(super) const CAMPAIGN_TRANSFER: &[u8] = b"CampaignTransfer";
-
-/// Returns the context as `Bytes`.
-pub(super) fn campaign_transfer() -> Bytes {
-    Bytes::from(CAMPAIGN_TRANSFER)
-}

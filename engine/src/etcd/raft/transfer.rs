@@ -2,11 +2,7 @@
 //! stops accepting proposals, waits until the chosen follower has the whole log, and then tells it to
 //! campaign at once.
 
-use super::{
-    core::Raft,
-    message::{Message, MessageType},
-    trace,
-};
+use super::{Message, MessageType, Raft, trace};
 use crate::base::NONE;
 
 impl Raft {

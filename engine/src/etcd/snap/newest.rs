@@ -1,10 +1,7 @@
 //! Finds the snapshot from which a process starts: the newest one that is intact and recorded in the
 //! write-ahead log (`Snapshotter.LoadNewestAvailable`).
 
-use super::{
-    error::Error,
-    file::{DIR, decode, parse_name},
-};
+use super::{DIR, Error, decode, parse_name};
 use crate::{
     base::{DiskOp, Index, Term},
     etcd::raft::message::Snapshot,

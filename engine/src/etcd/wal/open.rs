@@ -2,11 +2,8 @@
 //! `etcdserver/storage.go`: `readWAL`).
 
 use super::{
-    error::{OpenError, ReadStage, WalError},
-    record::{Decoded, Metadata, Snapshot},
-    segment::{self, Decoder, Segment},
-    trace::Trace,
-    writer::{Held, Wal},
+    Decoded, Decoder, Held, Metadata, OpenError, ReadStage, Segment, Snapshot, Trace, Wal,
+    WalError, segment,
 };
 use crate::{
     base::{DiskOp, Sink, encoding::message::decode},
@@ -67,17 +64,17 @@ pub fn open(
     let (all, ignored) = segment::segments(files);
     // etcd looks for snapshots in the whole log first. If all segments can be read, that step can't fail, so
     // it's skipped here.
-    let looks_first = || discover_in(&all).map_err(fail(ReadStage::Discovery));
+    let check_whole_log = || discover_in(&all).map_err(fail(ReadStage::Discovery));
     let chosen = select(&all, start);
     if !chosen.as_ref().is_ok_and(|chosen| chosen.len() == all.len()) {
-        looks_first()?;
+        check_whole_log()?;
     }
     let mut chosen = chosen.map_err(fail(ReadStage::Open))?.to_vec();
     let mut reasons = Sink::new(true);
     ignored.iter().for_each(|path| reasons.push(|| Trace::Ignored { path: path.to_string() }));
     let found = read(&chosen, start);
     if found.is_err() {
-        looks_first()?;
+        check_whole_log()?;
     }
     let (found, repaired) = match found {
         Err(error) if error.is_unexpected_eof() => {
@@ -95,7 +92,7 @@ pub fn open(
     let path = segment::path(tail.seq, tail.index);
     // The bytes after the last record were never synced. They're cleared, so that a new record doesn't end up
     // in the middle of them (`fileutil.ZeroToEnd`).
-    if written_after(tail.bytes, found.offset) > 0 {
+    if segment::written_after(tail.bytes, found.offset) > 0 {
         ops.push(DiskOp::Truncate { path: path.clone(), len: found.offset });
         ops.push(DiskOp::Truncate { path, len: tail.bytes.len() as u64 });
     }
@@ -243,7 +240,7 @@ fn whole_until(segment: &Segment) -> Option<u64> {
 /// Keeps a copy of the damaged segment and cuts the segment off at `offset`.
 fn cut(segment: &mut Segment, offset: u64, error: WalError, ops: &mut Vec<DiskOp>) -> Repair {
     let path = segment::path(segment.seq, segment.index);
-    let dropped = written_after(segment.bytes, offset);
+    let dropped = segment::written_after(segment.bytes, offset);
     if (segment.bytes.len() as u64) > offset {
         let broken = format!("{path}.broken");
         ops.push(DiskOp::Remove { path: broken.clone() });
@@ -253,10 +250,4 @@ fn cut(segment: &mut Segment, offset: u64, error: WalError, ops: &mut Vec<DiskOp
         segment.bytes = &segment.bytes[..offset as usize];
     }
     Repair { path, offset, dropped, error }
-}
-
-/// Returns the number of bytes that were written after `offset`, without the reserved zeros at the end.
-fn written_after(bytes: &[u8], offset: u64) -> u64 {
-    let rest = &bytes[offset as usize..];
-    rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1)
 }

@@ -1,9 +1,7 @@
 //! The files of a WAL: their names, and reading records across all of them (`util.go`, `decoder.go`).
 
-use super::{
-    error::{RecordError, WalError},
-    record::{FRAME, Record, RecordType, frame_size},
-};
+use super::record::{FRAME, frame_size};
+use super::{Record, RecordType, WalError};
 use crate::base::{Index, hash::sum::crc32c};
 use std::collections::BTreeMap;
 
@@ -68,7 +66,12 @@ pub fn written(bytes: &[u8]) -> usize {
         }
     }
     // If a record is damaged, everything up to the last nonzero byte counts.
-    at + bytes[at..].iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)
+    at + written_after(bytes, at as u64) as usize
+}
+
+/// Returns the number of bytes that were written after `offset`, without the reserved zeros at the end.
+pub(super) fn written_after(bytes: &[u8], offset: u64) -> u64 {
+    bytes[offset as usize..].iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1)
 }
 
 /// Reads records one after another, across all segments.
@@ -148,7 +151,7 @@ impl<'a> Decoder<'a> {
             false => error,
         };
         let record = Record::decode(&frame[..record as usize])
-            .map_err(|error: RecordError| torn(WalError::Record(error)))?;
+            .map_err(|error| torn(WalError::Record(error)))?;
         if record.kind != RecordType::Crc {
             let crc = crc32c(self.crc, record.data);
             if crc != record.crc {

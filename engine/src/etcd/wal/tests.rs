@@ -102,9 +102,9 @@ fn one_save_is_one_write_entries_before_state() {
     };
     let kinds: Vec<_> = inspect(data).iter().map(|view| view.kind).collect();
     assert_eq!(kinds.first(), Some(&Some(RecordType::Entry)));
-    let said: Vec<String> = reasons.take().iter().map(Trace::to_string).collect();
+    let lines: Vec<String> = reasons.take().iter().map(Trace::to_string).collect();
     let bytes = data.len();
-    assert_eq!(said, [format!("saved entries 1..2 and hard state ({bytes} bytes, to be synced)")]);
+    assert_eq!(lines, [format!("saved entries 1..2 and hard state ({bytes} bytes, to be synced)")]);
     ops.clear();
     wal.save(Some(&HardState { commit: 2, ..state }), &[], false, &mut ops, &mut reasons);
     assert_eq!(reasons.take().len(), 1);
@@ -363,7 +363,7 @@ fn reading_on_from_between_two_records_is_reading_the_rest() {
                 (Ok(Some(record)), Err(WalError::Unmarshal(error))) => {
                     assert_eq!(Decoded::decode(&record), Err(error.clone()));
                 }
-                (found, told) => assert_eq!(found.map(|_| ()), told.clone().map(|_| ())),
+                (found, expected) => assert_eq!(found.map(|_| ()), expected.clone().map(|_| ())),
             }
             damaged += u32::from(view.decoded.is_err());
         }

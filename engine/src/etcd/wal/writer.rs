@@ -1,9 +1,7 @@
 //! Appends to the log (`wal.go`: `Create`, `Save`, `SaveSnapshot`, `cut`).
 
 use super::{
-    record::{Metadata, RecordType, Snapshot, put_record},
-    segment::{DIR, path},
-    trace::{SLOW_SYNC, Trace},
+    DIR, Metadata, RecordType, SLOW_SYNC, Snapshot, Trace, record::put_record, segment::path,
 };
 use crate::{
     base::{

@@ -4,10 +4,8 @@
 //! stored in chunks that clones share, so a keyframe of a whole world costs only one pointer per chunk. A
 //! chunk is copied only if it changes while another clone still uses it.
 
-use crate::{
-    base::{Index, Term},
-    etcd::raft::message::{ConfState, Entry, HardState, Snapshot, codec::entry_size},
-};
+use crate::base::{Bytes, Index, Term};
+use crate::etcd::raft::{ConfState, Entry, HardState, Snapshot, SnapshotMetadata};
 use std::{fmt, rc::Rc};
 
 /// Why storage can't return or accept an entry, a term or a snapshot.
@@ -111,13 +109,13 @@ impl MemoryStorage {
         &mut self,
         index: Index,
         conf_state: ConfState,
-        data: crate::base::Bytes,
+        data: Bytes,
     ) -> Result<Rc<Snapshot>, StorageError> {
         if index <= self.snapshot.metadata.index {
             return Err(StorageError::SnapshotOutOfDate);
         }
         let term = self.term(index)?;
-        let metadata = crate::etcd::raft::message::SnapshotMetadata { conf_state, index, term };
+        let metadata = SnapshotMetadata { conf_state, index, term };
         self.snapshot = Rc::new(Snapshot { data, metadata });
         Ok(self.snapshot.clone())
     }
@@ -190,17 +188,7 @@ impl MemoryStorage {
         size: u64,
         out: &mut Vec<Entry>,
     ) -> Result<u64, StorageError> {
-        let mut total = 0u64;
-        for index in low..high {
-            let entry = self.entry(index)?;
-            let with = total.saturating_add(entry_size(entry));
-            if with > size && index > low {
-                break;
-            }
-            total = with;
-            out.push(entry.clone());
-        }
-        Ok(total)
+        super::copy_entries((low..high).map(|index| self.entry(index)), size, out)
     }
 
     fn truncate_to(&mut self, last: Index) {

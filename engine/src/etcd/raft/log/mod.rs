@@ -7,11 +7,7 @@
 pub mod memory;
 pub mod unstable;
 
-use super::{
-    error::{Fault, RaftError},
-    message::{Entry, codec::entry_size},
-    trace::{self, Trace},
-};
+use super::{Entry, Fault, RaftError, Trace, message::codec::entry_size, trace};
 use crate::base::{Index, Sink, Term};
 use memory::{MemoryStorage, StorageError};
 use std::fmt;
@@ -284,23 +280,27 @@ impl RaftLog {
         if low < self.first_index() {
             return Err(StorageError::Compacted);
         }
-        let had = out.len() as u64;
-        let cut = high.min(self.unstable.offset);
-        let mut total = self.storage.entries(low, cut, size, out)?;
-        if low < cut && out.len() as u64 - had < cut - low {
-            return Ok(total);
-        }
-        for index in low.max(self.unstable.offset)..high {
-            let entry = self.entry(index)?;
-            let with = total.saturating_add(entry_size(entry));
-            if with > size && index > low {
-                break;
-            }
-            total = with;
-            out.push(entry.clone());
-        }
-        Ok(total)
+        copy_entries((low..high).map(|index| self.entry(index)), size, out)
     }
+}
+
+/// Appends `entries` to `out`, up to `size` bytes, and returns their size.
+fn copy_entries<'a>(
+    entries: impl Iterator<Item = Result<&'a Entry, StorageError>>,
+    size: u64,
+    out: &mut Vec<Entry>,
+) -> Result<u64, StorageError> {
+    let mut total = 0u64;
+    for entry in entries {
+        let entry = entry?;
+        let with = total.saturating_add(entry_size(entry));
+        if with > size && total > 0 {
+            break;
+        }
+        total = with;
+        out.push(entry.clone());
+    }
+    Ok(total)
 }
 
 impl EntryId {

@@ -3,14 +3,8 @@
 //! `offset` is the index of the first entry here. Entries before `offset_in_progress` were handed out in a
 //! `Ready` and are being written. They're removed when the write is reported as done.
 
-use super::EntryId;
-use crate::{
-    base::{Index, Sink, Term},
-    etcd::raft::{
-        message::{Entry, Snapshot},
-        trace::{self, Trace},
-    },
-};
+use crate::base::{Index, Sink, Term};
+use crate::etcd::raft::{Entry, EntryId, Snapshot, Trace, trace};
 use std::rc::Rc;
 
 /// Entries that aren't on disk yet, and perhaps a snapshot before them.

@@ -148,6 +148,11 @@ impl Progress {
         self.state == ProgressState::Snapshot || self.msg_app_flow_paused
     }
 
+    /// Returns the short form as traces hold it. The box keeps all other traces small.
+    pub(crate) fn boxed(&self) -> Box<ProgressBrief> {
+        Box::new(self.brief())
+    }
+
     /// Returns a short form for traces and status lines.
     pub fn brief(&self) -> ProgressBrief {
         ProgressBrief {

@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn a_backend_comes_back_and_a_strange_bucket_is_ignored() {
+    fn a_backend_is_read_from_its_file_without_unknown_buckets() {
         let mut backend = Backend::default();
         for i in 0..2_000u64 {
             backend.put(Bucket::Key, Bytes::from(i.to_be_bytes()), "some value".into());

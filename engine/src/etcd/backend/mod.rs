@@ -81,7 +81,7 @@ mod tests {
     use super::{Backend, Bucket};
 
     #[test]
-    fn buckets_are_apart_and_rows_are_in_order() {
+    fn buckets_are_separate_and_their_rows_are_sorted() {
         let mut backend = Backend::default();
         for key in ["b", "a", "c"] {
             backend.put(Bucket::Key, key.into(), "1".into());

@@ -53,7 +53,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(60))]
 
     #[test]
-    fn a_file_is_whole_after_each_transaction(
+    fn a_file_is_valid_after_each_transaction(
         txns in prop::collection::vec(prop::collection::vec(op(), 0..120), 1..25),
         syncs_freelist in any::<bool>(),
         then in prop::collection::vec(0..5u8, 25),
@@ -106,7 +106,7 @@ fn carry_out(tx: &mut Tx, Op { bucket, key, value }: Op, model: &mut Model) {
 }
 
 #[test]
-fn what_a_reader_sees_is_not_written_over() {
+fn the_pages_of_a_reader_are_not_overwritten() {
     let mut db = Db::create(false);
     let mut file = db.image();
     let write = |db: &mut Db, file: &mut Vec<u8>, value: u8| {

@@ -43,7 +43,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn what_is_written_comes_back(buckets in some_buckets()) {
+    fn written_rows_can_be_read_again(buckets in some_buckets()) {
         let bytes = written(&buckets);
         let file = read(&bytes).unwrap();
         prop_assert_eq!(file.pages * u64::from(file.page_size), bytes.len() as u64);
@@ -82,7 +82,7 @@ proptest! {
 }
 
 #[test]
-fn many_rows_make_branches_and_long_values_run_over() {
+fn many_rows_make_branch_pages_and_long_values_overflow() {
     let bytes = file(20_000, 100);
     let File { pages, buckets, .. } = read(&bytes).unwrap();
     assert!(pages > 600, "{pages} pages");
@@ -92,7 +92,7 @@ fn many_rows_make_branches_and_long_values_run_over() {
 }
 
 #[test]
-fn a_small_bucket_stands_in_its_value() {
+fn a_small_bucket_is_stored_inline() {
     assert_eq!(file(1, 10).len(), 3 * 4096, "two meta pages and the root");
     assert_eq!(file(100, 10).len(), 4 * 4096);
 }
@@ -127,7 +127,7 @@ fn with_meta(bytes: &mut [u8], change: impl Fn(&mut [u8])) {
 }
 
 #[test]
-fn each_kind_of_damage_has_its_name() {
+fn each_kind_of_damage_has_its_own_error() {
     let good = file(300, 20);
     let last = good.len() / 4096 - 1;
     let root = |page: u64| move |body: &mut [u8]| body[16..24].copy_from_slice(&page.to_le_bytes());
@@ -159,7 +159,7 @@ fn each_kind_of_damage_has_its_name() {
 }
 
 #[test]
-fn values_that_share_their_bytes_do_not_make_much_of_a_small_file() {
+fn overlapping_values_cannot_blow_up_a_small_file() {
     const PAGE: usize = 4096;
     let mut bytes = file(100, 8);
     let is_full = |page: &[u8]| page[8..12] == [2, 0, 100, 0];

@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_an_older_server_does_not_know_is_changed() {
+    fn only_data_unknown_to_an_older_server_is_changed() {
         let changed = |data: &[u8]| entry(&Entry { data: data.into(), ..Entry::default() });
         let mut newer = vec![0xa2, 6, 2, 8, 7];
         put_bytes(&mut newer, 1013, b"");

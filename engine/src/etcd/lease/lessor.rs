@@ -96,6 +96,7 @@ impl Lessor {
             lease.granted = clock;
             lessor.leases.insert(lease.id, Rc::new(lease));
         }
+        // A lease's row doesn't list its keys. Without this, they would outlive the lease.
         keys.for_each(|(key, id)| lessor.attach(&key, id));
         Ok(lessor)
     }
@@ -112,14 +113,18 @@ impl Lessor {
         trace: &mut Sink<Trace>,
     ) -> Result<i64, Error> {
         if id == 0 {
+            // A put with lease 0 has no lease, so no key could ever be attached to this one.
             return Err(Error::NotFound);
         }
         if requested_ttl > MAX_TTL {
+            // etcd counts nanoseconds in 64 bits, which a much longer time would overflow.
             return Err(Error::TtlTooLarge);
         }
         if self.leases.get(&id).is_some() {
+            // Replacing the lease would forget its keys, and they'd never be deleted.
             return Err(Error::Exists);
         }
+        // A shorter lease could run out during one election, when nobody can renew it.
         let ttl = requested_ttl.max(self.config.min_ttl);
         let keys = SmallSet::new();
         let lease =
@@ -152,6 +157,7 @@ impl Lessor {
 
     /// Attaches a key to the lease with which it was written. 0 means that it was written without a lease.
     pub fn attach(&mut self, key: &Bytes, id: LeaseId) {
+        // Otherwise the end of the old lease would delete a value that no longer belongs to it.
         self.detach(key);
         if let Some(lease) = self.leases.get_mut(&id) {
             Rc::make_mut(lease).keys.insert(key.clone());
@@ -177,6 +183,8 @@ impl Lessor {
         let lease = Rc::make_mut(lease);
         lease.remaining_ttl = remaining;
         if persist {
+            // Without the row, a restart forgets a checkpoint whose entry isn't applied again, and
+            // the lease gets its whole TTL back.
             lease.persist(backend);
         }
         self.schedule_checkpoint(id, clock);
@@ -294,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_hangs_on_the_lease_of_its_last_put() {
+    fn a_key_is_attached_to_the_lease_of_its_last_put() {
         let (mut lessor, mut backend) = (Lessor::new(CONFIG), Backend::default());
         for id in [1, 2] {
             lessor.grant(&mut backend, (id, 10), Time(0), &mut Sink::off()).expect("it is new");
@@ -312,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_file_knows_comes_back() {
+    fn leases_are_recovered_from_the_database() {
         let (mut lessor, mut backend) = (Lessor::new(CONFIG), Backend::default());
         for id in [-7, 5] {
             lessor.grant(&mut backend, (id, 10), Time(0), &mut Sink::off()).expect("it is new");
@@ -325,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_that_is_no_lease_is_named() {
+    fn the_error_for_a_damaged_lease_names_its_id() {
         let mut backend = Backend::default();
         // a TTL that isn't a number
         backend.put(Bucket::Lease, 7i64.to_be_bytes().into(), [8, 7, 18, 0].into());

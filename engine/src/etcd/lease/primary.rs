@@ -36,6 +36,8 @@ impl Lessor {
         for id in &ids {
             match full {
                 true => {
+                    // Only the old leader knew of the last keepalive. Any shorter time could end a
+                    // lease that its holder still counts on.
                     self.keep_time(*id, clock, extend);
                     self.schedule_checkpoint(*id, clock);
                 }
@@ -51,6 +53,8 @@ impl Lessor {
             false => Trace::PromotedWithoutTtl { leases },
         });
         if full && ids.len() >= REVOKE_RATE {
+            // All leases with the same TTL now end at the same moment, and their revocations would
+            // hold up those of other leases.
             self.spread(clock, extend);
         }
     }
@@ -89,6 +93,8 @@ impl Lessor {
         for id in &ids {
             if let Some(lease) = self.leases.get_mut(id) {
                 let lease = Rc::make_mut(lease);
+                // Keepalives go to the new leader now. By the old times, leases that are alive
+                // would look expired here.
                 (lease.expiry, lease.due) = (None, None);
             }
         }
@@ -106,6 +112,8 @@ impl Lessor {
         trace: &mut Sink<Trace>,
     ) -> Result<i64, Error> {
         if self.primary.is_none() {
+            // The leader wouldn't learn of this renewal, and would revoke a lease that the client
+            // believes to be alive.
             return Err(Error::NotPrimary);
         }
         let ttl = self.lookup(id).ok_or(Error::NotFound)?.ttl;
@@ -135,12 +143,17 @@ impl Lessor {
         trace: &mut Sink<Trace>,
     ) -> Vec<LeaseId> {
         let mut expired = Vec::new();
+        // Each revocation is a proposal. Without a limit, many at once would crowd out the clients'
+        // writes.
         while expired.len() < most {
             let first = self.primary.as_ref().and_then(|primary| primary.expiries.iter().next());
             let Some((&(due, id), ())) = first else { break };
+            debug_assert_eq!(self.lookup(id).and_then(|lease| lease.due), Some(due), "lease {id}");
             if clock < due {
                 break;
             }
+            // The proposal to revoke it can get lost. If the lease left the schedule now, it would
+            // then live forever.
             self.schedule_check(id, clock + self.config.retry);
             let expiry = self.lookup(id).and_then(|lease| lease.expiry);
             if let Some(expiry) = expiry.filter(|expiry| *expiry <= clock) {
@@ -163,7 +176,10 @@ impl Lessor {
             primary.checkpoints.remove(&first);
             let Some(lease) = self.lookup(first.1) else { continue };
             let Some(left) = lease.expiry.map(|expiry| expiry.since(clock)) else { continue };
+            // Rounded up, because a lease may live too long but never too short.
             let remaining_ttl = left.us().div_ceil(SECOND.us()) as i64;
+            // A checkpoint of 0 means that there is none, so it would give an expired lease its
+            // whole TTL again.
             if left > Time(0) && remaining_ttl < lease.ttl {
                 due.push(Checkpoint { id: lease.id, remaining_ttl });
             }
@@ -175,6 +191,7 @@ impl Lessor {
     /// member isn't the primary.
     pub(super) fn keep_time(&mut self, id: LeaseId, clock: Time, extend: Time) {
         if self.primary.is_none() {
+            // Only the leader gets keepalives, so any other member's time would run out too early.
             return;
         }
         let Some(lease) = self.leases.get_mut(&id) else { return };
@@ -204,6 +221,8 @@ impl Lessor {
     pub(super) fn schedule_checkpoint(&mut self, id: LeaseId, clock: Time) {
         let is_long = self.lookup(id).is_some_and(|lease| lease.whole() > CHECKPOINT_INTERVAL);
         if !self.config.checkpoint || !is_long {
+            // Checkpoints keep frequent elections from extending a lease forever. A short lease
+            // would have ended before its first one.
             return;
         }
         if let Some(primary) = &mut self.primary {
@@ -277,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn of_long_leases_what_is_left_is_written_down() {
+    fn the_remaining_time_of_a_long_lease_is_checkpointed() {
         let mut lessor = primary(&[600, 300]);
         assert_eq!(lessor.due_checkpoints(seconds(299)), []);
         let due = lessor.due_checkpoints(seconds(300));

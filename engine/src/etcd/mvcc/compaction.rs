@@ -65,16 +65,20 @@ impl Store {
     pub fn compact(&mut self, revision: i64, trace: &mut Sink<Trace>) -> Result<(), Error> {
         let (previous, current) = (self.compact_revision, self.current_revision);
         if revision <= previous {
+            // Moving the limit back would allow reads of revisions whose rows are gone.
             trace.push(|| Trace::CompactedRevision { asked: revision, compacted: previous });
             return Err(Error::Compacted);
         }
         if revision > current {
+            // The limit would be above the present revision, so every read would be refused.
             trace.push(|| Trace::FutureRevision { asked: revision, current });
             return Err(Error::FutureRev);
         }
         let is_complete =
             schema::scheduled_compact(&self.backend) == schema::finished_compact(&self.backend);
         self.compact_revision = revision;
+        // This is recorded before any row goes. Otherwise a restart in the middle would allow reads
+        // of a history with holes.
         schema::set_scheduled_compact(&mut self.backend, revision);
         self.compactions.jobs.push_back(Job { revision, previous, is_complete, progress: None });
         trace.push(|| Trace::CompactionScheduled { revision, previous });
@@ -85,6 +89,7 @@ impl Store {
     pub fn compact_batch(&mut self, rows_max: usize, now: Time, trace: &mut Sink<Trace>) -> Batch {
         let Some(mut job) = self.compactions.jobs.pop_front() else { return Batch::Idle };
         let revision = job.revision;
+        debug_assert!(revision <= self.compact_revision, "rows go only after reads are refused");
         let mut progress = job.progress.take().unwrap_or_else(|| {
             let kept = self.index.compact(revision);
             let hasher = RowHasher::new(job.previous, revision, kept.clone());
@@ -98,6 +103,7 @@ impl Store {
             let Some((at, tombstone)) = Revision::of_row_key(key) else { continue };
             progress.hasher.add(at, tombstone, key, row);
             if !progress.kept.contains(&at) {
+                // Age alone isn't enough: an old row may still be its key's present value.
                 gone.push(key.clone());
             }
             (rows, last) = (rows + 1, at);
@@ -127,6 +133,8 @@ impl Store {
             took,
         });
         if is_complete {
+            // After an interrupted compaction, this member has hashed other rows than its peers.
+            // Comparing that hash would raise a false alarm of corruption.
             self.compactions.remember(hash);
         }
         Batch::Finished(revision)
@@ -184,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_change_up_to_it_stays_and_a_dead_generation_goes() {
+    fn a_compaction_keeps_the_newest_change_and_drops_ended_generations() {
         for (at, left) in
             [(2, vec![2, 3, 4, 5]), (3, vec![2, 3, 4, 5]), (4, vec![3, 4, 5]), (5, vec![3, 5])]
         {
@@ -201,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn it_goes_on_batch_by_batch_and_with_the_next_one_afterwards() {
+    fn compactions_run_in_batches_and_one_after_another() {
         let mut store = store();
         let mut off = Sink::off();
         store.compact(4, &mut off).expect("it is there");
@@ -218,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_crash_broke_off_is_gone_on_with() {
+    fn an_interrupted_compaction_resumes_after_a_restart() {
         let mut store = store();
         store.compact(4, &mut Sink::off()).expect("it is there");
         store.compact_batch(1, Time(0), &mut Sink::off());
@@ -230,7 +238,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_can_be_read_afterwards_is_what_could_be_read_before(
+        fn a_compaction_does_not_change_the_reads_that_it_still_allows(
             txns in prop::collection::vec(
                 prop::collection::vec((0u8..5, prop::bool::weighted(0.6)), 1..4), 1..40),
             cuts in prop::collection::vec(1i64..40, 1..4),

@@ -33,6 +33,8 @@ impl RowHasher {
     pub(super) fn add(&mut self, at: Revision, tombstone: bool, key: &[u8], row: &[u8]) {
         let KeyHash { hash, compact_revision, revision } = self.sum;
         let is_old = at.main <= compact_revision;
+        // Rows that a compaction is going to delete don't count. Otherwise the hash would depend on
+        // how far each member has got with it.
         let is_gone = is_old && !self.kept.is_empty() && !self.kept.contains(&at);
         // servers up to 3.5.15 delete a tombstone that is exactly at the compacted revision
         let is_last_tombstone = tombstone && at.main == compact_revision;
@@ -103,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn stores_that_hold_the_same_have_the_same_hash() {
+    fn stores_with_the_same_rows_have_the_same_hash() {
         let (one, other) = (store(&["a", "b", "a"]), store(&["a", "b", "b"]));
         let hash = |store: &Store, at| store.hash(at).map(|hash| hash.hash);
         assert_ne!(hash(&one, 0), hash(&other, 0));
@@ -115,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_compaction_that_is_under_way_has_the_hash_of_one_that_is_over() {
+    fn the_hash_is_the_same_during_and_after_a_compaction() {
         for at in 2..=6 {
             let mut behind = store(&["a", "b", "a", "c"]);
             behind.write(&mut Sink::off()).delete_range(KeyRange::One(b"b"));

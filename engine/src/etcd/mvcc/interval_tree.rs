@@ -174,6 +174,7 @@ fn height<V>(link: &Link<V>) -> u32 {
 fn balance<V: Clone>(mut rc: Rc<Node<V>>) -> Rc<Node<V>> {
     let node = Rc::make_mut(&mut rc);
     let (left, right) = (height(&node.left), height(&node.right));
+    debug_assert!(left.abs_diff(right) <= 2, "one rotation can't balance this");
     if left > right + 1 {
         if let Some(child) = node.left.take_if(|child| height(&child.left) < height(&child.right)) {
             node.left = Some(turn_left(child));
@@ -235,7 +236,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_finds_what_a_scan_finds(
+        fn the_tree_finds_the_same_ranges_as_a_scan(
             changes in prop::collection::vec((any::<bool>(), 0u8..30, 0u8..31), 0..200),
         ) {
             let (mut tree, mut all) = (IntervalTree::<u32>::default(), BTreeMap::new());

@@ -61,6 +61,7 @@ impl KeyIndex {
 
     /// Adds a revision and returns the new version. The first revision of a generation creates the key.
     pub fn put(&mut self, revision: Revision) -> KeyVersion {
+        // Reads search the revisions by halves, so one out of order would give wrong answers.
         assert!(revision > self.modified, "put at {revision}, modified at {}", self.modified);
         if self.live.revisions.is_empty() {
             self.live.created = revision;
@@ -74,6 +75,7 @@ impl KeyIndex {
     /// Ends the present generation. If the key is already deleted, does nothing and returns false.
     pub fn tombstone(&mut self, revision: Revision) -> bool {
         if self.live.revisions.is_empty() {
+            // A generation of nothing but a tombstone would record a deletion that never happened.
             return false;
         }
         self.put(revision);
@@ -102,6 +104,8 @@ impl KeyIndex {
         let n = self.ended.partition_point(|generation| began(generation));
         let generation = &self.ended[n.checked_sub(1)?];
         let tombstone = generation.revisions.last()?;
+        // Between two generations the key didn't exist. Without this check, a read would find the
+        // tombstone and take it for a value.
         (tombstone.main > at).then_some(generation)
     }
 
@@ -244,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_life_begins_with_a_put_and_ends_with_a_tombstone() {
+    fn a_generation_begins_with_a_put_and_ends_with_a_tombstone() {
         let mut key = KeyIndex::default();
         key.put(rev(2, 0));
         key.put(rev(4, 1));
@@ -264,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn born_and_deleted_in_one_transaction_was_never_there() {
+    fn a_key_created_and_deleted_in_one_transaction_is_never_visible() {
         let mut key = KeyIndex::default();
         key.put(rev(5, 0));
         key.tombstone(rev(5, 1));
@@ -272,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn deleted_and_put_in_one_transaction_is_a_new_life() {
+    fn a_delete_and_a_put_in_one_transaction_start_a_new_generation() {
         let mut key = KeyIndex::default();
         key.put(rev(2, 0));
         key.tombstone(rev(3, 0));
@@ -295,7 +299,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn at_any_revision_it_answers_what_a_list_of_all_writes_answers(
+        fn the_index_agrees_with_a_list_of_all_writes_at_any_revision(
             steps in prop::collection::vec((0i64..3, prop::bool::weighted(0.85)), 0..300),
         ) {
             let (mut key, mut changes) = (KeyIndex::default(), Vec::new());

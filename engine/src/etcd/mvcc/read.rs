@@ -104,11 +104,13 @@ impl ReadTxn<'_> {
         let current = self.current_revision;
         let at = if options.revision > 0 { options.revision } else { current };
         if at > current {
+            // Answering with the present would give different results for the same revision later.
             trace.push(|| Trace::FutureRevision { asked: at, current });
             return Err(Error::FutureRev);
         }
         let compacted = self.store.compact_revision;
         if at < compacted {
+            // Some rows of that revision may be gone, so keys would silently be missing.
             trace.push(|| Trace::CompactedRevision { asked: at, compacted });
             return Err(Error::Compacted);
         }

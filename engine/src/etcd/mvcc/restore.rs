@@ -71,6 +71,7 @@ impl Store {
             let kv =
                 KeyValue::decode(row).map_err(|error| RestoreError::Row { revision, error })?;
             if revision.main < current_revision {
+                // The store's revision would go back, and later writes would reuse revisions.
                 return Err(RestoreError::Order { revision });
             }
             // etcd trusts these numbers; here they only have to leave room for later writes
@@ -80,7 +81,8 @@ impl Store {
             }
             current_revision = revision.main;
             match (index.key_index(&kv.key).is_some(), tombstone) {
-                // A tombstone without the generation that it ended, because that was compacted.
+                // The generation that this tombstone ended was compacted. If the index doesn't know the
+                // tombstone, a compaction at its revision deletes the row, and a watcher misses the deletion.
                 (false, true) if release.restores_tombstones() => {
                     index.restore_tombstone(&kv.key, revision)
                 }
@@ -128,7 +130,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_store_comes_back_from_the_bytes_of_its_file(
+        fn a_store_is_restored_from_the_bytes_of_its_file(
             txns in prop::collection::vec(
                 prop::collection::vec((0u8..12, prop::bool::weighted(0.7)), 0..4), 0..120),
         ) {
@@ -166,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_compacted_away_is_not_missed() {
+    fn a_compacted_store_is_restored_with_its_revisions_and_versions() {
         let mut backend = Backend::default();
         let mut put = |main: i64, tombstone: bool, kv: KeyValue| {
             let key = Revision { main, sub: 0 }.row_key(tombstone);

@@ -14,6 +14,8 @@ impl Revision {
     /// Returns the key of the row in the backend: both numbers big-endian around `_`, then `t` for a tombstone.
     pub fn row_key(self, tombstone: bool) -> Bytes {
         let mut key = [b't'; ROW_KEY_BYTES + 1];
+        // Big-endian, so that the order of the rows is the order of the writes. Restoring, watching
+        // and compacting all rely on it.
         key[..8].copy_from_slice(&self.main.to_be_bytes());
         key[8] = b'_';
         key[9..17].copy_from_slice(&self.sub.to_be_bytes());
@@ -51,6 +53,7 @@ pub struct Revisions {
 impl Revisions {
     /// Adds a revision that is above all others.
     pub fn push(&mut self, revision: Revision) {
+        debug_assert!(self.last() < Some(revision), "{revision} is out of order");
         if let Ok(chunk) = <&[Revision; CHUNK]>::try_from(&self.tail[..]) {
             self.chunks.push(Rc::new(*chunk));
             self.tail.clear();
@@ -125,7 +128,7 @@ mod tests {
     use super::{Revision, Revisions};
 
     #[test]
-    fn row_keys_sort_as_revisions_and_come_back() {
+    fn row_keys_sort_like_revisions_and_can_be_decoded() {
         let (low, high) = (Revision { main: 255, sub: 1 }, Revision { main: 256, sub: 0 });
         assert!(low.row_key(true) < high.row_key(false));
         assert_eq!(Revision::of_row_key(&low.row_key(true)), Some((low, true)));
@@ -135,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn chunks_do_not_show() {
+    fn revisions_in_chunks_behave_like_a_plain_list() {
         for n in [0, 1, 63, 64, 65, 128, 129, 300] {
             let mut revisions = Revisions::default();
             (0..n).for_each(|i| revisions.push(Revision { main: 10 + i / 2, sub: i % 2 }));

@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_in_it_can_be_looked_at() {
+    fn a_store_lists_its_keys_and_rows() {
         let mut store = Store::new();
         put(&mut store, "b", "1");
         put(&mut store, "a", "2");
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_is_a_store_of_its_own() {
+    fn a_clone_is_independent_of_its_store() {
         let mut store = Store::new();
         put(&mut store, "a", "1");
         let (kept, digest) = (store.clone(), Digest::fingerprint(&store));
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_says_why_in_a_sentence() {
+    fn a_trace_prints_as_a_sentence() {
         let (mut store, mut reasons) = (Store::new(), Sink::new(true));
         let mut txn = store.write(&mut reasons);
         txn.put(&"a".into(), &"1".into(), 0);
@@ -252,7 +252,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_answers_what_a_list_of_all_writes_answers(txns in ops(), limit in 0i64..5) {
+        fn the_store_agrees_with_a_list_of_all_writes(txns in ops(), limit in 0i64..5) {
             let (mut store, mut changes) = (Store::new(), Vec::<Change>::new());
             for txn in txns {
                 let main = store.revision() + 1;

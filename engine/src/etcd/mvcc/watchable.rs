@@ -49,6 +49,8 @@ impl Batch {
             return;
         }
         let revision = event.kv.mod_revision;
+        // A batch ends only between revisions. The next one starts at a whole revision, so a split
+        // transaction would lose events or repeat them.
         if self.events.last().is_none_or(|last| last.kv.mod_revision < revision) {
             if self.revisions == BATCH_MAX {
                 self.more = Some(revision);
@@ -115,12 +117,15 @@ impl Watchable {
                 of.next_id += 1;
                 of.next_id - 1
             }
+            // The client couldn't tell the two watchers' events apart, or cancel the first one.
             id if of.watchers.contains_key(&id) => return Err(WatchError::DuplicateId),
             id => id,
         };
         self.last_watcher += 1;
         let id = self.last_watcher;
         of.watchers.insert(watch_id, id);
+        // A synced watcher only gets new changes. One that starts in the past would miss the old
+        // ones there.
         let is_synced = wish.start_revision == 0 || wish.start_revision > current || !catch_up;
         let min_revision = match is_synced {
             true => wish.start_revision.max(current + 1),
@@ -183,6 +188,7 @@ impl Watchable {
         let each = matches.chunk_by(|(one, _), (other, _)| one == other).map(|of| (of[0].0, of));
         self.watchers.update_each(each, |id, watcher, own| {
             if revision < watcher.min_revision {
+                // The watcher starts later, and must not get changes from before its start.
                 return;
             }
             watcher.min_revision = revision + 1;
@@ -201,6 +207,7 @@ impl Watchable {
     /// Turns a synced watcher into a victim, because its stream had no room for these events.
     fn victimize(&mut self, id: WatcherId, events: Rc<Vec<Event>>) {
         if let Some(watcher) = self.watchers.get(&id) {
+            // If it stayed synced, newer events could overtake the ones that it has missed.
             self.synced.remove(id, watcher);
             self.victims.insert(id, Batch { events, revisions: 1, more: None });
         }
@@ -244,7 +251,8 @@ impl Watchable {
                 from = from.min(watcher.min_revision);
                 continue;
             }
-            // its revisions were compacted, and the client learns that as soon as there's room
+            // Some of its events are compacted, and going on would skip them silently. The watcher
+            // stays unsynced until there's room to report that, or its client would wait forever.
             chosen.remove(&id);
             let (watch_id, compact_revision) = (watcher.watch_id, compacted);
             let response =
@@ -269,6 +277,7 @@ impl Watchable {
             }
             watcher.min_revision = more.unwrap_or(start.max(current + 1));
             if is_enqueued && more.is_some() {
+                // As a synced watcher, it would skip the revisions that didn't fit into this batch.
                 continue;
             }
             self.unsynced.remove(id, watcher);
@@ -280,6 +289,7 @@ impl Watchable {
             }
         }
         let left = self.unsynced.len();
+        // If this round finished no watcher, going on at once could spin on a full stream.
         left > 0 && left < before
     }
 
@@ -297,6 +307,8 @@ impl Watchable {
         store.changes(from, store.revision() + 1, |event| {
             self.unsynced.of_key(&event.kv.key, &mut |ids| {
                 for id in ids {
+                    // The rows are read from the oldest revision that any watcher needs. The others
+                    // already have some of them.
                     if chosen.contains(id) && self.wants(*id, &event) {
                         batches.get_or_default(*id).add(event.clone());
                     }
@@ -309,6 +321,7 @@ impl Watchable {
     /// Sends victims the events that they missed. If there's room now, they are synced, or catch up if there's more.
     pub fn move_victims(&mut self, current: i64) {
         for (id, batch) in std::mem::take(&mut self.victims) {
+            debug_assert!(!self.synced.contains(id) && !self.unsynced.contains(id), "victim {id}");
             let until = self.watchers.get(&id).map_or(0, |watcher| watcher.min_revision - 1);
             if !self.enqueue_missed(id, &batch, until) {
                 self.victims.insert(id, batch);
@@ -317,8 +330,11 @@ impl Watchable {
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
             watcher.is_victim = false;
             if let Some(more) = batch.more {
+                // The batch ended early. Going on after its round would skip the rest.
                 watcher.min_revision = more;
             }
+            // The store may have moved on while the watcher waited, and a synced one would miss
+            // those changes.
             match watcher.min_revision <= current {
                 true => self.unsynced.add(id, watcher),
                 false => self.synced.add(id, watcher),
@@ -338,6 +354,8 @@ impl Watchable {
         let is_ready = |id: &WatcherId| {
             self.synced.contains(*id) && !self.watchers.get(id).is_some_and(is_early)
         };
+        // A client resumes after the reported revision. If a watcher were still behind, it would
+        // lose the events in between.
         if !ids.is_empty() && ids.iter().all(is_ready) {
             self.streams.enqueue(
                 stream,
@@ -348,6 +366,8 @@ impl Watchable {
 
     /// Lets all synced watchers catch up again, because a leader's snapshot has replaced the store.
     pub fn restore(&mut self) {
+        // The snapshot's changes never passed through `notify`, so a synced watcher would miss
+        // them.
         for id in std::mem::take(&mut self.synced).iter() {
             if let Some(watcher) = self.watchers.get_mut(&id) {
                 watcher.is_restored = true;

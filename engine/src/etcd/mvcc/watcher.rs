@@ -145,6 +145,8 @@ impl WatchStreams {
     pub fn enqueue(&mut self, id: StreamId, response: WatcherResponse) -> bool {
         let Some(stream) = self.all.get_mut(&id) else { return true };
         if stream.queue.len() >= QUEUE_MAX {
+            // Waiting for room would let one slow client hold up every write, and an endless queue
+            // would let it fill the memory.
             return false;
         }
         stream.queue.push_back(response);

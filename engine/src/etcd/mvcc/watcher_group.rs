@@ -18,6 +18,10 @@ pub struct WatcherGroup {
 
 impl WatcherGroup {
     pub(super) fn add(&mut self, id: WatcherId, watcher: &Watcher) {
+        debug_assert!(
+            !self.contains(id) && !watcher.is_victim,
+            "watcher {id} would get events twice"
+        );
         self.all.insert(id, ());
         match &watcher.watched {
             Watched::Key(key) => match self.keys.get_mut(&**key) {

@@ -51,6 +51,7 @@ impl<'a> WriteTxn<'a> {
     /// Deletes the keys of a range. Returns how many keys there were, and the store's revision.
     pub fn delete_range(&mut self, range: KeyRange<'_>) -> (i64, i64) {
         let at = self.store.current_revision;
+        // `at` includes this transaction's changes so far, so no key gets two tombstones in a row.
         let keys: Vec<Bytes> =
             self.store.index.range(range, at).map(|(key, _)| key.clone()).collect();
         if keys.is_empty() {
@@ -82,6 +83,9 @@ impl<'a> WriteTxn<'a> {
     fn next(&mut self) -> Revision {
         let sub = self.changes.len() as i64;
         let revision = Revision { main: self.begin_revision + 1, sub };
+        debug_assert!(revision.main > self.store.compact_revision, "a write into the past");
+        // Later reads of this transaction must see the change. Moving the store only here also
+        // keeps a transaction without changes from using up a revision.
         self.store.current_revision = revision.main;
         revision
     }

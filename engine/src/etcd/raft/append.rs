@@ -8,12 +8,14 @@ impl Raft {
     /// Appends entries of this term to the leader's own log. The leader acknowledges them with a message to
     /// itself, which arrives after the disk write.
     pub(super) fn append_entries(&mut self, mut entries: Vec<Entry>) -> Result<(), RaftError> {
+        debug_assert_eq!(self.role, Role::Leader, "only a leader creates entries");
         let last = self.raft_log.last_index();
         for (index, entry) in (last + 1..).zip(&mut entries) {
             entry.term = self.term;
             entry.index = index;
         }
         if !self.increase_uncommitted_size(&entries) {
+            // A leader without a quorum would otherwise pile up proposals until its memory is full.
             self.tracer.push(|| trace::Proposal::UncommittedTooLarge { id: self.id });
             return Err(RaftError::ProposalDropped);
         }
@@ -34,6 +36,8 @@ impl Raft {
         let size: u64 = entries.iter().map(|entry| entry.data.len() as u64).sum();
         let new = self.uncommitted_size.saturating_add(size);
         let limit = self.config.max_uncommitted_entries_size;
+        // Without the exceptions, a proposal above the limit could never be made, and a new leader
+        // might not be able to append its empty entry.
         if self.uncommitted_size > 0 && size > 0 && new > limit {
             return false;
         }
@@ -58,9 +62,12 @@ impl Raft {
     /// Sends the next entries to the follower at position `at`, unless sending is paused. Without entries,
     /// sends only if `even_if_empty`. Returns true if a message was sent.
     pub(super) fn maybe_send_append(&mut self, at: usize, even_if_empty: bool) -> bool {
+        debug_assert_eq!(self.role, Role::Leader, "only a leader replicates");
         let (to, pr) = &self.tracker.progress[at];
         let (id, to, next, state) = (self.id, *to, pr.next, pr.state);
         if pr.is_paused() {
+            // More appends would only pile up in front of a follower that is slow or down, or that
+            // is going to reject them.
             self.tracer.push(|| trace::Append::SendPaused { id, to, progress: pr.boxed() });
             return false;
         }
@@ -70,10 +77,15 @@ impl Raft {
         }
         let prev = next - 1;
         let Ok(log_term) = self.raft_log.term(prev) else {
+            // The entry before the new ones is compacted. Without its term, the follower can't
+            // check that the logs agree.
             return self.maybe_send_snapshot(at);
         };
         let mut entries = Vec::new();
-        // Even if the window is full, an empty append may go out, because it carries the commit index.
+        // A full window holds back entries, but not an empty append. Only answers free the window,
+        // so if every append in it was lost, replication would stop for good. The empty append goes
+        // out after the next heartbeat response, and the follower's answer to it either frees the
+        // window or sends the leader back to probing.
         let room = state != ProgressState::Replicate || !pr.inflights.is_full();
         if room && next <= last {
             entries.reserve_exact((last + 1 - next).min(64) as usize);
@@ -109,6 +121,8 @@ impl Raft {
         for at in 0..self.tracker.progress.len() {
             let (to, pr) = &mut self.tracker.progress[at];
             if *to != self.id {
+                // Beyond `matched`, the follower may have entries of a deposed leader, or none.
+                // With the full commit index, it would apply the wrong ones.
                 let commit = pr.matched.min(self.raft_log.committed);
                 pr.sent_commit = commit;
                 let (to, msg_type, context) = (*to, MessageType::Heartbeat, context.clone());
@@ -117,9 +131,9 @@ impl Raft {
         }
     }
 
-    /// Commits the entries that a quorum has, if the last of them is of this term. An entry of an older term
-    /// can be on a quorum and still be replaced by a leader that doesn't have it (thesis 3.6.2).
+    /// Commits the entries that a quorum has, if the last of them is of this term (thesis 3.6.2).
     pub(super) fn maybe_commit(&mut self) -> Result<bool, RaftError> {
+        debug_assert_eq!(self.role, Role::Leader, "only a leader counts replicas");
         let from = self.raft_log.committed;
         if !self.tracker.may_commit_after(from) {
             return Ok(false);
@@ -131,6 +145,9 @@ impl Raft {
         let Ok(term) = self.raft_log.term(index) else { return Ok(false) };
         let (id, current) = (self.id, self.term);
         if term != current && self.config.rules.commit_current_term_only {
+            // A member whose log ends with a later term than this entry's can still be elected, and
+            // would replace the entry. The entry is safe once one of this term is on a quorum after
+            // it.
             self.tracer.push(|| trace::Log::CommitHeldOldTerm { id, index, term, current });
             return Ok(false);
         }

@@ -141,6 +141,8 @@ impl Raft {
             self.load_state(hard_state)?;
         }
         if self.config.applied > 0 {
+            // The application already has these entries, and would otherwise get them a second
+            // time.
             self.raft_log.applied_to(self.config.applied, 0)?;
         }
         self.become_follower(self.term, NONE);
@@ -158,6 +160,8 @@ impl Raft {
     fn load_state(&mut self, state: HardState) -> Result<(), RaftError> {
         let (committed, last) = (self.raft_log.committed, self.raft_log.last_index());
         if state.commit < committed || state.commit > last {
+            // The files contradict each other. A member that started anyway could vote without
+            // entries that it once knew to be committed.
             let (id, commit) = (self.id, state.commit);
             return Err(Fault::HardStateOutOfRange { id, commit, committed, last }.into());
         }
@@ -179,6 +183,8 @@ impl Raft {
     /// Draws a new random election timeout: at least `election_tick`, and less than twice that.
     fn reset_randomized_election_timeout(&mut self) {
         let base = self.config.election_tick;
+        // With equal timeouts, members would campaign at the same moment and split the vote every
+        // time.
         self.randomized_election_timeout = base + self.rng.below(u64::from(base)) as u32;
     }
 
@@ -217,10 +223,14 @@ impl Raft {
             message.from = self.id;
         }
         if matches!(message.msg_type, Prop | ReadIndex) {
+            // A client's request is valid in any term. With this member's term on it, a leader that
+            // is already in a later term would drop it.
             message.term = 0;
         } else if !matches!(message.msg_type, Vote | VoteResp | PreVote | PreVoteResp) {
             message.term = self.term;
         }
+        // If these went out before the disk write, a crash could make the member forget a vote or
+        // an entry that another member has already counted.
         match matches!(message.msg_type, AppResp | VoteResp | PreVoteResp) {
             true => self.msgs_after_append.push(message),
             false => self.msgs.push(message),
@@ -230,6 +240,8 @@ impl Raft {
     /// Resets everything that belongs to the previous role and term.
     fn reset(&mut self, term: Term) {
         if self.term != term {
+            // Only a new term frees the vote. A member that forgot it on every change of role could
+            // vote twice in one term.
             self.term = term;
             self.vote = NONE;
         }
@@ -243,6 +255,8 @@ impl Raft {
         for at in 0..self.tracker.progress.len() {
             let inflights = self.tracker.new_inflights();
             let (id, old) = &mut self.tracker.progress[at];
+            // What a follower had in an earlier term may have been replaced since, so it can't
+            // count towards a commit.
             let mut new = Progress::new(last + 1, inflights, old.is_learner);
             if *id == self.id {
                 new.matched = last;
@@ -251,6 +265,8 @@ impl Raft {
         }
         self.pending_conf_index = 0;
         self.uncommitted_size = 0;
+        // A waiting read has a commit index of the old term. Confirmed in a later one, it could
+        // miss what another leader has committed in between.
         self.read_only = ReadOnly::default();
     }
 
@@ -284,6 +300,7 @@ impl Raft {
     /// own term.
     pub(super) fn become_leader(&mut self) -> Result<(), RaftError> {
         assert!(self.role != Role::Follower, "invalid transition [follower -> leader]");
+        debug_assert_eq!(self.vote, self.id, "a leader has voted for itself");
         self.reset(self.term);
         self.lead = self.id;
         self.role = Role::Leader;
@@ -291,7 +308,8 @@ impl Raft {
             own.become_replicate();
             own.recent_active = true;
         }
-        // The entries that aren't applied yet may include a configuration change.
+        // Any entry that isn't applied yet may be a configuration change. A second change on top of
+        // it could create two majorities without a member in common.
         self.pending_conf_index = self.raft_log.last_index();
         self.append_entries(vec![Entry::default()])?;
         self.tracer.push(|| trace::Role::BecameLeader { id: self.id, term: self.term });

@@ -47,8 +47,12 @@ impl Raft {
         if self.role == Role::Leader {
             self.tracer.push(|| trace::Election::HupIgnoredByLeader { id });
         } else if !self.is_promotable() {
+            // A learner or a removed member would only disturb the voters. And a member whose
+            // snapshot isn't on disk yet would campaign with a log that it can still lose.
             self.tracer.push(|| trace::Election::Unpromotable { id });
         } else if self.has_unapplied_conf_changes() {
+            // With an outdated list of voters, it could win a majority that is none any more,
+            // beside the leader of the real one.
             self.tracer.push(|| trace::Election::CampaignHeldByConfChange { id, term });
         } else {
             self.tracer.push(|| trace::Election::ElectionStarted { id, term });
@@ -82,6 +86,8 @@ impl Raft {
         let voters = self.tracker.config.voters.ids();
         for to in voters.ids().iter().copied() {
             if to == self.id {
+                // The own vote waits for the disk too. Otherwise the member could win, crash, and
+                // vote for another one in the same term.
                 let msg_type = request.vote_response();
                 self.send(Message { msg_type, to, term, ..Message::default() });
                 continue;
@@ -111,18 +117,27 @@ impl Raft {
     /// date as its own.
     pub(super) fn handle_vote_request(&mut self, message: &Message) {
         let is_pre_vote = message.msg_type == MessageType::PreVote;
+        // Two votes in one term could make two leaders. Repeating a vote is safe, and so is a
+        // pre-vote for a later term, which promises nothing. A learner votes too: it may have been
+        // promoted without knowing it yet, and the election may depend on it.
         let can_vote = self.vote == message.from
             || (self.vote == NONE && self.lead == NONE)
             || (is_pre_vote && message.term > self.term);
         let theirs = EntryId { term: message.log_term, index: message.index };
+        // A committed entry is on a majority, so every winner needs the vote of a member that has
+        // it. Without the comparison of logs, a candidate that lacks it could win and erase it.
         if !can_vote || !self.raft_log.is_up_to_date(theirs) {
             return self.reject_vote(message);
         }
         let ballot = self.ballot(message);
         self.tracer.push(|| trace::Election::VoteCast { ballot });
         let (to, msg_type) = (message.from, message.msg_type.vote_response());
+        // A pre-vote is for a later term than this member's. The candidate might drop an answer
+        // with this member's term as outdated.
         self.send(Message { msg_type, to, term: message.term, ..Message::default() });
         if !is_pre_vote {
+            // Only a real vote is binding. It also restarts the timeout, or this member might
+            // campaign against the candidate that it has just chosen.
             debug_assert!(self.vote == NONE || self.vote == to, "a second vote in one term");
             self.election_elapsed = 0;
             self.vote = to;
@@ -166,6 +181,8 @@ impl Raft {
                 self.become_follower(term, from);
                 return self.step_follower(message);
             }
+            // Only answers of the right kind count. A late pre-vote is no promise, and counting it
+            // as a vote could elect a second leader.
             PreVoteResp if pre => return self.count_vote(&message),
             VoteResp if !pre => return self.count_vote(&message),
             TimeoutNow => {
@@ -192,6 +209,7 @@ impl Raft {
                 self.become_leader()?;
                 self.broadcast_append();
             }
+            // The term stays as it is: after a lost pre-vote, nobody has started the next one.
             VoteResult::Lost => self.become_follower(self.term, NONE),
             VoteResult::Pending => {}
         }

@@ -36,6 +36,8 @@ impl Raft {
             ForgetLeader => self.forget_leader(),
             TimeoutNow => {
                 self.tracer.push(|| trace::Transfer::TimeoutNowReceived { id, term, from });
+                // There's no pre-vote, because the voters still have a live leader and would ignore
+                // it.
                 self.hup(Campaign::Transfer);
             }
             ReadIndexResp => self.read_answered(message),
@@ -79,7 +81,8 @@ impl Raft {
         let (id, to, msg_type) = (self.id, m.from, MessageType::AppResp);
         let committed = self.raft_log.committed;
         if m.index < committed {
-            // This is an old message. Everything up to the commit index certainly agrees.
+            // The entry before the new ones may be compacted here, so checking it could reject a
+            // log that agrees. Committed entries always agree, so the leader can go on after them.
             let (from, prev) = (m.from, m.index);
             self.tracer.push(|| trace::Append::AppendStale { id, from, prev, committed });
             self.send(Message { msg_type, to, index: committed, ..Message::default() });
@@ -118,6 +121,8 @@ impl Raft {
     /// Updates the commit index and answers with the number of the read.
     fn handle_heartbeat(&mut self, message: Message) -> Result<(), RaftError> {
         let committed = self.raft_log.committed;
+        // No check of the log is needed, because the leader only sends an index up to which this
+        // log is known to agree. If the log is shorter, the member has lost entries and must stop.
         self.raft_log.commit_to(message.commit)?;
         self.trace_commit(committed, message.from);
         let (to, msg_type) = (message.from, MessageType::HeartbeatResp);

@@ -14,7 +14,8 @@ impl Raft {
             if self.config.check_quorum {
                 self.check_quorum();
             }
-            // If a leadership transfer takes this long, it has failed.
+            // A transfer that takes this long has failed. If the leader waited on, it would drop
+            // proposals for as long as the chosen member is down.
             self.lead_transferee = NONE;
         }
         if self.role == Role::Leader && self.heartbeat_elapsed >= self.config.heartbeat_tick {
@@ -30,11 +31,14 @@ impl Raft {
         let active = members.map(|(peer, pr)| (*peer, pr.recent_active || *peer == id));
         self.tracer.push(|| trace::Role::QuorumChecked { id, active: active.collect() });
         if !self.tracker.quorum_active() {
+            // A leader that is cut off can't commit, and may never hear of its successor. Its
+            // clients would keep waiting here instead of trying another member.
             self.tracer.push(|| trace::Role::SteppedDown { id });
             self.become_follower(self.term, NONE);
         }
         for (peer, pr) in &mut self.tracker.progress {
             if *peer != id {
+                // Otherwise one answer would count for every later check.
                 pr.recent_active = false;
             }
         }
@@ -70,11 +74,13 @@ impl Raft {
 
     /// Appends entries that a client proposed, directly or through a follower.
     fn propose(&mut self, mut message: Message) -> Result<(), RaftError> {
-        // A leader that was removed accepts no more proposals while it steps down.
+        // A leader that was removed would otherwise go on writing to a group that it's no part of.
         if message.entries.is_empty() || self.tracker.position(self.id).is_none() {
             return Err(RaftError::ProposalDropped);
         }
         if self.lead_transferee != NONE {
+            // Each new entry would put the chosen follower behind again, and the transfer might
+            // never finish.
             let (id, term, to) = (self.id, self.term, self.lead_transferee);
             self.tracer.push(|| trace::Proposal::ProposalDuringTransfer { id, term, to });
             return Err(RaftError::ProposalDropped);
@@ -96,8 +102,8 @@ impl Raft {
         let first_index = self.raft_log.first_index();
         let (id, to) = (self.id, m.from);
         let pr = &mut self.tracker.progress[at].1;
-        // An answered probe matters even if it only confirms a known index: the logs agree, so streaming can
-        // start.
+        // An answer with an index that is already known is a late duplicate, unless it answers a
+        // probe. Ignoring that one would leave the follower at one append at a time.
         let probe_answered = pr.matched == m.index && pr.state == ProgressState::Probe;
         if !pr.maybe_update(m.index) && !probe_answered {
             return Ok(());
@@ -112,6 +118,8 @@ impl Raft {
                 });
             }
             ProgressState::Snapshot if pr.matched + 1 >= first_index => {
+                // The log reaches back far enough for this follower again. Waiting for the
+                // transport's report would only keep it paused.
                 self.tracer.push(|| trace::Snapshot::SnapshotNotNeeded {
                     id,
                     to,
@@ -128,7 +136,8 @@ impl Raft {
             self.release_pending_reads();
             self.broadcast_append();
         } else if to != id && can_bump {
-            // The follower may not know about the commit yet.
+            // The commit may have happened while sending to this follower was paused. It couldn't
+            // apply the entries until the next heartbeat.
             self.maybe_send_append(at, true);
         }
         // The window may have room for several messages now.
@@ -152,6 +161,8 @@ impl Raft {
         });
         let mut next_probe = m.reject_hint;
         if m.log_term > 0 {
+            // Going back one entry per round trip could take minutes if the logs have diverged a
+            // lot.
             next_probe = self.raft_log.find_conflict_by_term(m.reject_hint, m.log_term).index;
         }
         let pr = &mut self.tracker.progress[at].1;
@@ -159,6 +170,7 @@ impl Raft {
             let (id, to) = (self.id, m.from);
             self.tracer.push(|| trace::Append::ProgressDecreased { id, to, progress: pr.boxed() });
             if pr.state == ProgressState::Replicate {
+                // Appends sent ahead of a gap would all be rejected too.
                 pr.become_probe();
             }
             self.maybe_send_append(at, true);
@@ -171,7 +183,11 @@ impl Raft {
         let last = self.raft_log.last_index();
         let pr = &mut self.tracker.progress[at].1;
         pr.recent_active = true;
+        // The append that the leader is waiting for may be lost. Without this, it would wait
+        // forever.
         pr.msg_app_flow_paused = false;
+        // A probed follower gets an append even if it lacks nothing, because only an answer to one
+        // ends the probing.
         if pr.matched < last || pr.state == ProgressState::Probe {
             self.maybe_send_append(at, true);
         }

@@ -44,6 +44,7 @@ impl Raft {
     ) -> Result<ConfState, RaftError> {
         self.tracker.config = config;
         self.tracker.progress = progress;
+        debug_assert!(self.tracker.is_consistent(), "{:?}", self.tracker);
         let id = self.id;
         let config = || Box::new(self.tracker.config.clone());
         self.tracer.push(|| trace::Membership::SwitchedConfig { id, config: config() });
@@ -60,11 +61,13 @@ impl Raft {
         if self.role != Role::Leader || state.voters.is_empty() {
             return Ok(state);
         }
-        // A smaller quorum may be able to commit more. And a new member shouldn't have to wait for the next
-        // heartbeat.
+        // A smaller quorum may already have entries, which would otherwise stay uncommitted until
+        // the next answer. And a new member shouldn't have to wait for the next heartbeat.
         let has_committed = self.maybe_commit()?;
         self.send_appends(has_committed);
         if !self.tracker.config.voters.contains(self.lead_transferee) {
+            // The chosen member can't take over any more, so waiting for it would only block
+            // proposals.
             self.lead_transferee = NONE;
         }
         Ok(state)
@@ -102,10 +105,14 @@ impl Raft {
         let is_joint = self.tracker.config.voters.is_joint();
         let leaves = change.changes.is_empty();
         if index > applied {
+            // Majorities are only sure to overlap if their configurations are one change apart.
+            // With two changes under way, two leaders could each have a majority.
             Some(ChangeRefused::Pending { index, applied })
         } else if is_joint && !leaves {
+            // Such a change can't be applied. Once committed, it would stop every member.
             Some(ChangeRefused::Joint)
         } else if !is_joint && leaves {
+            // Neither can this one.
             Some(ChangeRefused::NotJoint)
         } else {
             None

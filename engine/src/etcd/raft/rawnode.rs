@@ -78,6 +78,7 @@ impl RawNode {
             return Err(RaftError::Config("must provide at least one peer to Bootstrap"));
         }
         if self.raft.raft_log.storage.last_index() != 0 {
+            // The made-up entries would replace a real log.
             return Err(RaftError::Config("can't bootstrap a nonempty Storage"));
         }
         self.prev_hard_state = HardState::default();
@@ -189,10 +190,13 @@ impl RawNode {
     /// Handles a message from another member.
     pub fn step(&mut self, message: Message) -> Result<(), RaftError> {
         if message.msg_type.is_local() {
+            // Otherwise a peer could start an election here, or fake the transport's reports.
             return Err(RaftError::StepLocalMsg);
         }
         let is_known = self.raft.tracker.position(message.from).is_some();
         if message.msg_type.is_response() && !is_known {
+            // A removed member's answer counts for nothing, but its term could still depose the
+            // leader.
             return Err(RaftError::StepPeerNotFound);
         }
         self.raft.step(message)
@@ -231,12 +235,16 @@ impl RawNode {
         let room = Vec::with_capacity(raft.msgs.len());
         ready.messages = std::mem::replace(&mut raft.msgs, room);
         let prev = self.prev_hard_state;
+        // Entries, term and vote are promises to others. A commit index that a crash loses can be
+        // learned again, so it isn't worth a sync.
         ready.must_sync = !ready.entries.is_empty()
             || (hard_state.term, hard_state.vote) != (prev.term, prev.vote);
         self.prev_soft_state = soft_state;
         self.prev_hard_state = hard_state;
         let size = raft.raft_log.next_committed(&mut ready.committed_entries);
         self.accept(&mut ready, size);
+        let log = &self.raft.raft_log;
+        debug_assert!(log.applied <= log.applying && log.applying <= log.committed, "{log}");
         ready
     }
 

@@ -41,6 +41,7 @@ pub struct ReadOnly {
 impl ReadOnly {
     fn acknowledge(&mut self, from: NodeId, number: u64) {
         match self.acks.iter_mut().find(|(id, _)| *id == from) {
+            // A late answer must not take back a newer one.
             Some((_, acked)) => *acked = number.max(*acked),
             None => self.acks.push((from, number)),
         }
@@ -94,11 +95,15 @@ impl Raft {
     pub(super) fn read_index_as_leader(&mut self, message: Message) {
         let (id, index) = (self.id, self.raft_log.committed);
         if self.tracker.is_singleton() {
+            // The only voter is its own quorum. It would wait for heartbeat responses that may
+            // never come.
             self.answer_read(message, index);
             return;
         }
         let (term, current) = (self.raft_log.term_or_zero(index), self.term);
         if term != current {
+            // The previous leader may have committed more than this one knows of yet. A read at
+            // this index could miss a write that a client has seen succeed.
             self.tracer.push(|| trace::Read::ReadHeld { id, committed: index, term, current });
             self.pending_reads.push(message);
             return;
@@ -107,6 +112,7 @@ impl Raft {
     }
 
     fn confirm_read(&mut self, message: Message) {
+        debug_assert_eq!(self.raft_log.term_or_zero(self.raft_log.committed), self.term);
         let (id, index) = (self.id, self.raft_log.committed);
         let trusting = self.config.read_only_option == ReadOnlyOption::LeaseBased;
         if trusting || !self.config.rules.read_index_quorum {
@@ -114,6 +120,8 @@ impl Raft {
             self.answer_read(message, index);
             return;
         }
+        // This leader may be deposed without knowing it. If it answered now, the read could miss
+        // the writes of its successor.
         self.read_only.unconfirmed.push_back((message, index));
         let number = self.read_only.last_number();
         self.tracer.push(|| trace::Read::ReadRequested { id, index, number });

@@ -9,12 +9,12 @@ use crate::base::NONE;
 use std::rc::Rc;
 
 impl Raft {
-    /// Sends the latest snapshot to the follower at position `at`, but only if the follower was active
-    /// recently. A snapshot is too large to send to a member that may be down.
+    /// Sends the latest snapshot to the follower at position `at`. Returns true if it was sent.
     pub(super) fn maybe_send_snapshot(&mut self, at: usize) -> bool {
         let (to, pr) = &mut self.tracker.progress[at];
         let (id, to) = (self.id, *to);
         if !pr.recent_active {
+            // Each try reads the whole database, which is wasted on a member that is down.
             self.tracer.push(|| trace::Snapshot::SnapshotToInactive { to });
             return false;
         }
@@ -40,13 +40,16 @@ impl Raft {
         true
     }
 
-    /// Handles the transport's report about a snapshot. The follower's own answer may arrive first.
+    /// Handles the transport's report about a snapshot.
     pub(super) fn handle_snapshot_status(&mut self, at: usize, failed: bool) {
         let (to, pr) = &mut self.tracker.progress[at];
         if pr.state != ProgressState::Snapshot {
+            // The follower's answer came first. Probing again would throw away what the leader has
+            // learned from it.
             return;
         }
         if failed {
+            // Otherwise probing would start after a snapshot that the follower never got.
             pr.pending_snapshot = 0;
         }
         pr.become_probe();
@@ -57,7 +60,9 @@ impl Raft {
             failed,
             progress: pr.boxed(),
         });
-        // The follower's answer or the next heartbeat response resumes sending.
+        // An append now would be rejected while the follower is still installing the snapshot, and
+        // a failed snapshot would be sent again at once. The follower's next answer resumes
+        // sending.
         pr.msg_app_flow_paused = true;
     }
 
@@ -86,6 +91,7 @@ impl Raft {
         let metadata = &snapshot.metadata;
         let at = EntryId { term: metadata.term, index: metadata.index };
         if at.index <= self.raft_log.committed {
+            // A late snapshot would take the member back behind entries that it has committed.
             return Ok(false);
         }
         if self.role != Role::Follower {
@@ -97,12 +103,16 @@ impl Raft {
         let conf = &metadata.conf_state;
         let lists = [&conf.voters, &conf.learners, &conf.voters_outgoing];
         if !lists.iter().any(|ids| ids.contains(&self.id)) {
+            // With this configuration the member would have no progress of its own, which the rest
+            // of raft relies on.
             let (id, state) = (self.id, conf.clone());
             self.tracer.push(|| trace::Snapshot::SnapshotWithoutUs { id, state });
             return Ok(false);
         }
         let (id, last) = (self.id, self.raft_log.last_id());
         if self.raft_log.match_term(at) {
+            // The log already has everything in the snapshot. Replacing it would also drop the
+            // entries after it, which the leader may have counted for a commit.
             let commit = self.raft_log.committed;
             self.tracer.push(|| trace::Snapshot::FastForwarded { id, commit, last, snapshot: at });
             self.raft_log.commit_to(at.index)?;

@@ -12,6 +12,8 @@ impl Raft {
                 return Ok(());
             }
         } else if message.term != 0 && message.term < self.term {
+            // The sender has missed an election. If its message counted, a deposed leader could
+            // overwrite the entries of the new one. Local messages have term 0.
             self.answer_lower_term(&message);
             return Ok(());
         }
@@ -32,11 +34,16 @@ impl Raft {
         use MessageType::*;
         let is_request = matches!(message.msg_type, Vote | PreVote);
         if is_request && self.in_lease() && &*message.context != CAMPAIGN_TRANSFER {
+            // Otherwise a member that was removed, or that only can't reach the leader, could
+            // depose a healthy leader again and again. A transfer is exempt, because the leader
+            // wants it.
             let ballot = self.ballot(message);
             let remaining = self.config.election_tick - self.election_elapsed;
             self.tracer.push(|| trace::Election::VoteIgnored { ballot, remaining });
             return false;
         }
+        // The term in these two is one that nobody has started yet. Adopting it would depose the
+        // leader, which is just what a pre-vote is there to avoid.
         let asks_only = message.msg_type == PreVote;
         let agrees_only = message.msg_type == PreVoteResp && !message.reject;
         if !asks_only && !agrees_only {
@@ -61,18 +68,21 @@ impl Raft {
             && self.election_elapsed < self.config.election_tick
     }
 
-    /// Handles a message with a lower term. An old leader gets an answer with the new term. Otherwise it
-    /// could keep a member with a higher term out of the group forever. An old pre-candidate gets a
-    /// rejection. All other messages are ignored.
+    /// Handles a message with a lower term. Only an old leader and an old pre-candidate get an answer.
     fn answer_lower_term(&mut self, message: &Message) {
         use MessageType::*;
         let (id, term, kind, from) = (self.id, self.term, message.msg_type, message.from);
         let (to, theirs) = (from, message.term);
         let from_leader = matches!(message.msg_type, Heartbeat | App);
         if from_leader && (self.config.check_quorum || self.config.pre_vote) {
+            // This member ignores the leader because of its term, and the others ignore or reject
+            // its campaigns. Without this answer, which makes the leader step down, it would stay
+            // shut out.
             self.tracer.push(|| trace::Role::OldLeaderAnswered { id, term, from, theirs });
             self.send(Message { msg_type: AppResp, to, ..Message::default() });
         } else if message.msg_type == PreVote {
+            // A pre-candidate never raises its own term. If it has the only log that can win, and
+            // nobody told it the current term, no leader could be elected.
             self.reject_vote(message);
         } else {
             self.tracer.push(|| trace::Role::LowerTerm { id, term, kind, from, theirs });

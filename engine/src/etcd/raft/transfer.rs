@@ -12,11 +12,14 @@ impl Raft {
         let (id, term, to) = (self.id, self.term, *to);
         let has_all = pr.matched == self.raft_log.last_index();
         if pr.is_learner {
+            // A learner can't campaign, so the leader would drop proposals for nothing.
             self.tracer.push(|| trace::Transfer::TransferToLearner { id });
             return;
         }
         let earlier = self.lead_transferee;
         if earlier == to {
+            // Starting again would reset the time limit, so repeated requests could block proposals
+            // forever.
             self.tracer.push(|| trace::Transfer::TransferRepeated { id, term, to });
             return;
         }
@@ -32,6 +35,8 @@ impl Raft {
         // The transfer may take one election timeout. After that, the leader accepts proposals again.
         self.election_elapsed = 0;
         self.lead_transferee = to;
+        // A follower that campaigns without the whole log may lose, and the group would be left
+        // without a leader.
         if has_all {
             self.send(Message { msg_type: MessageType::TimeoutNow, to, ..Message::default() });
             self.tracer.push(|| trace::Transfer::TimeoutNowSentAtOnce { id, to });

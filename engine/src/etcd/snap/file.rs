@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_comes_back_and_a_damaged_one_does_not() {
+    fn a_snapshot_file_is_read_unless_it_is_damaged() {
         let bytes = encode(&snapshot());
         assert_eq!(decode(&bytes), Ok(snapshot()));
         assert_eq!(decode(&[]), Err(Error::Empty));
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_of_sixteen_digits() {
+    fn file_names_have_numbers_of_sixteen_digits() {
         assert_eq!(name(2, 300), "member/snap/0000000000000002-000000000000012c.snap");
         assert_eq!(parse_name("0000000000000002-000000000000012c.snap"), Some((2, 300)));
         assert_eq!(db_name(300), "member/snap/000000000000012c.snap.db");

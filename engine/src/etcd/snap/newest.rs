@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_whole_one_that_the_log_knows() {
+    fn the_newest_intact_snapshot_in_the_log_is_chosen() {
         let mut files: BTreeMap<_, _> = [file(1, 10), file(2, 20), file(2, 30)].into();
         let known = [(1, 10), (2, 20)];
         let found = |files: &BTreeMap<_, _>, ops: &mut Vec<DiskOp>| {

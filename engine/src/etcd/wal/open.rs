@@ -78,6 +78,8 @@ pub fn open(
     }
     let (found, repaired) = match found {
         Err(error) if error.is_unexpected_eof() => {
+            // A torn record was never synced, so nobody relies on it. Refusing it would turn a
+            // power cut into a lost member. Other damage may hide a promise, so it's fatal.
             let last = chosen.len() - 1;
             let offset = whole_until(&chosen[last])
                 .ok_or_else(|| OpenError { stage: ReadStage::Repair, error: error.clone() })?;
@@ -146,8 +148,11 @@ fn read(segments: &[Segment], start: &Snapshot) -> Result<LogContent, WalError> 
                 } else {
                     let place = entry.index - start.index - 1;
                     if place > entries.len() as u64 {
+                        // Entries are missing, and raft's log can't have a hole.
                         return Err(WalError::SliceOutOfRange);
                     }
+                    // An index that comes again was overwritten by a later leader. Keeping the old
+                    // entries from there on would bring back what raft has discarded.
                     entries.truncate(place as usize);
                     entries.push(entry);
                 }
@@ -155,6 +160,8 @@ fn read(segments: &[Segment], start: &Snapshot) -> Result<LogContent, WalError> 
             Decoded::State(state) => hard_state = state,
             Decoded::Metadata(_) => {
                 if metadata.is_some_and(|metadata| metadata != record.data) {
+                    // A segment of another member or cluster would mix foreign promises into this
+                    // log.
                     return Err(WalError::MetadataConflict);
                 }
                 metadata = Some(record.data);
@@ -162,18 +169,22 @@ fn read(segments: &[Segment], start: &Snapshot) -> Result<LogContent, WalError> 
             Decoded::Crc(crc) => decoder.set_crc(crc)?,
             Decoded::Snapshot(snapshot) => {
                 if snapshot.index == start.index && snapshot.term != start.term {
+                    // The snapshot is of another history, so these entries don't continue it.
                     return Err(WalError::SnapshotMismatch);
                 }
             }
+            // Skipping a record that can't be understood might skip a promise.
             Decoded::Unknown(number) => return Err(WalError::UnexpectedBlockType(number)),
         }
     }
-    // A leader's snapshot has also replaced the entries behind it.
+    // Terms never fall along a log, so these entries are a tail that a leader's snapshot has
+    // replaced. Keeping them would bring it back.
     if entries.first().is_some_and(|first| first.term < start.term) {
         entries.clear();
     }
     let metadata = decode::<Metadata>(metadata.unwrap_or_default()).map_err(WalError::Unmarshal)?;
     if metadata.node_id == 0 {
+        // Without its ID, the member can't know whose votes and entries these are.
         return Err(WalError::NoMetadata);
     }
     let (crc, offset) = (decoder.crc(), decoder.offset());
@@ -202,6 +213,8 @@ fn discover_in(segments: &[Segment]) -> Result<Vec<Snapshot>, WalError> {
             Ok(Decoded::Entry(_) | Decoded::Metadata(_) | Decoded::Unknown(_)) | Err(_) => {}
         }
     }
+    // A crash can come between a snapshot's record and the hard state that commits it. Raft would
+    // refuse to start with a commit index below its snapshot.
     snapshots.retain(|snapshot: &Snapshot| snapshot.index <= commit);
     Ok(snapshots)
 }
@@ -214,6 +227,7 @@ fn select<'a>(all: &'a [Segment<'a>], start: &Snapshot) -> Result<&'a [Segment<'
     let gap =
         |pair: &[Segment]| pair[0].seq != 0 && pair[0].seq.checked_add(1) != Some(pair[1].seq);
     if all[first..].windows(2).any(gap) {
+        // A missing segment takes its entries and votes with it.
         return Err(WalError::SequenceGap { starting_from: first as u64 });
     }
     Ok(&all[first..])
@@ -242,10 +256,13 @@ fn cut(segment: &mut Segment, offset: u64, error: WalError, ops: &mut Vec<DiskOp
     let path = segment::path(segment.seq, segment.index);
     let dropped = segment::written_after(segment.bytes, offset);
     if (segment.bytes.len() as u64) > offset {
+        // If the damage wasn't a torn write after all, the copy is the only way to get the bytes
+        // back.
         let broken = format!("{path}.broken");
         ops.push(DiskOp::Remove { path: broken.clone() });
         ops.push(DiskOp::Append { path: broken, data: segment.bytes.into() });
         ops.push(DiskOp::Truncate { path: path.clone(), len: offset });
+        // Otherwise another crash could bring the torn end back, behind new records.
         ops.push(DiskOp::Sync { path: path.clone() });
         segment.bytes = &segment.bytes[..offset as usize];
     }

@@ -133,10 +133,13 @@ pub fn put_record(out: &mut Vec<u8>, crc: u32, kind: RecordType, data: &[u8]) ->
         put_bytes(out, 3, data);
     }
     let len = (out.len() - start) as u64 - FRAME;
+    // The padding keeps each length field inside one sector, so a torn write can't leave half of a
+    // length.
     let padding = (8 - len % 8) % 8;
     let flag = if padding == 0 { 0 } else { 0x80 | padding };
     out[start..start + FRAME as usize].copy_from_slice(&(len | flag << 56).to_le_bytes());
     out.resize(out.len() + padding as usize, 0);
+    debug_assert_eq!(frame_size(len | flag << 56), (len, padding), "the reader finds the frame");
     crc
 }
 
@@ -215,6 +218,7 @@ impl<'a> Cursor<'a> {
             0 => self.varint().map(|_| ()),
             1 => self.take(8).map(|_| ()),
             2 => self.bytes().map(|_| ()),
+            // Without a limit, a file of nested groups could overflow the stack.
             3 if depth < 32 => loop {
                 let tag = self.varint()?;
                 if tag & 7 == 4 {
@@ -235,7 +239,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn padding_is_told_in_the_top_byte() {
+    fn the_top_byte_of_the_length_holds_the_padding() {
         let mut out = Vec::new();
         assert_eq!(put_record(&mut out, 0, RecordType::Crc, &[]), 0);
         assert_eq!(out, [4, 0, 0, 0, 0, 0, 0, 0x84, 8, 4, 16, 0, 0, 0, 0, 0]);
@@ -245,7 +249,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn records_come_back(
+        fn records_survive_encoding(
             number in 0..8i64,
             before in any::<u32>(),
             data in proptest::collection::vec(any::<u8>(), 1..100),
@@ -269,7 +273,7 @@ mod tests {
         }
 
         #[test]
-        fn snapshots_come_back((index, term) in any::<(u64, u64)>(), voters in any::<Vec<u64>>()) {
+        fn snapshots_survive_encoding((index, term) in any::<(u64, u64)>(), voters in any::<Vec<u64>>()) {
             let conf_state = Some(ConfState { voters, ..ConfState::default() });
             let snapshot = Snapshot { index, term, conf_state };
             prop_assert_eq!(decode(&encode(&snapshot)), Ok(snapshot));

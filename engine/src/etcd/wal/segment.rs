@@ -107,6 +107,8 @@ impl<'a> Decoder<'a> {
     /// every value, because it has only just started.
     pub fn set_crc(&mut self, crc: u32) -> Result<(), WalError> {
         if self.crc != 0 && self.crc != crc {
+            // This segment doesn't continue the one before it, although each may be intact by
+            // itself.
             return Err(WalError::CrcMismatch);
         }
         self.crc = crc;
@@ -138,6 +140,7 @@ impl<'a> Decoder<'a> {
         let (record, padding) = frame_size(length);
         let (size, offset) = (segment.bytes.len() as u64, self.at);
         if record as i64 > size as i64 - offset as i64 - padding as i64 {
+            // No checksum covers the length, so a damaged one can point far beyond the file.
             let file = segment.name.to_string();
             return Err(WalError::EntryTooLarge { file, record, size, offset, padding });
         }
@@ -146,12 +149,15 @@ impl<'a> Decoder<'a> {
             return Err(WalError::UnexpectedEof);
         }
         let frame = &segment.bytes[start as usize..end as usize];
+        // Only the last segment can be torn, because the others were synced before it began.
+        // Cutting one of those would throw away promises.
         let torn = |error| match self.segments.len() == 1 && has_zero_sector(frame, start) {
             true => WalError::UnexpectedEof,
             false => error,
         };
         let record = Record::decode(&frame[..record as usize])
             .map_err(|error| torn(WalError::Record(error)))?;
+        // A checksum record has no data to check. The caller compares it with `set_crc`.
         if record.kind != RecordType::Crc {
             let crc = crc32c(self.crc, record.data);
             if crc != record.crc {
@@ -182,7 +188,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names() {
+    fn a_segment_name_holds_its_number_and_first_index() {
         assert_eq!(path(1, 0x2a), "member/wal/0000000000000001-000000000000002a.wal");
         assert_eq!(parse_name("0000000000000001-000000000000002a.wal"), Some((1, 0x2a)));
         for name in ["foo.wal", "0.tmp", "0000000000000001-000000000000002a.wal.broken", "-.wal"] {

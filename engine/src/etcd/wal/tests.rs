@@ -90,7 +90,7 @@ fn a_new_log_has_the_bytes_that_etcd_writes() {
 }
 
 #[test]
-fn one_save_is_one_write_entries_before_state() {
+fn a_save_is_one_write_with_the_entries_before_the_hard_state() {
     let mut ops = Vec::new();
     let mut wal = Wal::create(METADATA, ROOM, &mut ops, &mut Sink::<Trace>::off());
     ops.clear();
@@ -115,7 +115,7 @@ fn one_save_is_one_write_entries_before_state() {
 }
 
 #[test]
-fn cut_at_every_byte_a_prefix_is_left() {
+fn a_log_cut_at_any_byte_keeps_the_records_before_the_cut() {
     let (disk, states) = sample();
     let path = segment::path(0, 0);
     let whole = disk.read(&path);
@@ -139,7 +139,7 @@ fn cut_at_every_byte_a_prefix_is_left() {
 }
 
 #[test]
-fn cut_within_the_head_it_is_nobodys_log() {
+fn a_log_cut_before_its_metadata_is_refused() {
     let (disk, states) = sample();
     let path = segment::path(0, 0);
     for cut in 0..states[0].0 {
@@ -155,7 +155,7 @@ fn cut_within_the_head_it_is_nobodys_log() {
 /// As in etcd, a flipped bit can go unnoticed in three cases: it changes nothing (padding, the flag of unused
 /// padding, …), it turns a record into one of another type, or it ends the log early.
 #[test]
-fn a_flipped_bit_is_noticed_or_stands_where_nothing_is_checked() {
+fn a_flipped_bit_is_noticed_unless_no_checksum_covers_it() {
     let (disk, states) = sample();
     let path = segment::path(0, 0);
     let whole = disk.read(&path);
@@ -249,7 +249,7 @@ fn segments_follow_each_other() {
 }
 
 #[test]
-fn a_snapshot_of_another_term_does_not_fit() {
+fn a_snapshot_of_another_term_is_refused() {
     let (mut disk, mut ops) = (Disk::default(), Vec::new());
     let mut wal = Wal::create(METADATA, ROOM, &mut ops, &mut Sink::<Trace>::off());
     let state = HardState { term: 2, vote: 0, commit: 5 };
@@ -275,7 +275,7 @@ fn a_snapshot_of_another_term_does_not_fit() {
 /// A new leader replaced the entries from 3 on, up to the snapshot. The old entries behind that are gone too.
 /// (A real etcd keeps them until a leader sends something else.)
 #[test]
-fn what_was_replaced_below_a_snapshot_does_not_come_back() {
+fn a_tail_overwritten_below_a_snapshot_is_not_read_again() {
     let (mut disk, mut ops) = (Disk::default(), Vec::new());
     let mut wal = Wal::create(METADATA, ROOM, &mut ops, &mut Sink::<Trace>::off());
     let old: Vec<_> = (1..=9).map(|index| entry(1, index, 3)).collect();
@@ -294,7 +294,7 @@ fn what_was_replaced_below_a_snapshot_does_not_come_back() {
 
 /// A leader's snapshot replaced the entries, and the power failed before anything else arrived.
 #[test]
-fn what_a_snapshot_replaced_does_not_come_back() {
+fn entries_replaced_by_a_snapshot_are_not_read_again() {
     let (mut disk, mut ops) = (Disk::default(), Vec::new());
     let mut wal = Wal::create(METADATA, ROOM, &mut ops, &mut Sink::<Trace>::off());
     let old: Vec<_> = (1..=9).map(|index| entry(1, index, 3)).collect();
@@ -332,7 +332,7 @@ fn the_fields_of_a_view_cover_its_frame() {
 /// Reads on from every position between two records, in an intact log and in logs with a flipped bit. Also
 /// compares the result with the decoder of a starting process, which has all bytes before a record.
 #[test]
-fn reading_on_from_between_two_records_is_reading_the_rest() {
+fn reading_can_resume_between_any_two_records() {
     let (disk, _) = sample();
     let path = segment::path(0, 0);
     let len = disk.len(&path);
@@ -388,7 +388,7 @@ proptest! {
     /// After a crash at any point, a member finds everything that was synced, and after that a prefix of the
     /// rest.
     #[test]
-    fn what_was_synced_survives_a_torn_crash(saves in saves(), draw in any::<u64>()) {
+    fn synced_records_survive_a_torn_write(saves in saves(), draw in any::<u64>()) {
         let (mut disk, mut ops) = (Disk::default(), Vec::new());
         let mut wal = Wal::create(METADATA, ROOM, &mut ops, &mut Sink::<Trace>::off());
         carry_out(&mut disk, &mut ops);
@@ -425,7 +425,7 @@ proptest! {
     }
 
     #[test]
-    fn no_file_makes_it_panic(noise in proptest::collection::vec(any::<u8>(), 0..400), at in 0..2000usize) {
+    fn no_file_makes_the_reader_panic(noise in proptest::collection::vec(any::<u8>(), 0..400), at in 0..2000usize) {
         let (disk, _) = sample();
         let mut files: BTreeMap<_, _> = disk.read_all("");
         let bytes = files.get_mut(&segment::path(0, 0)).unwrap();

@@ -103,6 +103,7 @@ impl Wal {
         ops: &mut Vec<DiskOp>,
         reasons: &mut Sink<T>,
     ) -> bool {
+        // An empty hard state means no change. Written down, it would erase the term and the vote.
         let state = hard_state.filter(|state| **state != HardState::default());
         if state.is_none() && entries.is_empty() {
             return false;
@@ -115,6 +116,8 @@ impl Wal {
             self.put(&mut out, RecordType::Entry, &data);
             self.last = entry.index;
         }
+        // The hard state comes last. If it came first, a torn write could leave a commit index
+        // without its entries.
         if let Some(state) = state {
             self.state = *state;
             self.put_state(&mut out);
@@ -122,6 +125,8 @@ impl Wal {
         let bytes = out.len() as u64;
         self.append(out, ops);
         let full = self.len >= self.segment_bytes;
+        // Without the sync, a power cut could take back what the member is about to promise. A full
+        // segment is synced by `cut`.
         if must_sync && !full {
             ops.push(DiskOp::Sync { path: self.path().into() });
         }
@@ -150,6 +155,8 @@ impl Wal {
         let mut out = Vec::new();
         self.put(&mut out, RecordType::Snapshot, &encode(snapshot));
         self.append(out, ops);
+        // A leader's snapshot can be ahead of the log. The next segment is named after `last`, and
+        // with too low a name, a restart would pick the wrong segment to start from.
         self.last = self.last.max(snapshot.index);
         ops.push(DiskOp::Sync { path: self.path().into() });
         reasons.push(|| Trace::SnapshotSaved { index: snapshot.index });
@@ -167,6 +174,7 @@ impl Wal {
     /// left, or at the first locked one.
     pub fn purge(&mut self, keep: usize) -> Vec<String> {
         let more = self.segments.len().saturating_sub(keep);
+        // A locked segment has entries that no snapshot covers, so a restart needs it.
         let held = self.segments.iter().position(|segment| segment.locked);
         let old = self.segments.drain(..more.min(held.unwrap_or(0)));
         old.map(|segment| segment.path).collect()
@@ -219,6 +227,7 @@ impl Wal {
     }
 
     fn append(&mut self, out: Vec<u8>, ops: &mut Vec<DiskOp>) {
+        debug_assert!(self.tail().locked, "a purge could remove the segment that is written to");
         let (path, offset) = (self.path().to_string(), self.len);
         self.len += out.len() as u64;
         ops.push(DiskOp::Write { path, offset, data: Bytes::from(out) });
@@ -228,12 +237,15 @@ impl Wal {
     /// for it.
     fn cut(&mut self, ops: &mut Vec<DiskOp>) {
         let (path, len) = (self.path().to_string(), self.len);
+        // The old segment must be safe before the next one exists, because a reader forgives a torn
+        // end only in the last one.
         ops.push(DiskOp::Truncate { path: path.clone(), len });
         ops.push(DiskOp::Sync { path });
         self.segments.push(Held::new(self.tail().seq + 1, self.last + 1, true));
         let mut out = Vec::new();
         self.put_head(&mut out);
         if self.state != HardState::default() {
+            // Otherwise the term and the vote would be lost when the older segments are purged.
             self.put_state(&mut out);
         }
         // `prepared` already counts this file, so the file's number is one less.
@@ -245,6 +257,8 @@ impl Wal {
         self.len = out.len() as u64;
         let to = self.path().to_string();
         ops.push(DiskOp::Write { path: temporary.clone(), offset: 0, data: out.into() });
+        // First the sync, then the name. The other way round, a crash could leave a segment without
+        // its head.
         ops.push(DiskOp::Sync { path: temporary.clone() });
         ops.push(DiskOp::Rename { from: temporary, to: to.clone() });
         ops.push(DiskOp::Sync { path: to });

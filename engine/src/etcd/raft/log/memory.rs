@@ -76,6 +76,7 @@ impl MemoryStorage {
         let entries = &entries[past as usize..];
         let Some(first) = entries.first().map(|entry| entry.index) else { return Ok(()) };
         if first > self.last + 1 {
+            // Entries are found by their position, so after a gap each would have the wrong index.
             return Err(StorageError::Gap { last: self.last, first });
         }
         self.truncate_to(first - 1);
@@ -90,6 +91,7 @@ impl MemoryStorage {
             Rc::make_mut(chunk).extend_from_slice(now);
             rest = later;
         }
+        debug_assert_eq!(self.chunks.len(), ((self.last + 1 - self.base) as usize).div_ceil(CHUNK));
         Ok(())
     }
 
@@ -97,6 +99,7 @@ impl MemoryStorage {
     pub fn apply_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let have = self.snapshot.metadata.index;
         if have != 0 && have >= snapshot.metadata.index {
+            // An older snapshot would undo committed entries.
             return Err(StorageError::SnapshotOutOfDate);
         }
         self.reset_to(snapshot);
@@ -131,6 +134,8 @@ impl MemoryStorage {
         if index <= self.compacted {
             return Err(StorageError::Compacted);
         }
+        // The next append names this term. Without it, a follower that has exactly the compacted
+        // entries would need a snapshot.
         self.compacted_term = self.term(index)?;
         self.compacted = index;
         let gone = ((index + 1 - self.base) / CHUNK as u64) as usize;
@@ -260,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_compacted_is_gone_and_its_last_term_known() {
+    fn compaction_drops_entries_but_keeps_the_last_term() {
         let mut storage = MemoryStorage::new();
         storage.append(&entries(1..=600, 3)).unwrap();
         storage.compact(520).unwrap();
@@ -285,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_stop_at_the_size_but_never_before_one() {
+    fn a_size_limit_always_lets_the_first_entry_through() {
         let mut storage = MemoryStorage::new();
         storage.append(&entries(1..=5, 1)).unwrap();
         let take = |size| {

@@ -75,17 +75,24 @@ impl RaftLog {
         tracer: &mut Sink<Trace>,
     ) -> Result<Option<Index>, RaftError> {
         if !self.match_term(prev) {
+            // Appending anyway would leave a gap, or put the leader's entries on top of entries
+            // that the leader doesn't have.
             return Ok(None);
         }
         let last_new = prev.index + entries.len() as u64;
+        // The log is cut only where it differs. Cutting it after `prev` would let a late, short
+        // append remove entries that this member has already acknowledged.
         if let Some(at) = self.find_conflict(entries, tracer) {
             let index = entries[at].index;
             if index <= self.committed {
+                // The entry may be applied already, and that can't be undone. Only a broken rule or
+                // a lost disk leads here.
                 let committed = self.committed;
                 return Err(Fault::ConflictWithCommitted { index, committed }.into());
             }
             self.append(&entries[at..], tracer)?;
         }
+        // Entries after `last_new` weren't compared, and may be those of a deposed leader.
         self.commit_to(commit.min(last_new))?;
         Ok(Some(last_new))
     }
@@ -141,6 +148,8 @@ impl RaftLog {
         if index > self.committed {
             let last = self.last_index();
             if index > last {
+                // The member has lost entries that it had acknowledged. If it went on, its vote
+                // could elect a leader that lacks them.
                 return Err(Fault::CommitOutOfRange { index, last }.into());
             }
             self.committed = index;
@@ -172,6 +181,7 @@ impl RaftLog {
 
     /// Returns true if there are entries to hand to the application.
     pub fn has_next_committed(&self) -> bool {
+        // Entries after a pending snapshot must wait for it, or they'd be applied to the old state.
         !self.applying_paused && self.unstable.snapshot.is_none() && self.applying < self.committed
     }
 
@@ -215,6 +225,8 @@ impl RaftLog {
             return Ok(term);
         }
         if index >= self.unstable.offset {
+            // Storage may still have an entry here, but it belongs to a tail that is being
+            // replaced.
             return Err(StorageError::Unavailable);
         }
         if self.unstable.snapshot.is_some() {
@@ -237,6 +249,7 @@ impl RaftLog {
     /// Returns true if a log that ends with `theirs` is at least as up to date as this one (thesis 3.6.1).
     pub fn is_up_to_date(&self, theirs: EntryId) -> bool {
         let ours = self.last_id();
+        // The term comes first: a longer log may just be the uncommitted tail of a deposed leader.
         (theirs.term, theirs.index) >= (ours.term, ours.index)
     }
 
@@ -294,6 +307,8 @@ fn copy_entries<'a>(
     for entry in entries {
         let entry = entry?;
         let with = total.saturating_add(entry_size(entry));
+        // The first entry always goes in. Otherwise one that is larger than the limit would block
+        // the log forever.
         if with > size && total > 0 {
             break;
         }

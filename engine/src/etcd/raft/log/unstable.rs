@@ -87,6 +87,8 @@ impl Unstable {
             return;
         }
         if term != id.term {
+            // Another leader's entry has taken this index during the write. It isn't on disk, so
+            // removing it here would lose it.
             tracer.push(|| trace::Log::StableMismatch {
                 index: id.index,
                 term: id.term,
@@ -130,6 +132,7 @@ impl Unstable {
         } else {
             tracer.push(|| trace::Log::UnstableTruncated { index: first });
             self.entries.truncate((first - self.offset) as usize);
+            // The write under way has the old entries, so the new ones must be handed out again.
             self.offset_in_progress = self.offset_in_progress.min(first);
         }
         self.entries.extend_from_slice(entries);

@@ -94,7 +94,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn entries_come_back(written in entries()) {
+        fn entries_survive_encoding(written in entries()) {
             let mut out = Vec::new();
             put_entry(&mut out, &written);
             prop_assert_eq!(out.len() as u64, entry_size(&written));
@@ -105,7 +105,7 @@ mod tests {
         }
 
         #[test]
-        fn snapshots_come_back(
+        fn snapshots_survive_encoding(
             ids in proptest::collection::vec(proptest::collection::vec(any::<u64>(), 0..4), 4),
             data in proptest::collection::vec(any::<u8>(), 0..40),
             (index, term, auto_leave) in any::<(u64, u64, bool)>(),
@@ -123,7 +123,7 @@ mod tests {
         }
 
         #[test]
-        fn changes_come_back(
+        fn configuration_changes_survive_encoding(
             (id, node_id) in any::<(u64, u64)>(),
             kinds in proptest::collection::vec(change_types(), 1..5),
         ) {

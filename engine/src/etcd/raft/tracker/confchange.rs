@@ -90,6 +90,8 @@ impl Changer<'_> {
         let gone = old.ids().iter().filter(|id| !new.contains(**id)).count();
         let come = new.ids().iter().filter(|id| !old.contains(**id)).count();
         if gone + come > 1 {
+            // From (1 2 3) to (1 2 3 4 5), members 1 and 2 would be an old majority and 3, 4 and 5
+            // a new one. Each could elect a leader.
             return Err(ConfChangeError::MoreThanOneVoter);
         }
         Ok((config, progress))
@@ -115,6 +117,7 @@ impl Changer<'_> {
             }
         }
         if config.voters.incoming.is_empty() {
+            // Nobody would be left to elect a leader, or to add a voter again.
             return Err(ConfChangeError::RemovedAllVoters);
         }
         Ok(())
@@ -144,6 +147,7 @@ impl Changer<'_> {
         config.voters.incoming.remove(id);
         config.learners_next.remove(id);
         if config.voters.outgoing.contains(id) {
+            // As a learner it wouldn't be counted, and the old majority may need it.
             config.learners_next.insert(id);
         } else {
             progress[at].1.is_learner = true;

@@ -34,6 +34,7 @@ impl Inflights {
             self.bytes -= bytes;
             self.window.pop_front();
         }
+        debug_assert!(self.bytes == 0 || !self.window.is_empty(), "bytes without a message");
     }
 
     /// Removes all messages.

@@ -76,6 +76,14 @@ impl ProgressTracker {
         self.position(id).map(|at| &mut self.progress[at].1)
     }
 
+    /// Returns true if the members are in order, and each voter is one of them and isn't a learner. Counting a
+    /// quorum relies on that.
+    pub(super) fn is_consistent(&self) -> bool {
+        let votes = |id: &NodeId| self.get(*id).is_some_and(|pr| !pr.is_learner);
+        self.progress.is_sorted_by(|a, b| a.0 < b.0)
+            && self.config.voters.ids().ids().iter().all(votes)
+    }
+
     /// Returns true if there is only one voter, which then decides alone.
     pub fn is_singleton(&self) -> bool {
         self.config.voters.incoming.len() == 1 && !self.config.voters.is_joint()

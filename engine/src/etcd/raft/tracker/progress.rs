@@ -75,6 +75,7 @@ impl Progress {
         self.reset_state(ProgressState::Probe);
         self.next = self.matched + 1;
         if after_snapshot {
+            // Probing before the snapshot would hit compacted entries and send the snapshot again.
             self.next = self.next.max(snapshot + 1);
         }
         self.sent_commit = self.sent_commit.min(self.next - 1);
@@ -103,6 +104,8 @@ impl Progress {
             }
             self.msg_app_flow_paused = self.inflights.is_full();
         } else if count > 0 {
+            // A probe is a guess. Until it's answered, further entries would probably be rejected
+            // too.
             self.msg_app_flow_paused = true;
         }
     }
@@ -115,6 +118,8 @@ impl Progress {
     /// Records that the follower has everything up to `index`. Returns false if that was already known.
     pub fn maybe_update(&mut self, index: Index) -> bool {
         if index <= self.matched {
+            // Answers can overtake each other. A late one must not take back what a newer one has
+            // confirmed.
             return false;
         }
         self.matched = index;
@@ -129,11 +134,15 @@ impl Progress {
     pub fn maybe_decrease(&mut self, rejected: Index, hint: Index) -> bool {
         if self.state == ProgressState::Replicate {
             if rejected <= self.matched {
+                // The follower has confirmed this index since. Going back would resend entries for
+                // nothing.
                 return false;
             }
             self.next = self.matched + 1;
         } else {
             if self.next - 1 != rejected {
+                // This isn't the answer to the current probe. Following it could undo the search so
+                // far.
                 return false;
             }
             self.next = rejected.min(hint + 1).max(self.matched + 1);

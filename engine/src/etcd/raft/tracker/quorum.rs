@@ -164,6 +164,8 @@ impl Joint {
 
     /// Returns the highest index that both halves have committed.
     pub fn committed_index(&self, acked: impl Fn(NodeId) -> Option<Index>) -> Index {
+        // During the change, a member may know only the old voters or only the new ones. An entry
+        // that one half lacks could be lost to a leader that this half elects.
         self.incoming.committed_index(&acked).min(self.outgoing.committed_index(&acked))
     }
 

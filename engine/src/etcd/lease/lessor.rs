@@ -228,7 +228,8 @@ impl Lease {
     /// checkpoint, or the whole TTL if there was none.
     pub(super) fn whole(&self) -> Time {
         let seconds = if self.remaining_ttl > 0 { self.remaining_ttl } else { self.ttl };
-        Time(seconds.max(0) as u64 * 1_000_000)
+        // A damaged row can hold any number, and its microseconds would overflow.
+        Time(seconds.clamp(0, MAX_TTL) as u64 * 1_000_000)
     }
 
     /// Returns the whole seconds that are left by the primary's clock, or `None` if this member isn't the
@@ -330,6 +331,17 @@ mod tests {
         assert_eq!(Lessor::recover(CONFIG, &backend, keys, Time(0)), Ok(lessor.clone()));
         lessor.end(&mut backend, 5, 1, &mut Sink::off());
         assert_eq!(backend.count(Bucket::Lease), 1);
+    }
+
+    #[test]
+    fn a_huge_ttl_in_a_damaged_row_counts_as_the_maximum() {
+        let (mut backend, mut row) = (Backend::default(), Vec::new());
+        put_uint_nonzero(&mut row, 1, 7);
+        put_uint_nonzero(&mut row, 2, i64::MAX as u64);
+        backend.put(Bucket::Lease, 7i64.to_be_bytes().into(), row.into());
+        let mut lessor = Lessor::recover(CONFIG, &backend, std::iter::empty(), Time(0)).unwrap();
+        lessor.promote(Time(0), Time(0), true, &mut Sink::off());
+        assert_eq!(lessor.lookup(7).unwrap().remaining(Time(0)), Some(MAX_TTL));
     }
 
     #[test]

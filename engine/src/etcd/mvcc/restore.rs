@@ -4,7 +4,7 @@
 //!
 //! A compaction that a crash interrupted continues. The `lease` module attaches the keys to their leases again.
 
-use super::{KeyValue, Revision, Store, Trace, TreeIndex, compaction::Compactions};
+use super::{KeyIndex, KeyValue, Revision, Store, Trace, TreeIndex, compaction::Compactions};
 use crate::{
     base::{Release, Sink, Text, ToText, V3_5_16, encoding::wire::WireError},
     etcd::backend::{Backend, Bucket, schema},
@@ -75,12 +75,17 @@ impl Store {
                 return Err(RestoreError::Order { revision });
             }
             // etcd trusts these numbers; here they only have to leave room for later writes
-            let numbers = [revision.main, kv.version, kv.create_revision];
+            let numbers = [revision.main, revision.sub, kv.version, kv.create_revision];
             if !numbers.into_iter().all(is_possible) || revision.sub < 0 {
                 return Err(RestoreError::Numbers { revision });
             }
             current_revision = revision.main;
-            match (index.key_index(&kv.key).is_some(), tombstone) {
+            let modified = index.key_index(&kv.key).map(KeyIndex::modified);
+            if modified == Some(revision) {
+                // A put and a tombstone are different rows, but a key can't have both at one revision.
+                return Err(RestoreError::Numbers { revision });
+            }
+            match (modified.is_some(), tombstone) {
                 // The generation that this tombstone ended was compacted. If the index doesn't know the
                 // tombstone, a compaction at its revision deletes the row, and a watcher misses the deletion.
                 (false, true) if release.restores_tombstones() => {
@@ -165,6 +170,25 @@ mod tests {
         assert_eq!(error(&two, b"\x0a\x09abc"), "row 2.0: unexpected EOF");
         let negative = Revision { main: -2, sub: 0 }.row_key(false);
         assert_eq!(error(&negative, b""), "row -2.0 is older than a row before it");
+    }
+
+    #[test]
+    fn a_put_and_a_tombstone_of_one_key_at_one_revision_are_an_error() {
+        let mut backend = Backend::default();
+        let kv =
+            KeyValue { key: "a".into(), create_revision: 2, version: 1, ..KeyValue::default() };
+        for tombstone in [false, true] {
+            backend.put(Bucket::Key, Revision { main: 2, sub: 0 }.row_key(tombstone), kv.encode());
+        }
+        let error = Store::restore(backend).unwrap_err().to_string();
+        assert_eq!(error, "row 2.0 has an impossible revision or version");
+    }
+
+    #[test]
+    fn a_sub_revision_without_room_for_a_next_one_is_an_error() {
+        let (mut backend, revision) = (Backend::default(), Revision { main: 2, sub: i64::MAX });
+        backend.put(Bucket::Key, revision.row_key(false), KeyValue::default().encode());
+        assert_eq!(Store::restore(backend), Err(RestoreError::Numbers { revision }));
     }
 
     #[test]

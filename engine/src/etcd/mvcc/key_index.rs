@@ -61,6 +61,7 @@ impl KeyIndex {
 
     /// Adds a revision and returns the new version. The first revision of a generation creates the key.
     pub fn put(&mut self, revision: Revision) -> KeyVersion {
+        // Reads search the revisions by halves, so one out of order would give wrong answers.
         assert!(revision > self.modified, "put at {revision}, modified at {}", self.modified);
         if self.live.revisions.is_empty() {
             self.live.created = revision;
@@ -74,6 +75,7 @@ impl KeyIndex {
     /// Ends the present generation. If the key is already deleted, does nothing and returns false.
     pub fn tombstone(&mut self, revision: Revision) -> bool {
         if self.live.revisions.is_empty() {
+            // A generation of nothing but a tombstone would record a deletion that never happened.
             return false;
         }
         self.put(revision);
@@ -102,16 +104,20 @@ impl KeyIndex {
         let n = self.ended.partition_point(|generation| began(generation));
         let generation = &self.ended[n.checked_sub(1)?];
         let tombstone = generation.revisions.last()?;
+        // Between two generations the key didn't exist. Without this check, a read would find the
+        // tombstone and take it for a value.
         (tombstone.main > at).then_some(generation)
+    }
+
+    /// Returns how many generations ended before main revision `at`.
+    fn ended_before(&self, at: i64) -> usize {
+        self.ended.partition_point(|ended| ended.revisions.last().is_some_and(|end| end.main < at))
     }
 
     /// Finds what a compaction at main revision `at` keeps (etcd `doCompact`). Returns the position of the generation, where the
     /// present one comes after the ended ones, and in it the position of the newest revision that isn't above `at`.
     fn find_compacted(&self, at: i64) -> (usize, Option<usize>) {
-        let is_over = |generation: &Rc<Generation>| {
-            generation.revisions.last().is_some_and(|tombstone| tombstone.main < at)
-        };
-        let place = self.ended.partition_point(is_over);
+        let place = self.ended_before(at);
         let revisions = self.ended.get(place).map_or(&self.live.revisions, |g| &g.revisions);
         (place, revisions.count_up_to(at).checked_sub(1))
     }
@@ -150,14 +156,9 @@ impl KeyIndex {
     /// Returns the revision that counts for the hash of the store at main revision `at` (etcd `keep`). A tombstone doesn't count,
     /// because servers before 3.5.16 remove it and must get the same hash.
     pub fn keep(&self, at: i64) -> Option<Revision> {
-        let (generation, newest) = self.find_compacted(at);
-        match self.ended.get(generation) {
-            Some(ended) => {
-                let kept = newest.and_then(|newest| ended.revisions.get(newest));
-                kept.filter(|kept| Some(*kept) != ended.revisions.last())
-            }
-            None => newest.and_then(|newest| self.live.revisions.get(newest)),
-        }
+        let (generation, _) = self.find_compacted(at);
+        let tombstone = self.ended.get(generation).and_then(|ended| ended.revisions.last());
+        self.kept(at).filter(|kept| Some(*kept) != tombstone)
     }
 
     fn is_known(&self) -> bool {
@@ -185,10 +186,7 @@ impl KeyIndex {
         from: i64,
         to: i64,
     ) -> impl Iterator<Item = GenerationView<'_>> {
-        let over = |generation: &Rc<Generation>| {
-            generation.revisions.last().is_some_and(|tombstone| tombstone.main < from)
-        };
-        let lives = self.generations_from(self.ended.partition_point(over));
+        let lives = self.generations_from(self.ended_before(from));
         lives.take_while(move |generation| generation.created().main <= to)
     }
 
@@ -250,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_life_begins_with_a_put_and_ends_with_a_tombstone() {
+    fn a_generation_begins_with_a_put_and_ends_with_a_tombstone() {
         let mut key = KeyIndex::default();
         key.put(rev(2, 0));
         key.put(rev(4, 1));
@@ -270,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn born_and_deleted_in_one_transaction_was_never_there() {
+    fn a_key_created_and_deleted_in_one_transaction_is_never_visible() {
         let mut key = KeyIndex::default();
         key.put(rev(5, 0));
         key.tombstone(rev(5, 1));
@@ -278,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn deleted_and_put_in_one_transaction_is_a_new_life() {
+    fn a_delete_and_a_put_in_one_transaction_start_a_new_generation() {
         let mut key = KeyIndex::default();
         key.put(rev(2, 0));
         key.tombstone(rev(3, 0));
@@ -290,8 +288,8 @@ mod tests {
 
     /// Finds the version by going through every change, the oldest first.
     fn naive(changes: &[(Revision, bool)], at: i64) -> Option<KeyVersion> {
-        let seen: Vec<_> = changes.iter().filter(|(revision, _)| revision.main <= at).collect();
-        let life = seen.rsplit(|(_, put)| !put).next().filter(|life| !life.is_empty())?;
+        let earlier: Vec<_> = changes.iter().filter(|(revision, _)| revision.main <= at).collect();
+        let life = earlier.rsplit(|(_, put)| !put).next().filter(|life| !life.is_empty())?;
         Some(KeyVersion {
             modified: life.last()?.0,
             created: life[0].0,
@@ -301,7 +299,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn at_any_revision_it_answers_what_a_list_of_all_writes_answers(
+        fn the_index_agrees_with_a_list_of_all_writes_at_any_revision(
             steps in prop::collection::vec((0i64..3, prop::bool::weighted(0.85)), 0..300),
         ) {
             let (mut key, mut changes) = (KeyIndex::default(), Vec::new());

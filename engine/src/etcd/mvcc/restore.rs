@@ -4,7 +4,7 @@
 //!
 //! A compaction that a crash interrupted continues. The `lease` module attaches the keys to their leases again.
 
-use super::{KeyValue, Revision, Store, Trace, TreeIndex, compaction::Compactions};
+use super::{KeyIndex, KeyValue, Revision, Store, Trace, TreeIndex, compaction::Compactions};
 use crate::{
     base::{Release, Sink, Text, ToText, V3_5_16, encoding::wire::WireError},
     etcd::backend::{Backend, Bucket, schema},
@@ -71,16 +71,23 @@ impl Store {
             let kv =
                 KeyValue::decode(row).map_err(|error| RestoreError::Row { revision, error })?;
             if revision.main < current_revision {
+                // The store's revision would go back, and later writes would reuse revisions.
                 return Err(RestoreError::Order { revision });
             }
             // etcd trusts these numbers; here they only have to leave room for later writes
-            let numbers = [revision.main, kv.version, kv.create_revision];
+            let numbers = [revision.main, revision.sub, kv.version, kv.create_revision];
             if !numbers.into_iter().all(is_possible) || revision.sub < 0 {
                 return Err(RestoreError::Numbers { revision });
             }
             current_revision = revision.main;
-            match (index.key_index(&kv.key).is_some(), tombstone) {
-                // A tombstone without the generation that it ended, because that was compacted.
+            let modified = index.key_index(&kv.key).map(KeyIndex::modified);
+            if modified == Some(revision) {
+                // A put and a tombstone are different rows, but a key can't have both at one revision.
+                return Err(RestoreError::Numbers { revision });
+            }
+            match (modified.is_some(), tombstone) {
+                // The generation that this tombstone ended was compacted. If the index doesn't know the
+                // tombstone, a compaction at its revision deletes the row, and a watcher misses the deletion.
                 (false, true) if release.restores_tombstones() => {
                     index.restore_tombstone(&kv.key, revision)
                 }
@@ -128,14 +135,14 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_store_comes_back_from_the_bytes_of_its_file(
+        fn a_store_is_restored_from_the_bytes_of_its_file(
             txns in prop::collection::vec(
                 prop::collection::vec((0u8..12, prop::bool::weighted(0.7)), 0..4), 0..120),
         ) {
             let mut store = Store::new();
             for ops in txns {
-                let mut unheard = Sink::off();
-                let mut txn = store.write(&mut unheard);
+                let mut no_trace = Sink::off();
+                let mut txn = store.write(&mut no_trace);
                 for (key, put) in ops {
                     if put {
                         txn.put(&[key].into(), &"value".into(), 0);
@@ -166,7 +173,26 @@ mod tests {
     }
 
     #[test]
-    fn what_was_compacted_away_is_not_missed() {
+    fn a_put_and_a_tombstone_of_one_key_at_one_revision_are_an_error() {
+        let mut backend = Backend::default();
+        let kv =
+            KeyValue { key: "a".into(), create_revision: 2, version: 1, ..KeyValue::default() };
+        for tombstone in [false, true] {
+            backend.put(Bucket::Key, Revision { main: 2, sub: 0 }.row_key(tombstone), kv.encode());
+        }
+        let error = Store::restore(backend).unwrap_err().to_string();
+        assert_eq!(error, "row 2.0 has an impossible revision or version");
+    }
+
+    #[test]
+    fn a_sub_revision_without_room_for_a_next_one_is_an_error() {
+        let (mut backend, revision) = (Backend::default(), Revision { main: 2, sub: i64::MAX });
+        backend.put(Bucket::Key, revision.row_key(false), KeyValue::default().encode());
+        assert_eq!(Store::restore(backend), Err(RestoreError::Numbers { revision }));
+    }
+
+    #[test]
+    fn a_compacted_store_is_restored_with_its_revisions_and_versions() {
         let mut backend = Backend::default();
         let mut put = |main: i64, tombstone: bool, kv: KeyValue| {
             let key = Revision { main, sub: 0 }.row_key(tombstone);

@@ -147,8 +147,8 @@ mod tests {
     fn the_changes_of_one_transaction_share_main_and_count_sub() {
         let mut store = Store::new();
         put(&mut store, "a", "1");
-        let mut unheard = Sink::off();
-        let mut txn = store.write(&mut unheard);
+        let mut no_trace = Sink::off();
+        let mut txn = store.write(&mut no_trace);
         txn.put(&"b".into(), &"1".into(), 0);
         assert_eq!(txn.delete_range(KeyRange::From(b"a")), (2, 3), "it sees its own put");
         txn.put(&"a".into(), &"2".into(), 0);
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_in_it_can_be_looked_at() {
+    fn a_store_lists_its_keys_and_rows() {
         let mut store = Store::new();
         put(&mut store, "b", "1");
         put(&mut store, "a", "2");
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_is_a_store_of_its_own() {
+    fn a_clone_is_independent_of_its_store() {
         let mut store = Store::new();
         put(&mut store, "a", "1");
         let (kept, digest) = (store.clone(), Digest::fingerprint(&store));
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_says_why_in_a_sentence() {
+    fn a_trace_prints_as_a_sentence() {
         let (mut store, mut reasons) = (Store::new(), Sink::new(true));
         let mut txn = store.write(&mut reasons);
         txn.put(&"a".into(), &"1".into(), 0);
@@ -252,12 +252,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_answers_what_a_list_of_all_writes_answers(txns in ops(), limit in 0i64..5) {
+        fn the_store_agrees_with_a_list_of_all_writes(txns in ops(), limit in 0i64..5) {
             let (mut store, mut changes) = (Store::new(), Vec::<Change>::new());
             for txn in txns {
                 let main = store.revision() + 1;
-                let mut unheard = Sink::off();
-                let mut writes = store.write(&mut unheard);
+                let mut no_trace = Sink::off();
+                let mut writes = store.write(&mut no_trace);
                 let mut sub = 0;
                 for op in txn {
                     match op {

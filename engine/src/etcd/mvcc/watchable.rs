@@ -7,13 +7,8 @@
 //! gets one twice.
 
 use super::{
-    Event, Store,
-    watch_streams::WatchStreams,
-    watcher::{
-        FirstRevision, StreamId, WatchError, WatchStream, Watched, Watcher, WatcherId,
-        WatcherResponse,
-    },
-    watcher_group::{Ids, WatcherGroup},
+    Event, Ids, Store, WatchStream, Watched, Watcher, WatcherGroup, WatcherId, WatcherResponse,
+    watcher::{FirstRevision, StreamId, WatchError, WatchStreams},
 };
 use crate::base::{
     CowTree, Release,
@@ -54,6 +49,8 @@ impl Batch {
             return;
         }
         let revision = event.kv.mod_revision;
+        // A batch ends only between revisions. The next one starts at a whole revision, so a split
+        // transaction would lose events or repeat them.
         if self.events.last().is_none_or(|last| last.kv.mod_revision < revision) {
             if self.revisions == BATCH_MAX {
                 self.more = Some(revision);
@@ -120,12 +117,15 @@ impl Watchable {
                 of.next_id += 1;
                 of.next_id - 1
             }
+            // The client couldn't tell the two watchers' events apart, or cancel the first one.
             id if of.watchers.contains_key(&id) => return Err(WatchError::DuplicateId),
             id => id,
         };
         self.last_watcher += 1;
         let id = self.last_watcher;
         of.watchers.insert(watch_id, id);
+        // A synced watcher only gets new changes. One that starts in the past would miss the old
+        // ones there.
         let is_synced = wish.start_revision == 0 || wish.start_revision > current || !catch_up;
         let min_revision = match is_synced {
             true => wish.start_revision.max(current + 1),
@@ -174,37 +174,40 @@ impl Watchable {
         if self.synced.is_empty() || events.is_empty() {
             return;
         }
-        let mut heard: Vec<(WatcherId, usize)> = Vec::new();
+        // each watcher with the position of each event that concerns it
+        let mut matches: Vec<(WatcherId, usize)> = Vec::new();
         for (n, event) in events.iter().enumerate() {
-            let mut see = |ids: &Ids| heard.extend(ids.iter().map(|id| (*id, n)));
-            self.synced.of_key(&event.kv.key, &mut see);
+            let mut found = |ids: &Ids| matches.extend(ids.iter().map(|id| (*id, n)));
+            self.synced.of_key(&event.kv.key, &mut found);
         }
-        heard.sort_unstable();
+        matches.sort_unstable();
         // most watchers of a transaction get the same events, so they share one list
         let (mut of, mut same): (Vec<usize>, Rc<Vec<Event>>) = Default::default();
-        let mut unheard = Vec::new();
+        let mut blocked = Vec::new();
         let streams = &mut self.streams;
-        let each = heard.chunk_by(|(one, _), (other, _)| one == other).map(|of| (of[0].0, of));
-        self.watchers.update_each(each, |id, watcher, heard| {
+        let each = matches.chunk_by(|(one, _), (other, _)| one == other).map(|of| (of[0].0, of));
+        self.watchers.update_each(each, |id, watcher, own| {
             if revision < watcher.min_revision {
+                // The watcher starts later, and must not get changes from before its start.
                 return;
             }
             watcher.min_revision = revision + 1;
-            if !heard.iter().map(|(_, n)| n).eq(&of) {
-                of = heard.iter().map(|(_, n)| *n).collect();
+            if !own.iter().map(|(_, n)| n).eq(&of) {
+                of = own.iter().map(|(_, n)| *n).collect();
                 same = Rc::new(of.iter().map(|n| events[*n].clone()).collect());
             }
-            if !streams.tell(watcher, &same, revision) {
+            if !streams.enqueue_events(watcher, &same, revision) {
                 watcher.is_victim = true;
-                unheard.push((*id, Rc::clone(&same)));
+                blocked.push((*id, Rc::clone(&same)));
             }
         });
-        unheard.into_iter().for_each(|(id, events)| self.victimize(id, events));
+        blocked.into_iter().for_each(|(id, events)| self.victimize(id, events));
     }
 
     /// Turns a synced watcher into a victim, because its stream had no room for these events.
     fn victimize(&mut self, id: WatcherId, events: Rc<Vec<Event>>) {
         if let Some(watcher) = self.watchers.get(&id) {
+            // If it stayed synced, newer events could overtake the ones that it has missed.
             self.synced.remove(id, watcher);
             self.victims.insert(id, Batch { events, revisions: 1, more: None });
         }
@@ -215,10 +218,10 @@ impl Watchable {
         watcher.is_some_and(|watcher| event.kv.mod_revision >= watcher.min_revision)
     }
 
-    /// Sends a watcher the events that it missed. Returns false if there's no room.
-    fn make_up(&mut self, id: WatcherId, missed: &Batch, revision: i64) -> bool {
+    /// Enqueues the events that a watcher missed. Returns false if there's no room.
+    fn enqueue_missed(&mut self, id: WatcherId, missed: &Batch, revision: i64) -> bool {
         let watcher = self.watchers.get(&id);
-        watcher.is_none_or(|watcher| self.streams.tell(watcher, &missed.events, revision))
+        watcher.is_none_or(|watcher| self.streams.enqueue_events(watcher, &missed.events, revision))
     }
 
     /// Returns the streams that may have something to send since the last call, the oldest first.
@@ -248,12 +251,14 @@ impl Watchable {
                 from = from.min(watcher.min_revision);
                 continue;
             }
-            // its revisions were compacted, and the client learns that as soon as there's room
+            // Some of its events are compacted, and going on would skip them silently. The watcher
+            // stays unsynced until there's room to report that, or its client would wait forever.
             chosen.remove(&id);
             let (watch_id, compact_revision) = (watcher.watch_id, compacted);
-            let told = WatcherResponse { watch_id, compact_revision, ..WatcherResponse::default() };
+            let response =
+                WatcherResponse { watch_id, compact_revision, ..WatcherResponse::default() };
             let watcher = watcher.clone();
-            if self.streams.say(watcher.stream, told) {
+            if self.streams.enqueue(watcher.stream, response) {
                 self.unsynced.remove(id, &watcher);
             }
         }
@@ -261,7 +266,8 @@ impl Watchable {
         for id in chosen {
             let batch = batches.remove(&id);
             let more = batch.as_ref().and_then(|batch| batch.more);
-            let said = batch.as_ref().is_none_or(|batch| self.make_up(id, batch, current));
+            let is_enqueued =
+                batch.as_ref().is_none_or(|batch| self.enqueue_missed(id, batch, current));
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
             // 3.5.16 forgets here that a watcher may start later, and then sends it older events
             let start = if release.respects_watch_start() { watcher.min_revision } else { 0 };
@@ -270,11 +276,12 @@ impl Watchable {
                 self.has_forgotten_a_start = true;
             }
             watcher.min_revision = more.unwrap_or(start.max(current + 1));
-            if said && more.is_some() {
+            if is_enqueued && more.is_some() {
+                // As a synced watcher, it would skip the revisions that didn't fit into this batch.
                 continue;
             }
             self.unsynced.remove(id, watcher);
-            if said {
+            if is_enqueued {
                 self.synced.add(id, watcher);
             } else {
                 watcher.is_victim = true;
@@ -282,6 +289,7 @@ impl Watchable {
             }
         }
         let left = self.unsynced.len();
+        // If this round finished no watcher, going on at once could spin on a full stream.
         left > 0 && left < before
     }
 
@@ -299,6 +307,8 @@ impl Watchable {
         store.changes(from, store.revision() + 1, |event| {
             self.unsynced.of_key(&event.kv.key, &mut |ids| {
                 for id in ids {
+                    // The rows are read from the oldest revision that any watcher needs. The others
+                    // already have some of them.
                     if chosen.contains(id) && self.wants(*id, &event) {
                         batches.get_or_default(*id).add(event.clone());
                     }
@@ -311,16 +321,20 @@ impl Watchable {
     /// Sends victims the events that they missed. If there's room now, they are synced, or catch up if there's more.
     pub fn move_victims(&mut self, current: i64) {
         for (id, batch) in std::mem::take(&mut self.victims) {
+            debug_assert!(!self.synced.contains(id) && !self.unsynced.contains(id), "victim {id}");
             let until = self.watchers.get(&id).map_or(0, |watcher| watcher.min_revision - 1);
-            if !self.make_up(id, &batch, until) {
+            if !self.enqueue_missed(id, &batch, until) {
                 self.victims.insert(id, batch);
                 continue;
             }
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
             watcher.is_victim = false;
             if let Some(more) = batch.more {
+                // The batch ended early. Going on after its round would skip the rest.
                 watcher.min_revision = more;
             }
+            // The store may have moved on while the watcher waited, and a synced one would miss
+            // those changes.
             match watcher.min_revision <= current {
                 true => self.unsynced.add(id, watcher),
                 false => self.synced.add(id, watcher),
@@ -331,7 +345,7 @@ impl Watchable {
     /// Reports the revision to one watcher, or with −1 to all watchers of a stream, if they have got every event so far.
     pub fn progress(&mut self, stream: StreamId, watch_id: i64, revision: i64, release: &Release) {
         let Some(of) = self.streams.all.get_mut(&stream) else { return };
-        let asked: Vec<WatcherId> = match watch_id {
+        let ids: Vec<WatcherId> = match watch_id {
             ALL => of.watchers.values().copied().collect(),
             one => of.watchers.get(&one).copied().into_iter().collect(),
         };
@@ -340,14 +354,20 @@ impl Watchable {
         let is_ready = |id: &WatcherId| {
             self.synced.contains(*id) && !self.watchers.get(id).is_some_and(is_early)
         };
-        if !asked.is_empty() && asked.iter().all(is_ready) {
-            self.streams
-                .say(stream, WatcherResponse { watch_id, revision, ..WatcherResponse::default() });
+        // A client resumes after the reported revision. If a watcher were still behind, it would
+        // lose the events in between.
+        if !ids.is_empty() && ids.iter().all(is_ready) {
+            self.streams.enqueue(
+                stream,
+                WatcherResponse { watch_id, revision, ..WatcherResponse::default() },
+            );
         }
     }
 
     /// Lets all synced watchers catch up again, because a leader's snapshot has replaced the store.
     pub fn restore(&mut self) {
+        // The snapshot's changes never passed through `notify`, so a synced watcher would miss
+        // them.
         for id in std::mem::take(&mut self.synced).iter() {
             if let Some(watcher) = self.watchers.get_mut(&id) {
                 watcher.is_restored = true;

@@ -42,7 +42,7 @@ impl<'a> WriteTxn<'a> {
             revision,
             version: kv.version,
             create_revision: kv.create_revision,
-            generation: generation_of(index.key_index(key).map(|i| i.generation_count())),
+            generation: index.key_index(key).map_or(0, |known| known.generation_count() as u64),
         });
         self.changes.push(Event { kind: EventKind::Put, kv, prev_kv: None });
         revision.main
@@ -51,6 +51,7 @@ impl<'a> WriteTxn<'a> {
     /// Deletes the keys of a range. Returns how many keys there were, and the store's revision.
     pub fn delete_range(&mut self, range: KeyRange<'_>) -> (i64, i64) {
         let at = self.store.current_revision;
+        // `at` includes this transaction's changes so far, so no key gets two tombstones in a row.
         let keys: Vec<Bytes> =
             self.store.index.range(range, at).map(|(key, _)| key.clone()).collect();
         if keys.is_empty() {
@@ -72,7 +73,7 @@ impl<'a> WriteTxn<'a> {
         self.trace.push(|| Trace::Tombstoned {
             key: key.clone(),
             revision,
-            generation: generation_of(index.key_index(key).map(|i| i.generation_count())),
+            generation: index.key_index(key).map_or(0, |known| known.generation_count() as u64),
         });
         let kv = KeyValue { mod_revision: revision.main, ..row };
         self.changes.push(Event { kind: EventKind::Delete, kv, prev_kv: None });
@@ -82,6 +83,9 @@ impl<'a> WriteTxn<'a> {
     fn next(&mut self) -> Revision {
         let sub = self.changes.len() as i64;
         let revision = Revision { main: self.begin_revision + 1, sub };
+        debug_assert!(revision.main > self.store.compact_revision, "a write into the past");
+        // Later reads of this transaction must see the change. Moving the store only here also
+        // keeps a transaction without changes from using up a revision.
         self.store.current_revision = revision.main;
         revision
     }
@@ -100,9 +104,4 @@ impl<'a> WriteTxn<'a> {
     pub fn read_traced(&mut self) -> (ReadTxn<'_>, &mut Sink<Trace>) {
         (self.store.read(), self.trace)
     }
-}
-
-/// Generations are counted from 1.
-fn generation_of(count: Option<usize>) -> u64 {
-    count.unwrap_or(0) as u64
 }

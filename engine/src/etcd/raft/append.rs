@@ -1,26 +1,21 @@
 //! How a leader replicates and commits entries, after `maybeSendAppend`, `sendHeartbeat`, `appendEntry` and
 //! `maybeCommit` in etcd's raft.go.
 
-use super::{
-    core::Raft,
-    error::RaftError,
-    log::EntryId,
-    message::{Entry, Message, MessageType},
-    trace,
-    tracker::progress::ProgressState,
-};
-use crate::base::{Bytes, Index, Term};
+use super::{Entry, EntryId, Message, MessageType, ProgressState, Raft, RaftError, Role, trace};
+use crate::base::{Index, Term};
 
 impl Raft {
     /// Appends entries of this term to the leader's own log. The leader acknowledges them with a message to
     /// itself, which arrives after the disk write.
     pub(super) fn append_entries(&mut self, mut entries: Vec<Entry>) -> Result<(), RaftError> {
+        debug_assert_eq!(self.role, Role::Leader, "only a leader creates entries");
         let last = self.raft_log.last_index();
         for (index, entry) in (last + 1..).zip(&mut entries) {
             entry.term = self.term;
             entry.index = index;
         }
         if !self.increase_uncommitted_size(&entries) {
+            // A leader without a quorum would otherwise pile up proposals until its memory is full.
             self.tracer.push(|| trace::Proposal::UncommittedTooLarge { id: self.id });
             return Err(RaftError::ProposalDropped);
         }
@@ -41,6 +36,8 @@ impl Raft {
         let size: u64 = entries.iter().map(|entry| entry.data.len() as u64).sum();
         let new = self.uncommitted_size.saturating_add(size);
         let limit = self.config.max_uncommitted_entries_size;
+        // Without the exceptions, a proposal above the limit could never be made, and a new leader
+        // might not be able to append its empty entry.
         if self.uncommitted_size > 0 && size > 0 && new > limit {
             return false;
         }
@@ -50,9 +47,14 @@ impl Raft {
 
     /// Sends every follower the entries that it lacks, or only the commit index.
     pub(super) fn broadcast_append(&mut self) {
+        self.send_appends(true);
+    }
+
+    /// Sends every follower the entries that it lacks. One that lacks none gets a message only if `even_if_empty`.
+    pub(super) fn send_appends(&mut self, even_if_empty: bool) {
         for at in 0..self.tracker.progress.len() {
             if self.tracker.progress[at].0 != self.id {
-                self.maybe_send_append(at, true);
+                self.maybe_send_append(at, even_if_empty);
             }
         }
     }
@@ -60,17 +62,13 @@ impl Raft {
     /// Sends the next entries to the follower at position `at`, unless sending is paused. Without entries,
     /// sends only if `even_if_empty`. Returns true if a message was sent.
     pub(super) fn maybe_send_append(&mut self, at: usize, even_if_empty: bool) -> bool {
+        debug_assert_eq!(self.role, Role::Leader, "only a leader replicates");
         let (to, pr) = &self.tracker.progress[at];
-        let (to, next, state) = (*to, pr.next, pr.state);
+        let (id, to, next, state) = (self.id, *to, pr.next, pr.state);
         if pr.is_paused() {
-            if self.tracer.on {
-                let (id, progress) = (self.id, pr.brief());
-                self.tracer.push(|| trace::Append::SendPaused {
-                    id,
-                    to,
-                    progress: Box::new(progress),
-                });
-            }
+            // More appends would only pile up in front of a follower that is slow or down, or that
+            // is going to reject them.
+            self.tracer.push(|| trace::Append::SendPaused { id, to, progress: pr.boxed() });
             return false;
         }
         let last = self.raft_log.last_index();
@@ -79,10 +77,15 @@ impl Raft {
         }
         let prev = next - 1;
         let Ok(log_term) = self.raft_log.term(prev) else {
+            // The entry before the new ones is compacted. Without its term, the follower can't
+            // check that the logs agree.
             return self.maybe_send_snapshot(at);
         };
         let mut entries = Vec::new();
-        // Even if the window is full, an empty append may go out, because it carries the commit index.
+        // A full window holds back entries, but not an empty append. Only answers free the window,
+        // so if every append in it was lost, replication would stop for good. The empty append goes
+        // out after the next heartbeat response, and the follower's answer to it either frees the
+        // window or sends the leader back to probing.
         let room = state != ProgressState::Replicate || !pr.inflights.is_full();
         if room && next <= last {
             entries.reserve_exact((last + 1 - next).min(64) as usize);
@@ -116,24 +119,21 @@ impl Raft {
     pub(super) fn broadcast_heartbeat(&mut self) {
         let context = self.read_only.heartbeat_context();
         for at in 0..self.tracker.progress.len() {
-            let to = self.tracker.progress[at].0;
-            if to != self.id {
-                self.send_heartbeat(at, context.clone());
+            let (to, pr) = &mut self.tracker.progress[at];
+            if *to != self.id {
+                // Beyond `matched`, the follower may have entries of a deposed leader, or none.
+                // With the full commit index, it would apply the wrong ones.
+                let commit = pr.matched.min(self.raft_log.committed);
+                pr.sent_commit = commit;
+                let (to, msg_type, context) = (*to, MessageType::Heartbeat, context.clone());
+                self.send(Message { msg_type, to, commit, context, ..Message::default() });
             }
         }
     }
 
-    fn send_heartbeat(&mut self, at: usize, context: Bytes) {
-        let (to, pr) = &mut self.tracker.progress[at];
-        let commit = pr.matched.min(self.raft_log.committed);
-        pr.sent_commit = commit;
-        let (to, msg_type) = (*to, MessageType::Heartbeat);
-        self.send(Message { msg_type, to, commit, context, ..Message::default() });
-    }
-
-    /// Commits the entries that a quorum has, if the last of them is of this term. An entry of an older term
-    /// can be on a quorum and still be replaced by a leader that doesn't have it (thesis 3.6.2).
+    /// Commits the entries that a quorum has, if the last of them is of this term (thesis 3.6.2).
     pub(super) fn maybe_commit(&mut self) -> Result<bool, RaftError> {
+        debug_assert_eq!(self.role, Role::Leader, "only a leader counts replicas");
         let from = self.raft_log.committed;
         if !self.tracker.may_commit_after(from) {
             return Ok(false);
@@ -145,14 +145,15 @@ impl Raft {
         let Ok(term) = self.raft_log.term(index) else { return Ok(false) };
         let (id, current) = (self.id, self.term);
         if term != current && self.config.rules.commit_current_term_only {
+            // A member whose log ends with a later term than this entry's can still be elected, and
+            // would replace the entry. The entry is safe once one of this term is on a quorum after
+            // it.
             self.tracer.push(|| trace::Log::CommitHeldOldTerm { id, index, term, current });
             return Ok(false);
         }
         self.raft_log.commit_to(index)?;
-        if self.tracer.on {
-            let matches = self.tracker.matches();
-            self.tracer.push(|| trace::Log::CommitAdvanced { id, from, to: index, matches });
-        }
+        let matches = || self.tracker.matches();
+        self.tracer.push(|| trace::Log::CommitAdvanced { id, from, to: index, matches: matches() });
         Ok(true)
     }
 

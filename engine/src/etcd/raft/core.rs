@@ -1,16 +1,15 @@
-//! The state of one member, after `type raft struct` and `newRaft` in etcd's raft.go.
+//! The state of one member and its changes of role, after `type raft struct`, `newRaft` and the `become…`
+//! functions in etcd's raft.go.
 //!
 //! The design is flat on purpose: there's one struct, and the other files say what happens to it. Messages
 //! come in only through `step`, and time only through `tick`. The work that results collects in `msgs`,
 //! `msgs_after_append`, `read_states` and the log until a `Ready` takes it out.
 
 use super::{
-    config::Config,
-    error::{Fault, RaftError},
-    log::{RaftLog, memory::MemoryStorage},
-    message::{HardState, Message, MessageType},
-    read_index::{ReadOnly, ReadState},
-    trace::{self, Trace},
+    Config, Entry, Fault, HardState, MemoryStorage, Message, MessageType, Progress, RaftError,
+    RaftLog, ReadState, Trace,
+    read_index::ReadOnly,
+    trace,
     tracker::{ProgressTracker, confchange},
 };
 use crate::base::{Index, NONE, NodeId, Rng, Sink, Term};
@@ -142,25 +141,27 @@ impl Raft {
             self.load_state(hard_state)?;
         }
         if self.config.applied > 0 {
+            // The application already has these entries, and would otherwise get them a second
+            // time.
             self.raft_log.applied_to(self.config.applied, 0)?;
         }
         self.become_follower(self.term, NONE);
-        if self.tracer.on {
-            self.tracer.push(|| trace::Role::NewRaft {
-                id: self.id,
-                peers: self.tracker.config.voters.ids().ids().to_vec(),
-                term: self.term,
-                commit: self.raft_log.committed,
-                applied: self.raft_log.applied,
-                last,
-            });
-        }
+        self.tracer.push(|| trace::Role::NewRaft {
+            id: self.id,
+            peers: self.tracker.config.voters.ids().ids().to_vec(),
+            term: self.term,
+            commit: self.raft_log.committed,
+            applied: self.raft_log.applied,
+            last,
+        });
         Ok(())
     }
 
     fn load_state(&mut self, state: HardState) -> Result<(), RaftError> {
         let (committed, last) = (self.raft_log.committed, self.raft_log.last_index());
         if state.commit < committed || state.commit > last {
+            // The files contradict each other. A member that started anyway could vote without
+            // entries that it once knew to be committed.
             let (id, commit) = (self.id, state.commit);
             return Err(Fault::HardStateOutOfRange { id, commit, committed, last }.into());
         }
@@ -180,8 +181,10 @@ impl Raft {
     }
 
     /// Draws a new random election timeout: at least `election_tick`, and less than twice that.
-    pub(super) fn reset_randomized_election_timeout(&mut self) {
+    fn reset_randomized_election_timeout(&mut self) {
         let base = self.config.election_tick;
+        // With equal timeouts, members would campaign at the same moment and split the vote every
+        // time.
         self.randomized_election_timeout = base + self.rng.below(u64::from(base)) as u32;
     }
 
@@ -220,14 +223,97 @@ impl Raft {
             message.from = self.id;
         }
         if matches!(message.msg_type, Prop | ReadIndex) {
+            // A client's request is valid in any term. With this member's term on it, a leader that
+            // is already in a later term would drop it.
             message.term = 0;
         } else if !matches!(message.msg_type, Vote | VoteResp | PreVote | PreVoteResp) {
             message.term = self.term;
         }
+        // If these went out before the disk write, a crash could make the member forget a vote or
+        // an entry that another member has already counted.
         match matches!(message.msg_type, AppResp | VoteResp | PreVoteResp) {
             true => self.msgs_after_append.push(message),
             false => self.msgs.push(message),
         }
+    }
+
+    /// Resets everything that belongs to the previous role and term.
+    fn reset(&mut self, term: Term) {
+        if self.term != term {
+            // Only a new term frees the vote. A member that forgot it on every change of role could
+            // vote twice in one term.
+            self.term = term;
+            self.vote = NONE;
+        }
+        self.lead = NONE;
+        self.election_elapsed = 0;
+        self.heartbeat_elapsed = 0;
+        self.reset_randomized_election_timeout();
+        self.lead_transferee = NONE;
+        self.tracker.reset_votes();
+        let last = self.raft_log.last_index();
+        for at in 0..self.tracker.progress.len() {
+            let inflights = self.tracker.new_inflights();
+            let (id, old) = &mut self.tracker.progress[at];
+            // What a follower had in an earlier term may have been replaced since, so it can't
+            // count towards a commit.
+            let mut new = Progress::new(last + 1, inflights, old.is_learner);
+            if *id == self.id {
+                new.matched = last;
+            }
+            *old = new;
+        }
+        self.pending_conf_index = 0;
+        self.uncommitted_size = 0;
+        // A waiting read has a commit index of the old term. Confirmed in a later one, it could
+        // miss what another leader has committed in between.
+        self.read_only = ReadOnly::default();
+    }
+
+    /// Becomes a follower of `lead`, or waits for a leader of `term`.
+    pub(super) fn become_follower(&mut self, term: Term, lead: NodeId) {
+        self.reset(term);
+        self.lead = lead;
+        self.role = Role::Follower;
+        self.tracer.push(|| trace::Role::BecameFollower { id: self.id, term });
+    }
+
+    /// Starts a new term and votes for itself.
+    pub(super) fn become_candidate(&mut self) {
+        assert!(self.role != Role::Leader, "invalid transition [leader -> candidate]");
+        self.reset(self.term + 1);
+        self.vote = self.id;
+        self.role = Role::Candidate;
+        self.tracer.push(|| trace::Role::BecameCandidate { id: self.id, term: self.term });
+    }
+
+    /// Starts a pre-vote. Neither the term nor the vote changes.
+    pub(super) fn become_pre_candidate(&mut self) {
+        assert!(self.role != Role::Leader, "invalid transition [leader -> pre-candidate]");
+        self.tracker.reset_votes();
+        self.lead = NONE;
+        self.role = Role::PreCandidate;
+        self.tracer.push(|| trace::Role::BecamePreCandidate { id: self.id, term: self.term });
+    }
+
+    /// Becomes leader and appends an empty entry, because a leader can commit only through an entry of its
+    /// own term.
+    pub(super) fn become_leader(&mut self) -> Result<(), RaftError> {
+        assert!(self.role != Role::Follower, "invalid transition [follower -> leader]");
+        debug_assert_eq!(self.vote, self.id, "a leader has voted for itself");
+        self.reset(self.term);
+        self.lead = self.id;
+        self.role = Role::Leader;
+        if let Some(own) = self.tracker.get_mut(self.id) {
+            own.become_replicate();
+            own.recent_active = true;
+        }
+        // Any entry that isn't applied yet may be a configuration change. A second change on top of
+        // it could create two majorities without a member in common.
+        self.pending_conf_index = self.raft_log.last_index();
+        self.append_entries(vec![Entry::default()])?;
+        self.tracer.push(|| trace::Role::BecameLeader { id: self.id, term: self.term });
+        Ok(())
     }
 }
 

@@ -1,12 +1,6 @@
 //! How a leader handles messages and ticks, after `tickHeartbeat` and `stepLeader` in etcd's raft.go.
 
-use super::{
-    core::{Raft, Role},
-    error::RaftError,
-    message::{Message, MessageType},
-    trace,
-    tracker::progress::ProgressState,
-};
+use super::{Message, MessageType, ProgressState, Raft, RaftError, Role, trace};
 use crate::base::NONE;
 
 impl Raft {
@@ -20,7 +14,8 @@ impl Raft {
             if self.config.check_quorum {
                 self.check_quorum();
             }
-            // If a leadership transfer takes this long, it has failed.
+            // A transfer that takes this long has failed. If the leader waited on, it would drop
+            // proposals for as long as the chosen member is down.
             self.lead_transferee = NONE;
         }
         if self.role == Role::Leader && self.heartbeat_elapsed >= self.config.heartbeat_tick {
@@ -32,18 +27,18 @@ impl Raft {
     /// Steps down if no quorum has answered since the last check.
     fn check_quorum(&mut self) {
         let id = self.id;
-        if self.tracer.on {
-            let members = self.tracker.progress.iter();
-            let active = members.map(|(peer, pr)| (*peer, pr.recent_active || *peer == id));
-            let active = active.collect();
-            self.tracer.push(|| trace::Role::QuorumChecked { id, active });
-        }
+        let members = self.tracker.progress.iter();
+        let active = members.map(|(peer, pr)| (*peer, pr.recent_active || *peer == id));
+        self.tracer.push(|| trace::Role::QuorumChecked { id, active: active.collect() });
         if !self.tracker.quorum_active() {
+            // A leader that is cut off can't commit, and may never hear of its successor. Its
+            // clients would keep waiting here instead of trying another member.
             self.tracer.push(|| trace::Role::SteppedDown { id });
             self.become_follower(self.term, NONE);
         }
         for (peer, pr) in &mut self.tracker.progress {
             if *peer != id {
+                // Otherwise one answer would count for every later check.
                 pr.recent_active = false;
             }
         }
@@ -79,11 +74,13 @@ impl Raft {
 
     /// Appends entries that a client proposed, directly or through a follower.
     fn propose(&mut self, mut message: Message) -> Result<(), RaftError> {
-        // A leader that was removed accepts no more proposals while it steps down.
+        // A leader that was removed would otherwise go on writing to a group that it's no part of.
         if message.entries.is_empty() || self.tracker.position(self.id).is_none() {
             return Err(RaftError::ProposalDropped);
         }
         if self.lead_transferee != NONE {
+            // Each new entry would put the chosen follower behind again, and the transfer might
+            // never finish.
             let (id, term, to) = (self.id, self.term, self.lead_transferee);
             self.tracer.push(|| trace::Proposal::ProposalDuringTransfer { id, term, to });
             return Err(RaftError::ProposalDropped);
@@ -103,10 +100,10 @@ impl Raft {
             return Ok(());
         }
         let first_index = self.raft_log.first_index();
-        let (id, from) = (self.id, m.from);
+        let (id, to) = (self.id, m.from);
         let pr = &mut self.tracker.progress[at].1;
-        // An answered probe matters even if it only confirms a known index: the logs agree, so streaming can
-        // start.
+        // An answer with an index that is already known is a late duplicate, unless it answers a
+        // probe. Ignoring that one would leave the follower at one append at a time.
         let probe_answered = pr.matched == m.index && pr.state == ProgressState::Probe;
         if !pr.maybe_update(m.index) && !probe_answered {
             return Ok(());
@@ -116,16 +113,17 @@ impl Raft {
                 pr.become_replicate();
                 self.tracer.push(|| trace::Append::ReplicateStarted {
                     id,
-                    to: from,
+                    to,
                     matched: pr.matched,
                 });
             }
             ProgressState::Snapshot if pr.matched + 1 >= first_index => {
-                let progress = pr.brief();
+                // The log reaches back far enough for this follower again. Waiting for the
+                // transport's report would only keep it paused.
                 self.tracer.push(|| trace::Snapshot::SnapshotNotNeeded {
                     id,
-                    to: from,
-                    progress: Box::new(progress),
+                    to,
+                    progress: pr.boxed(),
                 });
                 pr.become_probe();
                 pr.become_replicate();
@@ -137,12 +135,13 @@ impl Raft {
         if self.maybe_commit()? {
             self.release_pending_reads();
             self.broadcast_append();
-        } else if from != id && can_bump {
-            // The follower may not know about the commit yet.
+        } else if to != id && can_bump {
+            // The commit may have happened while sending to this follower was paused. It couldn't
+            // apply the entries until the next heartbeat.
             self.maybe_send_append(at, true);
         }
         // The window may have room for several messages now.
-        if from != id {
+        if to != id {
             while self.maybe_send_append(at, false) {}
         }
         self.finish_transfer(at);
@@ -162,17 +161,16 @@ impl Raft {
         });
         let mut next_probe = m.reject_hint;
         if m.log_term > 0 {
+            // Going back one entry per round trip could take minutes if the logs have diverged a
+            // lot.
             next_probe = self.raft_log.find_conflict_by_term(m.reject_hint, m.log_term).index;
         }
         let pr = &mut self.tracker.progress[at].1;
         if pr.maybe_decrease(m.index, next_probe) {
-            let progress = pr.brief();
-            self.tracer.push(|| trace::Append::ProgressDecreased {
-                id: self.id,
-                to: m.from,
-                progress: Box::new(progress),
-            });
+            let (id, to) = (self.id, m.from);
+            self.tracer.push(|| trace::Append::ProgressDecreased { id, to, progress: pr.boxed() });
             if pr.state == ProgressState::Replicate {
+                // Appends sent ahead of a gap would all be rejected too.
                 pr.become_probe();
             }
             self.maybe_send_append(at, true);
@@ -185,7 +183,11 @@ impl Raft {
         let last = self.raft_log.last_index();
         let pr = &mut self.tracker.progress[at].1;
         pr.recent_active = true;
+        // The append that the leader is waiting for may be lost. Without this, it would wait
+        // forever.
         pr.msg_app_flow_paused = false;
+        // A probed follower gets an append even if it lacks nothing, because only an answer to one
+        // ends the probing.
         if pr.matched < last || pr.state == ProgressState::Probe {
             self.maybe_send_append(at, true);
         }
@@ -198,11 +200,7 @@ impl Raft {
         if pr.state == ProgressState::Replicate {
             pr.become_probe();
         }
-        let progress = pr.brief();
-        self.tracer.push(|| trace::Append::PeerUnreachable {
-            id: self.id,
-            to: *to,
-            progress: Box::new(progress),
-        });
+        let (id, to) = (self.id, *to);
+        self.tracer.push(|| trace::Append::PeerUnreachable { id, to, progress: pr.boxed() });
     }
 }

@@ -3,10 +3,8 @@
 //! change may be proposed, and what a member does when the configuration switches.
 
 use super::{
-    core::{Raft, Role},
-    error::{Fault, RaftError},
-    message::{ConfChange, ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType},
-    trace,
+    ConfChange, ConfChangeV2, ConfState, Entry, EntryType, Fault, Message, MessageType, Raft,
+    RaftError, Role, trace,
     tracker::{GroupConfig, ProgressMap, confchange::Changer},
 };
 use crate::base::{Index, NONE, encoding::message::decode};
@@ -46,11 +44,10 @@ impl Raft {
     ) -> Result<ConfState, RaftError> {
         self.tracker.config = config;
         self.tracker.progress = progress;
+        debug_assert!(self.tracker.is_consistent(), "{:?}", self.tracker);
         let id = self.id;
-        if self.tracer.on {
-            let config = self.tracker.config.clone();
-            self.tracer.push(|| trace::Membership::SwitchedConfig { id, config: Box::new(config) });
-        }
+        let config = || Box::new(self.tracker.config.clone());
+        self.tracer.push(|| trace::Membership::SwitchedConfig { id, config: config() });
         let state = self.tracker.conf_state();
         let own = self.tracker.get(id);
         let is_member = own.is_some();
@@ -64,18 +61,13 @@ impl Raft {
         if self.role != Role::Leader || state.voters.is_empty() {
             return Ok(state);
         }
-        // A smaller quorum may be able to commit more. And a new member shouldn't have to wait for the next
-        // heartbeat.
-        if self.maybe_commit()? {
-            self.broadcast_append();
-        } else {
-            for at in 0..self.tracker.progress.len() {
-                if self.tracker.progress[at].0 != id {
-                    self.maybe_send_append(at, false);
-                }
-            }
-        }
+        // A smaller quorum may already have entries, which would otherwise stay uncommitted until
+        // the next answer. And a new member shouldn't have to wait for the next heartbeat.
+        let has_committed = self.maybe_commit()?;
+        self.send_appends(has_committed);
         if !self.tracker.config.voters.contains(self.lead_transferee) {
+            // The chosen member can't take over any more, so waiting for it would only block
+            // proposals.
             self.lead_transferee = NONE;
         }
         Ok(state)
@@ -94,16 +86,12 @@ impl Raft {
             let change = change.map_err(RaftError::ConfChangeData)?;
             match self.refuse_conf_change(&change) {
                 Some(why) if !self.config.disable_conf_change_validation => {
-                    if self.tracer.on {
-                        let config = self.tracker.config.clone();
-                        let id = self.id;
-                        self.tracer.push(|| trace::Membership::ConfChangeIgnored {
-                            id,
-                            change: Box::new(change),
-                            config: Box::new(config),
-                            why,
-                        });
-                    }
+                    self.tracer.push(|| trace::Membership::ConfChangeIgnored {
+                        id: self.id,
+                        change: Box::new(change),
+                        config: Box::new(self.tracker.config.clone()),
+                        why,
+                    });
                     *entry = Entry::default();
                 }
                 Some(_) | None => self.pending_conf_index = index,
@@ -117,10 +105,14 @@ impl Raft {
         let is_joint = self.tracker.config.voters.is_joint();
         let leaves = change.changes.is_empty();
         if index > applied {
+            // Majorities are only sure to overlap if their configurations are one change apart.
+            // With two changes under way, two leaders could each have a majority.
             Some(ChangeRefused::Pending { index, applied })
         } else if is_joint && !leaves {
+            // Such a change can't be applied. Once committed, it would stop every member.
             Some(ChangeRefused::Joint)
         } else if !is_joint && leaves {
+            // Neither can this one.
             Some(ChangeRefused::NotJoint)
         } else {
             None

@@ -1,10 +1,7 @@
 //! Finds the snapshot from which a process starts: the newest one that is intact and recorded in the
 //! write-ahead log (`Snapshotter.LoadNewestAvailable`).
 
-use super::{
-    error::Error,
-    file::{DIR, decode, parse_name},
-};
+use super::{DIR, Error, decode, parse_name};
 use crate::{
     base::{DiskOp, Index, Term},
     etcd::raft::message::Snapshot,
@@ -67,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_whole_one_that_the_log_knows() {
+    fn the_newest_intact_snapshot_in_the_log_is_chosen() {
         let mut files: BTreeMap<_, _> = [file(1, 10), file(2, 20), file(2, 30)].into();
         let known = [(1, 10), (2, 20)];
         let found = |files: &BTreeMap<_, _>, ops: &mut Vec<DiskOp>| {

@@ -1,9 +1,7 @@
 //! The files of a WAL: their names, and reading records across all of them (`util.go`, `decoder.go`).
 
-use super::{
-    error::{RecordError, WalError},
-    record::{FRAME, Record, RecordType, frame_size},
-};
+use super::record::{FRAME, frame_size};
+use super::{Record, RecordType, WalError};
 use crate::base::{Index, hash::sum::crc32c};
 use std::collections::BTreeMap;
 
@@ -68,7 +66,12 @@ pub fn written(bytes: &[u8]) -> usize {
         }
     }
     // If a record is damaged, everything up to the last nonzero byte counts.
-    at + bytes[at..].iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)
+    at + written_after(bytes, at as u64) as usize
+}
+
+/// Returns the number of bytes that were written after `offset`, without the reserved zeros at the end.
+pub(super) fn written_after(bytes: &[u8], offset: u64) -> u64 {
+    bytes[offset as usize..].iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1)
 }
 
 /// Reads records one after another, across all segments.
@@ -104,6 +107,8 @@ impl<'a> Decoder<'a> {
     /// every value, because it has only just started.
     pub fn set_crc(&mut self, crc: u32) -> Result<(), WalError> {
         if self.crc != 0 && self.crc != crc {
+            // This segment doesn't continue the one before it, although each may be intact by
+            // itself.
             return Err(WalError::CrcMismatch);
         }
         self.crc = crc;
@@ -135,6 +140,7 @@ impl<'a> Decoder<'a> {
         let (record, padding) = frame_size(length);
         let (size, offset) = (segment.bytes.len() as u64, self.at);
         if record as i64 > size as i64 - offset as i64 - padding as i64 {
+            // No checksum covers the length, so a damaged one can point far beyond the file.
             let file = segment.name.to_string();
             return Err(WalError::EntryTooLarge { file, record, size, offset, padding });
         }
@@ -143,12 +149,15 @@ impl<'a> Decoder<'a> {
             return Err(WalError::UnexpectedEof);
         }
         let frame = &segment.bytes[start as usize..end as usize];
+        // Only the last segment can be torn, because the others were synced before it began.
+        // Cutting one of those would throw away promises.
         let torn = |error| match self.segments.len() == 1 && has_zero_sector(frame, start) {
             true => WalError::UnexpectedEof,
             false => error,
         };
         let record = Record::decode(&frame[..record as usize])
-            .map_err(|error: RecordError| torn(WalError::Record(error)))?;
+            .map_err(|error| torn(WalError::Record(error)))?;
+        // A checksum record has no data to check. The caller compares it with `set_crc`.
         if record.kind != RecordType::Crc {
             let crc = crc32c(self.crc, record.data);
             if crc != record.crc {
@@ -179,7 +188,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names() {
+    fn a_segment_name_holds_its_number_and_first_index() {
         assert_eq!(path(1, 0x2a), "member/wal/0000000000000001-000000000000002a.wal");
         assert_eq!(parse_name("0000000000000001-000000000000002a.wal"), Some((1, 0x2a)));
         for name in ["foo.wal", "0.tmp", "0000000000000001-000000000000002a.wal.broken", "-.wal"] {

@@ -4,10 +4,8 @@
 //! stored in chunks that clones share, so a keyframe of a whole world costs only one pointer per chunk. A
 //! chunk is copied only if it changes while another clone still uses it.
 
-use crate::{
-    base::{Index, Term},
-    etcd::raft::message::{ConfState, Entry, HardState, Snapshot, codec::entry_size},
-};
+use crate::base::{Bytes, Index, Term};
+use crate::etcd::raft::{ConfState, Entry, HardState, Snapshot, SnapshotMetadata};
 use std::{fmt, rc::Rc};
 
 /// Why storage can't return or accept an entry, a term or a snapshot.
@@ -78,6 +76,7 @@ impl MemoryStorage {
         let entries = &entries[past as usize..];
         let Some(first) = entries.first().map(|entry| entry.index) else { return Ok(()) };
         if first > self.last + 1 {
+            // Entries are found by their position, so after a gap each would have the wrong index.
             return Err(StorageError::Gap { last: self.last, first });
         }
         self.truncate_to(first - 1);
@@ -92,6 +91,7 @@ impl MemoryStorage {
             Rc::make_mut(chunk).extend_from_slice(now);
             rest = later;
         }
+        debug_assert_eq!(self.chunks.len(), ((self.last + 1 - self.base) as usize).div_ceil(CHUNK));
         Ok(())
     }
 
@@ -99,6 +99,7 @@ impl MemoryStorage {
     pub fn apply_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let have = self.snapshot.metadata.index;
         if have != 0 && have >= snapshot.metadata.index {
+            // An older snapshot would undo committed entries.
             return Err(StorageError::SnapshotOutOfDate);
         }
         self.reset_to(snapshot);
@@ -111,13 +112,13 @@ impl MemoryStorage {
         &mut self,
         index: Index,
         conf_state: ConfState,
-        data: crate::base::Bytes,
+        data: Bytes,
     ) -> Result<Rc<Snapshot>, StorageError> {
         if index <= self.snapshot.metadata.index {
             return Err(StorageError::SnapshotOutOfDate);
         }
         let term = self.term(index)?;
-        let metadata = crate::etcd::raft::message::SnapshotMetadata { conf_state, index, term };
+        let metadata = SnapshotMetadata { conf_state, index, term };
         self.snapshot = Rc::new(Snapshot { data, metadata });
         Ok(self.snapshot.clone())
     }
@@ -133,6 +134,8 @@ impl MemoryStorage {
         if index <= self.compacted {
             return Err(StorageError::Compacted);
         }
+        // The next append names this term. Without it, a follower that has exactly the compacted
+        // entries would need a snapshot.
         self.compacted_term = self.term(index)?;
         self.compacted = index;
         let gone = ((index + 1 - self.base) / CHUNK as u64) as usize;
@@ -190,17 +193,7 @@ impl MemoryStorage {
         size: u64,
         out: &mut Vec<Entry>,
     ) -> Result<u64, StorageError> {
-        let mut total = 0u64;
-        for index in low..high {
-            let entry = self.entry(index)?;
-            let with = total.saturating_add(entry_size(entry));
-            if with > size && index > low {
-                break;
-            }
-            total = with;
-            out.push(entry.clone());
-        }
-        Ok(total)
+        super::copy_entries((low..high).map(|index| self.entry(index)), size, out)
     }
 
     fn truncate_to(&mut self, last: Index) {
@@ -272,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_compacted_is_gone_and_its_last_term_known() {
+    fn compaction_drops_entries_but_keeps_the_last_term() {
         let mut storage = MemoryStorage::new();
         storage.append(&entries(1..=600, 3)).unwrap();
         storage.compact(520).unwrap();
@@ -297,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_stop_at_the_size_but_never_before_one() {
+    fn a_size_limit_always_lets_the_first_entry_through() {
         let mut storage = MemoryStorage::new();
         storage.append(&entries(1..=5, 1)).unwrap();
         let take = |size| {

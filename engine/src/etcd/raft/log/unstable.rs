@@ -3,14 +3,8 @@
 //! `offset` is the index of the first entry here. Entries before `offset_in_progress` were handed out in a
 //! `Ready` and are being written. They're removed when the write is reported as done.
 
-use super::EntryId;
-use crate::{
-    base::{Index, Sink, Term},
-    etcd::raft::{
-        message::{Entry, Snapshot},
-        trace::{self, Trace},
-    },
-};
+use crate::base::{Index, Sink, Term};
+use crate::etcd::raft::{Entry, EntryId, Snapshot, Trace, trace};
 use std::rc::Rc;
 
 /// Entries that aren't on disk yet, and perhaps a snapshot before them.
@@ -93,6 +87,8 @@ impl Unstable {
             return;
         }
         if term != id.term {
+            // Another leader's entry has taken this index during the write. It isn't on disk, so
+            // removing it here would lose it.
             tracer.push(|| trace::Log::StableMismatch {
                 index: id.index,
                 term: id.term,
@@ -136,6 +132,7 @@ impl Unstable {
         } else {
             tracer.push(|| trace::Log::UnstableTruncated { index: first });
             self.entries.truncate((first - self.offset) as usize);
+            // The write under way has the old entries, so the new ones must be handed out again.
             self.offset_in_progress = self.offset_in_progress.min(first);
         }
         self.entries.extend_from_slice(entries);

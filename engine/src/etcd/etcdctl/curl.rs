@@ -3,15 +3,11 @@
 //! Left out: streams other than the renewal of a lease, and the services for locks and elections.
 
 use super::{
-    Credentials,
+    ArgError, Call, Credentials, Flag, Printed, Stream, Takes, Words,
     dial::place,
+    flag,
     gateway::{self, Refusal},
-    parse::{
-        call::Call,
-        flags::{ArgError, Flag, Takes, Words, flag},
-        line::Typed,
-    },
-    print::printed::{Printed, Stream},
+    parse::line::Typed,
     send_to::SendTo,
 };
 use crate::{
@@ -160,7 +156,7 @@ impl Http {
             (Some(Ok(Response::Health(answer))), ..) => (answer.status, answer.body.clone()),
             (Some(answer), _, Request::LeaseKeepAlive(_)) => gateway::streamed(answer, release),
             (Some(Ok(response)), ..) => gateway::response(response),
-            (Some(Err(error)), _, Request::Health(asked)) => asked.failed(error, release),
+            (Some(Err(error)), _, Request::Health(probe)) => probe.failed(error, release),
             (Some(Err(error)), ..) => gateway::error(error, release),
         };
         let (code, error) = match status {

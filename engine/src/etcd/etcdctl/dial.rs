@@ -3,10 +3,7 @@
 //! clients that insist on it (`https://`). Only `127.0.0.1:2379` accepts TLS, because runbooks begin with that
 //! address.
 
-use super::{
-    Call,
-    parse::value::{Wrong, meant_member, node},
-};
+use super::{Call, Wrong, node, parse::value::meant_member};
 use crate::{
     base::{MachineId, NOWHERE, Text},
     etcd::server::client_url,
@@ -188,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn what_etcdctl_logged_about_these_endpoints() {
+    fn dial_errors_match_the_log_of_a_real_etcdctl() {
         let recorded = [
             ("127.0.0.1", "dial tcp: address 127.0.0.1: missing port in address"),
             ("localhost:1", "dial tcp 127.0.0.1:1: connect: connection refused"),
@@ -204,8 +201,11 @@ mod tests {
             ("foo:1", "dial tcp: lookup foo on 127.0.0.1:53: no such host"),
             ("", "dial tcp: missing address"),
         ];
-        for (endpoint, said) in recorded {
-            assert_eq!(refusal(endpoint, false), format!("transport: Error while dialing: {said}"));
+        for (endpoint, error) in recorded {
+            assert_eq!(
+                refusal(endpoint, false),
+                format!("transport: Error while dialing: {error}")
+            );
         }
         let handshake = "transport: authentication handshake failed: EOF";
         assert_eq!(refusal("https://127.0.0.1:23791", true), handshake);

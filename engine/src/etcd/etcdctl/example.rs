@@ -1,7 +1,7 @@
 //! The names of the example programs, and the lines at which they can be. Their Go code is in `programs/`, and
 //! [`super::program`] runs the same requests in the simulator.
 
-use super::parse::value::Wrong;
+use super::Wrong;
 
 /// What an example does.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

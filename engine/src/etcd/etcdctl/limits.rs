@@ -1,9 +1,6 @@
 //! `--max-request-bytes` and `--max-recv-bytes`: the sizes of messages that the client accepts (`client/v3/client.go`, `newClient`).
 
-use super::{
-    exit::EXIT_BAD_CONNECTION,
-    parse::flags::{ArgError, Words},
-};
+use super::{ArgError, Words, exit::EXIT_BAD_CONNECTION};
 use crate::{
     base::encoding::message::{self, Message},
     etcd::server::{Request, Response},

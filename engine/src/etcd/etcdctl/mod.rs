@@ -28,10 +28,8 @@ pub mod parse;
 pub mod print;
 pub mod program;
 pub mod send_to;
-mod sequence;
 pub mod session;
 pub mod settings;
-mod target;
 pub mod watching;
 
 pub use etcdutl::DatabaseTask;
@@ -41,6 +39,11 @@ pub use parse::auth::Credentials;
 pub use parse::call::{Call, Format, Invocation, Show};
 pub use parse::flags::{ArgError, Flag, Takes, Words};
 pub use parse::task::Task;
+pub(crate) use parse::{
+    flags::flag,
+    near::{did_you_mean, nearest},
+    value::{Wrong, node},
+};
 pub use print::ShowError;
 pub use print::cluster::size as humanize_bytes;
 pub use print::printed::{Printed, Stream};

@@ -1,6 +1,6 @@
 //! What etcdctl prints about environment variables that begin with `ETCDCTL_`, after `pkg/flags/flag.go`.
 
-use super::{Call, Stream, print::printed::Printed};
+use super::{Call, Printed, Stream};
 use crate::base::{
     Time,
     encoding::json::{Object, quote},
@@ -22,21 +22,21 @@ pub fn notes_before(call: &Call, now: Time) -> Printed {
     let mut printed = Printed::default();
     printed.put(Stream::Lab, call.forwarded().unwrap_or_default());
     for setting in &call.settings {
-        let said = "unrecognized environment variable";
+        let message = "unrecognized environment variable";
         let caller = if call.show.release.reads_api_variable() {
             "flags/flag.go:93"
         } else {
             "flags/flag.go:94"
         };
-        let object = line("warn", now, caller, said, setting);
+        let object = line("warn", now, caller, message, setting);
         printed.put(Stream::Log, object.finish() + "\n");
     }
     printed
 }
 
-fn line(level: &str, now: Time, caller: &str, said: &str, variable: &str) -> Object {
+fn line(level: &str, now: Time, caller: &str, message: &str, variable: &str) -> Object {
     let mut object = Object::default();
-    let fields = [("level", level), ("ts", &timestamp(now)), ("caller", caller), ("msg", said)];
+    let fields = [("level", level), ("ts", &timestamp(now)), ("caller", caller), ("msg", message)];
     for (name, text) in fields.into_iter().chain([("environment-variable", variable)]) {
         object.raw(name, &quote(text));
     }

@@ -30,7 +30,7 @@ pub struct One {
 }
 
 impl One {
-    fn heard_up_to(&mut self, revision: i64) {
+    fn received_up_to(&mut self, revision: i64) {
         self.create.start_revision = self.create.start_revision.max(revision + 1);
         self.heard = Some(self.create.start_revision - 1);
     }
@@ -40,8 +40,8 @@ impl Watching {
     /// Records a request that the client sent.
     pub fn sent(&mut self, request: &WatchRequest) {
         self.require_leader |= request.require_leader;
-        for say in &request.says {
-            match say {
+        for message in &request.says {
+            match message {
                 WatchSay::Create(create) => {
                     self.last += 1;
                     let (number, create) = (self.last, create.clone());
@@ -63,7 +63,7 @@ impl Watching {
     pub fn heard(&mut self, response: &WatchResponse) {
         if response.watch_id == ALL && !response.created {
             let begun = self.watches.iter_mut().filter(|one| one.watch_id.is_some());
-            return begun.for_each(|one| one.heard_up_to(response.header.revision));
+            return begun.for_each(|one| one.received_up_to(response.header.revision));
         }
         let at = self.watches.iter().position(|one| match response.created {
             true => one.watch_id.is_none(),
@@ -86,7 +86,7 @@ impl Watching {
         let last = response.events.last().map(|event| event.kv.mod_revision);
         // if a response comes in fragments, the next one may contain events of the same revision
         if !response.fragment {
-            one.heard_up_to(last.unwrap_or(response.header.revision));
+            one.received_up_to(last.unwrap_or(response.header.revision));
         }
     }
 

@@ -108,7 +108,7 @@ fn cause(incident: &Incident, loss: &Loss<'_>, noticed: usize) -> (Cause, Vec<us
     };
     let logged =
         |range: &Range<usize>, kind: Kind| find(range, &|line| is_own(line) && line.kind == kind);
-    let seen = |range: &Range<usize>, kind: Kind| {
+    let about_leader = |range: &Range<usize>, kind: Kind| {
         find(range, &|line| line.kind == kind && line.peer() == loss.leader)
     };
     let transfer =
@@ -123,10 +123,10 @@ fn cause(incident: &Incident, loss: &Loss<'_>, noticed: usize) -> (Cause, Vec<us
     let restart = find(&before, &|line| is_own(line) && line.rule == Some("Restarted"));
     let restart = restart.or(logged(&awake, Kind::Started).filter(|at| !lines[*at].is_cut));
     let is_running = restart.is_none() && next.is_some_and(|next| around.contains(&next));
-    let closed = seen(&before, Kind::PeerClosed).filter(|_| !is_running);
+    let closed = about_leader(&before, Kind::PeerClosed).filter(|_| !is_running);
     let is_peer_tls =
         |line: &Line| line.kind == Kind::Certificate && !line.message.contains("client");
-    let timeout = seen(&around, Kind::PeerSilent);
+    let timeout = about_leader(&around, Kind::PeerSilent);
     // stepping down only shows that the majority was silent; the leader's connections show why
     let stepped_down = logged(&around, Kind::SteppedDown);
     let deserted = stepped_down.and_then(|at| deserted(incident, before.start..at, own));

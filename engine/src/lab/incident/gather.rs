@@ -21,10 +21,16 @@ struct Source {
     waiting: Vec<Line>,
 }
 
-/// A line, and what its prefix says.
-struct Candidate {
+/// Where a line comes from, according to its prefix.
+#[derive(Clone, PartialEq)]
+struct Origin {
     source: String,
     program: String,
+}
+
+/// A line that may be etcd's.
+struct Candidate {
+    origin: Origin,
     line: Line,
     is_crash: bool,
     /// The line has a logger's level or file.
@@ -94,23 +100,23 @@ impl Incident {
     /// Leaves out the lines of other programs that have the same logger, or that crashed on the same machine. If nothing else is
     /// there, all lines count.
     fn of_etcd(&mut self, all: Vec<Candidate>) -> Vec<(String, Line)> {
-        let mut members: Vec<(String, String)> = Vec::new();
+        let mut members: Vec<Origin> = Vec::new();
         for it in all.iter().filter(|it| it.is_etcds && !it.is_crash) {
-            if members.len() <= MEMBERS_MAX && !members.iter().any(|known| it.is_from(known)) {
-                members.push((it.source.clone(), it.program.clone()));
+            if members.len() <= MEMBERS_MAX && !members.contains(&it.origin) {
+                members.push(it.origin.clone());
             }
         }
         let is_kept = |it: &Candidate| {
-            let is_named =
-                it.is_crash && (it.source.contains("etcd") || it.program.contains("etcd"));
-            let is_members = members.is_empty() || members.iter().any(|known| it.is_from(known));
+            let is_named = it.is_crash
+                && (it.origin.source.contains("etcd") || it.origin.program.contains("etcd"));
+            let is_members = members.is_empty() || members.contains(&it.origin);
             is_named || (is_members && (it.is_logged || it.is_etcds))
         };
         let (count, has_any) = (all.len(), all.iter().any(is_kept));
         let kept: Vec<_> = all
             .into_iter()
             .filter(|it| !has_any || is_kept(it))
-            .map(|it| (it.source, it.line))
+            .map(|it| (it.origin.source, it.line))
             .collect();
         self.skipped += (count - kept.len()) as u64;
         kept
@@ -157,16 +163,12 @@ impl Incident {
 
 impl Candidate {
     fn new(parts: Parts, known: &Known<'static>) -> Candidate {
-        let (source, program, is_crash) =
-            (parts.source.clone(), parts.program.clone(), parts.is_crash);
+        let origin = Origin { source: parts.source.clone(), program: parts.program.clone() };
+        let is_crash = parts.is_crash;
         let is_logged = parts.level.is_some() || !parts.caller.is_empty() || parts.is_cut;
         let has_file = PACKAGES.contains(&parts.caller.split('/').next().unwrap_or_default());
         let (line, has_message) = Line::new(parts, known);
-        Candidate { source, program, line, is_crash, is_logged, is_etcds: has_file || has_message }
-    }
-
-    fn is_from(&self, (source, program): &(String, String)) -> bool {
-        self.source == *source && self.program == *program
+        Candidate { origin, line, is_crash, is_logged, is_etcds: has_file || has_message }
     }
 }
 

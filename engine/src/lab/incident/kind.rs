@@ -54,7 +54,7 @@ pub(super) enum Weight {
     /// It comes with many causes, such as `context deadline exceeded`.
     Vague,
     /// An error for a client, or the message of another program.
-    Told,
+    Foreign,
     /// A message of etcd's server.
     Logged,
     /// It names the cause, whichever message has it.
@@ -70,7 +70,7 @@ impl Kind {
         };
         Some(match name {
             "vague" => (Warning, Vague),
-            "" => (Warning, Told),
+            "" => (Warning, Foreign),
             "warning" => (Warning, Logged),
             "routine" => (Other, Logged),
             "started" => (Started, Logged),

@@ -11,7 +11,7 @@
 use super::{
     form::{Record, records},
     kind::{Kind, Weight},
-    line::says,
+    line::error_fields,
 };
 use crate::base::order::sort_by_key;
 use std::cmp::Reverse;
@@ -83,7 +83,9 @@ impl<'a> Known<'a> {
     pub fn entries(&self, text: &str) -> Vec<usize> {
         let line = records(text).into_iter().find_map(|it| pick!(it, Record::Line(parts) => parts));
         let found = match line {
-            Some(parts) => self.find(&parts.message, &format!("{} {text}", says(&parts.fields))),
+            Some(parts) => {
+                self.find(&parts.message, &format!("{} {text}", error_fields(&parts.fields)))
+            }
             None => self.find(text, ""),
         };
         let mut entries = Vec::new();

@@ -35,7 +35,7 @@ pub struct Line {
 impl Line {
     /// Looks a line up. Also returns true if it has a message of etcd's server.
     pub(super) fn new(parts: Parts, known: &Known<'static>) -> (Line, bool) {
-        let found = known.find(&parts.message, &says(&parts.fields));
+        let found = known.find(&parts.message, &error_fields(&parts.fields));
         let best = found.first();
         let level = parts.level.unwrap_or(match best.map(|it| it.kind) {
             Some(Kind::Fatal) => Level::Fatal,
@@ -92,14 +92,14 @@ impl Line {
 
     /// Returns how long something took.
     pub(super) fn took(&self) -> Option<&str> {
-        let said = ["duration of ", "difference against peer "]
+        let in_message = ["duration of ", "difference against peer "]
             .iter()
             .find_map(|it| self.message.split_once(it));
-        let said = said.and_then(|(_, rest)| {
+        let in_message = in_message.and_then(|(_, rest)| {
             rest.split([' ', ',', '['])
                 .find(|it| it.ends_with('s') && it.starts_with(char::is_numeric))
         });
-        self.whole("took").or_else(|| self.whole("clock-drift")).or(said)
+        self.whole("took").or_else(|| self.whole("clock-drift")).or(in_message)
     }
 
     /// Returns the message with its error, short enough for a sentence.
@@ -162,7 +162,7 @@ pub fn timestamp(at: Time) -> String {
 }
 
 /// Returns the fields that say what went wrong. Others, such as `request`, may have any words of a user.
-pub(super) fn says(fields: &str) -> String {
+pub(super) fn error_fields(fields: &str) -> String {
     let values = ["error", "err", "alarm", "reason", "output"].map(|name| field(fields, name));
     let is_inactive =
         field(fields, "remote-peer-active").is_some_and(|it| it.text.starts_with("false"));

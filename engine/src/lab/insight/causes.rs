@@ -6,8 +6,7 @@ use super::path::{StepKind, begun_at, follow};
 use crate::{
     base::{MachineId, Time},
     etcd::raft::{
-        self,
-        message::MessageType,
+        self, MessageType,
         trace::{Election, Role},
     },
     sim::{
@@ -67,8 +66,8 @@ fn silence(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<(Cause,
         Timeout::Follower => matches!(kind, MessageType::App | MessageType::Heartbeat),
         Timeout::Leader => matches!(kind, MessageType::AppResp | MessageType::HeartbeatResp),
     };
-    let first = id.saturating_sub(LOOKED_BACK);
-    let (heard, of, sent) = (first..id).rev().find_map(|at| {
+    let first = id.saturating_sub(SEARCHED);
+    let (last_arrival, of, sent) = (first..id).rev().find_map(|at| {
         let moment = timeline.moment(at)?;
         pick!(moment.event,
             Event::Deliver { from: Peer::Member(from), to, kind: PacketKind::Raft(kind), .. }
@@ -80,9 +79,9 @@ fn silence(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<(Cause,
     let mut since = acts[acts.partition_point(|act| act.moment <= sent)..].iter();
     let silencing = since.find(|act| act.action.silences(of, member));
     let action = silencing.or_else(|| stopped_clock(acts, of))?;
-    let since = timeline.moment(heard)?.at;
+    let since = timeline.moment(last_arrival)?.at;
     let silence = Some(Silence { member, of, since });
-    Some((Cause { moment: heard, silence }, action.moment))
+    Some((Cause { moment: last_arrival, silence }, action.moment))
 }
 
 /// Whose timeout it was: a follower's election timeout, or a leader's quorum check.
@@ -102,13 +101,15 @@ fn stopped_clock(acts: &[Act], member: MachineId) -> Option<&Act> {
 /// Returns the moment at which the request of a client that gives up was last lost, if it was.
 fn lost_on_its_way(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<MomentId> {
     let Event::Timeout { client, request } = moment.event else { return None };
-    let asked = |at: MomentId| timeline.moment(at)?.event.request().map(|asked| (at, asked));
-    let acts = timeline.acts().iter().rev().map(|act| act.moment).filter(|at| *at < id);
-    let (begun, _) = acts.filter_map(asked).find(|(_, asked)| *asked == (client, request))?;
+    let sends_it = |at: &MomentId| {
+        timeline.moment(*at).and_then(|it| it.event.request()) == Some((client, request))
+    };
+    let begun =
+        timeline.acts().iter().rev().map(|act| act.moment).filter(|at| *at < id).find(sends_it)?;
     let path = follow(timeline, begun_at(timeline, begun)?);
     let lost = path.steps.iter().rfind(|step| matches!(step.what, StepKind::Lost { .. }));
     lost.map(|step| step.moment).filter(|at| *at < id)
 }
 
 /// How many moments are searched for the last message.
-const LOOKED_BACK: MomentId = 20_000;
+const SEARCHED: MomentId = 20_000;

@@ -47,29 +47,29 @@ pub fn first(runs: [&Timeline; 2], within: RangeInclusive<Time>) -> Option<Diffe
     let both = runs.map(|run| milestones(run, &around));
     let first_of = |side: usize| {
         let other = &both[1 - side];
-        let is_alone = |(_, at, trace): &&Milestone| {
-            let near = &other[other.partition_point(|(_, then, _)| *then + SLACK < *at)..];
-            !near
-                .iter()
-                .take_while(|(_, then, _)| *then <= *at + SLACK)
-                .any(|(.., theirs)| is_same(trace, theirs))
+        let is_alone = |ours: &&Milestone| {
+            let near = other[other.partition_point(|it| it.at + SLACK < ours.at)..].iter();
+            !near.take_while(|it| it.at <= ours.at + SLACK).any(|it| is_same(ours.trace, it.trace))
         };
-        let (moment, at, trace) =
-            *both[side].iter().filter(|(_, at, _)| within.contains(at)).find(is_alone)?;
-        Some(Difference { side, moment, at, trace: trace.clone() })
+        let found = both[side].iter().filter(|it| within.contains(&it.at)).find(is_alone)?;
+        Some(Difference { side, moment: found.moment, at: found.at, trace: found.trace.clone() })
     };
     [0, 1].into_iter().filter_map(first_of).min_by_key(|difference| difference.at)
 }
 
-type Milestone<'a> = (MomentId, Time, &'a Trace);
+struct Milestone<'a> {
+    moment: MomentId,
+    at: Time,
+    trace: &'a Trace,
+}
 
 fn milestones<'a>(run: &'a Timeline, within: &RangeInclusive<Time>) -> Vec<Milestone<'a>> {
     let first = run.moments().partition_point(|moment| moment.at < *within.start());
     let moments = run.moments()[first..].iter().take_while(|moment| moment.at <= *within.end());
-    let traces = moments
-        .zip(first as MomentId..)
-        .flat_map(|(moment, id)| moment.traces.iter().map(move |it| (id, moment.at, it)));
-    gather(traces.filter(|(.., trace)| is_milestone(trace)))
+    let traces = moments.zip(first as MomentId..).flat_map(|(moment, id)| {
+        moment.traces.iter().map(move |trace| Milestone { moment: id, at: moment.at, trace })
+    });
+    gather(traces.filter(|it| is_milestone(it.trace)))
 }
 
 /// Returns true if a decision is a milestone.

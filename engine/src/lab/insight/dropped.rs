@@ -5,7 +5,7 @@ use super::member_log::MemberLog;
 use crate::{
     base::{Index, MachineId},
     etcd::{
-        raft::message::Entry,
+        raft::Entry,
         server::{self, api::codec::written_id, trace::Propose},
     },
     sim::{
@@ -49,13 +49,13 @@ pub fn dropped(
     let all = from..=log.last();
     let entries = all.clone().take(most).filter_map(|index| log.entry(index).cloned());
     let dropped = entries.map(|entry| {
-        let asked = asker(timeline, &entry, before);
-        let told = match asked.and_then(|(client, number)| timeline.outcome(client, number)) {
+        let request = asker(timeline, &entry, before);
+        let told = match request.and_then(|(client, number)| timeline.outcome(client, number)) {
             None => ClientOutcome::Nothing,
             Some(Ok(_)) => ClientOutcome::Done,
             Some(Err(error)) => ClientOutcome::Failed(error.clone()),
         };
-        Dropped { entry, client: asked.map(|(client, _)| client), told }
+        Dropped { entry, client: request.map(|(client, _)| client), told }
     });
     (dropped.collect(), all.count())
 }

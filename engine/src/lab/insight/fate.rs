@@ -5,7 +5,7 @@ use super::{member_log::MemberLog, path::Round};
 use crate::{
     base::{Index, Name},
     etcd::{
-        raft::message::{Entry, Message},
+        raft::{Entry, Message},
         server::{EtcdServer, api::codec::written_id},
     },
     sim::{Body, ClientId, Peer, RequestId, timeline::Timeline},
@@ -51,8 +51,8 @@ pub(super) struct PendingWrite<'a> {
 
 /// Returns the fate of a write at the playhead. None if the client has its answer or will get it, or if a log on disk is damaged
 /// or too long to read.
-pub(super) fn fate(timeline: &Timeline, asked: &PendingWrite<'_>) -> Option<Fate> {
-    let PendingWrite { client, number, round, is_begun, is_answered } = *asked;
+pub(super) fn fate(timeline: &Timeline, write: &PendingWrite<'_>) -> Option<Fate> {
+    let PendingWrite { client, number, round, is_begun, is_answered } = *write;
     let world = timeline.world();
     let outcome = timeline.outcome(client, number);
     if outcome.is_none() && is_answered {
@@ -69,8 +69,8 @@ pub(super) fn fate(timeline: &Timeline, asked: &PendingWrite<'_>) -> Option<Fate
     // while the client waits, it may still resend a write that no member has handed to raft
     let waiting = world.client(client).and_then(|state| state.requests.get(&number));
     let waits = waiting.is_some();
-    let asks = |body: &Body| matches!(body, Body::Request { id, .. } if *id == number);
-    let comes = || packets().any(|packet| packet.from == me && asks(&packet.body));
+    let is_request = |body: &Body| matches!(body, Body::Request { id, .. } if *id == number);
+    let comes = || packets().any(|packet| packet.from == me && is_request(&packet.body));
     if waits && !is_begun || comes() {
         return Some(Fate::UnderWay);
     }

@@ -53,7 +53,7 @@ pub struct Faults {
     /// For each broken part, the fault that it belongs to, as an index into `found`.
     owed: SmallMap<Broken, usize>,
     /// The number of actions that have been read.
-    seen: usize,
+    acts_read: usize,
 }
 
 impl Faults {
@@ -65,16 +65,16 @@ impl Faults {
             network: Network::new(scenario),
             clocks: scenario.ids().map(|id| (id, RIGHT_CLOCK)).collect(),
             owed: SmallMap::new(),
-            seen: 0,
+            acts_read: 0,
         }
     }
 
     /// Reads the new actions in the list.
     pub fn update(&mut self, acts: &[Act]) {
-        for act in &acts[self.seen.min(acts.len())..] {
-            self.look_at(act);
+        for act in &acts[self.acts_read.min(acts.len())..] {
+            self.read_act(act);
         }
-        self.seen = acts.len();
+        self.acts_read = acts.len();
     }
 
     /// Forgets everything. All actions are then read again, which is cheap because there are few.
@@ -87,7 +87,7 @@ impl Faults {
         &self.found
     }
 
-    fn look_at(&mut self, act: &Act) {
+    fn read_act(&mut self, act: &Act) {
         if let Action::Start { member } = act.action {
             self.clocks.insert(member, RIGHT_CLOCK);
         }
@@ -204,7 +204,7 @@ mod tests {
     const N2: Peer = Peer::Member(MachineId(2));
 
     #[test]
-    fn what_the_deeds_broke_is_what_the_world_has_broken() {
+    fn the_open_faults_match_the_broken_parts_of_the_world() {
         let mut broken_at = 0;
         for seed in 0..6 {
             let mut timeline = Timeline::new(Scenario::new(5, seed));
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_ends_when_the_last_of_it_is_mended() {
+    fn a_fault_ends_when_its_last_part_is_repaired() {
         let (_, faults) = done(&[
             Action::Isolate { member: MachineId(1) },
             Action::Mend { from: N1, to: N2 },
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_takes_over_what_was_cut_between_members_and_no_more() {
+    fn a_partition_only_replaces_cuts_between_members() {
         let (_, faults) = done(&[
             Action::Cut { from: N1, to: Peer::Client(1) },
             Action::Cut { from: N1, to: N2 },
@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_and_a_clock_are_owed_to_whoever_set_them_last() {
+    fn a_loss_rate_and_a_clock_belong_to_the_last_action_that_set_them() {
         let (_, faults) = done(&[
             Action::Loss { per_mille: 100 },
             Action::Loss { per_mille: 200 },
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn both_ways_at_once_are_one_fault_and_one_after_the_other_are_two() {
+    fn cutting_both_directions_is_one_fault_only_if_done_at_once() {
         let (mut timeline, mut faults) = done(&[
             Action::Cut { from: N1, to: N2 },
             Action::Cut { from: N2, to: N1 },

@@ -44,24 +44,16 @@ pub fn all(world: &World) -> Vec<Seen> {
             programs.push((client.id, program, note));
         }
     }
-    let mut seen = Vec::new();
+    let mut judged = Vec::new();
     for (client, program, note) in &programs {
         let is_rival =
             |other: &&Running| other.example == program.example && other.me != program.me;
         let rivals: Vec<&Running> = programs.iter().map(|it| it.1).filter(is_rival).collect();
         let (believes, holds, fails) = judge(world, program, &rivals);
-        let Running { example, line, .. } = **program;
-        seen.push(Seen {
-            client: *client,
-            example,
-            line,
-            note: note.clone(),
-            believes,
-            holds,
-            fails,
-        });
+        let (client, example, line, note) = (*client, program.example, program.line, note.clone());
+        judged.push(Seen { client, example, line, note, believes, holds, fails });
     }
-    seen
+    judged
 }
 
 /// Returns the commands that set up both versions of a program in this cluster, and those of the fault that shows the mistake.

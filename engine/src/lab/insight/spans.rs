@@ -27,8 +27,8 @@ use crate::{
 /// The past, reduced to what rarely changes.
 #[derive(Clone, Debug)]
 pub struct Spans {
-    /// Moments below this have been looked at.
-    seen: MomentId,
+    /// The number of moments that were read.
+    moments_read: MomentId,
     members: SmallMap<MachineId, Vec<Change>>,
     /// The members that are learners according to their own configuration.
     learners: SmallSet<MachineId>,
@@ -36,7 +36,7 @@ pub struct Spans {
     /// Requests without an answer, as indexes into `requests`.
     open: SmallMap<(ClientId, RequestId), usize>,
     /// The last request of each client that has sent any.
-    asked: SmallMap<ClientId, RequestId>,
+    last_requests: SmallMap<ClientId, RequestId>,
     slow: Vec<Slow>,
     faults: Faults,
 }
@@ -98,12 +98,12 @@ impl Spans {
     /// Reads everything that a timeline has recorded.
     pub fn new(timeline: &Timeline) -> Spans {
         let mut spans = Spans {
-            seen: 0,
+            moments_read: 0,
             members: SmallMap::new(),
             learners: SmallSet::new(),
             requests: Vec::new(),
             open: SmallMap::new(),
-            asked: SmallMap::new(),
+            last_requests: SmallMap::new(),
             slow: Vec::new(),
             faults: Faults::new(timeline.scenario()),
         };
@@ -115,21 +115,21 @@ impl Spans {
     pub fn update(&mut self, timeline: &Timeline) {
         let end = timeline.head() + 1;
         self.drop_from(end);
-        for id in self.seen..end {
+        for id in self.moments_read..end {
             if let Some(moment) = timeline.moment(id) {
-                self.look_at(timeline, id, moment);
+                self.read_moment(timeline, id, moment);
             }
         }
-        self.seen = end;
+        self.moments_read = end;
         self.faults.update(timeline.acts());
     }
 
     /// Forgets everything that was recorded from this moment on.
     pub fn drop_from(&mut self, id: MomentId) {
-        if id >= self.seen {
+        if id >= self.moments_read {
             return;
         }
-        self.seen = id;
+        self.moments_read = id;
         for changes in self.members.values_mut() {
             changes.truncate(changes.partition_point(|change| change.moment < id));
         }
@@ -137,14 +137,14 @@ impl Spans {
         let learners = self.members.iter().filter(|(_, c)| c.last().is_some_and(|c| c.learner));
         self.learners = gather(learners.map(|(id, _)| *id));
         self.slow.truncate(self.slow.partition_point(|slow| slow.moment < id));
-        self.requests.truncate(self.requests.partition_point(|asked| asked.moment < id));
+        self.requests.truncate(self.requests.partition_point(|sent| sent.moment < id));
         self.open.clear();
-        self.asked.clear();
-        for (at, asked) in self.requests.iter_mut().enumerate() {
-            asked.end = asked.end.filter(|end| end.moment < id);
-            self.asked.insert(asked.client, asked.request);
-            if asked.end.is_none() {
-                self.open.insert((asked.client, asked.request), at);
+        self.last_requests.clear();
+        for (at, sent) in self.requests.iter_mut().enumerate() {
+            sent.end = sent.end.filter(|end| end.moment < id);
+            self.last_requests.insert(sent.client, sent.request);
+            if sent.end.is_none() {
+                self.open.insert((sent.client, sent.request), at);
             }
         }
         self.faults.forget();
@@ -157,7 +157,7 @@ impl Spans {
 
     /// Returns every client that has sent a request.
     pub fn clients(&self) -> impl Iterator<Item = ClientId> + '_ {
-        self.asked.keys().copied()
+        self.last_requests.keys().copied()
     }
 
     /// Returns the state of a member after a moment. None before its process started for the first time.
@@ -182,12 +182,10 @@ impl Spans {
         &self.faults
     }
 
-    fn look_at(&mut self, timeline: &Timeline, id: MomentId, moment: &Moment) {
+    fn read_moment(&mut self, timeline: &Timeline, id: MomentId, moment: &Moment) {
         if let Event::Act { action, request: Some((client, request)) } = moment.event {
-            self.asked.insert(client, request);
-            self.open.insert((client, request), self.requests.len());
             let (act, from) = (action, moment.at);
-            self.requests.push(SentRequest { client, request, act, moment: id, from, end: None });
+            self.begin(SentRequest { client, request, act, moment: id, from, end: None });
         }
         let sent = matches!(moment.event, Event::Deliver { .. } | Event::Lost { .. })
             .then_some(moment.cause);
@@ -209,7 +207,7 @@ impl Spans {
         if let What::Client(Client::RequestBegun { client, request, command: Some(command) }) =
             trace.what
         {
-            return self.add_request((client, command), request, moment, at);
+            return self.add_request(client, command, request, moment, at);
         }
         // a load has no request of its own, so it ends when its last request does
         let ended = pick!(&trace.what,
@@ -217,8 +215,8 @@ impl Spans {
         let ended = ended.or(pick!(trace.what,
             What::Client(Client::CommandEnded { client, command, code }) => (client, command, code == 0)));
         if let Some((client, request, ok)) = ended {
-            if let Some(asked) = self.open.remove(&(client, request)) {
-                self.requests[asked].end = Some(Answered { moment, at, ok });
+            if let Some(sent) = self.open.remove(&(client, request)) {
+                self.requests[sent].end = Some(Answered { moment, at, ok });
             }
             return;
         }
@@ -246,21 +244,24 @@ impl Spans {
     /// Adds one more request of a command. The first request was recorded with the action.
     fn add_request(
         &mut self,
-        (client, command): (ClientId, RequestId),
+        client: ClientId,
+        command: RequestId,
         request: RequestId,
         moment: MomentId,
         from: Time,
     ) {
-        let is_first = |asked: &&SentRequest| (asked.client, asked.request) == (client, command);
-        let Some(SentRequest { act, .. }) = self.requests.iter().rev().find(is_first).copied()
-        else {
-            return;
-        };
-        if request != command {
-            self.asked.insert(client, request);
-            self.open.insert((client, request), self.requests.len());
-            self.requests.push(SentRequest { client, request, act, moment, from, end: None });
+        let is_first = |sent: &&SentRequest| (sent.client, sent.request) == (client, command);
+        if let Some(&SentRequest { act, .. }) =
+            self.requests.iter().rev().find(is_first).filter(|_| request != command)
+        {
+            self.begin(SentRequest { client, request, act, moment, from, end: None });
         }
+    }
+
+    fn begin(&mut self, sent: SentRequest) {
+        self.last_requests.insert(sent.client, sent.request);
+        self.open.insert((sent.client, sent.request), self.requests.len());
+        self.requests.push(sent);
     }
 
     fn last(&self, member: MachineId) -> Option<Change> {

@@ -1,7 +1,7 @@
 //! Which branch a transaction took, and why. That's decided when its entry is applied, so it's read from the recorded moments and
 //! not from the present world.
 
-use super::why::answer::Question;
+use super::Question;
 use crate::{
     base::Text,
     etcd::server::{self, trace::Apply},

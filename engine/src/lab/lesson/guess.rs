@@ -44,7 +44,7 @@ mod tests {
 
     #[test]
     fn a_right_answer_that_stands_out_is_reported() {
-        for (right, wrong, said) in [
+        for (right, wrong, expected) in [
             ("n2.", "n3, which has the longest log.", "shorter"),
             ("n2, which has every write.", "n3.", "longer"),
             ("n2, which has it all.", "n3, because it's ahead.", "because"),
@@ -59,7 +59,7 @@ mod tests {
             let step = read("a", &text).expect(right).steps.remove(0);
             let found = step.predict.and_then(|it| it.giveaway()).unwrap_or_default();
             assert!(
-                found.contains(said) && found.is_empty() == said.is_empty(),
+                found.contains(expected) && found.is_empty() == expected.is_empty(),
                 "{right}: {found}"
             );
         }

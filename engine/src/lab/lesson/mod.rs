@@ -6,14 +6,13 @@
 
 pub mod course;
 mod guess;
-mod head;
 pub mod play;
 pub mod read;
 #[cfg(test)]
 mod read_tests;
 mod write;
 
-pub use head::is_one;
+pub use read::is_one;
 pub use write::write;
 
 use crate::{base::MachineId, lab::script::Clause, sim::Scenario};
@@ -112,7 +111,7 @@ impl Step {
             choices.chain([&predict.question])
         });
         let goal = self.goal.iter().flat_map(|goal| {
-            let marks = goal.marks.iter().map(|(_, said)| said);
+            let marks = goal.marks.iter().map(|(_, text)| text);
             marks.chain([&goal.text, &goal.hint]).chain(&goal.after)
         });
         let demo = self.demo.iter().map(|demo| &demo.caption);

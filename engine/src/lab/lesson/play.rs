@@ -286,7 +286,7 @@ mod tests {
     }
 
     /// Returns what the check says about a lesson with one step.
-    fn said(cluster: &str, step: &str) -> String {
+    fn review_of(cluster: &str, step: &str) -> String {
         let text =
             format!("---\ntitle: A\nminutes: 1\ncluster: {cluster} --seed=7\n---\n## A\n{step}\n");
         review(&read("a", &text).expect(step)).join("\n")
@@ -322,12 +322,13 @@ mod tests {
         for (lab, marks, shortcut) in cases {
             let marks: String = marks.iter().map(|mark| format!("- {mark} :: it\n")).collect();
             let step = format!("lab: {lab}\ngoal: Do it.\n{marks}wrong: {shortcut}");
-            let found = said("3", &step);
+            let found = review_of("3", &step);
             assert!(
                 found.contains("reaches its goal, but is listed as wrong"),
                 "{shortcut}: {found}"
             );
-            let found = said("3", &format!("lab: {lab}\ngoal: Do it.\n{marks}solution: run 1s"));
+            let found =
+                review_of("3", &format!("lab: {lab}\ngoal: Do it.\n{marks}solution: run 1s"));
             assert!(found.contains("write wrong:"), "{shortcut}: {found}");
         }
     }
@@ -342,7 +343,7 @@ mod tests {
             ("Try `flip n1 db 5000`.", Some("fails")),
             ("Try `crash n1` and `flip n1 db 5000`.", None),
         ] {
-            let found = said("3", &format!("{text}\nlab: run until leader"));
+            let found = review_of("3", &format!("{text}\nlab: run until leader"));
             assert_eq!(found.is_empty(), wrong.is_none(), "{text}: {found}");
             assert!(found.contains(wrong.unwrap_or_default()), "{text}: {found}");
         }

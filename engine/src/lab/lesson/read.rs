@@ -49,19 +49,16 @@
 //! With `apart: yes` in the head, each step begins with a fresh cluster. In the glossary each step has a `term: leader`, and
 //! texts refer to it by that term in every language.
 
-use super::{
-    Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step,
-    head::{head, is_rule, shuffle},
-};
+use super::{Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step};
 use crate::{
     base::{
-        Rng, Text, ToText,
+        MachineId, Rng, Text, ToText,
         pasted::{plain, typed},
     },
-    etcd::etcdctl::parse::value::{Wrong, node},
+    etcd::etcdctl::{Wrong, node},
     lab::{
         insight::story::Kind,
-        script::{Clause, Command, commands, parse},
+        script::{Clause, Command, commands, parse, syntax::parse::parse_for_any},
     },
 };
 
@@ -173,12 +170,12 @@ fn is_continuation(line: &str) -> bool {
     !line.is_empty() && !is_field && !line.starts_with(['#', '-', '+', '*', '•'])
 }
 
-pub(super) fn mistake(line: usize, what: Text, remedy: Text) -> Mistake {
+fn mistake(line: usize, what: Text, remedy: Text) -> Mistake {
     Mistake { line, what, remedy }
 }
 
 /// Splits a text at each `|`.
-pub(super) fn parts(text: &str) -> Vec<String> {
+fn parts(text: &str) -> Vec<String> {
     text.split('|').map(|part| part.trim().to_string()).collect()
 }
 
@@ -363,8 +360,7 @@ fn checked(text: &str) -> Result<Vec<String>, Wrong> {
     let text = &as_typed(text);
     let lines = commands(text).into_iter().map(|line| {
         let line = line.map_err(|error| (error.message, error.remedy))?;
-        crate::lab::script::syntax::parse::parse_for_any(line)
-            .map_err(|error| (error.message, error.remedy))?;
+        parse_for_any(line).map_err(|error| (error.message, error.remedy))?;
         Ok(line.to_string())
     });
     lines.collect()
@@ -399,7 +395,7 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
     }
 }
 
-fn shown(text: &str) -> Result<(String, Option<crate::base::MachineId>), Wrong> {
+fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
     let mut words = text.split_whitespace();
     let panel = words.next().unwrap_or_default();
     if !PANELS.contains(&panel) && !VIEWS.contains(&panel) {
@@ -450,4 +446,69 @@ pub(super) fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
 pub(super) fn term(inside: String) -> Piece {
     let (text, of) = inside.split_once('|').unwrap_or((&inside, &inside));
     Piece::Term { text: text.into(), of: of.into() }
+}
+
+/// Returns true if a text is a lesson, even if a program or a person has put something before the head.
+pub fn is_one(text: &str) -> bool {
+    let text = plain(text);
+    let mut lines = text.lines().skip_while(|line| !is_rule(line));
+    lines.next().is_some() && lines.take(HEAD_MAX).any(|line| field_of(line, "title").is_some())
+}
+
+/// The number of lines in which the head's title must appear. No head is longer.
+const HEAD_MAX: usize = 20;
+
+/// Returns true for `---`. Word processors turn it into a long dash.
+fn is_rule(line: &str) -> bool {
+    ["---", "—", "–-", "—-"].contains(&line.trim())
+}
+
+/// Returns the value of a field if this line of the head has it.
+fn field_of<'a>(line: &'a str, name: &str) -> Option<&'a str> {
+    let (field, rest) = line.split_once(':')?;
+    field.trim().eq_ignore_ascii_case(name).then(|| rest.trim())
+}
+
+/// Reads the lines between the two `---` into a lesson without steps.
+fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
+    let field = |name: &str| {
+        let found =
+            lines.iter().enumerate().find_map(|(at, line)| Some((at + 1, field_of(line, name)?)));
+        found.ok_or_else(|| {
+            let remedy = text!("write {}: … in the head", name);
+            mistake(lines.len() + 1, text!("{} is missing", name), remedy)
+        })
+    };
+    let (_, title) = field("title")?;
+    let (at, minutes) = field("minutes")?;
+    let minutes = minutes
+        .parse()
+        .map_err(|_| mistake(at, text!("this isn't a number"), text!("write minutes: 6")))?;
+    let (at, cluster) = field("cluster")?;
+    let cluster = match parse(&format!("cluster {cluster}")) {
+        Ok(Some(Command::Cluster(scenario))) => scenario,
+        Ok(_) => {
+            return Err(mistake(
+                at,
+                text!("this isn't a cluster"),
+                text!("write cluster: 3 --seed=7"),
+            ));
+        }
+        Err(error) => return Err(mistake(at, error.message, error.remedy)),
+    };
+    let apart = field("apart").is_ok_and(|(_, value)| value == "yes");
+    let answers = field("answers").map_or(Vec::new(), |(_, value)| parts(value));
+    let (name, title, steps) = (name.into(), title.into(), Vec::new());
+    let topic = field("topic").map_or("", |(_, value)| value).into();
+    Ok(Lesson { name, title, topic, minutes, answers, cluster, apart, steps })
+}
+
+/// Reads the number that decides the order of the answers.
+fn shuffle(head: &[&str]) -> Result<Option<u64>, Mistake> {
+    let found = head.iter().zip(1..).find_map(|(line, at)| Some((at, field_of(line, "shuffle")?)));
+    let Some((at, value)) = found else { return Ok(None) };
+    let seed = value
+        .parse()
+        .map_err(|_| mistake(at, text!("this isn't a number"), text!("write shuffle: 4")))?;
+    Ok(Some(seed))
 }

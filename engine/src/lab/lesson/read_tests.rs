@@ -32,7 +32,7 @@ fn bold_text_may_have_a_term_in_it() {
 }
 
 #[test]
-fn what_other_programs_put_before_it_is_no_mistake() {
+fn text_before_the_head_is_ignored() {
     let text = format!("\u{feff}\n\n{HEAD}## A\nexpect: key a = \"b c\"\n");
     let lesson = read("a", &text).expect("it is a lesson");
     assert_eq!(lesson.steps[0].expect[0].to_string(), "key a = \"b c\"");

@@ -73,7 +73,7 @@ mod tests {
     use crate::sim::Scenario;
 
     #[test]
-    fn what_somebody_did_is_a_lesson_that_is_true() {
+    fn a_lesson_written_from_a_run_is_true() {
         let mut timeline = Timeline::new(Scenario::new(3, 7));
         for line in [
             "run until leader",

@@ -1,21 +1,28 @@
 //! Breakpoints: clauses that stop time when they become true.
 
-use super::clause::Clause;
+use super::Clause;
 use crate::{base::Text, sim::timeline::Timeline};
 
-/// Clauses, each with whether it held at the last look.
+/// Clauses that stop time.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Breakpoints(Vec<(Clause, bool)>);
+pub struct Breakpoints(Vec<Breakpoint>);
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Breakpoint {
+    clause: Clause,
+    /// True if it held at the last check.
+    held: bool,
+}
 
 impl Breakpoints {
     /// Returns the clauses, the oldest first.
     pub fn clauses(&self) -> impl Iterator<Item = &Clause> {
-        self.0.iter().map(|(clause, _)| clause)
+        self.0.iter().map(|it| &it.clause)
     }
 
     pub(super) fn add(&mut self, clause: &Clause) {
         if self.clauses().all(|known| known != clause) {
-            self.0.push((clause.clone(), false));
+            self.0.push(Breakpoint { clause: clause.clone(), held: false });
         }
     }
 
@@ -34,7 +41,7 @@ impl Breakpoints {
     /// Looks at the moment at the playhead. Returns the first clause whose event is in it, or whose state has begun.
     pub fn hit(&mut self, timeline: &Timeline) -> Option<Clause> {
         let mut hit = None;
-        for (clause, held) in &mut self.0 {
+        for Breakpoint { clause, held } in &mut self.0 {
             let before = std::mem::replace(held, clause.holds(timeline, timeline.cursor()));
             if *held && (!before || clause.is_event()) {
                 hit = hit.or_else(|| Some(clause.clone()));

@@ -1,11 +1,6 @@
 //! A command as data. Lines of the terminal, of goldens, of lessons and of share texts all become commands.
 
-use super::{
-    clause::Clause,
-    commands::logs::Logs,
-    member_action::{MemberAction, Who},
-    syntax::what_if::WhatIf,
-};
+use super::{Clause, MemberAction, WhatIf, Who, commands::logs::Logs};
 use crate::{
     base::{Index, MachineId, Time},
     etcd::{

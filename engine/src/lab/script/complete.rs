@@ -1,12 +1,9 @@
 //! Completes the last word of a command line.
 
 use super::{
-    Clause, clause,
-    command::Goal,
-    help,
-    member_action::{MemberAction, Who},
+    Clause, Goal, MemberAction, Who, clause, help,
     syntax::{
-        parse::{CONF_CHANGE, RUN},
+        parse::{CONF_CHANGE, RUN, WAL},
         scenario,
         token::pieces,
     },
@@ -14,13 +11,7 @@ use super::{
 };
 use crate::{
     base::{MachineId, NodeId, Release, quote::lossy},
-    etcd::etcdctl::{
-        commands,
-        parse::{
-            call,
-            flags::{Flag, Takes},
-        },
-    },
+    etcd::etcdctl::{Flag, Takes, commands, parse::call},
     sim::{ClientId, LoadKind},
 };
 
@@ -119,7 +110,7 @@ fn flags(release: &Release, verb: &str, before: &[String]) -> Vec<Flag> {
     match verb {
         "cluster" => scenario::FLAGS.to_vec(),
         "journal" | "logs" => super::commands::logs::FLAGS.to_vec(),
-        "wal" => super::syntax::question::WAL.to_vec(),
+        "wal" => WAL.to_vec(),
         "propose-conf-change" => CONF_CHANGE.to_vec(),
         "load" => super::commands::load::LOAD.to_vec(),
         "work" => super::commands::work::WORK.to_vec(),
@@ -166,8 +157,8 @@ fn ids(names: &Names) -> Vec<String> {
 fn why(before: &[String], names: &Names) -> Vec<String> {
     match before {
         [_] => {
-            let asked = ["no-leader", "entry", "read", "txn"].map(String::from);
-            asked.into_iter().chain(names.members()).collect()
+            let questions = ["no-leader", "entry", "read", "txn"].map(String::from);
+            questions.into_iter().chain(names.members()).collect()
         }
         [_, entry, _] if entry == "entry" => names.members(),
         [_, read] if read == "read" => names.clients(),

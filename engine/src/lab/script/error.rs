@@ -3,10 +3,7 @@
 use super::syntax::parse::parse;
 use crate::{
     base::{NONE, Text, ToText, text::width},
-    etcd::etcdctl::{
-        Printed, Stream,
-        parse::{near::meant, value::node},
-    },
+    etcd::etcdctl::{Printed, Stream, node, parse::near::meant},
     sim::World,
 };
 use std::{error::Error, ops::Range};
@@ -131,7 +128,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_meant_is_a_line_that_can_be_run() {
+    fn a_suggested_correction_is_a_valid_command() {
         for (typed, meant) in [
             ("pout a 1", "put a 1"),
             ("c2: SET a 1", "c2: put a 1"),

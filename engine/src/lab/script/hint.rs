@@ -5,7 +5,7 @@ use super::syntax::token::pieces;
 use crate::{
     base::{V3_7_4, quote::lossy},
     etcd::{
-        etcdctl::{commands::find, parse::flags::Words},
+        etcdctl::{Words, commands::find},
         server::Response,
     },
     sim::Action,

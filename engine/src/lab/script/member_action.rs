@@ -1,27 +1,17 @@
 //! Actions on a member, with the words that people try for them: `kill n1`, `crash leader`, `restart all`.
 
 use super::{
+    Command, LinkAction, ParseError, TERMINAL,
     clause::goal,
-    command::{Command, LinkAction, TERMINAL},
-    error::ParseError,
     syntax::{
         parse::{Args, MEMBER},
         value::{client, number, peer},
     },
 };
 use crate::{
-    base::{
-        MachineId, Text,
-        quote::{go, lossy},
-    },
+    base::{MachineId, Text, quote::go},
     etcd::{
-        etcdctl::{
-            Call,
-            parse::{
-                flags::{Flag, Takes, Words, flag},
-                value::{Wrong, node},
-            },
-        },
+        etcdctl::{Call, Flag, Takes, Wrong, flag, node},
         server::ClusterState,
     },
     sim::{Action, ClientId, Machine, Peer, World},
@@ -150,28 +140,21 @@ pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
 /// The flags of `wipe`.
 pub const WIPE: &[Flag] = &[flag("state", Takes::OneOf(&ClusterState::NAMES))];
 
+fn cluster_state(text: &str) -> Result<ClusterState, Wrong> {
+    ClusterState::named(text).ok_or_else(|| {
+        let message = text!("there's no cluster state called {}", go(text.as_bytes()));
+        (message, text!("write new or existing, as with --initial-cluster-state"))
+    })
+}
+
 impl Args<'_> {
     /// `wipe n1`, `wipe n1 --state=new`
     pub(super) fn wipe(&mut self) -> Result<Command, ParseError> {
-        let words = Words::parse(&self.rest(), WIPE).map_err(|error| self.arg_error(error))?;
-        let state = match words.text("state") {
-            Some((text, at)) => ClusterState::named(&text).ok_or_else(|| {
-                let message = text!("there's no cluster state called {}", go(text.as_bytes()));
-                self.wrong_at(
-                    at,
-                    (message, text!("write new or existing, as with --initial-cluster-state")),
-                )
-            })?,
-            None => ClusterState::Existing,
-        };
-        match words.words.as_slice() {
-            [] => Err(self.missing(MEMBER)),
-            [(at, member)] => {
-                let done = command(MemberAction::Wipe(state), &lossy(member));
-                done.map_err(|wrong| self.wrong_at(*at, wrong))
-            }
-            [_, (at, _), ..] => Err(self.too_many(self.at + at)),
-        }
+        let words = self.words(WIPE)?;
+        let state = self.flag(&words, "state", cluster_state)?.unwrap_or(ClusterState::Existing);
+        self.at_most(1, &words)?;
+        let (at, member) = words.words.first().ok_or_else(|| self.missing(MEMBER))?;
+        self.read(*at, member, |text| command(MemberAction::Wipe(state), text))
     }
 
     /// `request c2 put a 1`: sends the request of an etcdctl command, without the flags that say how etcdctl prints
@@ -188,7 +171,7 @@ impl Args<'_> {
             let verb = call.request.command();
             let message = text!("{} makes more than one request", verb);
             let remedy = text!("run it as a command of the client: c{}: {} …", client, verb);
-            return Err(ParseError::new(self.line, self.whole(), message, remedy));
+            return Err(self.refuse(message, remedy));
         }
         let Call { request, endpoints, timeout, .. } = *call;
         Ok(Command::Act(Action::Request { client, request, endpoints, timeout }))
@@ -197,28 +180,23 @@ impl Args<'_> {
     /// `n1 n2 | n3`
     pub(super) fn groups(&mut self) -> Result<Vec<Vec<MachineId>>, ParseError> {
         let mut groups = vec![Vec::new()];
-        let mut seen = Vec::new();
-        while self.at < self.tokens.len() {
+        while !self.is_done() {
             if self.text() == "|" {
                 groups.push(Vec::new());
                 self.at += 1;
                 continue;
             }
             let member = self.take(MEMBER, node)?;
-            if seen.contains(&member) {
+            if groups.iter().any(|group| group.contains(&member)) {
                 self.at -= 1;
-                return Err(self.wrong((
-                    text!("{} appears twice", member),
-                    text!("a member can only be in one group"),
-                )));
+                let remedy = text!("a member can only be in one group");
+                return Err(self.wrong((text!("{} appears twice", member), remedy)));
             }
-            seen.push(member);
             groups.last_mut().into_iter().for_each(|group| group.push(member));
         }
         if groups.iter().any(|group| group.is_empty()) {
-            let (message, remedy) =
-                (text!("one group has no members"), text!("write partition n1 n2 | n3 n4 n5"));
-            return Err(ParseError::new(self.line, self.whole(), message, remedy));
+            let remedy = text!("write partition n1 n2 | n3 n4 n5");
+            return Err(self.refuse(text!("one group has no members"), remedy));
         }
         Ok(groups)
     }
@@ -273,9 +251,8 @@ impl Args<'_> {
 
     /// `cancel`, `cancel c2`, `cancel c2 5`
     pub(super) fn cancel(&mut self) -> Result<Command, ParseError> {
-        let more = |args: &Args<'_>| args.at < args.tokens.len();
-        let client = if more(self) { self.take("CLIENT", client)? } else { TERMINAL };
-        let command = if more(self) { Some(self.take("NUMBER", number)?) } else { None };
+        let client = self.optional(client)?.unwrap_or(TERMINAL);
+        let command = self.optional(number)?;
         Ok(Command::Act(Action::Cancel { client, command }))
     }
 }

@@ -111,7 +111,7 @@ mod tests {
     use crate::sim::timeline::Timeline;
 
     #[test]
-    fn the_streams_and_the_exit_code_of_etcdctl_are_told_apart() {
+    fn output_keeps_the_streams_and_the_exit_code_of_etcdctl() {
         let mut timeline = Timeline::new(Scenario::default());
         let mut run = |line: &str| run_line(&mut timeline, line);
         assert_eq!((run("run until leader").printed, run("crash").exit()), (None, 1));

@@ -8,13 +8,11 @@
 
 pub use super::output::Output;
 use super::{
-    Breakpoints, Session,
-    clause::{Clause, goal},
-    command::{Command, Goal},
+    Breakpoints, Clause, Command, Goal, MemberAction, Session,
+    clause::goal,
     commands::{act::act, dump, logs, metrics, path, state_output, why},
     help::output,
-    jobs,
-    member_action::{self, MemberAction},
+    jobs, member_action,
     syntax::parse,
 };
 use crate::{
@@ -61,20 +59,14 @@ impl Waiting {
 
 /// Runs the commands in a text, one after the other, and combines their outputs.
 pub fn run_line(timeline: &mut Timeline, text: &str) -> Output {
-    let commands = parse::commands(text).into_iter();
-    let outputs = commands.map(|command| match command {
-        Ok(command) => run_one(timeline, command),
-        Err(mistake) => Output::mistake(&mistake),
+    let outputs = parse::commands(text).into_iter().map(|line| {
+        match line.and_then(|line| parse::parse_in(timeline.world(), line)) {
+            Ok(Some(command)) => run(timeline, &command),
+            Ok(None) => Output::ok(""),
+            Err(mistake) => Output::mistake(&mistake),
+        }
     });
     outputs.reduce(Output::and).unwrap_or(Output::ok(""))
-}
-
-fn run_one(timeline: &mut Timeline, line: &str) -> Output {
-    match parse::parse_in(timeline.world(), line) {
-        Ok(Some(command)) => run(timeline, &command),
-        Ok(None) => Output::ok(""),
-        Err(mistake) => Output::mistake(&mistake),
-    }
 }
 
 /// Runs a command until it ends. The output also has the promises that were broken meanwhile.
@@ -171,7 +163,9 @@ pub fn start_in(session: &mut Session, timeline: &mut Timeline, command: &Comman
             watched(session, timeline, |timeline, watch| run_until(timeline, watch, goal, *limit))
         }
         Command::PauseWhen(clause) => session.set_pause(clause.as_ref()),
-        Command::WhatIf(asked) => session.answer(timeline, asked).unwrap_or_else(Output::failed),
+        Command::WhatIf(what_if) => {
+            session.answer(timeline, what_if).unwrap_or_else(Output::failed)
+        }
         Command::Step(moments) => {
             watched(session, timeline, |timeline, watch| step(timeline, watch, *moments))
         }
@@ -196,9 +190,9 @@ pub fn start_in(session: &mut Session, timeline: &mut Timeline, command: &Comman
         Command::Wal { member, dump } => on_machine(timeline, *member, |machine| {
             Ok(if *dump { dump::dump(machine).into() } else { state_output::wal(machine) })
         }),
-        Command::Logs(asked) => looked(logs::logs(timeline, asked)),
-        Command::Why(asked) => looked(why::why(timeline, asked)),
-        Command::Path(which) => looked(path::path(timeline, *which)),
+        Command::Logs(wanted) => output_of(logs::logs(timeline, wanted)),
+        Command::Why(question) => output_of(why::why(timeline, question)),
+        Command::Path(which) => output_of(path::path(timeline, *which)),
         Command::Expect(clause) => expect(timeline, clause),
         Command::Jobs(of) => Output::ok(jobs::jobs(timeline, *of)),
         Command::Help(name) => output::help(release, name.as_deref()),
@@ -393,7 +387,7 @@ fn place(timeline: &Timeline) -> Text {
     text!("moment {} of {}, {}", timeline.cursor(), timeline.head(), timeline.now())
 }
 
-fn looked(found: Result<Text, Text>) -> Output {
+fn output_of(found: Result<Text, Text>) -> Output {
     found.map_or_else(Output::failed, Output::ok)
 }
 
@@ -403,7 +397,7 @@ fn on_machine(
     look: impl Fn(&crate::sim::Machine) -> Result<Text, Text>,
 ) -> Output {
     match timeline.world().machine(member).map(look) {
-        Some(found) => looked(found),
+        Some(found) => output_of(found),
         None => Output::failed(why::no_member(timeline.world(), member)),
     }
 }

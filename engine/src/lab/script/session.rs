@@ -1,16 +1,14 @@
 //! What commands keep between them, apart from the timeline: breakpoints, the run beside yours, and the last study.
 
 use super::{
-    breakpoints::Breakpoints,
-    clause::Clause,
-    commands::history::history,
-    output::Output,
+    Breakpoints, Clause, Output, WhatIf,
+    commands::{history::history, state_output::table},
     share::brief,
     study::{
         Question, Study,
         twin::{Twin, check_branch},
     },
-    syntax::{print, what_if::WhatIf},
+    syntax::print,
 };
 use crate::{
     base::Text,
@@ -48,9 +46,9 @@ impl Session {
     pub(super) fn answer(
         &mut self,
         timeline: &mut Timeline,
-        asked: &WhatIf,
+        what_if: &WhatIf,
     ) -> Result<Output, Text> {
-        Ok(Output::ok(match asked {
+        Ok(Output::ok(match what_if {
             WhatIf::Branches => branches(timeline),
             WhatIf::Branch(at) => {
                 check_branch(timeline, *at)?;
@@ -94,7 +92,5 @@ fn branches(timeline: &Timeline) -> Text {
         vec![number.into(), name, from, end.to_string().into()]
     };
     let head = texts!["branch", "begins with", "leaves", "until"];
-    Text::table(
-        [head].into_iter().chain(timeline.branches().into_iter().enumerate().map(row)).collect(),
-    )
+    table(head, timeline.branches().into_iter().enumerate().map(row))
 }

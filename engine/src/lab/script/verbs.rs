@@ -3,8 +3,8 @@
 //! commands are parsed in `parse.rs` and printed in `print.rs`.
 
 use super::{
+    ParseError,
     complete::Names,
-    error::ParseError,
     help::{Entry, Group},
     syntax::{
         parse::Args,
@@ -18,7 +18,7 @@ use super::{
 use crate::{
     base::{MachineId, Release, Time},
     etcd::{
-        etcdctl::parse::value::{Wrong, node},
+        etcdctl::{Wrong, node},
         server::{ReadMode, Rule},
     },
     sim::{Action, Certificate, ClientId, DiskFile, Failpoint, Peer},

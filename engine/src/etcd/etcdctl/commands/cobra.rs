@@ -4,7 +4,7 @@
 use super::{CommandKind, Spec, usage::flag_names};
 use crate::{
     base::{Release, order::sort_by_key},
-    etcd::etcdctl::parse::flags::{Flag, Takes},
+    etcd::etcdctl::{Flag, Takes},
 };
 
 /// The groups of etcdctl's commands.

@@ -3,19 +3,18 @@
 
 pub mod changes;
 pub(crate) mod cobra;
-mod command_flags;
 mod command_table;
 pub mod usage;
 
-use super::parse::{
-    flags::{Flag, next_word},
-    near::distance,
+use super::{
+    Flag,
+    parse::{flags::next_word, near::distance},
 };
 use crate::base::{Release, quote::lossy};
-use command_flags::HELP;
-pub use command_flags::{EFFECTIVE, FORMATS, GLOBAL};
+use command_table::HELP;
 use command_table::OF_ETCDUTL;
-pub use command_table::{COMMANDS, ETCDCTL, ETCDUTL};
+
+pub use command_table::{COMMANDS, EFFECTIVE, ETCDCTL, ETCDUTL, FORMATS, GLOBAL};
 
 /// A command, or a group of commands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -196,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn who_may_have_been_meant_is_told_in_the_order_of_the_commands() {
+    fn suggestions_come_in_the_order_of_the_commands() {
         let suggestions = |word| suggestions(&V3_5_16, &ETCDCTL, word);
         assert_eq!(suggestions("GET"), ["get", "put", "del"]);
         assert_eq!(suggestions("m"), ["move-leader", "member", "make-mirror"]);

@@ -9,11 +9,7 @@ use crate::{
         order::sort_by_key,
         quote::{go, lossy},
     },
-    etcd::etcdctl::{
-        exit::EXIT_ERROR,
-        parse::flags::{ArgError, ErrorStyle, Flag},
-        print::printed::Stream,
-    },
+    etcd::etcdctl::{ArgError, Flag, Stream, exit::EXIT_ERROR, parse::flags::ErrorStyle},
 };
 
 /// Returns what `version`, `etcdutl version` or `options` prints.
@@ -57,7 +53,7 @@ impl ArgError {
             names => format!("\n\nDid you mean this?\n\t{}\n", names.join("\n\t")),
         };
         let error = format!("Error: {message}{meant}\n");
-        let again = if is_said_twice(release, program) { &error } else { "" };
+        let again = if repeats_errors(release, program) { &error } else { "" };
         let written = format!("{error}Run '{name} --help' for usage.\n{again}");
         let later = changes::only_later(release, |later| is_command_of(later, program, &typed));
         ArgError::new(at, EXIT_ERROR, message)
@@ -68,7 +64,7 @@ impl ArgError {
     /// Adds a command's usage, as cobra does for a mistake in the flags.
     pub(crate) fn with_usage(self, release: &Release, spec: &Spec) -> ArgError {
         let error = format!("Error: {}\n", self.message);
-        let again = if is_said_twice(release, spec) { &error } else { "" };
+        let again = if repeats_errors(release, spec) { &error } else { "" };
         self.styled(ErrorStyle::Written(match is_cobras(release, spec) {
             true => vec![(Stream::Err, format!("{error}{}\n{again}", cobra::usage(release, spec)))],
             false => {
@@ -82,7 +78,7 @@ impl ArgError {
 }
 
 /// Returns true if the program prints an error again that cobra has already printed.
-fn is_said_twice(release: &Release, spec: &Spec) -> bool {
+fn repeats_errors(release: &Release, spec: &Spec) -> bool {
     spec.is_etcdutl() || release.has_usage_of_3_5()
 }
 
@@ -98,8 +94,6 @@ fn usage_with(release: &Release, spec: &Spec, own: Vec<Flag>) -> String {
     let is_group = spec.kind == CommandKind::Group;
     if is_group {
         out += &format!("\nAPI VERSION:\n{indent}{}\n{gap}", release.cluster_version);
-    }
-    if is_group {
         // a tab at the start of a line is a column of its own, but spaces count for the first one
         let (before, inside) = if is_old { (indent, "") } else { ("", indent) };
         out += &format!("\nCOMMANDS:\n{}", columns(before, &commands(release, spec, inside)));

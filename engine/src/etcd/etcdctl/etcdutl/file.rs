@@ -16,16 +16,9 @@ use crate::{
     etcd::{
         backend::{Backend, Bucket, SnapshotStatus, snapshot_status},
         etcdctl::{
+            ArgError, Printed, Show, ShowError, Stream, Words,
             exit::EXIT_ERROR,
-            parse::{
-                call::Show,
-                flags::{ArgError, Words},
-            },
-            print::{
-                ShowError,
-                cluster::{in_format, size, some_fields},
-                printed::{Printed, Stream},
-            },
+            print::cluster::{in_format, size, some_fields},
         },
         mvcc::{KeyValue, Revision},
         server::membership::rows,

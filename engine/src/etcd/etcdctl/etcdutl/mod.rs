@@ -6,17 +6,12 @@ pub mod file;
 pub(crate) mod restore;
 
 use super::{
+    ArgError, Printed, Show, ShowError, Stream, Words,
     commands::spec,
     exit::{EXIT_BAD_ARGS, EXIT_ERROR},
-    parse::{
-        call::Show,
-        flags::{ArgError, Words},
-        value::{client_timeout, go_duration},
-    },
+    parse::value::{client_timeout, go_duration},
     print::{
-        ShowError,
         cluster::{in_format, size, some_fields},
-        printed::{Printed, Stream},
         tool_log::ToolLog,
     },
 };

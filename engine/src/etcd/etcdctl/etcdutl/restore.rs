@@ -12,13 +12,10 @@ use crate::{
     },
     etcd::{
         etcdctl::{
+            ArgError, Printed, Stream, Words,
             commands::{ETCDUTL, spec},
-            exit::{EXIT_BAD_ARGS, EXIT_ERROR},
-            parse::flags::{ArgError, Words},
-            print::{
-                printed::{Printed, Stream},
-                tool_log::ToolLog,
-            },
+            exit::EXIT_ERROR,
+            print::tool_log::ToolLog,
         },
         server::{Member, Restore, Restored, cluster_id, restore},
     },
@@ -50,7 +47,7 @@ impl RestoreTask {
             words.only("snapshot restore requires exactly one argument").map_err(refused)?;
         if (words.int("bump-revision").unwrap_or(0) > 0) != words.on("mark-compacted") {
             let message = "--mark-compacted required if --revision-bump > 0";
-            return Err(refused(ArgError::new(words.len, EXIT_BAD_ARGS, message)));
+            return Err(refused(words.bad_args(message)));
         }
         let flags = spec(command)
             .iter()
@@ -95,14 +92,14 @@ impl RestoreTask {
         now: Time,
         segment_bytes: u64,
     ) -> (Printed, Vec<DiskOp>) {
-        let mut told = ToolLog { text: self.notice.clone(), now, release };
-        let done = self.restore(saved, taken, segment_bytes, &mut told);
+        let mut log = ToolLog { text: self.notice.clone(), now, release };
+        let done = self.restore(saved, taken, segment_bytes, &mut log);
         let mut printed = Printed::default();
         if let Err(error) = &done {
-            told.text += &format!("Error: {error}\n");
+            log.text += &format!("Error: {error}\n");
             printed.code = EXIT_ERROR;
         }
-        printed.put(Stream::Err, told.text);
+        printed.put(Stream::Err, log.text);
         (printed, done.unwrap_or_default())
     }
 
@@ -111,9 +108,9 @@ impl RestoreTask {
         saved: Option<&[u8]>,
         taken: impl Fn(&str) -> bool,
         segment_bytes: u64,
-        told: &mut ToolLog,
+        log: &mut ToolLog,
     ) -> Result<Vec<DiskOp>, String> {
-        let members = self.members(told)?;
+        let members = self.members(log)?;
         let dir = self.data_dir();
         if taken(&dir) {
             return Err(format!("data-dir {} not empty or could not be read", go(dir.as_bytes())));
@@ -134,7 +131,7 @@ impl RestoreTask {
             quote(&format!("{inner}/snap")),
             self.flag("initial-memory-map-size"),
         );
-        told.line((SOURCE, [265, 265, 305, 306]), "restoring snapshot", &what);
+        log.line((SOURCE, [265, 265, 305, 306]), "restoring snapshot", &what);
         let saved = saved.ok_or_else(|| format!("open {path}: no such file or directory"))?;
         let name = self.flag("name");
         let me = members.iter().find(|member| member.name == name).map_or(NONE, |member| member.id);
@@ -142,13 +139,13 @@ impl RestoreTask {
         let bump_revision = self.flag("bump-revision").parse().unwrap_or(0);
         let how = Restore { me, members, skip_hash_check, segment_bytes, bump_revision };
         let Restored { ops, revision } = restore(saved, &how)?;
-        log_changes(told, &format!("{inner}/snap/db"), &how, revision);
-        told.line((SOURCE, [293, 293, 333, 334]), "restored snapshot", &what);
+        log_changes(log, &format!("{inner}/snap/db"), &how, revision);
+        log.line((SOURCE, [293, 293, 333, 334]), "restored snapshot", &what);
         Ok(ops)
     }
 
     /// Returns all members, sorted by ID. Fails if this member isn't in `--initial-cluster`, or has other URLs there.
-    fn members(&self, told: &mut ToolLog) -> Result<Vec<Member>, String> {
+    fn members(&self, log: &mut ToolLog) -> Result<Vec<Member>, String> {
         let mine = self.flag("initial-advertise-peer-urls").split(',').map(String::from);
         let mine = addresses(&mine.collect::<Vec<_>>())?;
         let mut cluster: SmallMap<&str, Vec<String>> = SmallMap::new();
@@ -165,7 +162,7 @@ impl RestoreTask {
             let name = go(name.as_bytes());
             format!("couldn't find local name {name} in the initial cluster configuration")
         })?;
-        matches(name, &mine, theirs, told)?;
+        matches(name, &mine, theirs, log)?;
         let every: Vec<&String> = cluster.values().flatten().collect();
         if gather::<&String, SmallSet<&String>>(every.iter().copied()).len() < every.len() {
             let each = cluster.iter().flat_map(|(name, urls)| named(name, urls));
@@ -227,14 +224,14 @@ fn matches(
     name: &str,
     mine: &[String],
     theirs: &[String],
-    told: &mut ToolLog,
+    log: &mut ToolLog,
 ) -> Result<(), String> {
     if mine == theirs {
         return Ok(());
     }
     let why = match mine.iter().zip(theirs).find(|(one, other)| one != other) {
         Some((one, other)) if mine.len() == theirs.len() => {
-            mine.iter().chain(theirs).for_each(|url| told.resolved(url));
+            mine.iter().chain(theirs).for_each(|url| log.resolved(url));
             format!("resolved urls: {} != {}", quote(one), quote(other))
         }
         _ => {

@@ -10,7 +10,7 @@ use crate::{
         Bytes, Release,
         quote::{go, lossy},
     },
-    etcd::{etcdctl::exit::EXIT_BAD_ARGS, server::*},
+    etcd::server::*,
 };
 
 /// How a client shows who it is.
@@ -40,26 +40,19 @@ pub(crate) fn credentials(words: &Words, input: Option<&[u8]>) -> Option<Credent
 }
 
 fn first_word(input: &[u8]) -> String {
-    lossy(input)
-        .lines()
-        .next()
-        .and_then(|line| line.split_whitespace().next())
-        .unwrap_or_default()
-        .into()
+    let input = lossy(input);
+    input.lines().next().and_then(|line| line.split_whitespace().next()).unwrap_or("").into()
 }
 
 /// Reads the password that etcdctl would ask for.
-fn asked_password(words: &Words, input: Option<&[u8]>) -> Result<String, ArgError> {
+fn read_password(words: &Words, input: Option<&[u8]>) -> Result<String, ArgError> {
     match input {
         Some(input) => Ok(first_word(input)),
         None if words.switch("interactive") == Some(false) => Ok(String::new()),
-        None => Err(ArgError::new(
-            words.len,
-            EXIT_BAD_ARGS,
-            text!("this terminal can't ask for a password"),
-        )
-        .remedy(text!("add it at the end of the line, as in <<<secret"))
-        .styled(ErrorStyle::ByTheLab)),
+        None => Err(words
+            .bad_args(text!("this terminal can't ask for a password"))
+            .remedy(text!("add it at the end of the line, as in <<<secret"))
+            .styled(ErrorStyle::ByTheLab)),
     }
 }
 
@@ -69,12 +62,12 @@ pub(crate) fn request(
     words: &Words,
     input: Option<&[u8]>,
 ) -> Result<Option<Request>, ArgError> {
-    let bad = |message: &str| ArgError::new(words.len, EXIT_BAD_ARGS, message);
+    let bad = |message: &str| words.bad_args(message);
     let args: Vec<&[u8]> = words.words.iter().map(|(_, word)| &word[..]).collect();
     Ok(Some(match (command, &args[..]) {
         ("user add", [name]) => Request::AuthUserAdd(new_user(lossy(name), words, input)?),
         ("user passwd", [name]) => {
-            let (name, password) = (lossy(name), asked_password(words, input)?);
+            let (name, password) = (lossy(name), read_password(words, input)?);
             Request::AuthUserChangePassword(AuthUserChangePasswordRequest {
                 name,
                 password,
@@ -136,10 +129,10 @@ fn new_user(
         _ if no_password => (name, String::new()),
         (Some((password, _)), _) => (name, password),
         (None, Some(("", _))) => {
-            return Err(ArgError::new(words.len, EXIT_BAD_ARGS, "empty user name is not allowed"));
+            return Err(words.bad_args("empty user name is not allowed"));
         }
         (None, Some((name, password))) => (name.into(), password.into()),
-        (None, None) => (name, asked_password(words, input)?),
+        (None, None) => (name, read_password(words, input)?),
     };
     let options = Some(UserAddOptions { no_password });
     Ok(AuthUserAddRequest { name, password, options, ..Default::default() })
@@ -175,11 +168,8 @@ pub(crate) fn simple(release: &Release, request: &Request, response: &Response) 
         (Request::AuthUserAdd(add), _) => format!("User {} created\n", add.name),
         (Request::AuthUserDelete(delete), _) => format!("User {} deleted\n", delete.name),
         (Request::AuthUserGet(get), Response::AuthUserGet(user)) => {
-            format!(
-                "User: {}\nRoles:{}\n",
-                get.name,
-                user.roles.iter().map(|role| format!(" {role}")).collect::<String>()
-            )
+            let roles: String = user.roles.iter().map(|role| format!(" {role}")).collect();
+            format!("User: {}\nRoles:{roles}\n", get.name)
         }
         (Request::AuthUserChangePassword(_), _) => "Password updated\n".into(),
         (Request::AuthUserGrantRole(it), _) => {
@@ -194,22 +184,13 @@ pub(crate) fn simple(release: &Release, request: &Request, response: &Response) 
         (Request::AuthRoleDelete(delete), _) => format!("Role {} deleted\n", delete.role),
         (Request::AuthRoleGet(get), Response::AuthRoleGet(role)) => {
             let is_all = release.prints_details() && get.role == auth::ROOT && role.perm.is_empty();
-            let of = |access| {
-                if is_all {
-                    return "\t[, <open ended>\n".into();
+            let [read, write] = [Access::Read, Access::Write].map(|access| match is_all {
+                true => "\t[, <open ended>\n".to_string(),
+                false => {
+                    role.perm.iter().filter(|it| it.grants(access)).map(permission_line).collect()
                 }
-                role.perm
-                    .iter()
-                    .filter(|it| it.grants(access))
-                    .map(permission_line)
-                    .collect::<String>()
-            };
-            format!(
-                "Role {}\nKV Read:\n{}KV Write:\n{}",
-                get.role,
-                of(Access::Read),
-                of(Access::Write)
-            )
+            });
+            format!("Role {}\nKV Read:\n{read}KV Write:\n{write}", get.role)
         }
         (Request::AuthRoleGrantPermission(grant), _) => format!("Role {} updated\n", grant.name),
         (Request::AuthRoleRevokePermission(it), _) => {

@@ -13,8 +13,8 @@ use crate::{
         quote::{go, lossy},
     },
     etcd::etcdctl::{
+        Stream,
         exit::{EXIT_BAD_ARGS, EXIT_PANIC},
-        print::printed::Stream,
     },
 };
 
@@ -261,8 +261,13 @@ impl Words {
     pub(crate) fn only(&self, message: &str) -> Result<(&[u8], usize), ArgError> {
         match self.words.as_slice() {
             [(at, word)] => Ok((word, *at)),
-            _ => Err(ArgError::new(self.len, EXIT_BAD_ARGS, message)),
+            _ => Err(self.bad_args(message)),
         }
+    }
+
+    /// Returns the error for arguments that are wrong as a whole. It points at the end of the line.
+    pub(crate) fn bad_args(&self, message: impl Into<Text>) -> ArgError {
+        ArgError::new(self.len, EXIT_BAD_ARGS, message)
     }
 
     /// Returns true if a flag is on. A flag that isn't given is off.

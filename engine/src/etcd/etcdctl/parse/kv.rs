@@ -29,7 +29,7 @@ pub(crate) fn put(words: &Words, input: Option<&[u8]>) -> Result<PutRequest, Arg
         (Some(key), None) if ignore_value => (key, &[][..]),
         _ => {
             let message = "put command needs 1 argument and input from stdin or 2 arguments";
-            let error = ArgError::new(words.len, EXIT_BAD_ARGS, message);
+            let error = words.bad_args(message);
             let typed = key.map(quote::lossy).unwrap_or_default();
             let is_plain = |text: &str| {
                 let plain = |sign: char| sign.is_ascii_alphanumeric() || "-_/.:".contains(sign);
@@ -194,7 +194,7 @@ pub(super) fn without_key(words: &Words, message: &str) -> ArgError {
     match flag.and_then(|flag| Some((flag, words.value(flag)?.1))) {
         Some((flag, at)) => ArgError::new(at, EXIT_BAD_ARGS, message)
             .remedy(did_you_mean(&format!("--{flag} \"\""))),
-        None => ArgError::new(words.len, EXIT_BAD_ARGS, message),
+        None => words.bad_args(message),
     }
 }
 

@@ -112,7 +112,7 @@ fn arguments(request: &Request) -> (Vec<Vec<u8>>, Option<&'static str>) {
         Request::Compact(compaction) => compaction.revision.to_string(),
         Request::LeaseGrant(grant) => grant.ttl.to_string(),
         Request::LeaseRevoke(revoke) => signed_hex(revoke.id),
-        Request::LeaseTimeToLive(asked) => signed_hex(asked.id),
+        Request::LeaseTimeToLive(lease) => signed_hex(lease.id),
         Request::MemberAdd(add) => member::name_of(add),
         Request::MemberRemove(remove) => format!("{:x}", remove.id),
         Request::MemberUpdate(update) => format!("{:x}", update.id),

@@ -22,7 +22,7 @@ use crate::{
 pub(crate) fn add(words: &Words) -> Result<(MemberAddRequest, String), ArgError> {
     let name = match words.words.as_slice() {
         [] => {
-            let error = ArgError::new(words.len, EXIT_BAD_ARGS, "member name not provided");
+            let error = words.bad_args("member name not provided");
             return Err(error.remedy(text!("write member add n4")));
         }
         [(_, name)] => lossy(name),
@@ -59,7 +59,7 @@ pub(crate) fn downgrade(words: &Words, action: i32) -> Result<DowngradeRequest, 
 /// Parses `--peer-urls`. `advice` says what to write if the flag is missing.
 fn peer_urls(words: &Words, advice: Option<Text>) -> Result<Vec<String>, ArgError> {
     let Some((text, at)) = words.filled("peer-urls") else {
-        let error = ArgError::new(words.len, EXIT_BAD_ARGS, "member peer urls not provided");
+        let error = words.bad_args("member peer urls not provided");
         let example = text!("write --peer-urls={} for n4", "http://127.0.0.1:23804");
         return Err(error.remedy(advice.unwrap_or(example)));
     };

@@ -8,7 +8,6 @@ pub mod kv;
 pub(crate) mod line;
 mod member;
 pub mod near;
-mod read;
 pub mod task;
 pub mod txn;
 pub mod value;

@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slip_of_the_finger_finds_its_word() {
+    fn a_typo_finds_the_nearest_word() {
         let words = ["put", "get", "del", "partition", "restart", "crash"];
         assert_eq!(nearest("pout", words), Some("put"));
         assert_eq!(nearest("gte", words), Some("get"));

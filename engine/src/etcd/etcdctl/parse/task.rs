@@ -11,8 +11,10 @@ use crate::{
     base::{Bytes, NOWHERE, Time, quote::lossy},
     etcd::{
         etcdctl::{
+            dial::place,
             example::Example,
             exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE, EXIT_ERROR},
+            program::all_keys,
         },
         lease::LeaseId,
         server::{
@@ -56,11 +58,11 @@ impl Task {
     pub(crate) fn first(&self) -> Request {
         match self {
             Task::CheckPerf { prefix, .. } | Task::Mirror { from: prefix, .. } => {
-                Request::Range(crate::etcd::etcdctl::program::all_keys(prefix))
+                Request::Range(all_keys(prefix))
             }
-            Task::Example { example, .. } => Request::Range(
-                crate::etcd::etcdctl::program::all_keys(&example.prefix().as_str().into()),
-            ),
+            Task::Example { example, .. } => {
+                Request::Range(all_keys(&example.prefix().as_str().into()))
+            }
             Task::Watch { create, .. } => {
                 let says = vec![WatchSay::Create(create.clone())];
                 Request::Watch(WatchRequest { says, require_leader: true })
@@ -115,7 +117,7 @@ pub(crate) fn watch(words: &Words) -> Result<Task, ArgError> {
 pub(crate) fn lock(words: &Words) -> Result<Task, ArgError> {
     let Some(((_, name), command)) = words.words.split_first() else {
         let message = "lock takes a lock name argument and an optional command to execute";
-        return Err(ArgError::new(words.len, EXIT_BAD_ARGS, message));
+        return Err(words.bad_args(message));
     };
     let ttl = match words.int("ttl").unwrap_or(LOCK_TTL) {
         // clientv3 uses its own default then
@@ -190,13 +192,8 @@ pub(super) fn check_perf(words: &Words) -> Result<Task, ArgError> {
     };
     let prefix =
         words.value("prefix").map_or("/etcdctl-check-perf/".into(), |(prefix, _)| prefix.into());
-    Ok(Task::CheckPerf {
-        prefix,
-        rate,
-        clients,
-        compacts: words.on("auto-compact"),
-        defragments: words.on("auto-defrag"),
-    })
+    let (compacts, defragments) = (words.on("auto-compact"), words.on("auto-defrag"));
+    Ok(Task::CheckPerf { prefix, rate, clients, compacts, defragments })
 }
 
 pub(crate) fn mirror(words: &Words) -> Result<Task, ArgError> {
@@ -212,9 +209,7 @@ pub(crate) fn mirror(words: &Words) -> Result<Task, ArgError> {
         (to, _) => (value("prefix"), to),
     };
     // a mirror into its own keys would copy them forever
-    if to.starts_with(&from)
-        || crate::etcd::etcdctl::dial::place(&lossy(destination), false) == NOWHERE
-    {
+    if to.starts_with(&from) || place(&lossy(destination), false) == NOWHERE {
         let error = ArgError::new(
             at,
             EXIT_ERROR,

@@ -11,10 +11,7 @@ use crate::{
         quote::go,
     },
     etcd::{
-        etcdctl::parse::{
-            call::{Format, Show},
-            value::go_duration,
-        },
+        etcdctl::{Format, Show, parse::value::go_duration},
         server::{
             DowngradeInfo, HashKVResponse, Member, MemberAddResponse, MemberListResponse, Response,
             ResponseHeader, StatusResponse,

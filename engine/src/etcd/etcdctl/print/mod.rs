@@ -7,9 +7,8 @@ mod table;
 pub(crate) mod tool_log;
 
 use super::{
-    etcdutl::file::FileTask,
+    Call, FileTask, Format, Show,
     exit::{EXIT_BAD_ARGS, EXIT_BAD_FEATURE, EXIT_PANIC},
-    parse::call::{Call, Format, Show},
 };
 use crate::{
     base::{
@@ -144,10 +143,10 @@ impl Call {
             (_, Response::LeaseTimeToLive(r)) if r.granted_ttl == 0 && r.ttl == -1 => {
                 format!("lease {} already expired\n", lease_id(r.id))
             }
-            (Request::LeaseTimeToLive(asked), Response::LeaseTimeToLive(r)) => {
+            (Request::LeaseTimeToLive(request), Response::LeaseTimeToLive(r)) => {
                 let (id, granted, left) = (lease_id(r.id), r.granted_ttl, r.ttl);
                 let keys: Vec<String> = r.keys.iter().map(|key| lossy(key)).collect();
-                let keys = match asked.keys {
+                let keys = match request.keys {
                     true => format!(", attached keys([{}])", keys.join(" ")),
                     false => String::new(),
                 };
@@ -205,10 +204,10 @@ fn unmarshalled(header: &ResponseHeader) -> ShowError {
         ("revision", *revision as u64),
         ("raft_term", *raft_term),
     ];
-    let said = fields.iter().filter(|(_, value)| *value != 0);
-    let said: String = said.map(|(name, value)| format!("{name}:{value} ")).collect();
+    let set = fields.iter().filter(|(_, value)| *value != 0);
+    let set: String = set.map(|(name, value)| format!("{name}:{value} ")).collect();
     let message =
-        format!("marshal unsupported for type clientv3.LeaseRevokeResponse ({{{said} {{}} [] 0}})");
+        format!("marshal unsupported for type clientv3.LeaseRevokeResponse ({{{set} {{}} [] 0}})");
     ShowError::new(EXIT_BAD_FEATURE, message)
 }
 
@@ -273,16 +272,11 @@ fn fields_of(show: Show, response: &Response) -> Option<String> {
         }
         Response::Alarm(it) => {
             let name = |it: &AlarmMember| it.alarm_type().map_or("NONE", |alarm| alarm.name());
-            it.alarms
-                .iter()
-                .map(|it| {
-                    format!(
-                        "\"MemberID\" : {}\n\"AlarmType\" : {}\n\n",
-                        member_id(show, it.member_id),
-                        name(it)
-                    )
-                })
-                .collect()
+            let one = |it: &AlarmMember| {
+                let (member, name) = (member_id(show, it.member_id), name(it));
+                format!("\"MemberID\" : {member}\n\"AlarmType\" : {name}\n\n")
+            };
+            it.alarms.iter().map(one).collect()
         }
         Response::LeaseRevoke(_) => String::new(),
         _ => super::parse::auth::fields(response)?,

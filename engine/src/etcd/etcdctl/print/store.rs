@@ -11,7 +11,7 @@ use crate::{
         quote::lossy,
     },
     etcd::{
-        etcdctl::parse::call::{Call, Format, Show},
+        etcdctl::{Call, Format, Show},
         lease::LeaseId,
         mvcc::Event,
         server::{Response, ResponseHeader, ResponseOp, TxnResponse, WatchResponse},
@@ -77,25 +77,25 @@ pub(crate) fn json(response: &Response) -> String {
 }
 
 /// Returns what `watch` prints for a response; `None` if there is no such output format.
-pub(crate) fn watch(show: Show, said: &WatchResponse) -> Option<String> {
+pub(crate) fn watch(show: Show, response: &WatchResponse) -> Option<String> {
     Some(match show.format {
-        Format::Simple => said.events.iter().map(|event| event_simple(show, event)).collect(),
+        Format::Simple => response.events.iter().map(|event| event_simple(show, event)).collect(),
         Format::Fields => {
-            header_fields(show, &said.header)
-                + &said.events.iter().map(|event| event_fields(show, event)).collect::<String>()
+            header_fields(show, &response.header)
+                + &response.events.iter().map(|event| event_fields(show, event)).collect::<String>()
         }
         Format::Json => {
             let mut object = Object::default();
-            object.raw("Header", &message::json(&said.header));
-            let events = array(said.events.iter().map(|event| message::json(event)));
+            object.raw("Header", &message::json(&response.header));
+            let events = array(response.events.iter().map(|event| message::json(event)));
             // a response that didn't come from a member has no list of events
-            let is_made_up = said.header == ResponseHeader::default();
+            let is_made_up = response.header == ResponseHeader::default();
             object.raw("Events", if is_made_up { "null" } else { &events });
-            object.raw("CompactRevision", &said.compact_revision.to_string());
-            object.raw("Canceled", &said.canceled.to_string());
-            object.raw("Created", &said.created.to_string());
+            object.raw("CompactRevision", &response.compact_revision.to_string());
+            object.raw("Canceled", &response.canceled.to_string());
+            object.raw("Created", &response.created.to_string());
             if show.release.prints_new_messages() {
-                object.raw("CancelReason", &quote(&said.cancel_reason));
+                object.raw("CancelReason", &quote(&response.cancel_reason));
             }
             object.finish() + "\n"
         }
@@ -104,7 +104,7 @@ pub(crate) fn watch(show: Show, said: &WatchResponse) -> Option<String> {
             watch_id: 0,
             cancel_reason: String::new(),
             fragment: false,
-            ..said.clone()
+            ..response.clone()
         })),
         Format::Table => return None,
     })

@@ -4,20 +4,22 @@ use super::{
     ClientEffect, Out, ProgramEvent, Tag,
     mutex::created_at,
     session::{Event, Session},
-    wait_deletes::{Turn, WaitDeletes, first_created, watch, watch_key},
+    step,
+    wait_deletes::{Turn, WaitDeletes, first_created, watch_key},
+    watch_keys,
 };
 use crate::{
     base::{Bytes, Time},
     etcd::{
         etcdctl::{
+            Stream,
             exit::EXIT_ERROR,
             parse::{kv::one, task::SESSION_TTL},
-            print::printed::Stream,
         },
         mvcc::{EventKind, KeyValue},
         server::{
-            DeleteRangeRequest, PutRequest, RangeRequest, RangeResponse, Request, RequestOp,
-            Response, ResponseHeader, ResponseOp, TxnRequest, WatchCreateRequest,
+            DeleteRangeRequest, PutRequest, RangeResponse, Request, RequestOp, Response,
+            ResponseHeader, ResponseOp, TxnRequest,
         },
     },
 };
@@ -138,7 +140,7 @@ impl Campaign {
                 Turn::Failed(error) => out.fail(EXIT_ERROR, &error),
                 Turn::Mine => {
                     self.stage = CampaignStage::Shows;
-                    vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
+                    step(Request::Range(one(self.key())))
                 }
             },
             (CampaignStage::Shows, ProgramEvent::Answer(Tag::Step, Ok(response))) => {
@@ -205,7 +207,7 @@ impl Observe {
     /// Requests the key that was created first. It belongs to the leader.
     fn look(&mut self) -> Vec<ClientEffect> {
         self.leader = None;
-        vec![ClientEffect::Ask(Tag::Step, Request::Range(first_created(&self.prefix)))]
+        step(Request::Range(first_created(&self.prefix)))
     }
 
     fn react(&mut self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
@@ -214,14 +216,7 @@ impl Observe {
                 if let Some(kv) = found.kvs.first() {
                     return self.elected(kv, &found.header, out);
                 }
-                let RangeRequest { key, range_end, .. } = first_created(&self.prefix);
-                let start_revision = found.header.revision;
-                vec![watch(WatchCreateRequest {
-                    key,
-                    range_end,
-                    start_revision,
-                    ..Default::default()
-                })]
+                vec![watch_keys(first_created(&self.prefix), found.header.revision, false)]
             }
             ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) if update.canceled => {
                 out.fail(EXIT_ERROR, "elect: observer lost")

@@ -6,7 +6,9 @@ use super::{
     mutex::{Locking, Mutex, created_at},
     renewals::{Renewals, Renewed},
     session::PAUSE,
+    step,
     wait_deletes::{Turn, WaitDeletes, first_created},
+    watch_keys,
 };
 use crate::{
     base::{Bytes, Time},
@@ -20,7 +22,6 @@ use crate::{
         server::{
             Compare, DeleteRangeRequest, LeaseGrantRequest, LeaseRevokeRequest, Operand,
             PutRequest, Request, RequestOp, Response, ResponseOp, RpcError, TxnRequest,
-            WatchCreateRequest, WatchRequest, WatchSay,
         },
     },
 };
@@ -312,8 +313,11 @@ impl Running {
                 briefly(Request::Range(first_created(&prefix)))
             }
             Line::Get => briefly(Request::Range(all_keys(&prefix.as_str().into()))),
-            Line::Watch => vec![ClientEffect::Ask(Tag::Watch, self.watch(&prefix))],
-            Line::Campaign => vec![ClientEffect::Ask(Tag::Step, self.put_if_created(0))],
+            Line::Watch => {
+                let keys = all_keys(&prefix.as_str().into());
+                vec![watch_keys(keys, self.revision + 1, !self.example.is_wrong())]
+            }
+            Line::Campaign => step(self.put_if_created(0)),
             Line::Proclaim => briefly(self.put_if_created(self.revision)),
             Line::Lock => {
                 self.mutex = Mutex::new(prefix.trim_end_matches('/'), self.lease);
@@ -344,14 +348,6 @@ impl Running {
 
     fn put_if_created(&self, revision: i64) -> Request {
         txn(vec![created_at(self.own_key(), revision)], vec![RequestOp::Put(self.own_put())])
-    }
-
-    fn watch(&self, prefix: &str) -> Request {
-        let (keys, start_revision) = (all_keys(&prefix.into()), self.revision + 1);
-        let (key, range_end) = (keys.key, keys.range_end);
-        let create = WatchCreateRequest { key, range_end, start_revision, ..Default::default() };
-        let require_leader = !self.example.is_wrong();
-        Request::Watch(WatchRequest { says: vec![WatchSay::Create(create)], require_leader })
     }
 
     /// Returns the write of a lock's holder, a worker or a transfer. Only the right versions compare.

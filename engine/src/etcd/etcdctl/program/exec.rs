@@ -8,7 +8,7 @@ use crate::{
         quote::{go, lossy},
     },
     etcd::{
-        etcdctl::{exit::EXIT_ERROR, parse::call::Call, print::printed::Stream, send_to::SendTo},
+        etcdctl::{Call, Stream, exit::EXIT_ERROR, send_to::SendTo},
         server::{Request, Response},
     },
 };
@@ -107,6 +107,6 @@ pub(super) fn answered(
         Ok(Err(error)) => (error.message, error.code),
         Err(error) => (error, EXIT_ERROR),
     };
-    out.put(Stream::Err, format!("Error: {error}\n"));
+    out.error(&error);
     code
 }

@@ -7,11 +7,7 @@ use super::{
 use crate::{
     base::Time,
     etcd::{
-        etcdctl::{
-            exit::EXIT_BAD_CONNECTION,
-            parse::call::Format,
-            print::{printed::Stream, store::lease_id},
-        },
+        etcdctl::{Format, Stream, exit::EXIT_BAD_CONNECTION, print::store::lease_id},
         lease::LeaseId,
         server::{LeaseKeepAliveRequest, Request, Response, RpcError},
     },
@@ -40,7 +36,7 @@ impl KeepAlive {
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let Some(renewals) = &self.renewals else { return self.hear_once(&event, out) };
+        let Some(renewals) = &self.renewals else { return self.handle_once(&event, out) };
         let mut effects = Vec::new();
         match renewals.handle(self.id, &event, out.now, &mut effects) {
             Renewed::Kept(answer) => out.print(answer),
@@ -58,7 +54,7 @@ impl KeepAlive {
         effects
     }
 
-    fn hear_once(&self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    fn handle_once(&self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         match event {
             ProgramEvent::Streamed(_, answer @ Response::LeaseKeepAlive(kept)) if kept.ttl > 0 => {
                 let effects = out.end(0);

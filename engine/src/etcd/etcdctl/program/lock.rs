@@ -5,11 +5,12 @@ use super::{
     exec::{self, Started},
     mutex::{Locking, Mutex},
     session::{Event, Session},
+    step,
 };
 use crate::{
     base::{Time, quote::lossy},
     etcd::{
-        etcdctl::{exit::EXIT_ERROR, print::printed::Stream},
+        etcdctl::{Stream, exit::EXIT_ERROR},
         server::Response,
     },
 };
@@ -90,7 +91,7 @@ impl Lock {
                 Locking::Mine => self.owned(out),
                 Locking::Failed(error) => out.fail(EXIT_ERROR, &error),
                 Locking::Broken(error) => {
-                    out.put(Stream::Err, format!("Error: {error}\n"));
+                    out.error(&error);
                     self.release(EXIT_ERROR)
                 }
             },
@@ -122,13 +123,13 @@ impl Lock {
             return self.mutex.read();
         }
         self.stage = LockStage::Works;
-        let revision = self.mutex.seen_revision().to_string();
+        let revision = self.mutex.header_revision().to_string();
         let variables = [("ETCD_LOCK_KEY", lossy(&self.mutex.key())), ("ETCD_LOCK_REV", revision)];
         match exec::start(&self.command, &variables, out) {
-            Started::Asks(request) => vec![ClientEffect::Ask(Tag::Step, request)],
+            Started::Asks(request) => step(request),
             Started::Ended(code) => self.ended(code, out),
             Started::Failed(error) => {
-                out.put(Stream::Err, format!("Error: {error}\n"));
+                out.error(&error);
                 self.release(EXIT_ERROR)
             }
         }

@@ -3,11 +3,11 @@
 //!
 //! There's only one cluster here, so the copies go to another prefix of the same cluster.
 
-use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys};
+use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, step, watch_keys};
 use crate::{
     base::{Bytes, Time},
     etcd::{
-        etcdctl::{exit::EXIT_ERROR, print::printed::Stream},
+        etcdctl::{Stream, exit::EXIT_ERROR},
         mvcc::{Event, EventKind, KeyValue},
         server::*,
     },
@@ -43,27 +43,14 @@ impl Mirror {
             ProgramEvent::Answer(_, Ok(Response::Range(found))) => {
                 self.writes = found.kvs.iter().map(|kv| Request::Put(self.copy(kv))).collect();
                 self.total = found.kvs.len();
-                let RangeRequest { key, range_end, .. } = all_keys(&self.from);
-                let create = WatchCreateRequest {
-                    key,
-                    range_end,
-                    start_revision: found.header.revision + 1,
-                    ..Default::default()
-                };
-                let watch =
-                    WatchRequest { says: vec![WatchSay::Create(create)], require_leader: false };
-                effects.push(ClientEffect::Ask(Tag::Watch, Request::Watch(watch)));
+                effects.push(watch_keys(all_keys(&self.from), found.header.revision + 1, false));
             }
             ProgramEvent::Answer(_, Ok(_)) => is_idle = self.writes.pop_front().is_some(),
             ProgramEvent::Streamed(_, Response::Watch(update)) if update.canceled => {
-                return out.fail(
-                    EXIT_ERROR,
-                    &if update.compact_revision == 0 {
-                        update.cancel_reason.clone()
-                    } else {
-                        RpcError::Compacted.to_string()
-                    },
-                );
+                return match update.compact_revision {
+                    0 => out.fail(EXIT_ERROR, &update.cancel_reason),
+                    _ => out.fail(EXIT_ERROR, &RpcError::Compacted.to_string()),
+                };
             }
             ProgramEvent::Streamed(_, Response::Watch(update)) => {
                 // the changes of one revision stay together
@@ -82,12 +69,9 @@ impl Mirror {
             }
             ProgramEvent::Streamed(..) | ProgramEvent::Interrupted | ProgramEvent::Typed(_) => {}
         }
-        effects.extend(
-            self.writes
-                .front()
-                .filter(|_| is_idle)
-                .map(|write| ClientEffect::Ask(Tag::Step, write.clone())),
-        );
+        if let Some(write) = self.writes.front().filter(|_| is_idle) {
+            effects.extend(step(write.clone()));
+        }
         effects
     }
 

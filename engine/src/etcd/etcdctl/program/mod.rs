@@ -25,21 +25,14 @@ mod worker;
 pub use example::{Running, SUM};
 pub use worker::Written;
 
-use self::session::Session;
-use super::{
-    parse::{
-        call::{Call, Show},
-        task::{SESSION_TTL, Task},
-    },
-    print::{
-        ShowError,
-        printed::{Printed, Stream},
-    },
-};
+use super::{Call, Printed, Show, ShowError, Stream, Task, parse::task::SESSION_TTL};
 use crate::{
     base::{Bytes, Text, Time},
-    etcd::server::{RangeRequest, Request, Response, Rules},
+    etcd::server::{
+        RangeRequest, Request, Response, Rules, WatchCreateRequest, WatchRequest, WatchSay,
+    },
 };
+use session::Session;
 
 /// Names a request or a timer within its program.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -122,6 +115,16 @@ impl Out<'_> {
         self.printed.put(stream, text);
     }
 
+    /// Prints a line of the lab, which a real etcdctl wouldn't print.
+    fn note(&mut self, line: Text) {
+        self.put(Stream::Lab, line + "\n");
+    }
+
+    /// Prints an error, and goes on.
+    fn error(&mut self, message: &str) {
+        self.put(Stream::Err, format!("Error: {message}\n"));
+    }
+
     /// Prints the answer to a read or to a renewal, as etcdctl does.
     fn print(&mut self, response: &Response) {
         let call = Call { show: self.show, ..Call::new(Request::Range(super::parse::kv::one(""))) };
@@ -142,7 +145,7 @@ impl Out<'_> {
 
     /// Ends the program with an error.
     fn fail(&mut self, code: u8, message: &str) -> Vec<ClientEffect> {
-        self.put(Stream::Err, format!("Error: {message}\n"));
+        self.error(message);
         self.end(code)
     }
 }
@@ -162,9 +165,9 @@ impl Program {
                 let session = Session::new(SESSION_TTL, lease);
                 Part::Campaign(election::Campaign::new(name, proposal, session))
             }
-            Task::CheckPerf { prefix, rate, clients, compacts, defragments } => Part::CheckPerf(
-                perf::CheckPerf::new(prefix, (rate, clients), (compacts, defragments)),
-            ),
+            Task::CheckPerf { prefix, rate, clients, compacts, defragments } => {
+                Part::CheckPerf(perf::CheckPerf::new(prefix, rate, clients, compacts, defragments))
+            }
             Task::Mirror { from, to } => Part::Mirror(mirror::Mirror::new(from, to)),
             Task::Example { example, me } => Part::Example(Box::new(Running::new(example, me))),
             Task::Observe { name } => Part::Observe(election::Observe::new(name)),
@@ -267,4 +270,17 @@ impl Program {
 pub(super) fn all_keys(prefix: &Bytes) -> RangeRequest {
     let key = if prefix.is_empty() { super::parse::kv::FROM_KEY.into() } else { prefix.clone() };
     RangeRequest { key, range_end: super::parse::kv::prefix_end(prefix), ..RangeRequest::default() }
+}
+
+/// Sends the request of a program's current step.
+fn step(request: Request) -> Vec<ClientEffect> {
+    vec![ClientEffect::Ask(Tag::Step, request)]
+}
+
+/// Watches the keys of a read, from a revision on.
+fn watch_keys(keys: RangeRequest, start_revision: i64, require_leader: bool) -> ClientEffect {
+    let RangeRequest { key, range_end, .. } = keys;
+    let create = WatchCreateRequest { key, range_end, start_revision, ..Default::default() };
+    let request = WatchRequest { says: vec![WatchSay::Create(create)], require_leader };
+    ClientEffect::Ask(Tag::Watch, Request::Watch(request))
 }

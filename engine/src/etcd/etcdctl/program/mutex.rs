@@ -3,7 +3,7 @@
 //! its key is deleted, and the next client gets the lock.
 
 use super::{
-    ClientEffect, ProgramEvent, Tag,
+    ClientEffect, ProgramEvent, Tag, step,
     wait_deletes::{Turn, WaitDeletes, first_created},
 };
 use crate::{
@@ -25,7 +25,7 @@ pub(super) struct Mutex {
     lease: LeaseId,
     my_revision: i64,
     /// The revision of the store in the last response (`Mutex.Header`).
-    seen_revision: i64,
+    header_revision: i64,
     stage: MutexStage,
 }
 
@@ -55,7 +55,7 @@ impl Mutex {
             prefix: format!("{name}/"),
             lease,
             my_revision: 0,
-            seen_revision: 0,
+            header_revision: 0,
             stage: MutexStage::Acquires,
         }
     }
@@ -72,8 +72,8 @@ impl Mutex {
 
     /// Returns the revision that `lock` gives its command as `ETCD_LOCK_REV`. After a wait it's later than that of
     /// the key, so it can't be used as a fencing token.
-    pub fn seen_revision(&self) -> i64 {
-        self.seen_revision
+    pub fn header_revision(&self) -> i64 {
+        self.header_revision
     }
 
     /// Returns the condition that I still hold the lock (`Mutex.IsOwner`). Add it to a write that must only succeed
@@ -92,14 +92,14 @@ impl Mutex {
             success: vec![RequestOp::Put(put), RequestOp::Range(owner.clone())],
             failure: vec![RequestOp::Range(mine), RequestOp::Range(owner)],
         };
-        vec![ClientEffect::Ask(Tag::Step, Request::Txn(txn))]
+        step(Request::Txn(txn))
     }
 
     pub fn handle(&mut self, event: &ProgramEvent<'_>) -> Locking {
         match (self.stage, event) {
             (MutexStage::Acquires, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
                 self.my_revision = done.header.revision;
-                self.seen_revision = self.my_revision;
+                self.header_revision = self.my_revision;
                 let [mine, owner] = [0, 1].map(|at| match done.responses.get(at) {
                     Some(ResponseOp::Range(range)) => range.kvs.first(),
                     _ => None,
@@ -122,7 +122,7 @@ impl Mutex {
                 }
             },
             (MutexStage::Checks, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
-                self.seen_revision = found.header.revision;
+                self.header_revision = found.header.revision;
                 match found.kvs.is_empty() {
                     true => Locking::Failed("mutex: session is expired".into()),
                     false => Locking::Mine,
@@ -146,12 +146,12 @@ impl Mutex {
     /// Deletes my key. The lease isn't revoked but expires, as in etcdctl.
     pub fn unlock(&self) -> Vec<ClientEffect> {
         let delete = DeleteRangeRequest { key: self.key(), ..DeleteRangeRequest::default() };
-        vec![ClientEffect::Ask(Tag::Step, Request::DeleteRange(delete))]
+        step(Request::DeleteRange(delete))
     }
 
     /// Requests my key.
     pub fn read(&self) -> Vec<ClientEffect> {
-        vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
+        step(Request::Range(one(self.key())))
     }
 
     fn turn(&self) -> WaitDeletes {

@@ -1,7 +1,7 @@
 //! `check perf`, after `etcdctl/ctlv3/command/check.go`. It has etcdctl's rates, sizes and limits. But etcdctl writes for a minute,
 //! which wouldn't fit into the recording, so this one writes for five seconds or 2000 keys.
 
-use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys};
+use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, step};
 use crate::{
     base::{
         Bytes, Time,
@@ -10,8 +10,8 @@ use crate::{
     },
     etcd::{
         etcdctl::{
+            Stream,
             exit::{EXIT_ERROR, EXIT_INVALID_INPUT},
-            print::printed::Stream,
         },
         server::{
             CompactionRequest, DefragmentRequest, DeleteRangeRequest, PutRequest, RangeRequest,
@@ -41,8 +41,10 @@ pub(super) struct CheckPerf {
 impl CheckPerf {
     pub fn new(
         prefix: Bytes,
-        (rate, clients): (u64, u32),
-        (compacts, defragments): (bool, bool),
+        rate: u64,
+        clients: u32,
+        compacts: bool,
+        defragments: bool,
     ) -> CheckPerf {
         CheckPerf { prefix, rate, clients, compacts, defragments, ..CheckPerf::default() }
     }
@@ -86,10 +88,7 @@ impl CheckPerf {
                 let (quoted, prefix) = (go(&self.prefix), lossy(&self.prefix));
                 return out.fail(EXIT_INVALID_INPUT, &format!("prefix {quoted} has keys. Delete with 'etcdctl del --prefix {prefix}' first"));
             }
-            out.put(
-                Stream::Lab,
-                text!("# writing for {}; a real etcdctl takes a minute", self.duration()) + "\n",
-            );
+            out.note(text!("# writing for {}; a real etcdctl takes a minute", self.duration()));
             (self.span, self.is_writing) = (Some((out.now, out.now)), true);
             return self.write(out.now);
         }
@@ -170,10 +169,6 @@ impl CheckPerf {
         out.put(Stream::Out, text + if passes { "PASS\n" } else { "FAIL\n" });
         out.end(if passes { 0 } else { EXIT_ERROR })
     }
-}
-
-fn step(request: Request) -> Vec<ClientEffect> {
-    vec![ClientEffect::Ask(Tag::Step, request)]
 }
 
 const SECOND: u64 = 1_000_000;

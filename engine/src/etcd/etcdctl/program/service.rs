@@ -5,13 +5,11 @@
 use super::{
     ClientEffect, Out, ProgramEvent, Tag,
     session::{Event, Session},
+    step,
 };
 use crate::{
     base::{Bytes, Time, encoding::json::Object},
-    etcd::{
-        etcdctl::print::printed::Stream,
-        server::{LeaseRevokeRequest, PutRequest, Request},
-    },
+    etcd::server::{LeaseRevokeRequest, PutRequest, Request},
 };
 
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -39,7 +37,7 @@ impl Service {
             Event::Failed(_) => effects.extend(self.session.restart()),
             Event::Done if self.leaves => {}
             Event::Done => {
-                out.put(Stream::Lab, text!("{} is gone: its lease has expired", self.key()) + "\n");
+                out.note(text!("{} is gone: its lease has expired", self.key()));
                 effects.extend(self.session.restart());
             }
             Event::Other => effects.extend(self.react(event, out)),
@@ -53,11 +51,11 @@ impl Service {
             ProgramEvent::Interrupted => {
                 self.leaves = true;
                 let revoke = LeaseRevokeRequest { id: self.session.lease };
-                vec![ClientEffect::Ask(Tag::Step, Request::LeaseRevoke(revoke))]
+                step(Request::LeaseRevoke(revoke))
             }
             ProgramEvent::Answer(Tag::Step, _) if self.leaves => out.end(0),
             ProgramEvent::Answer(Tag::Step, Ok(_)) => {
-                out.put(Stream::Lab, text!("{} is registered", self.key()) + "\n");
+                out.note(text!("{} is registered", self.key()));
                 Vec::new()
             }
             ProgramEvent::Answer(Tag::Step, Err(_)) => self.session.restart(),

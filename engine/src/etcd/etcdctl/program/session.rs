@@ -4,6 +4,7 @@
 use super::{
     ClientEffect, ProgramEvent, Tag,
     renewals::{Renewals, Renewed},
+    step,
 };
 use crate::{
     base::Time,
@@ -46,7 +47,7 @@ impl Session {
             return self.renew(now);
         }
         let grant = LeaseGrantRequest { ttl: self.ttl, id: 0 };
-        vec![ClientEffect::Ask(Tag::Step, Request::LeaseGrant(grant))]
+        step(Request::LeaseGrant(grant))
     }
 
     /// Gives up the lease and all requests. After a pause, the program is woken to begin a new session.

@@ -2,15 +2,13 @@
 //! watch only the last one. When it's deleted, I check again. This way, a deleted key wakes up one waiting client
 //! instead of all of them.
 
-use super::{ClientEffect, ProgramEvent, Tag};
+use super::{ClientEffect, ProgramEvent, Tag, step, watch_keys};
 use crate::{
     base::Bytes,
     etcd::{
         etcdctl::parse::kv::{one, prefix_end},
         mvcc::EventKind,
-        server::{
-            RangeRequest, Request, Response, RpcError, WatchCreateRequest, WatchRequest, WatchSay,
-        },
+        server::{RangeRequest, Request, Response, RpcError},
     },
 };
 
@@ -33,13 +31,9 @@ pub(super) enum Turn {
 impl WaitDeletes {
     /// Requests the last key that was created before mine.
     pub fn ask(&self) -> Vec<ClientEffect> {
-        let max_create_revision = self.max_create_revision;
-        let range = RangeRequest {
-            sort_order: DESCEND,
-            max_create_revision,
-            ..first_created(&self.prefix)
-        };
-        vec![ClientEffect::Ask(Tag::Step, Request::Range(range))]
+        let (sort_order, max_create_revision) = (DESCEND, self.max_create_revision);
+        let keys = first_created(&self.prefix);
+        step(Request::Range(RangeRequest { sort_order, max_create_revision, ..keys }))
     }
 
     pub fn handle(&self, event: &ProgramEvent<'_>) -> Turn {
@@ -78,12 +72,7 @@ pub(super) fn first_created(prefix: &str) -> RangeRequest {
 
 /// Watches a key from a revision on.
 pub(super) fn watch_key(key: &Bytes, start_revision: i64) -> ClientEffect {
-    watch(WatchCreateRequest { key: key.clone(), start_revision, ..Default::default() })
-}
-
-pub(super) fn watch(create: WatchCreateRequest) -> ClientEffect {
-    let says = vec![WatchSay::Create(create)];
-    ClientEffect::Ask(Tag::Watch, Request::Watch(WatchRequest { says, require_leader: false }))
+    watch_keys(one(key.clone()), start_revision, false)
 }
 
 const ASCEND: i32 = 1;

@@ -3,21 +3,18 @@
 use super::{
     ClientEffect, Out, ProgramEvent, Tag,
     exec::{self, Started},
+    step,
 };
 use crate::{
     base::quote::{go, lossy},
     etcd::{
         etcdctl::{
-            commands,
+            Stream, Task, Words, commands,
             exit::{EXIT_BAD_ARGS, EXIT_ERROR, EXIT_INTERRUPTED, EXIT_INVALID_INPUT},
-            parse::{
-                flags::Words,
-                task::{Task, watch as read},
-                txn,
-            },
-            print::{printed::Stream, store, unsupported},
+            parse::{task::watch as read, txn},
+            print::{store, unsupported},
         },
-        mvcc::event::Event,
+        mvcc::Event,
         server::{
             Request, Response, RpcError, WatchCreateRequest, WatchRequest, WatchResponse, WatchSay,
         },
@@ -52,14 +49,14 @@ impl WatchCommand {
     pub fn start(&mut self) -> Vec<ClientEffect> {
         match self.interactive {
             true => Vec::new(),
-            false => self.say(WatchSay::Create(self.create.clone())),
+            false => self.send(WatchSay::Create(self.create.clone())),
         }
     }
 
     /// Sends a message. The first message opens the stream.
-    fn say(&mut self, say: WatchSay) -> Vec<ClientEffect> {
-        let is_watch = matches!(say, WatchSay::Create(_));
-        let request = Request::Watch(WatchRequest { says: vec![say], require_leader: true });
+    fn send(&mut self, message: WatchSay) -> Vec<ClientEffect> {
+        let is_watch = matches!(message, WatchSay::Create(_));
+        let request = Request::Watch(WatchRequest { says: vec![message], require_leader: true });
         let before = self.watches;
         self.watches = Some(before.unwrap_or(0) + u64::from(is_watch));
         vec![match before {
@@ -122,7 +119,7 @@ impl WatchCommand {
                 Started::Failed(error) => return self.failed(&error, out),
                 Started::Asks(request) => {
                     self.runs = true;
-                    return vec![ClientEffect::Ask(Tag::Step, request)];
+                    return step(request);
                 }
             }
         }
@@ -194,12 +191,12 @@ impl WatchCommand {
                     .unwrap_or_default();
                 let task = Words::parse(rest, &flags).and_then(|words| read(&words));
                 match task {
-                    Ok(Task::Watch { create, .. }) => self.say(WatchSay::Create(create)),
+                    Ok(Task::Watch { create, .. }) => self.send(WatchSay::Create(create)),
                     Ok(_) => Vec::new(),
                     Err(error) => out.fail(EXIT_BAD_ARGS, &error.message),
                 }
             }
-            Some((verb, _)) if verb == b"progress" => self.say(WatchSay::Progress),
+            Some((verb, _)) if verb == b"progress" => self.send(WatchSay::Progress),
             Some(_) => complain(out, "only support watch"),
         }
     }

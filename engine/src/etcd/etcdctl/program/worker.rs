@@ -9,11 +9,12 @@ use super::{
     ClientEffect, Out, ProgramEvent, Tag,
     mutex::{Locking, Mutex},
     session::{Event, PAUSE, Session},
+    step,
 };
 use crate::{
     base::{Bytes, Time},
     etcd::{
-        etcdctl::{parse::kv::one, print::printed::Stream},
+        etcdctl::parse::kv::one,
         server::{PutRequest, Request, RequestOp, Response, Rule, TxnRequest},
     },
 };
@@ -25,9 +26,15 @@ pub(super) struct Worker {
     session: Session,
     mutex: Mutex,
     stage: WorkerStage,
-    /// The number that the worker read, and the revision at which that number was written.
-    found: (u64, i64),
+    found: Counter,
     written: Option<Written>,
+}
+
+/// The number that a worker read, and the revision at which it was written.
+#[derive(Clone, Default, PartialEq, Hash, Debug)]
+struct Counter {
+    number: u64,
+    revision: i64,
 }
 
 #[derive(Clone, Copy, PartialEq, Hash, Debug)]
@@ -55,7 +62,7 @@ pub struct Written {
 impl Worker {
     pub fn new(name: String, ttl: i64, takes: Time) -> Worker {
         let (session, mutex) = (Session::new(ttl, 0), Mutex::new(&name, 0));
-        let (found, written) = ((0, 0), None);
+        let (found, written) = (Counter::default(), None);
         Worker { name, takes, session, mutex, stage: WorkerStage::Locks, found, written }
     }
 
@@ -76,7 +83,7 @@ impl Worker {
             // the answer to the current write shows whether the write succeeded
             Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {}
             Event::Done => {
-                out.put(Stream::Lab, text!("my lease has expired, so I've lost my place") + "\n");
+                out.note(text!("my lease has expired, so I've lost my place"));
                 effects.extend(self.restart());
             }
             Event::Kept => {}
@@ -114,26 +121,23 @@ impl Worker {
                 Locking::Goes(effects) => effects,
                 Locking::Mine => {
                     self.stage = WorkerStage::Reads;
-                    vec![ClientEffect::Ask(Tag::Step, Request::Range(one(self.key())))]
+                    step(Request::Range(one(self.key())))
                 }
                 Locking::Failed(_) | Locking::Broken(_) => self.restart(),
             },
             (WorkerStage::Reads, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
                 let number = |value: &[u8]| std::str::from_utf8(value).ok()?.parse().ok();
                 let kv = found.kvs.first();
-                self.found = kv
-                    .map_or((0, 0), |kv| (number(&kv.value).unwrap_or_default(), kv.mod_revision));
-                let (there, fence) = (self.found.0, self.mutex.revision());
-                out.put(
-                    Stream::Lab,
-                    text!("locked at revision {}; {} done so far", fence, there) + "\n",
-                );
+                self.found.number = kv.and_then(|kv| number(&kv.value)).unwrap_or(0);
+                self.found.revision = kv.map_or(0, |kv| kv.mod_revision);
+                let (there, fence) = (self.found.number, self.mutex.revision());
+                out.note(text!("locked at revision {}; {} done so far", fence, there));
                 self.stage = WorkerStage::Works;
                 vec![ClientEffect::Wake(Tag::Step, self.takes)]
             }
             (WorkerStage::Works, ProgramEvent::Woken(Tag::Step)) => {
                 self.stage = WorkerStage::Writes;
-                vec![ClientEffect::Ask(Tag::Step, self.write(out.rules.is_on(Rule::LockFencing)))]
+                step(self.write(out.rules.is_on(Rule::LockFencing)))
             }
             (WorkerStage::Writes, ProgramEvent::Answer(Tag::Step, answer)) => {
                 self.wrote(answer, out)
@@ -153,7 +157,7 @@ impl Worker {
     }
 
     fn write(&self, fenced: bool) -> Request {
-        let value = Bytes::from((self.found.0 + 1).to_string().as_str());
+        let value = Bytes::from((self.found.number + 1).to_string().as_str());
         let put = PutRequest { key: self.key(), value, ..PutRequest::default() };
         match fenced {
             true => Request::Txn(TxnRequest {
@@ -170,27 +174,23 @@ impl Worker {
         answer: &Result<&Response, String>,
         out: &mut Out<'_>,
     ) -> Vec<ClientEffect> {
-        let number = self.found.0 + 1;
+        let number = self.found.number + 1;
         let revision = match answer {
             Ok(Response::Txn(done)) => done.succeeded.then_some(done.header.revision),
             Ok(response) => Some(response.header().revision),
             Err(error) => {
-                out.put(
-                    Stream::Lab,
-                    text!("can't tell whether {} was written: {}", number, error) + "\n",
-                );
+                out.note(text!("can't tell whether {} was written: {}", number, error));
                 return self.restart();
             }
         };
         match revision {
             Some(revision) => {
-                let (lock, read) = (self.name.clone(), self.found.1);
+                let (lock, read) = (self.name.clone(), self.found.revision);
                 self.written = Some(Written { lock, number, read, revision });
-                out.put(Stream::Lab, text!("{} is written", number) + "\n");
+                out.note(text!("{} is written", number));
             }
             None => {
-                let message = text!("{} is refused: the lock isn't mine any more", number) + "\n";
-                out.put(Stream::Lab, message);
+                out.note(text!("{} is refused: the lock isn't mine any more", number));
             }
         }
         self.stage = WorkerStage::Unlocks;

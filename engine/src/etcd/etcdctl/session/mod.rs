@@ -5,45 +5,42 @@
 //! asks all endpoints at once and prints them in the order in which they finished. The time that it prints for an
 //! endpoint covers only the read. The list of alarms, which is requested after the read, goes through the log and so
 //! shows whether the endpoint can still write.
+//!
+//! `alarm disarm`, `auth enable` and `user get --detail` send several requests to the same endpoints, one after the other.
 
 use super::{
-    dial::place,
+    Call, Format, Printed, ShowError, Stream,
+    dial::{authority, is_secure, place, refusal},
     exit::{EXIT_BAD_ARGS, EXIT_BAD_CONNECTION, EXIT_ERROR, EXIT_INTERRUPTED},
-    parse::call::{Call, Format},
-    print::{
-        ShowError,
-        cluster::{Health, hash_list, health_list, status_list},
-        printed::{Printed, Stream},
-    },
+    node,
+    parse::value::go_duration,
+    print::cluster::{Health, hash_list, health_list, status_list},
     send_to::SendTo,
 };
 use crate::{
     base::{MachineId, NodeId, Time},
-    etcd::server::{
-        AlarmMember, AlarmRequest, AlarmResponse, HashKVResponse, MemberListRequest,
-        MemberListResponse, Request, Response, RpcError, StatusRequest, StatusResponse,
-    },
+    etcd::server::{auth::ROOT, client_url, *},
 };
 use std::collections::VecDeque;
 
 /// A running etcdctl command.
 #[derive(Clone, PartialEq, Hash, Debug)]
 pub struct Session {
-    pub(super) call: Call,
-    pub(super) stage: CallStage,
-    pub(super) endpoints: Vec<Endpoint>,
+    call: Call,
+    stage: CallStage,
+    endpoints: Vec<Endpoint>,
     statuses: Vec<(String, StatusResponse)>,
     hashes: Vec<(String, HashKVResponse)>,
     /// The last error of an endpoint that didn't return its hash.
     error: Option<String>,
     healths: Vec<Health>,
     /// The address of the first endpoint that etcdctl was given.
-    pub(super) first: String,
-    pub(super) printed: Printed,
+    first: String,
+    printed: Printed,
     /// The requests that follow the call's own. The first one is on its way.
-    pub(super) sequence: VecDeque<Request>,
+    sequence: VecDeque<Request>,
     /// The alarms that `alarm disarm` has cleared so far.
-    pub(super) disarmed: Vec<AlarmMember>,
+    disarmed: Vec<AlarmMember>,
 }
 
 /// A request to send now.
@@ -68,7 +65,7 @@ pub enum Via {
 
 /// An endpoint that an `endpoint …` command asks.
 #[derive(Clone, PartialEq, Hash, Debug)]
-pub(super) struct Endpoint {
+struct Endpoint {
     /// The name that etcdctl prints.
     pub name: String,
     pub id: MachineId,
@@ -77,7 +74,7 @@ pub(super) struct Endpoint {
 }
 
 #[derive(Clone, Copy, PartialEq, Hash, Debug)]
-pub(super) enum CallStage {
+enum CallStage {
     /// Sends the request once.
     Once,
     /// Requests the member list.
@@ -232,10 +229,8 @@ impl Session {
         let error = match answer {
             Ok(_) if self.call.disarms => {
                 let alarms = std::mem::take(&mut self.disarmed);
-                return self.end(
-                    self.call
-                        .print(&Response::Alarm(AlarmResponse { alarms, ..Default::default() })),
-                );
+                let response = Response::Alarm(AlarmResponse { alarms, ..Default::default() });
+                return self.end(self.call.print(&response));
             }
             Ok(_) if self.call.show.detail => return self.end(Ok(String::new())),
             Ok(response) => return self.end(self.call.print(response)),
@@ -275,7 +270,7 @@ impl Session {
 
     fn status(&mut self, at: usize, answer: Result<&Response, String>, took: Time) -> Vec<Ask> {
         let (took, stop) = match self.call.show.release.prints_details() {
-            true => (format!(". took {}", super::parse::value::go_duration(took)), "."),
+            true => (format!(". took {}", go_duration(took)), "."),
             false => (String::new(), ""),
         };
         let name = self.endpoints.get(at).map(|endpoint| endpoint.name.clone()).unwrap_or_default();
@@ -329,13 +324,8 @@ impl Session {
                 let name = |it: &AlarmMember| {
                     format!("{} ", it.alarm_type().map_or("UNKNOWN", |alarm| alarm.name()))
                 };
-                health(
-                    first,
-                    &format!(
-                        "Active Alarm(s): {}",
-                        listed.alarms.iter().map(name).collect::<String>()
-                    ),
-                )
+                let names: String = listed.alarms.iter().map(name).collect();
+                health(first, &format!("Active Alarm(s): {names}"))
             }
             (Some(first), Ok(_)) => health(first, ""),
             (Some(first), Err(_)) => health(first, "Unable to fetch the alarm list"),
@@ -423,6 +413,85 @@ impl Session {
     fn fail(&mut self, code: u8, message: &str) {
         self.end(Err(ShowError::new(code, message)));
     }
+
+    /// Handles an answer if the command has a sequence of requests. Returns false for its last answer, and for other commands.
+    fn continues(&mut self, answer: &Result<&Response, String>) -> bool {
+        let answered = self.sequence.pop_front();
+        match (answer, &answered) {
+            (Ok(Response::Alarm(listed)), None) if self.call.disarms => {
+                let disarm = |it: &AlarmMember| AlarmRequest {
+                    action: AlarmRequest::DEACTIVATE,
+                    member_id: it.member_id,
+                    alarm: it.alarm,
+                };
+                self.sequence.extend(listed.alarms.iter().map(|it| Request::Alarm(disarm(it))));
+            }
+            (Ok(Response::Alarm(cleared)), Some(_)) => {
+                self.disarmed.extend_from_slice(&cleared.alarms)
+            }
+            // etcdctl creates the role and grants it, if that's all that is missing
+            (Err(error), None) if *error == RpcError::RootRoleNotExist.to_string() => {
+                self.sequence.extend([
+                    Request::AuthRoleAdd(AuthRoleAddRequest { name: ROOT.into() }),
+                    Request::AuthUserGrantRole(AuthUserGrantRoleRequest {
+                        user: ROOT.into(),
+                        role: ROOT.into(),
+                    }),
+                    self.call.request.clone(),
+                ])
+            }
+            (Ok(Response::AuthUserGet(user)), None) if self.call.show.detail => {
+                let name = pick!(&self.call.request, Request::AuthUserGet(get) => &*get.name)
+                    .unwrap_or_default();
+                self.printed.put(Stream::Out, format!("User: {name}\n"));
+                self.sequence.extend(
+                    user.roles.iter().map(|role| {
+                        Request::AuthRoleGet(AuthRoleGetRequest { role: role.clone() })
+                    }),
+                );
+            }
+            (Ok(role), Some(get @ Request::AuthRoleGet(_))) => {
+                self.printed.put(Stream::Out, "\n");
+                self.printed
+                    .show(Call { show: self.call.show, ..Call::new(get.clone()) }.print(role));
+            }
+            (Ok(_), _) => {}
+            (Err(_), _) => self.sequence.clear(),
+        }
+        !self.sequence.is_empty()
+    }
+
+    /// Adds a line to the client's own log.
+    pub fn log(&mut self, line: String) {
+        self.printed.put(Stream::Log, line);
+    }
+
+    /// Returns true if this is `endpoint health`, which has a separate client for each endpoint.
+    pub fn is_health(&self) -> bool {
+        self.stage == CallStage::Health
+    }
+
+    /// Returns the host by which gRPC names a client's target.
+    pub fn target(&self, via: Via) -> String {
+        let has_own_client = self.call.show.release.dials_each_endpoint()
+            || matches!(self.stage, CallStage::Leader(_) | CallStage::Health);
+        match via {
+            Via::One(at) if has_own_client => {
+                self.endpoints.get(at).map(Endpoint::authority).unwrap_or_default()
+            }
+            Via::One(_) | Via::All => self.first.clone(),
+        }
+    }
+
+    /// Returns why there is no connection for a request: the error of the endpoint that was tried last.
+    pub fn refusal(&self, via: Via) -> String {
+        let (last, first) = match via {
+            Via::One(at) => (self.endpoints.get(at), self.endpoints.get(at)),
+            Via::All => (self.endpoints.last(), self.endpoints.first()),
+        };
+        let secure = self.call.encrypts || first.is_some_and(|first| is_secure(&first.name));
+        last.map(|last| refusal(&last.address(), secure)).unwrap_or_default()
+    }
 }
 
 /// Returns true if this is the status of the leader.
@@ -435,7 +504,7 @@ impl Health {
     fn simple(&self) -> (Stream, String) {
         let Health { endpoint, took, error } = self;
         if error.is_empty() {
-            let took = super::parse::value::go_duration(*took);
+            let took = go_duration(*took);
             let what = "is healthy: successfully committed proposal: took =";
             (Stream::Out, format!("{endpoint} {what} {took}\n"))
         } else {
@@ -450,6 +519,21 @@ impl Health {
 const PROMPTS: &str =
     "compares:\nsuccess requests (get, put, del):\nfailure requests (get, put, del):\n";
 const UNFITTING: &str = "the answer is to something else";
+
+impl Endpoint {
+    /// Returns the endpoint's name or, if that's a member's name, the address where the member listens.
+    fn address(&self) -> String {
+        match node(&self.name) {
+            Ok(machine) => authority(&client_url(machine)),
+            Err(_) => self.name.clone(),
+        }
+    }
+
+    /// Returns the address without its scheme, such as `127.0.0.1:23791`.
+    fn authority(&self) -> String {
+        authority(&self.address())
+    }
+}
 
 #[cfg(test)]
 mod tests;

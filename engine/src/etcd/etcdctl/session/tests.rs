@@ -8,14 +8,14 @@ fn run(line: &str, answers: &[(Result<Response, &str>, u64)]) -> (u8, String, St
     let words: Vec<Vec<u8>> = line.split(' ').map(Vec::from).collect();
     let call = Call::parse(&words).unwrap_or_else(|e| panic!("{line}: {}", e.message));
     let mut session = Session::new(&call, &[1, 2, 3].map(MachineId));
-    let mut asked = std::collections::VecDeque::from(session.start());
+    let mut pending = std::collections::VecDeque::from(session.start());
     for (answer, us) in answers {
-        let ask = asked.pop_front();
+        let ask = pending.pop_front();
         let ask = ask.unwrap_or_else(|| panic!("{line}: {answer:?} was not asked for"));
         let answer = answer.as_ref().map_err(|error| error.to_string());
-        asked.extend(session.answer(ask.via, answer, Time(*us)));
+        pending.extend(session.answer(ask.via, answer, Time(*us)));
     }
-    assert_eq!(asked, [], "{line}");
+    assert_eq!(pending, [], "{line}");
     let printed = session.printed().expect("there is nothing more to ask");
     (printed.code, printed.stdout(), printed.stderr())
 }
@@ -45,7 +45,7 @@ fn no_alarms() -> Response {
 const DEADLINE: &str = "context deadline exceeded";
 
 #[test]
-fn health_is_told_in_the_order_of_the_answers() {
+fn health_is_printed_in_the_order_of_the_answers() {
     // the printed time is that of the read; the order is that of the answers to the alarm list
     let (lost, alarms) = ((Err(DEADLINE), 5_000_329), || (Ok(no_alarms()), 9_999));
     let reads = [lost, (Ok(found()), 4_064), (Ok(found()), 4_005)];
@@ -98,7 +98,7 @@ fn an_endpoint_that_reads_and_cannot_write_is_unhealthy() {
 }
 
 #[test]
-fn an_endpoint_without_a_status_is_told_of_and_left_out() {
+fn an_endpoint_without_a_status_is_reported_and_left_out() {
     let answers = [(Ok(status(1, 2)), 0), (Ok(status(2, 2)), 0), (Err(DEADLINE), 0)];
     let (code, out, err) = run("endpoint status", &answers);
     assert_eq!(code, 1);
@@ -115,7 +115,7 @@ fn an_endpoint_without_a_status_is_told_of_and_left_out() {
 }
 
 #[test]
-fn the_list_names_the_endpoints_and_who_has_not_started_is_not_asked() {
+fn the_member_list_gives_the_endpoints_of_started_members() {
     let member = |id, urls: &[&str]| Member {
         id,
         client_urls: urls.iter().map(|url| url.to_string()).collect(),
@@ -137,8 +137,8 @@ fn the_list_names_the_endpoints_and_who_has_not_started_is_not_asked() {
 fn move_leader_asks_the_leader_and_nobody_else() {
     let moved = || Ok(Response::MoveLeader(Default::default()));
     let answers = [(Ok(status(1, 2)), 0), (Ok(status(2, 2)), 0), (moved(), 0)];
-    let told = "Leadership transferred from 2 to 3\n";
-    assert_eq!(run("move-leader 3", &answers), (0, told.into(), String::new()));
+    let expected = "Leadership transferred from 2 to 3\n";
+    assert_eq!(run("move-leader 3", &answers), (0, expected.into(), String::new()));
     let none = [(Ok(status(1, 2)), 0), (Ok(status(3, 2)), 0)];
     let nobody = "Error: no leader endpoint given at [n1 n3]\n";
     assert_eq!(run("move-leader 3 --endpoints=n1,n3", &none), (128, String::new(), nobody.into()));

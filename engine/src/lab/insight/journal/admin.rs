@@ -1,23 +1,17 @@
 //! The lines about the quota, alarms, users, and requests that fail or take long.
 
-use super::{Level, LogWriter, Value, hashes, id, span, text};
+use super::{Fields, Level, LogWriter, Value, hashes, id, size, span, text};
 use crate::{
     base::{Time, encoding::message},
-    etcd::{
-        etcdctl::humanize_bytes,
-        server::{
-            AlarmMember, Method, Quota, Request, RpcError,
-            storage::database::WARNING_APPLY_DURATION,
-            trace::{Alarm, Auth},
-        },
+    etcd::server::{
+        AlarmMember, Method, Quota, Request, RpcError,
+        storage::database::WARNING_APPLY_DURATION,
+        trace::{Alarm, Auth},
     },
 };
 
-fn quota_fields(bytes: u64) -> Vec<(&'static str, Value)> {
-    vec![
-        ("quota-size-bytes", Value::Number(bytes)),
-        ("quota-size", text(humanize_bytes(bytes as i64))),
-    ]
+fn quota_fields(bytes: u64) -> Fields {
+    vec![("quota-size-bytes", Value::Number(bytes)), ("quota-size", size(bytes))]
 }
 
 /// Logs the quota when a process starts.
@@ -31,14 +25,11 @@ pub(super) fn quota(writer: &mut LogWriter<'_>) {
     if bytes > Quota::RECOMMENDED_MAX {
         writer.warn("etcdserver/quota.go:108", "quota exceeds the maximum value", fields.clone());
     }
-    match quota.0 {
-        0 => writer.info(
-            "etcdserver/quota.go:94",
-            "enabled backend quota with default value",
-            fields,
-        ),
-        _ => writer.info("etcdserver/quota.go:117", "enabled backend quota", fields),
-    }
+    let (caller, msg) = match quota.0 {
+        0 => ("etcdserver/quota.go:94", "enabled backend quota with default value"),
+        _ => ("etcdserver/quota.go:117", "enabled backend quota"),
+    };
+    writer.info(caller, msg, fields);
 }
 
 pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
@@ -53,10 +44,10 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
             );
         }
         Alarm::AlarmRaised { alarm, from } => {
-            switched(writer, ("etcdserver/apply.go:752", "alarm raised"), alarm.name(), from)
+            switched(writer, "etcdserver/apply.go:752", "alarm raised", alarm.name(), from)
         }
         Alarm::AlarmDisarmed { alarm, from } => {
-            switched(writer, ("etcdserver/apply.go:775", "alarm disarmed"), alarm.name(), from)
+            switched(writer, "etcdserver/apply.go:775", "alarm disarmed", alarm.name(), from)
         }
         Alarm::HealthFails { alarm, from } => {
             let alarm = message::text(&AlarmMember { member_id: from, alarm: alarm as i32 });
@@ -72,13 +63,13 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
                 ("reason", text(reason)),
                 ("status-code", Value::Number(503)),
             ];
-            writer.say(Level::Error, "etcdhttp/health.go", "Health check error", fields);
+            writer.log(Level::Error, "etcdhttp/health.go", "Health check error", fields);
         }
-        Alarm::HashesAsked { check, .. } => hashes::asked(writer, check),
+        Alarm::HashesAsked { check, .. } => hashes::started(writer, check),
         Alarm::HashesDiffer { check, peer, ours, theirs } => {
-            hashes::differ(writer, check, peer, (ours.hash, theirs))
+            hashes::differ(writer, check, peer, ours.hash, theirs)
         }
-        Alarm::FollowerAhead { peer, ours, theirs } => hashes::ahead(writer, peer, (ours, theirs)),
+        Alarm::FollowerAhead { peer, ours, theirs } => hashes::ahead(writer, peer, ours, theirs),
         Alarm::HashMissing { check, peer, revision } => {
             hashes::missing(writer, check, peer, revision)
         }
@@ -90,12 +81,7 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
 }
 
 /// Logs that an alarm is raised or disarmed, if this release does.
-fn switched(
-    writer: &mut LogWriter<'_>,
-    (caller, msg): (&'static str, &str),
-    alarm: &str,
-    from: u64,
-) {
+fn switched(writer: &mut LogWriter<'_>, caller: &'static str, msg: &str, alarm: &str, from: u64) {
     if writer.release.logs_alarms() {
         writer.warn(caller, msg, vec![("alarm", text(alarm)), ("from", id(from))]);
     }

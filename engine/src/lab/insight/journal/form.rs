@@ -26,23 +26,24 @@ impl Line {
     }
 
     fn json(&self) -> String {
-        let said = &self.said;
-        let mut out = format!("{{\"level\":\"{}\",\"ts\":\"{}\"", said.level, timestamp(self.at));
-        if let Some(logger) = said.logger {
+        let content = &self.said;
+        let mut out =
+            format!("{{\"level\":\"{}\",\"ts\":\"{}\"", content.level, timestamp(self.at));
+        if let Some(logger) = content.logger {
             out += &format!(",\"logger\":\"{logger}\"");
         }
-        out += &format!(",\"caller\":\"{}\",\"msg\":{}", said.caller, quote(&said.msg));
-        for (name, value) in &said.fields {
+        out += &format!(",\"caller\":\"{}\",\"msg\":{}", content.caller, quote(&content.msg));
+        for (name, value) in &content.fields {
             out += &format!(",\"{name}\":{value}");
         }
         out + "}"
     }
 
     fn console(&self) -> String {
-        let said = &self.said;
-        let mut parts = vec![timestamp(self.at), said.level.to_string()];
-        parts.extend(said.logger.map(str::to_string));
-        parts.extend([said.caller.to_string(), said.text()]);
+        let content = &self.said;
+        let mut parts = vec![timestamp(self.at), content.level.to_string()];
+        parts.extend(content.logger.map(str::to_string));
+        parts.extend([content.caller.to_string(), content.text()]);
         parts.join("\t")
     }
 }

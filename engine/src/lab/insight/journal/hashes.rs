@@ -1,11 +1,11 @@
 //! The lines of the checks that compare hashes, after `etcdserver/corrupt.go`.
 
-use super::{Level, LogWriter, Value, id, text};
+use super::{Fields, Level, LogWriter, Value, id, text};
 use crate::{base::NodeId, etcd::server::HashCheck};
 
 const CORRUPT: &str = "etcdserver/corrupt.go";
 
-pub(super) fn asked(writer: &mut LogWriter<'_>, check: HashCheck) {
+pub(super) fn started(writer: &mut LogWriter<'_>, check: HashCheck) {
     let msg = match check {
         HashCheck::Initial => "starting initial corruption check",
         HashCheck::Compaction => "starting compact hash check",
@@ -18,7 +18,8 @@ pub(super) fn differ(
     writer: &mut LogWriter<'_>,
     check: HashCheck,
     peer: NodeId,
-    (ours, theirs): (u32, u32),
+    ours: u32,
+    theirs: u32,
 ) {
     let of_leader = ["leader-hash", "follower-hash", "follower-peer-id"];
     let (level, msg, names) = match check {
@@ -38,10 +39,10 @@ pub(super) fn differ(
         HashCheck::Compaction => (Level::Error, "failed compaction hash check", of_leader),
     };
     let values = [Value::Number(ours.into()), Value::Number(theirs.into()), id(peer)];
-    writer.say(level, CORRUPT, msg, names.into_iter().zip(values).collect());
+    writer.log(level, CORRUPT, msg, names.into_iter().zip(values).collect());
 }
 
-pub(super) fn ahead(writer: &mut LogWriter<'_>, peer: NodeId, (ours, theirs): (i64, i64)) {
+pub(super) fn ahead(writer: &mut LogWriter<'_>, peer: NodeId, ours: i64, theirs: i64) {
     let fields = vec![
         ("leader-revision", Value::Number(ours as u64)),
         ("follower-revision", Value::Number(theirs as u64)),
@@ -81,7 +82,7 @@ pub(super) fn matched(
         }
         HashCheck::Compaction => {
             match peers {
-                0 => asked(writer, check),
+                0 => started(writer, check),
                 _ => compaction_compared(writer, matched, peers),
             }
             let fields = vec![("number-of-hashes-checked", Value::Number(peers.min(1)))];
@@ -108,6 +109,6 @@ fn compaction_compared(writer: &mut LogWriter<'_>, matched: &[NodeId], peers: u6
     }
 }
 
-fn count(matched: &[NodeId]) -> Vec<(&'static str, Value)> {
+fn count(matched: &[NodeId]) -> Fields {
     vec![("number-of-peers-checked", Value::Number(matched.len() as u64))]
 }

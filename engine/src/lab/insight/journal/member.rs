@@ -19,22 +19,22 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
     use Membership::*;
     match trace {
         NotEnoughStarted { action, member, started, quorum } => {
-            not_enough_started(writer, action, *member, (*started, *quorum));
+            not_enough_started(writer, action, *member, *started, *quorum);
         }
         Unhealthy { action, member, active, .. } => unhealthy(writer, action, *member, *active),
         AppliedConfChange { is_ignored: true, kind, member, peer_urls, promoted, .. } => {
-            ignored(writer, *kind, (*member, peer_urls), *promoted)
+            ignored(writer, *kind, *member, peer_urls, *promoted)
         }
         LearnerMeasured { ready: false, member, is_forwarded, .. } => {
             not_ready(writer, *member, *is_forwarded)
         }
         AppliedConfChange { kind, member, peer_urls, promoted, asked, .. } => {
-            applied(writer, *kind, (*member, peer_urls), *promoted);
+            applied(writer, *kind, *member, peer_urls, *promoted);
             if *asked {
                 through_raft(writer, *kind, *member);
             }
         }
-        ConfChangeInvalid { error, .. } => writer.say(
+        ConfChangeInvalid { error, .. } => writer.log(
             Level::Error,
             SERVER,
             "Validation on configuration change failed",
@@ -59,7 +59,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
 fn not_ready(writer: &mut LogWriter<'_>, member: NodeId, is_forwarded: bool) {
     if writer.release.reads_member_rows() {
         let msg = "rejecting promote learner: learner is not ready";
-        writer.say(Level::Error, SERVER, msg, vec![("learner-id", id(member))]);
+        writer.log(Level::Error, SERVER, msg, vec![("learner-id", id(member))]);
     }
     if is_forwarded {
         let fields = vec![("member-id", id(member)), ("error", text(RpcError::LearnerNotReady))];
@@ -71,7 +71,8 @@ fn not_enough_started(
     writer: &mut LogWriter<'_>,
     action: &MemberRequest,
     member: NodeId,
-    (started, quorum): (u64, u64),
+    started: u64,
+    quorum: u64,
 ) {
     let verb = verb(action);
     let msg = format!("rejecting member {verb}; started member will be less than quorum");
@@ -143,7 +144,8 @@ fn added(member: NodeId, is_learner: bool, peer_urls: &[String]) -> Value {
 fn applied(
     writer: &mut LogWriter<'_>,
     kind: ConfChangeType,
-    (member, peer_urls): (NodeId, &[String]),
+    member: NodeId,
+    peer_urls: &[String],
     promoted: bool,
 ) {
     let (me, cluster) = (("local-member-id", writer.me()), ("cluster-id", writer.cluster()));
@@ -185,7 +187,8 @@ fn applied(
 fn ignored(
     writer: &mut LogWriter<'_>,
     kind: ConfChangeType,
-    (member, peer_urls): (NodeId, &[String]),
+    member: NodeId,
+    peer_urls: &[String],
     promoted: bool,
 ) {
     let (msg, name) = match kind {
@@ -214,15 +217,9 @@ fn ignored(
 
 /// Logs the line that's only written by the member whose client asked for the change.
 fn through_raft(writer: &mut LogWriter<'_>, kind: ConfChangeType, member: NodeId) {
-    let kind = match kind {
-        ConfChangeType::AddNode => "ConfChangeAddNode",
-        ConfChangeType::RemoveNode => "ConfChangeRemoveNode",
-        ConfChangeType::UpdateNode => "ConfChangeUpdateNode",
-        ConfChangeType::AddLearnerNode => "ConfChangeAddLearnerNode",
-    };
     let fields = vec![
         ("local-member-id", writer.me()),
-        ("raft-conf-change", text(kind)),
+        ("raft-conf-change", text(format_args!("ConfChange{kind:?}"))),
         ("raft-conf-change-node-id", id(member)),
     ];
     let msg = "applied a configuration change through raft";

@@ -32,7 +32,11 @@ use crate::{
         MachineId, NONE, NodeId, Release, Time, V3_5_16, collections::small::SmallMap,
         order::gather,
     },
-    etcd::{raft::trace::Level as RaftLevel, server::Quota},
+    etcd::{
+        etcdctl::{humanize_bytes, parse::value::go_duration},
+        raft::trace::Level as RaftLevel,
+        server::Quota,
+    },
     sim::{AutoCompaction, Moment, MomentId, Scenario, Trace, What, World},
 };
 use std::fmt;
@@ -90,6 +94,9 @@ pub enum Value {
     Bool(bool),
     Texts(Vec<String>),
 }
+
+/// The names and values of a line's fields, in order.
+type Fields = Vec<(&'static str, Value)>;
 
 /// The content of a line, without its time and its member.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -177,7 +184,7 @@ struct LogWriter<'a> {
     member: NodeId,
     release: &'static Release,
     flags: &'a [String],
-    said: Vec<LogLine>,
+    lines: Vec<LogLine>,
 }
 
 impl LogWriter<'_> {
@@ -199,26 +206,20 @@ impl LogWriter<'_> {
         id(self.setting.cluster_id)
     }
 
-    fn say(
-        &mut self,
-        level: Level,
-        caller: &'static str,
-        msg: &str,
-        fields: Vec<(&'static str, Value)>,
-    ) {
-        self.said.push(LogLine { level, logger: None, caller, msg: msg.to_string(), fields });
+    fn log(&mut self, level: Level, caller: &'static str, msg: &str, fields: Fields) {
+        self.lines.push(LogLine { level, logger: None, caller, msg: msg.to_string(), fields });
     }
 
-    fn debug(&mut self, caller: &'static str, msg: &str, fields: Vec<(&'static str, Value)>) {
-        self.say(Level::Debug, caller, msg, fields);
+    fn debug(&mut self, caller: &'static str, msg: &str, fields: Fields) {
+        self.log(Level::Debug, caller, msg, fields);
     }
 
-    fn info(&mut self, caller: &'static str, msg: &str, fields: Vec<(&'static str, Value)>) {
-        self.say(Level::Info, caller, msg, fields);
+    fn info(&mut self, caller: &'static str, msg: &str, fields: Fields) {
+        self.log(Level::Info, caller, msg, fields);
     }
 
-    fn warn(&mut self, caller: &'static str, msg: &str, fields: Vec<(&'static str, Value)>) {
-        self.say(Level::Warn, caller, msg, fields);
+    fn warn(&mut self, caller: &'static str, msg: &str, fields: Fields) {
+        self.log(Level::Warn, caller, msg, fields);
     }
 }
 
@@ -231,30 +232,27 @@ pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogL
         member,
         release: setting.release_at(machine, moment),
         flags: setting.flags_at(machine, moment),
-        said: Vec::new(),
+        lines: Vec::new(),
     };
     match &trace.what {
         What::Server(trace) => server::log(&mut writer, trace),
-        What::Client(trace) => network::tell_client(trace),
+        // clients have their own logs
+        What::Client(_) => {}
         What::Network(trace) => network::log(&mut writer, trace),
-        What::Machine(trace) => process::tell_machine(&mut writer, trace),
+        What::Machine(trace) => process::log_machine(&mut writer, trace),
     }
     if writer.release != &V3_5_16 {
-        writer.said.iter_mut().for_each(|line| line.caller = moved::file(line, writer.release));
+        writer.lines.iter_mut().for_each(|line| line.caller = moved::file(line, writer.release));
     }
-    writer.said
+    writer.lines
 }
 
 /// Returns all lines of a moment, in order.
 pub fn lines(setting: &Setting, id: MomentId, moment: &Moment) -> Vec<Line> {
     let of = |trace: &Trace| {
         let (member, at) = (trace.member, moment.at);
-        log_lines(setting, id, trace).into_iter().map(move |said| Line {
-            moment: id,
-            at,
-            member,
-            said,
-        })
+        let line = move |said| Line { moment: id, at, member, said };
+        log_lines(setting, id, trace).into_iter().map(line)
     };
     moment.traces.iter().flat_map(of).collect()
 }
@@ -270,5 +268,10 @@ fn id(id: u64) -> Value {
 
 /// Formats a duration as Go does.
 fn span(span: Time) -> Value {
-    text(crate::etcd::etcdctl::parse::value::go_duration(span))
+    text(go_duration(span))
+}
+
+/// Formats a number of bytes for people, such as `2.1 GB`.
+fn size(bytes: u64) -> Value {
+    text(humanize_bytes(bytes as i64))
 }

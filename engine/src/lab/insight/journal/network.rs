@@ -4,7 +4,7 @@ use super::{LogWriter, Value, id, span, text};
 use crate::{
     base::{NodeId, Peer},
     etcd::raft::MessageType,
-    sim::trace::{Client, Network},
+    sim::trace::Network,
 };
 
 /// etcd's `version.MinClusterVersion`.
@@ -12,21 +12,6 @@ const MIN_CLUSTER_VERSION: &str = "3.0.0";
 
 const STREAMS: [&str; 2] = ["stream MsgApp v2", "stream Message"];
 const ROUND_TRIPPERS: [&str; 2] = ["ROUND_TRIPPER_SNAPSHOT", "ROUND_TRIPPER_RAFT_MESSAGE"];
-
-/// Logs nothing, because clients have their own logs.
-pub(super) fn tell_client(trace: &Client) {
-    match trace {
-        Client::RequestBegun { .. }
-        | Client::CommandEnded { .. }
-        | Client::LoadEnded { .. }
-        | Client::Connected { .. }
-        | Client::ConnectionRefused { .. }
-        | Client::Disconnected { .. }
-        | Client::RequestSent { .. }
-        | Client::RequestEnded { .. }
-        | Client::RetryPlanned { .. } => {}
-    }
-}
 
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
     match trace {
@@ -36,30 +21,13 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
         }
         Network::ProbeFailed { peer, refused } => {
             let error = if *refused { "connect: connection refused" } else { "i/o timeout" };
-            for tripper in ROUND_TRIPPERS {
-                let fields = vec![
-                    ("round-tripper-name", text(tripper)),
-                    ("remote-peer-id", id(*peer)),
-                    ("error", text(error)),
-                ];
-                let msg = "prober detected unhealthy status";
-                writer.warn("rafthttp/probing_status.go:68", msg, fields);
-            }
+            let msg = "prober detected unhealthy status";
+            probed(writer, "rafthttp/probing_status.go:68", msg, *peer, ("error", text(error)));
         }
         Network::UnknownPeer { peer } => unknown_peer(writer, *peer),
         Network::ClockAhead { peer, by } => {
-            for tripper in ROUND_TRIPPERS {
-                let fields = vec![
-                    ("round-tripper-name", text(tripper)),
-                    ("remote-peer-id", id(*peer)),
-                    ("clock-drift", span(*by)),
-                ];
-                writer.warn(
-                    "rafthttp/probing_status.go:82",
-                    "prober found high clock drift",
-                    fields,
-                );
-            }
+            let msg = "prober found high clock drift";
+            probed(writer, "rafthttp/probing_status.go:82", msg, *peer, ("clock-drift", span(*by)));
         }
         Network::SendBufferFull { peer, kind } => buffer_full(writer, *peer, *kind),
         Network::HandshakeFailed { from, error } => {
@@ -100,6 +68,20 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
         }
         // etcd doesn't know about it
         Network::PacketDropped { .. } => {}
+    }
+}
+
+/// Logs what the prober has found, once for each of its two connections to a peer.
+fn probed(
+    writer: &mut LogWriter<'_>,
+    caller: &'static str,
+    msg: &str,
+    peer: NodeId,
+    found: (&'static str, Value),
+) {
+    for tripper in ROUND_TRIPPERS {
+        let name = ("round-tripper-name", text(tripper));
+        writer.warn(caller, msg, vec![name, ("remote-peer-id", id(peer)), found.clone()]);
     }
 }
 

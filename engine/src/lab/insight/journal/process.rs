@@ -1,6 +1,6 @@
 //! The lines of a process that publishes its name, stops, or ends by itself.
 
-use super::{Level, LogWriter, Value, id, raft, span, text};
+use super::{Fields, Level, LogWriter, Value, id, raft, span, text};
 use crate::{
     base::Time,
     etcd::{
@@ -13,7 +13,7 @@ use crate::{
     sim::{AutoCompaction, trace::Machine},
 };
 
-pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
+pub(super) fn log_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
     match trace {
         Publish::ReadyToServe { .. } => {
             // etcd logs this once it has reached two peers
@@ -47,25 +47,13 @@ pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
             writer.warn("etcdserver/server.go:1198", "failed to revoke lease", vec![id, error]);
         }
         Publish::OwnProposed { own: ServerRequest::Compact { revision }, .. } => {
-            let ([starts, ..], mode, kept) = compaction(writer);
-            let msg = format!("starting auto {mode} compaction");
-            writer.info(starts, &msg, vec![("revision", Value::Number(*revision as u64)), kept]);
+            auto_compaction(writer, Stage::Starting, *revision, None);
         }
         Publish::AutoCompacted { revision, took } => {
-            let ([_, ends, _], mode, kept) = compaction(writer);
-            let revision = ("revision", Value::Number(*revision as u64));
-            let msg = format!("completed auto {mode} compaction");
-            writer.info(ends, &msg, vec![revision, kept, ("took", span(*took))]);
+            auto_compaction(writer, Stage::Completed, *revision, Some(("took", span(*took))));
         }
         Publish::OwnTimedOut { own: ServerRequest::Compact { revision }, error, .. } => {
-            let ([.., fails], mode, kept) = compaction(writer);
-            let revision = ("revision", Value::Number(*revision as u64));
-            let error = ("error", text(error));
-            writer.warn(
-                fails,
-                &format!("failed auto {mode} compaction"),
-                vec![revision, kept, error],
-            );
+            auto_compaction(writer, Stage::Failed, *revision, Some(("error", text(error))));
         }
         // etcd logs nothing for these
         Publish::OwnTimedOut {
@@ -79,31 +67,45 @@ pub(super) fn tell_publish(writer: &mut LogWriter<'_>, trace: &Publish) {
     }
 }
 
-/// Returns the places in etcd that log the start, the end and the failure, then the mode, and how much history is kept.
-fn compaction(writer: &LogWriter<'_>) -> ([&'static str; 3], &'static str, (&'static str, Value)) {
-    let periodic = [
-        "v3compactor/periodic.go:134",
-        "v3compactor/periodic.go:142",
-        "v3compactor/periodic.go:150",
-    ];
-    match writer.setting.auto_compaction {
-        AutoCompaction::Revision(kept) => {
-            let kept = ("revision-compaction-retention", Value::Number(kept as u64));
-            let places = [
-                "v3compactor/revision.go:86",
-                "v3compactor/revision.go:94",
-                "v3compactor/revision.go:101",
-            ];
-            (places, "revision", kept)
-        }
-        AutoCompaction::Periodic(period) => {
-            (periodic, "periodic", ("compact-period", span(period)))
-        }
-        AutoCompaction::Off => (periodic, "periodic", ("compact-period", span(Time(0)))),
-    }
+/// How far an automatic compaction is.
+enum Stage {
+    Starting,
+    Completed,
+    Failed,
 }
 
-fn own_attributes(writer: &LogWriter<'_>) -> Vec<(&'static str, Value)> {
+/// Logs a stage of an automatic compaction, with how much history is kept.
+fn auto_compaction(
+    writer: &mut LogWriter<'_>,
+    stage: Stage,
+    revision: i64,
+    result: Option<(&'static str, Value)>,
+) {
+    let (level, verb, by_period, by_revision) = match stage {
+        Stage::Starting => {
+            (Level::Info, "starting", "v3compactor/periodic.go:134", "v3compactor/revision.go:86")
+        }
+        Stage::Completed => {
+            (Level::Info, "completed", "v3compactor/periodic.go:142", "v3compactor/revision.go:94")
+        }
+        Stage::Failed => {
+            (Level::Warn, "failed", "v3compactor/periodic.go:150", "v3compactor/revision.go:101")
+        }
+    };
+    let periodic = |period| (by_period, "periodic", ("compact-period", span(period)));
+    let (caller, mode, kept) = match writer.setting.auto_compaction {
+        AutoCompaction::Revision(kept) => {
+            (by_revision, "revision", ("revision-compaction-retention", Value::Number(kept as u64)))
+        }
+        AutoCompaction::Periodic(period) => periodic(period),
+        AutoCompaction::Off => periodic(Time(0)),
+    };
+    let mut fields = vec![("revision", Value::Number(revision as u64)), kept];
+    fields.extend(result);
+    writer.log(level, caller, &format!("{verb} auto {mode} compaction"), fields);
+}
+
+fn own_attributes(writer: &LogWriter<'_>) -> Fields {
     let member = writer.member;
     let url = client_url(writer.machine);
     let attributes = format!("{{Name:{} ClientURLs:[{url}]}}", writer.machine);
@@ -117,7 +119,7 @@ fn own_attributes(writer: &LogWriter<'_>) -> Vec<(&'static str, Value)> {
 
 const SERVER: &str = "etcdserver/server.go";
 
-pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
+pub(super) fn log_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
     let me = ("local-member-id", writer.me());
     match trace {
         Stop::Signalled => {
@@ -154,13 +156,13 @@ pub(super) fn tell_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
     }
 }
 
-pub(super) fn tell_machine(writer: &mut LogWriter<'_>, trace: &Machine) {
+pub(super) fn log_machine(writer: &mut LogWriter<'_>, trace: &Machine) {
     match trace {
         Machine::Died(fatal) => died(writer, fatal),
         Machine::NotPreallocated { bytes } => {
             let fields = vec![("size", Value::Number(*bytes)), ("error", text(DiskError::NoSpace))];
             let msg = "failed to preallocate space when creating a new WAL";
-            writer.say(Level::Error, "wal/file_pipeline.go:81", msg, fields);
+            writer.log(Level::Error, "wal/file_pipeline.go:81", msg, fields);
         }
         // a process that's killed or stopped has no time to log anything, and no process sees its own clock or disk
         Machine::CrashLost { .. }
@@ -184,26 +186,26 @@ fn died(writer: &mut LogWriter<'_>, fatal: &Fatal) {
             writer.warn("etcdserver/server.go:1155", msg, Vec::new());
         }
         Fatal::Refused { why, .. } => super::refusal::log(writer, why),
-        Fatal::Raft(reason) => raft::say(writer, Level::Panic, reason),
+        Fatal::Raft(reason) => raft::log_line(writer, Level::Panic, reason),
         Fatal::Wal(reason) => {
             let (msg, error) = reason.split_once(": ").unwrap_or((reason, ""));
             // before the log is open, errors are logged by etcdmain, which starts the server
             let before = msg == "discovery failed";
             let place = if before { "etcdmain/etcd.go:204" } else { "etcdserver/storage.go" };
-            writer.say(Level::Fatal, place, msg, vec![("error", text(error))]);
+            writer.log(Level::Fatal, place, msg, vec![("error", text(error))]);
         }
         Fatal::Backend(reason) => match reason.strip_prefix("failed to open database: ") {
             Some(error) => {
                 let fields = vec![("path", text(snap::DB)), ("error", text(error))];
                 let message = "failed to open database";
-                writer.say(Level::Panic, "backend/backend.go:201", message, fields);
+                writer.log(Level::Panic, "backend/backend.go:201", message, fields);
             }
-            None => writer.say(Level::Panic, "etcdserver/server.go", reason, Vec::new()),
+            None => writer.log(Level::Panic, "etcdserver/server.go", reason, Vec::new()),
         },
         Fatal::Start(reason) => {
             let error = || vec![("error", text(reason))];
             writer.warn("etcdmain/etcd.go:146", "failed to start etcd", error());
-            writer.say(Level::Fatal, "etcdmain/etcd.go:204", "discovery failed", error());
+            writer.log(Level::Fatal, "etcdmain/etcd.go:204", "discovery failed", error());
         }
         Fatal::Disk { what, error } => {
             // the path shows which disk it is
@@ -212,7 +214,7 @@ fn died(writer: &mut LogWriter<'_>, fatal: &Fatal) {
                 "failed to commit tx" => ("backend/batch_tx.go:282", at(snap::DB)),
                 _ => ("etcdserver/raft.go", vec![("error", text(error))]),
             };
-            writer.say(Level::Fatal, place, what, error);
+            writer.log(Level::Fatal, place, what, error);
         }
         Fatal::RowLost { revision, current } => {
             let fields = vec![
@@ -222,7 +224,7 @@ fn died(writer: &mut LogWriter<'_>, fatal: &Fatal) {
                 ("len-values", Value::Number(0)),
             ];
             let message = "range failed to find revision pair";
-            writer.say(Level::Fatal, "mvcc/kvstore_txn.go:166", message, fields);
+            writer.log(Level::Fatal, "mvcc/kvstore_txn.go:166", message, fields);
         }
         // this is a Go panic without a log line
         Fatal::BadEntry { .. } | Fatal::NilPointer => {}

@@ -11,10 +11,10 @@ use std::fmt;
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
     let is_early = writer.release.counts_own_vote_at_once();
     if let Some(level) = trace.level().filter(|_| !(is_early && is_own_vote(trace))) {
-        say(writer, level.into(), trace);
+        log_line(writer, level.into(), trace);
     }
     if let Some(vote) = own_vote(trace).filter(|_| is_early) {
-        say(writer, Level::Info, Trace::from(vote));
+        log_line(writer, Level::Info, Trace::from(vote));
     }
 }
 
@@ -34,7 +34,7 @@ fn is_own_vote(trace: &Trace) -> bool {
 }
 
 /// Logs a line through raft's logger.
-pub(super) fn say(writer: &mut LogWriter<'_>, level: Level, msg: impl fmt::Display) {
+pub(super) fn log_line(writer: &mut LogWriter<'_>, level: Level, msg: impl fmt::Display) {
     let caller = match level {
         Level::Debug => "etcdserver/zap_raft.go:61",
         Level::Info => "etcdserver/zap_raft.go:77",
@@ -44,5 +44,5 @@ pub(super) fn say(writer: &mut LogWriter<'_>, level: Level, msg: impl fmt::Displ
         Level::Panic => "etcdserver/zap_raft.go:101",
     };
     let (logger, msg) = (Some("raft"), msg.to_string());
-    writer.said.push(LogLine { level, logger, caller, msg, fields: Vec::new() });
+    writer.lines.push(LogLine { level, logger, caller, msg, fields: Vec::new() });
 }

@@ -10,13 +10,9 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
     let level = if why.exit_code(writer.release) == 2 { Level::Panic } else { Level::Fatal };
     match why {
         // the logger doesn't exist yet, so this only goes to standard error
-        PersistAlone => writer.warn(
-            "etcdmain/etcd.go",
-            "failed to verify flags",
-            vec![("error", text(why.words(writer.release)))],
-        ),
+        PersistAlone => writer.warn("etcdmain/etcd.go", "failed to verify flags", error()),
         UnknownFlag { .. } | BadFlag { .. } => {
-            writer.say(Level::Fatal, "etcdmain/config.go", &words, Vec::new())
+            writer.log(Level::Fatal, "etcdmain/config.go", &words, Vec::new())
         }
         TooManyLearners { .. } | StorageIsNewer { .. } | Incompatible { .. } | V2Keys => {
             // a start that got as far as the members has logged these lines already
@@ -24,19 +20,18 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
                 let disk = if matches!(why, Incompatible { .. }) { "empty" } else { "initialized" };
                 writer.routine(&["launch", disk, "open"], &[]);
             }
-            let found = matches!(why, StorageIsNewer { .. })
-                .then_some("Failed to validate schema")
-                .or(matches!(why, V2Keys).then_some("illegal v2store content"));
-            for msg in found
-                .into_iter()
-                .chain(writer.release.reads_member_rows().then_some("bootstrap failed"))
-            {
-                writer.say(Level::Error, "etcdserver/bootstrap.go", msg, error());
+            let errors = [
+                (matches!(why, StorageIsNewer { .. }), "Failed to validate schema"),
+                (matches!(why, V2Keys), "illegal v2store content"),
+                (writer.release.reads_member_rows(), "bootstrap failed"),
+            ];
+            for (_, msg) in errors.into_iter().filter(|(is_logged, _)| *is_logged) {
+                writer.log(Level::Error, "etcdserver/bootstrap.go", msg, error());
             }
             for msg in ["closing etcd server", "closed etcd server"] {
                 writer.info("embed/etcd.go", msg, vec![("name", text(writer.machine))]);
             }
-            writer.say(Level::Fatal, "etcdmain/etcd.go", "discovery failed", error());
+            writer.log(Level::Fatal, "etcdmain/etcd.go", "discovery failed", error());
         }
         ClusterIsNewer { cluster: version } | NotTheTarget { target: version } => {
             let name = if matches!(why, NotTheTarget { .. }) {
@@ -46,19 +41,15 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
             };
             let fields =
                 vec![("current-server-version", writer.server_version()), (name, text(version))];
-            writer.say(level, "membership/downgrade.go:69", &words, fields);
+            writer.log(level, "membership/downgrade.go:69", &words, fields);
         }
         V2Entry { method } => {
-            writer.say(level, "etcdserver/apply_v2.go", &words, vec![("method", text(method))]);
+            writer.log(level, "etcdserver/apply_v2.go", &words, vec![("method", text(method))]);
             job_failed(writer, &words);
         }
         ZombieRemoved { member } => {
-            writer.say(
-                level,
-                "membership/storev2.go",
-                &words,
-                vec![("path", text(format_args!("/0/members/{member:x}")))],
-            );
+            let fields = vec![("path", text(format_args!("/0/members/{member:x}")))];
+            writer.log(level, "membership/storev2.go", &words, fields);
             job_failed(writer, &words);
         }
     }
@@ -66,5 +57,5 @@ pub(super) fn log(writer: &mut LogWriter<'_>, why: &Refusal) {
 
 fn job_failed(writer: &mut LogWriter<'_>, panic: &str) {
     let fields = vec![("job", text("server_applyAll")), ("panic", text(panic))];
-    writer.say(Level::Panic, "schedule/schedule.go", "execute job failed", fields);
+    writer.log(Level::Panic, "schedule/schedule.go", "execute job failed", fields);
 }

@@ -31,7 +31,7 @@ impl LogWriter<'_> {
                     given.cloned().or_else(|| Some((name, self.own_field(name)?)))
                 };
                 let fields = names.split(' ').filter_map(field).collect();
-                self.say(level.unwrap_or_default(), caller, msg, fields);
+                self.log(level.unwrap_or_default(), caller, msg, fields);
             }
         }
     }

@@ -17,19 +17,19 @@ const V3_SERVER: &str = "etcdserver/v3_server.go:920";
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Trace) {
     match trace {
         Trace::Raft(trace) => raft::log(writer, trace),
-        Trace::Wal(trace) => store::tell_wal(writer, trace),
-        Trace::Mvcc(trace) => store::tell_mvcc(writer, trace),
-        Trace::Boot(trace) => super::start::tell_boot(writer, trace),
+        Trace::Wal(trace) => store::log_wal(writer, trace),
+        Trace::Mvcc(trace) => store::log_mvcc(writer, trace),
+        Trace::Boot(trace) => super::start::log_boot(writer, trace),
         Trace::Apply(trace) => apply(writer, trace),
         Trace::Read(trace) => read(writer, trace),
         Trace::Membership(trace) => member::log(writer, trace),
         Trace::Leader(trace) => leader(writer, trace),
-        Trace::Publish(trace) => process::tell_publish(writer, trace),
-        Trace::Version(trace) => version::tell_version(writer, trace),
-        Trace::Row(trace) => version::tell_row(writer, trace),
-        Trace::Stop(trace) => process::tell_stop(writer, trace),
+        Trace::Publish(trace) => process::log_publish(writer, trace),
+        Trace::Version(trace) => version::log_version(writer, trace),
+        Trace::Row(trace) => version::log_row(writer, trace),
+        Trace::Stop(trace) => process::log_stop(writer, trace),
         Trace::Snapshot(trace) => snapshot::log(writer, trace),
-        Trace::Database(trace) => store::tell_database(writer, trace),
+        Trace::Database(trace) => store::log_database(writer, trace),
         Trace::Alarm(trace) => admin::alarm(writer, trace),
         Trace::Auth(trace) => admin::auth(writer, trace),
         Trace::Propose(Propose::Handled { method, took, .. }) => {
@@ -125,7 +125,7 @@ fn read(writer: &mut LogWriter<'_>, trace: &Read) {
 fn leader(writer: &mut LogWriter<'_>, trace: &Leader) {
     let me = writer.me();
     match trace {
-        Leader::LeaderChanged { .. } => raft::say(writer, Level::Info, trace),
+        Leader::LeaderChanged { .. } => raft::log_line(writer, Level::Info, trace),
         Leader::HeartbeatLate { to, exceeded } => {
             let heartbeat = writer.setting.heartbeat;
             let fields = vec![

@@ -1,12 +1,11 @@
 //! The lines about snapshots: those that a member takes, and those that members send each other.
 
-use super::{Level, LogWriter, Value, id, server, text};
-use crate::etcd::server::trace::Snapshot;
+use super::{Fields, Level, LogWriter, Value, id, server, text};
+use crate::etcd::server::trace::Snapshot::{self, *};
 
 const SNAPSHOTTER: &str = "snap/snapshotter.go";
 
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
-    use Snapshot::*;
     match trace {
         SnapshotTriggered { applied, last, count } => writer.info(
             "etcdserver/server.go:1473",
@@ -27,7 +26,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
             },
             vec![("snapshot-index", Value::Number(*index))],
         ),
-        RaftLogCompacted { index, .. } => writer.say(
+        RaftLogCompacted { index, .. } => writer.log(
             if writer.release.cuts_log_often() { Level::Debug } else { Level::Info },
             "etcdserver/server.go:2523",
             "compacted Raft logs",
@@ -38,9 +37,7 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
             "skip compaction since there is an inflight snapshot",
             Vec::new(),
         ),
-        Purged { path } => {
-            writer.info("fileutil/purge.go", "purged", vec![("path", text(path))]);
-        }
+        Purged { path } => writer.info("fileutil/purge.go", "purged", vec![("path", text(path))]),
         SnapshotBroken { path, error } => {
             let (at, error) = (("path", text(path)), ("error", text(error)));
             writer.warn(SNAPSHOTTER, "failed to read a snap file", vec![at.clone(), error]);
@@ -52,22 +49,8 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
         EntrySkipped { index, term, .. } => server::applying(writer, *index, *term),
         // etcd skips it without logging anything
         SnapshotOrphan { .. } => {}
-        SnapshotSending { .. }
-        | SnapshotSendEnded { .. }
-        | SnapshotReleased { .. }
-        | SnapshotReceiving { .. }
-        | SnapshotStored { .. }
-        | SnapshotApplied { .. } => transfer(writer, trace),
-    }
-}
-
-/// Logs the transfer of a snapshot between members.
-fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
-    use Snapshot::*;
-    let me = writer.me();
-    match trace {
         SnapshotSending { to, index, .. } => {
-            let fields = vec![("from", me), ("to", id(*to))];
+            let fields = vec![("from", writer.me()), ("to", id(*to))];
             writer.info("etcdserver/server.go:2186", "sending merged snapshot", fields);
             let fields =
                 vec![("snapshot-index", Value::Number(*index)), ("remote-peer-id", id(*to))];
@@ -91,18 +74,15 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
             }
         }
         SnapshotReleased { to } => {
-            writer.info(
-                "etcdserver/server.go",
-                "sent merged snapshot",
-                vec![("from", me), ("to", id(*to))],
-            );
+            let fields = vec![("from", writer.me()), ("to", id(*to))];
+            writer.info("etcdserver/server.go", "sent merged snapshot", fields);
         }
         SnapshotReceiving { from, index, .. } => {
-            let fields = received(me, *from, *index);
+            let fields = received(writer.me(), *from, *index);
             writer.info("rafthttp/http.go:257", "receiving database snapshot", fields);
         }
         SnapshotStored { from, index } => {
-            let fields = received(me, *from, *index);
+            let fields = received(writer.me(), *from, *index);
             writer.info("snap/db.go:66", "saved database snapshot to disk", Vec::new());
             writer.info("rafthttp/http.go:286", "received and saved database snapshot", fields);
         }
@@ -120,19 +100,10 @@ fn transfer(writer: &mut LogWriter<'_>, trace: &Snapshot) {
             writer.routine(&["restore"], &[]);
             writer.info("etcdserver/server.go:1312", "applied snapshot", fields);
         }
-        SnapshotTriggered { .. }
-        | SnapshotTaken { .. }
-        | RaftLogCompacted { .. }
-        | CompactionSkipped { .. }
-        | Purged { .. }
-        | SnapshotLoaded { .. }
-        | SnapshotOrphan { .. }
-        | SnapshotBroken { .. }
-        | EntrySkipped { .. } => {}
     }
 }
 
-fn received(me: Value, from: u64, index: u64) -> Vec<(&'static str, Value)> {
+fn received(me: Value, from: u64, index: u64) -> Fields {
     vec![
         ("local-member-id", me),
         ("remote-snapshot-sender-id", id(from)),

@@ -3,18 +3,15 @@
 //! A start has two halves. First the process opens its files. Then it reads the members, which a release may still refuse, and starts
 //! its server.
 
-use super::{LogWriter, Value, admin, id, text};
-use crate::etcd::{
-    etcdctl::humanize_bytes,
-    server::{
-        Cluster, ClusterVersion,
-        trace::{Boot, Stored, Then},
-    },
+use super::{LogWriter, Value, admin, id, size, text};
+use crate::etcd::server::{
+    Cluster, ClusterVersion,
+    trace::{Boot, Stored, Then},
 };
 
 const CLUSTER: &str = "membership/cluster.go:278";
 
-pub(super) fn tell_boot(writer: &mut LogWriter<'_>, trace: &Boot) {
+pub(super) fn log_boot(writer: &mut LogWriter<'_>, trace: &Boot) {
     let nothing_applied = [("index", Value::Number(0))];
     match trace {
         Boot::Booted { members } => {
@@ -27,7 +24,7 @@ pub(super) fn tell_boot(writer: &mut LogWriter<'_>, trace: &Boot) {
         }
         Boot::Restarted { commit, stored, .. } => {
             open_files(writer, stored);
-            resume(writer, ("etcdserver/raft.go:540", "restarting local member"), *commit, stored);
+            resume(writer, "etcdserver/raft.go:540", "restarting local member", *commit, stored);
         }
         Boot::ForcedAlone { commit, dropped, removed, stored, .. } => {
             open_files(writer, stored);
@@ -41,7 +38,7 @@ pub(super) fn tell_boot(writer: &mut LogWriter<'_>, trace: &Boot) {
                 ];
                 writer.info("etcdserver/raft.go:583", "discarding uncommitted WAL entries", fields);
             }
-            resume(writer, ("etcdserver/raft.go:613", "forcing restart member"), *commit, stored);
+            resume(writer, "etcdserver/raft.go:613", "forcing restart member", *commit, stored);
         }
     }
 }
@@ -52,9 +49,9 @@ fn open_files(writer: &mut LogWriter<'_>, stored: &Stored) {
         ("index", Value::Number(stored.consistent)),
         ("snapshot-index", Value::Number(stored.snapshot)),
         ("backend-size-bytes", Value::Number(all)),
-        ("backend-size", text(humanize_bytes(all as i64))),
+        ("backend-size", size(all)),
         ("backend-size-in-use-bytes", Value::Number(in_use)),
-        ("backend-size-in-use", text(humanize_bytes(in_use as i64))),
+        ("backend-size-in-use", size(in_use)),
     ];
     let snapshot = if stored.snapshot > 0 { "snapshot" } else { "no snapshot" };
     writer.routine(&["launch", "initialized", "open", snapshot, "backend", "wal"], &given);
@@ -62,7 +59,8 @@ fn open_files(writer: &mut LogWriter<'_>, stored: &Stored) {
 
 fn resume(
     writer: &mut LogWriter<'_>,
-    (caller, msg): (&'static str, &str),
+    caller: &'static str,
+    msg: &str,
     commit: u64,
     stored: &Stored,
 ) {

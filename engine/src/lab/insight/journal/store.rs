@@ -1,15 +1,14 @@
 //! The lines of the write-ahead log and of the store. etcd logs nothing about single keys.
 
-use super::{LogWriter, Value, span, text};
+use super::{Fields, LogWriter, Value, size, span, text};
 use crate::etcd::{
-    etcdctl::humanize_bytes as size,
     mvcc,
     server::{RpcError, trace::Database},
     snap,
     wal::{self, SLOW_SYNC},
 };
 
-pub(super) fn tell_wal(writer: &mut LogWriter<'_>, trace: &wal::Trace) {
+pub(super) fn log_wal(writer: &mut LogWriter<'_>, trace: &wal::Trace) {
     use wal::Trace::*;
     match trace {
         SlowSync { took } => writer.warn(
@@ -20,9 +19,7 @@ pub(super) fn tell_wal(writer: &mut LogWriter<'_>, trace: &wal::Trace) {
         Cut { path } => {
             writer.info("wal/wal.go", "created a new WAL segment", vec![("path", text(path))]);
         }
-        Ignored { path } => {
-            ignored(writer, path);
-        }
+        Ignored { path } => ignored(writer, path),
         Repaired { path, .. } => {
             let error = || ("error", text("unexpected EOF"));
             writer.info("wal/repair.go", "repairing", vec![("path", text(path))]);
@@ -41,7 +38,7 @@ fn ignored(writer: &mut LogWriter<'_>, path: &str) {
 }
 
 /// Logs what happens to the database file. Commits have no line.
-pub(super) fn tell_database(writer: &mut LogWriter<'_>, trace: &Database) {
+pub(super) fn log_database(writer: &mut LogWriter<'_>, trace: &Database) {
     match trace {
         Database::DefragStarted { size, in_use } => {
             writer.info("v3rpc/maintenance.go:92", "starting defragment", Vec::new());
@@ -62,7 +59,7 @@ pub(super) fn tell_database(writer: &mut LogWriter<'_>, trace: &Database) {
         }
         Database::CopySent { bytes } => {
             let total = ("total-bytes", Value::Number(*bytes));
-            let all = vec![total.clone(), ("size", text(size(*bytes as i64)))];
+            let all = vec![total.clone(), ("size", size(*bytes))];
             let sum = vec![total, ("checksum-size", Value::Number(32))];
             let sending = "sending database snapshot to client";
             writer.info("v3rpc/maintenance.go:130", sending, all.clone());
@@ -81,17 +78,17 @@ pub(super) fn tell_database(writer: &mut LogWriter<'_>, trace: &Database) {
 }
 
 /// Returns the sizes of a database, which are in several of etcd's lines.
-fn sizes(all: u64, in_use: u64) -> Vec<(&'static str, Value)> {
+fn sizes(all: u64, in_use: u64) -> Fields {
     vec![
         ("path", text(snap::DB)),
         ("current-db-size-bytes", Value::Number(all)),
-        ("current-db-size", text(size(all as i64))),
+        ("current-db-size", size(all)),
         ("current-db-size-in-use-bytes", Value::Number(in_use)),
-        ("current-db-size-in-use", text(size(in_use as i64))),
+        ("current-db-size-in-use", size(in_use)),
     ]
 }
 
-pub(super) fn tell_mvcc(writer: &mut LogWriter<'_>, trace: &mvcc::Trace) {
+pub(super) fn log_mvcc(writer: &mut LogWriter<'_>, trace: &mvcc::Trace) {
     use mvcc::Trace::*;
     let revision = |name, revision: &i64| (name, Value::Number(*revision as u64));
     match trace {
@@ -109,15 +106,10 @@ pub(super) fn tell_mvcc(writer: &mut LogWriter<'_>, trace: &mvcc::Trace) {
         ),
         CompactionFinished { revision: at, hash, is_complete, sizes: of, took, .. } => {
             let hash_value = || ("hash", Value::Number(u64::from(hash.hash)));
-            writer.info(
-                "mvcc/kvstore_compaction.go:72",
-                "finished scheduled compaction",
-                [
-                    vec![revision("compact-revision", at), ("took", span(*took)), hash_value()],
-                    sizes(of.0, of.1).split_off(1),
-                ]
-                .concat(),
-            );
+            let mut fields =
+                vec![revision("compact-revision", at), ("took", span(*took)), hash_value()];
+            fields.extend(sizes(of.0, of.1).split_off(1));
+            writer.info("mvcc/kvstore_compaction.go:72", "finished scheduled compaction", fields);
             match is_complete {
                 true => writer.info(
                     "mvcc/hash.go:151",

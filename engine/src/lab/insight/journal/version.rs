@@ -10,8 +10,7 @@ use crate::etcd::server::{
 const MONITOR: &str = "version/monitor.go";
 const CLUSTER: &str = "membership/cluster.go";
 
-pub(super) fn tell_version(writer: &mut LogWriter<'_>, trace: &Version) {
-    let fields = |version: &ClusterVersion| ("cluster-version", text(version));
+pub(super) fn log_version(writer: &mut LogWriter<'_>, trace: &Version) {
     match trace {
         Version::Decided { current, decided, unknown } => {
             unknown.iter().for_each(|silent| version_unknown(writer, silent));
@@ -20,7 +19,7 @@ pub(super) fn tell_version(writer: &mut LogWriter<'_>, trace: &Version) {
         Version::Set { before, version, .. } => set(writer, *before, *version),
         Version::Updated { version } => {
             let msg = "cluster version is updated";
-            writer.info("etcdserver/server.go:2675", msg, vec![fields(version)]);
+            writer.info("etcdserver/server.go:2675", msg, vec![("cluster-version", text(version))]);
         }
         Version::NewerMember { member, release } => {
             let fields = vec![
@@ -54,10 +53,9 @@ pub(super) fn tell_version(writer: &mut LogWriter<'_>, trace: &Version) {
         }
         Version::DowngradeRefused { error } => refused(writer, error),
         Version::DowngradeSet { target, .. } => {
-            target
-                .filter(|_| !writer.release.leads_downgrades())
-                .into_iter()
-                .for_each(|it| ready(writer, it));
+            if let Some(target) = target.filter(|_| !writer.release.leads_downgrades()) {
+                ready(writer, target);
+            }
         }
         Version::DowngradeWaits { member, release, target } => {
             let fields = vec![
@@ -154,7 +152,7 @@ fn semver(version: ClusterVersion) -> Value {
     text(version.semver())
 }
 
-pub(super) fn tell_row(writer: &mut LogWriter<'_>, trace: &Row) {
+pub(super) fn log_row(writer: &mut LogWriter<'_>, trace: &Row) {
     let member = |member| vec![("member", text(format_args!("{{ID:{member:x}}}")))];
     match trace {
         Row::MembersRecovered { cluster, then, .. } => {

@@ -46,7 +46,7 @@ pub struct Monitor {
     start: Option<Sample>,
     acts: Vec<Act>,
     /// The number of moments that were read.
-    seen: MomentId,
+    moments_read: MomentId,
     /// The links after these actions, and the last moment at which their latency was set.
     network: Network,
     latency_changed: MomentId,
@@ -56,8 +56,15 @@ pub struct Monitor {
     alerts: Vec<Alert>,
     /// The alerts that haven't ended, as indexes into `alerts`.
     open: Vec<usize>,
-    /// The moments at which an alarm was raised (true) or disarmed.
-    alarm_changes: Vec<(MomentId, AlarmType, bool)>,
+    alarm_changes: Vec<AlarmChange>,
+}
+
+/// An alarm was raised or disarmed.
+#[derive(Clone, Debug)]
+struct AlarmChange {
+    moment: MomentId,
+    alarm: AlarmType,
+    is_raised: bool,
 }
 
 impl Monitor {
@@ -67,7 +74,7 @@ impl Monitor {
             scenario: timeline.scenario().clone(),
             start: timeline.samples().first().cloned(),
             acts: Vec::new(),
-            seen: 0,
+            moments_read: 0,
             network: Network::new(timeline.scenario()),
             latency_changed: 0,
             targets: SmallMap::new(),
@@ -83,10 +90,10 @@ impl Monitor {
 
     /// Reads the new moments up to the playhead. Going back in time costs nothing, but another run or a fork is read from its start.
     pub fn update(&mut self, timeline: &Timeline) {
-        let is_later = |act: &Act| act.moment >= self.seen && act.at > self.last_scrape;
+        let is_later = |act: &Act| act.moment >= self.moments_read && act.at > self.last_scrape;
         let is_same_run = self.scenario == *timeline.scenario()
             && self.start.as_ref() == timeline.samples().first()
-            && self.seen <= timeline.head() + 1
+            && self.moments_read <= timeline.head() + 1
             && timeline.acts().starts_with(&self.acts)
             && timeline.acts().get(self.acts.len()).is_none_or(is_later);
         match is_same_run {
@@ -128,13 +135,13 @@ impl Monitor {
     /// Returns the moment at which an alarm was last raised, up to `cursor`.
     pub fn raised_at(&self, alarm: AlarmType, cursor: MomentId) -> Option<MomentId> {
         let mut changes = self.alarm_changes.iter().rev();
-        let last = changes.find(|(moment, known, _)| *moment <= cursor && *known == alarm)?;
-        last.2.then_some(last.0)
+        let last = changes.find(|it| it.moment <= cursor && it.alarm == alarm)?;
+        last.is_raised.then_some(last.moment)
     }
 
     fn read_to_playhead(&mut self, timeline: &Timeline) {
         let moments = timeline.moments();
-        for id in self.seen..=timeline.cursor() {
+        for id in self.moments_read..=timeline.cursor() {
             let moment = &moments[id as usize];
             self.scrape_before(timeline.world(), moment.at);
             if let Some(act) = timeline.acts().get(self.acts.len()).filter(|act| act.moment == id) {
@@ -142,7 +149,7 @@ impl Monitor {
             }
             self.read_event(moment, moments[moment.cause as usize].at, id);
             moment.traces.iter().for_each(|trace| self.read_trace(trace, id));
-            self.seen = id + 1;
+            self.moments_read = id + 1;
         }
         self.scrape_before(timeline.world(), timeline.now());
     }
@@ -192,7 +199,7 @@ impl Monitor {
             // every member applies the entry, and the first one counts
             let is_raised = matches!(change, Alarm::AlarmRaised { .. });
             if self.raised_at(*alarm, id).is_some() != is_raised {
-                self.alarm_changes.push((id, *alarm, is_raised));
+                self.alarm_changes.push(AlarmChange { moment: id, alarm: *alarm, is_raised });
             }
         }
     }
@@ -207,7 +214,7 @@ impl Monitor {
             if self.is_scraping {
                 self.probe_peers();
                 for (id, target) in self.targets.range_mut(..) {
-                    target.quota = world.quota_at(*id, self.seen.saturating_sub(1));
+                    target.quota = world.quota_at(*id, self.moments_read.saturating_sub(1));
                     target.scrape(is_first);
                 }
             }

@@ -149,20 +149,12 @@ fn leader_changes(
     release: &'static Release,
     found: &mut Vec<Finding>,
 ) {
-    let seen = watched.iter().map(|(_, target)| {
+    let counts = watched.iter().map(|(_, target)| {
         (increase(target, LONGEST_WINDOW, Series::LeaderChanges).count(), target.leader_changed)
     });
-    if let Some((value, moment)) = seen.max().filter(|(changes, _)| *changes >= 4) {
-        let (rule, subject) = (AlertRule::LeaderChanges, Subject::Cluster);
-        found.push(Finding {
-            rule,
-            release,
-            is_critical: false,
-            member: NOWHERE,
-            subject,
-            value,
-            moment,
-        });
+    if let Some((value, moment)) = counts.max().filter(|(changes, _)| *changes >= 4) {
+        let (rule, subject, member) = (AlertRule::LeaderChanges, Subject::Cluster, NOWHERE);
+        found.push(Finding { rule, release, is_critical: false, member, subject, value, moment });
     }
 }
 
@@ -240,7 +232,7 @@ fn gauges(target: &Target, release: &Release, report: Report) {
     if !target.has_leader {
         report(AlertRule::NoLeader, true, Subject::Member, 0, target.leader_changed);
     }
-    let ((size, in_use), moment) = (target.sizes, target.size_changed);
+    let Target { size, in_use, size_changed: moment, .. } = *target;
     let mut check = |rule, is_critical, bytes: u64, limit: u64| {
         if let Some(quota) = quota.filter(|quota| bytes * 100 > quota.saturating_mul(limit)) {
             report(rule, is_critical, Subject::Member, bytes * 100 / quota, moment);
@@ -268,7 +260,7 @@ mod tests {
     fn only_a_large_database_counts_as_fragmented() {
         let in_use_share = |size: u64, in_use: u64| {
             let (mut target, mut share) = (Target::default(), None);
-            (target.sizes, target.has_leader) = ((size << 20, in_use << 20), true);
+            (target.size, target.in_use, target.has_leader) = (size << 20, in_use << 20, true);
             gauges(&target, Release::NEWEST, &mut |_, _, _, value, _| share = Some(value));
             share
         };

@@ -30,7 +30,8 @@ pub(super) struct Target {
     pub has_leader: bool,
     pub leader_changed: MomentId,
     /// The size of the database, and how much of it is in use.
-    pub sizes: (u64, u64),
+    pub size: u64,
+    pub in_use: u64,
     pub quota: crate::etcd::server::Quota,
     pub size_changed: MomentId,
     /// What was counted since the process started.
@@ -89,12 +90,12 @@ impl Target {
                 }
                 (Series::LeaderChanges, Time(0))
             }
-            Trace::Database(Database::BatchCommitted { took, sizes, .. }) => {
-                self.resize(sizes, moment);
+            Trace::Database(Database::BatchCommitted { took, sizes: (size, in_use), .. }) => {
+                self.resize(size, in_use, moment);
                 (Series::BackendCommit, took)
             }
             Trace::Database(Database::DefragFinished { size, in_use, .. }) => {
-                return self.resize((size, in_use), moment);
+                return self.resize(size, in_use, moment);
             }
             Trace::Propose(Propose::Handled { method, code, took }) => {
                 let code = code.map_or(0, |code| code as u8);
@@ -114,11 +115,11 @@ impl Target {
         self.observe(series, took, moment);
     }
 
-    fn resize(&mut self, sizes: (u64, u64), moment: MomentId) {
-        if sizes.0 != self.sizes.0 {
+    fn resize(&mut self, size: u64, in_use: u64, moment: MomentId) {
+        if size != self.size {
             self.size_changed = moment;
         }
-        self.sizes = sizes;
+        (self.size, self.in_use) = (size, in_use);
     }
 
     /// Ends an interval between two scrapes. The very first scrape has nothing to compare with, so it adds nothing.
@@ -128,7 +129,7 @@ impl Target {
         if self.scraped.len() > scrapes(LONGEST_WINDOW) {
             self.scraped.pop_front();
         }
-        self.scraped_sizes.push_back(self.sizes.0);
+        self.scraped_sizes.push_back(self.size);
         if self.scraped_sizes.len() > scrapes(GROWTH_WINDOW) {
             self.scraped_sizes.pop_front();
         }
@@ -147,7 +148,7 @@ impl Target {
 
     /// Returns by how many bytes the database has grown within [`GROWTH_WINDOW`].
     pub fn growth(&self) -> u64 {
-        self.sizes.0.saturating_sub(self.scraped_sizes.front().copied().unwrap_or_default())
+        self.size.saturating_sub(self.scraped_sizes.front().copied().unwrap_or_default())
     }
 
     /// Returns the size after another [`GROWTH_WINDOW`], by the straight line that fits the last one best (`predict_linear`).

@@ -3,24 +3,23 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
 
-use super::{Begun, Followed, Path, Round, step::StepKind, trail::Trail};
+use super::{
+    Begun, Path, Round,
+    step::StepKind,
+    trail::{Sender, Trail},
+};
 use crate::{
-    lab::insight::{weight::weightiest, why::read},
-    sim::{
-        ClientId, Event, Moment, MomentId, PacketKind, Peer, RequestId, What, timeline::Timeline,
-        trace::Client as ClientTrace,
-    },
+    base::MachineId,
+    lab::insight::weight::weightiest,
+    sim::{Event, Moment, MomentId, PacketKind, Peer, timeline::Timeline},
 };
 
 /// Returns the path of a request, found through its answer.
-pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
-    let Followed::Request { client, number, .. } = begun.what else {
-        unreachable!("only a request is followed by its answer")
-    };
+pub(super) fn follow(timeline: &Timeline, begun: Begun, sender: Sender) -> Path {
     let mut trail = Trail::new(timeline, begun.id);
     let mut round = Round::default();
     for (id, moment) in trail.moments() {
-        let arrived = step(&mut trail, (client, number), id, moment);
+        let arrived = step(&mut trail, sender, id, moment);
         if let Some(member) = arrived.filter(|_| id <= timeline.cursor()) {
             round.member = member;
         }
@@ -28,65 +27,40 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
             break;
         }
     }
-    let world = timeline.world();
-    let waiting = world.client(client).filter(|client| client.requests.contains_key(&number));
-    let waits = waiting.map(|client| read::waits(world, client, number));
-    trail.end(begun, round, waits)
+
+    trail.end(begun, round, sender.waits(timeline.world()))
 }
 
 /// Adds what one moment has to do with the request. Returns the member if the request arrives there.
-fn step(
-    trail: &mut Trail<'_>,
-    (client, number): (ClientId, RequestId),
-    id: MomentId,
-    moment: &Moment,
-) -> Option<crate::base::MachineId> {
-    let (me, cause) = (Peer::Client(client), moment.cause);
-    let mine = |of: ClientId, request: RequestId| (of, request) == (client, number);
+fn step(trail: &mut Trail<'_>, sender: Sender, id: MomentId, moment: &Moment) -> Option<MachineId> {
+    let (client, cause) = (sender.client, moment.cause);
+    let me = Peer::Client(client);
     let mut arrived = None;
     match moment.event {
         Event::Deliver { from, to: Peer::Member(member), kind: PacketKind::Request, .. }
             if from == me && cause == trail.sent =>
         {
-            trail.step(id, trail.at(cause), StepKind::Arrived { client, member });
+            trail.after_cause(id, StepKind::Arrived { client, member });
             arrived = Some(member);
         }
         Event::Lost { from, to, kind: PacketKind::Request, why, .. }
             if from == me && cause == trail.sent =>
         {
-            trail.step(id, trail.at(cause), StepKind::Lost { from, to, why });
-        }
-        Event::Retry { client: of, request } if mine(of, request) => {
-            trail.step(id, trail.before(), StepKind::Retried { client });
-            trail.sent = id;
-        }
-        Event::Timeout { client: of, request } if mine(of, request) => {
-            trail.step(id, trail.before(), StepKind::GaveUp { client });
-            trail.over = true;
+            trail.after_cause(id, StepKind::Lost { from, to, why });
         }
         _ => {}
     }
-    for trace in moment.traces.iter() {
-        match trace.what {
-            What::Client(ClientTrace::RequestSent { client: of, request, member })
-                if mine(of, request) && trail.sent != id =>
+    trail.timer(id, &moment.event, sender);
+    for trace in &moment.traces {
+        trail.connects(id, &trace.what, sender);
+        if sender.ends_with(&trace.what) && !trail.over {
+            if let Event::Deliver { from: Peer::Member(member), kind: PacketKind::Reply, .. } =
+                moment.event
             {
-                trail.step(id, trail.before(), StepKind::Connected { client, member });
-                trail.sent = id;
+                links(trail, cause);
+                trail.after_cause(id, StepKind::Replied { client, member });
             }
-            What::Client(ClientTrace::RequestEnded { client: of, request, .. })
-                if mine(of, request) && !trail.over =>
-            {
-                if let Event::Deliver {
-                    from: Peer::Member(member), kind: PacketKind::Reply, ..
-                } = moment.event
-                {
-                    links(trail, cause);
-                    trail.step(id, trail.at(cause), StepKind::Replied { client, member });
-                }
-                trail.over = true;
-            }
-            _ => {}
+            trail.over = true;
         }
     }
     arrived

@@ -5,43 +5,40 @@
 
 use super::{
     Begun, Followed, Path, Round,
+    read_walk::{ends, has},
     step::{PathStep, StepKind},
-    store_steps::store_steps,
-    trail::Trail,
-    walk::{ends, has},
+    trail::{Sender, Trail, store_steps},
 };
 use crate::{
-    base::{Index, MachineId, Time, collections::small::SmallSet},
+    base::{Index, MachineId, collections::small::SmallSet},
     etcd::{
         lease,
         raft::{
-            self,
-            message::MessageType,
+            self, MessageType,
             trace::{Append, Log, Proposal},
         },
         server::{self, api::codec::written_id, trace as of},
         wal,
     },
     lab::insight::{
+        Answer, Question,
         fate::{PendingWrite, fate},
-        why::answer::{Answer, Question, answer},
+        why::answer::answer,
     },
-    sim::{
-        ClientId, Event, Moment, MomentId, PacketKind, Peer, RequestId, Trace, What,
-        timeline::Timeline, trace,
-    },
+    sim::{Event, Moment, MomentId, PacketKind, Peer, Trace, What, timeline::Timeline},
 };
+use std::ops::RangeInclusive;
 
 /// Returns the path of a request that becomes a log entry, or of a lease that its leader revokes.
 pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
-    let (asker, member) = match begun.what {
-        Followed::Request { client, number, .. } => (Some((client, number)), None),
+    let (sender, member) = match begun.what {
+        Followed::Request { client, number, .. } => (Some(Sender { client, number }), None),
         Followed::Expiry { leader, .. } => (None, Some(leader)),
         Followed::Events { member, .. } => (None, Some(member)),
     };
     let mut walk = EntryWalk {
         trail: Trail::new(timeline, begun.id),
-        asker,
+        sender,
         member,
         request_id: None,
         index: None,
@@ -68,10 +65,10 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
     let waits = walk.waits();
     let handed = walk.shown.proposed.and_then(|id| walk.handed(id));
     let is_begun = handed.is_some_and(|step| !step.later);
-    let EntryWalk { trail, shown, asker, .. } = walk;
+    let EntryWalk { trail, shown, sender, .. } = walk;
     let answered = |step: &PathStep| !step.later && matches!(step.what, StepKind::Replied { .. });
     let is_answered = trail.steps.iter().any(answered);
-    let fate = asker.and_then(|(client, number)| {
+    let fate = sender.and_then(|Sender { client, number }| {
         fate(timeline, &PendingWrite { client, number, round: &shown, is_begun, is_answered })
     });
     Path { fate, ..trail.end(begun, shown, waits) }
@@ -80,7 +77,7 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
 struct EntryWalk<'a> {
     trail: Trail<'a>,
     /// The client's request. None for a lease that expired.
-    asker: Option<(ClientId, RequestId)>,
+    sender: Option<Sender>,
     /// The member that received the request and will answer it.
     member: Option<MachineId>,
     request_id: Option<u64>,
@@ -137,8 +134,8 @@ impl EntryWalk<'_> {
     }
 
     fn moment(&mut self, id: MomentId, moment: &Moment) {
-        if let Some((client, number)) = self.asker {
-            self.client(id, moment, client, number);
+        if let Some(sender) = self.sender {
+            self.client(id, moment, sender);
         }
         match moment.event {
             Event::Deliver { to, kind: PacketKind::Raft(MessageType::Prop), from, .. } => {
@@ -160,8 +157,7 @@ impl EntryWalk<'_> {
                 why,
                 ..
             } if self.lost(moment, from) => {
-                let since = self.trail.at(moment.cause);
-                self.trail.step(id, since, StepKind::Lost { from, to, why });
+                self.trail.after_cause(id, StepKind::Lost { from, to, why });
             }
             _ => {}
         }
@@ -169,53 +165,39 @@ impl EntryWalk<'_> {
     }
 
     /// Follows the request at its client: it arrives, is answered or refused, is sent again, or times out.
-    fn client(&mut self, id: MomentId, moment: &Moment, client: ClientId, number: RequestId) {
+    fn client(&mut self, id: MomentId, moment: &Moment, sender: Sender) {
+        let client = sender.client;
         let me = Peer::Client(client);
-        let cause = self.trail.at(moment.cause);
+
         match moment.event {
             Event::Deliver {
                 from, to: Peer::Member(member), kind: PacketKind::Request, ..
             } if from == me && moment.cause == self.trail.sent && self.member.is_none() => {
                 self.member = Some(member);
-                self.trail.step(id, cause, StepKind::Arrived { client, member });
+                self.trail.after_cause(id, StepKind::Arrived { client, member });
                 self.take_in(id, moment, member);
             }
             Event::Deliver { from: Peer::Member(member), to, kind: PacketKind::Reply, .. }
-                if to == me
-                    && (Some(moment.cause) == self.replying || ends(moment, client, number)) =>
+                if to == me && (Some(moment.cause) == self.replying || ends(moment, sender)) =>
             {
-                self.trail.step(id, cause, StepKind::Replied { client, member });
+                self.trail.after_cause(id, StepKind::Replied { client, member });
                 self.trail.over = true;
             }
             Event::Deliver {
                 from: Peer::Member(member), to, kind: PacketKind::Refused, ..
             } if to == me && Some(member) == self.member => {
-                self.trail.step(id, cause, StepKind::Refused { client, member });
-            }
-            Event::Retry { client: of, request } if (of, request) == (client, number) => {
-                self.trail.step(id, self.trail.before(), StepKind::Retried { client });
-                self.start_over(id);
-            }
-            Event::Timeout { client: of, request } if (of, request) == (client, number) => {
-                self.trail.step(id, self.trail.before(), StepKind::GaveUp { client });
-                self.trail.over = true;
+                self.trail.after_cause(id, StepKind::Refused { client, member });
             }
             _ => {}
         }
-        let sent = moment.traces.iter().find_map(|trace| {
-            pick!(trace.what,
-            What::Client(trace::Client::RequestSent { client: of, request, member })
-                if (of, request) == (client, number) => member)
-        });
-        if let Some(member) = sent.filter(|_| self.trail.sent != id) {
-            self.trail.step(id, self.trail.before(), StepKind::Connected { client, member });
-            self.start_over(id);
+        let retries = self.trail.timer(id, &moment.event, sender);
+        if retries || moment.traces.iter().any(|it| self.trail.connects(id, &it.what, sender)) {
+            self.start_over();
         }
     }
 
     /// Starts over because the request is sent again. Nothing that happened before counts.
-    fn start_over(&mut self, sent: MomentId) {
-        self.trail.sent = sent;
+    fn start_over(&mut self) {
         (self.member, self.request_id, self.index) = (None, None, None);
         (self.leader, self.saved, self.replying) = (None, None, None);
         self.holders.clear();
@@ -224,35 +206,27 @@ impl EntryWalk<'_> {
     /// The member checks the request, then hands it to raft, lets it wait for a leader, or refuses it.
     fn take_in(&mut self, id: MomentId, moment: &Moment, member: MachineId) {
         use of::Propose::{ProposalWaits, Proposed, Refused};
-        let mine = moment.traces.iter().filter(|trace| trace.member == member);
-        for trace in mine {
-            match &trace.what {
-                What::Server(server::Trace::Propose(Refused { error })) => {
+        for trace in moment.traces.iter().filter(|trace| trace.member == member) {
+            let What::Server(what) = &trace.what else { continue };
+            match *what {
+                server::Trace::Propose(Refused { ref error }) => {
                     let error = error.clone();
                     self.trail.step(id, moment.at, StepKind::Denied { member, error });
                     self.replying = Some(id);
                     return;
                 }
-                &What::Server(server::Trace::Alarm(of::Alarm::QuotaRefuses {
-                    size,
-                    cost,
-                    quota,
-                })) => {
-                    return self.trail.step(
-                        id,
-                        moment.at,
-                        StepKind::OverQuota { member, size, cost, quota },
-                    );
+                server::Trace::Alarm(of::Alarm::QuotaRefuses { size, cost, quota }) => {
+                    let step = StepKind::OverQuota { member, size, cost, quota };
+                    return self.trail.step(id, moment.at, step);
                 }
-                What::Server(server::Trace::Propose(ProposalWaits { request_id })) => {
-                    self.request_id = Some(*request_id);
+                server::Trace::Propose(ProposalWaits { request_id }) => {
+                    self.request_id = Some(request_id);
                     self.trail.step(id, moment.at, StepKind::Waits { member });
                     return;
                 }
-                What::Server(server::Trace::Propose(Proposed { request_id, bytes })) => {
-                    let bytes = *bytes;
+                server::Trace::Propose(Proposed { request_id, bytes }) => {
                     self.trail.step(id, moment.at, StepKind::Checked { member, bytes });
-                    return self.hand(id, moment, member, *request_id);
+                    return self.hand(id, moment, member, request_id);
                 }
                 _ => {}
             }
@@ -269,12 +243,7 @@ impl EntryWalk<'_> {
         self.request_id = Some(request_id);
         // an entry that was replaced is no longer in any log, but this moment may still tell its index
         self.index = self.find(id, request_id).or_else(|| appended(moment, member));
-        let since = if self.trail.steps.last().is_some_and(|step| step.moment == id) {
-            moment.at
-        } else {
-            self.trail.before()
-        };
-        self.trail.step(id, since, StepKind::Handed { member, request_id });
+        self.trail.after_last(id, StepKind::Handed { member, request_id });
     }
 
     /// Returns the index of the entry with this request ID. A member that applied the entry knows it, or else a log has it.
@@ -306,10 +275,11 @@ impl EntryWalk<'_> {
         if self.index.is_none() && handed.is_some_and(|step| step.moment == moment.cause) {
             self.index = appended(moment, leader);
         }
-        let brings = self.index.is_some_and(|index| appends(moment, index).is_some());
+        let brings = self
+            .index
+            .is_some_and(|index| all_appended(moment).any(|(_, entries)| entries.contains(&index)));
         if from == Peer::Member(member) && self.leader.is_none() && brings {
-            let since = self.trail.at(moment.cause);
-            self.trail.step(id, since, StepKind::PassedToLeader { member, leader });
+            self.trail.after_cause(id, StepKind::PassedToLeader { member, leader });
         }
     }
 
@@ -335,8 +305,7 @@ impl EntryWalk<'_> {
         };
         let promised = left.is_some_and(|left| left.traces.iter().any(promises));
         if promised && self.holders.contains(&from) && self.matched.insert(from) {
-            let since = self.trail.at(moment.cause);
-            self.trail.step(id, since, StepKind::Matched { leader, from, index });
+            self.trail.after_cause(id, StepKind::Matched { leader, from, index });
         }
     }
 
@@ -366,7 +335,7 @@ impl EntryWalk<'_> {
                     request_id, why, ..
                 }) if Some(*request_id) == self.request_id => {
                     let denied = StepKind::Denied { member: trace.member, error: why.error() };
-                    self.trail.step(id, self.trail.before(), denied);
+                    self.trail.after_last(id, denied);
                     self.replying = Some(id);
                 }
                 server::Trace::Apply(of::Apply::Applied {
@@ -378,20 +347,12 @@ impl EntryWalk<'_> {
                 }) if Some(*request_id) == self.request_id && self.member == Some(trace.member) => {
                     let (member, index, revision) = (trace.member, *index, *revision);
                     if *gates != server::Gates::default() {
-                        self.trail.step(
-                            id,
-                            self.trail.before(),
-                            StepKind::Gated { member, gates: *gates },
-                        );
+                        self.trail.after_last(id, StepKind::Gated { member, gates: *gates });
                     }
-                    self.trail.step(
-                        id,
-                        self.trail.before(),
-                        StepKind::Applied { member, index, revision },
-                    );
+                    self.trail.after_last(id, StepKind::Applied { member, index, revision });
                     store_steps(&mut self.trail, id, member, &moment.traces[at + 1..]);
                     self.replying = Some(id);
-                    self.trail.over = self.asker.is_none();
+                    self.trail.over = self.sender.is_none();
                 }
                 _ => self.entry(id, moment, trace.member, what),
             }
@@ -441,44 +402,31 @@ impl EntryWalk<'_> {
             })) if is_new(*from, *to) && has_it => {
                 self.committed = true;
                 let (leader, has) = (member, has(self.trail.timeline, matches, index));
-                self.trail.step(id, self.since(id), StepKind::Committed { leader, index, has });
+                self.trail.after_last(id, StepKind::Committed { leader, index, has });
             }
             server::Trace::Raft(raft::Trace::Log(Log::CommitLearned { from, to, .. }))
                 if is_new(*from, *to) && has_it && self.member == Some(member) =>
             {
-                let since = self.trail.at(moment.cause);
-                self.trail.step(id, since, StepKind::Learned { member, index });
+                self.trail.after_cause(id, StepKind::Learned { member, index });
             }
             _ => {}
         }
     }
+}
 
-    /// Returns the start of a step that may follow from an earlier step of the same moment.
-    fn since(&self, id: MomentId) -> Time {
-        match self.trail.steps.last() {
-            Some(step) if step.moment == id => step.at,
-            _ => self.trail.before(),
-        }
-    }
+/// Returns the entries that leaders append at this moment, each range with its leader.
+fn all_appended(moment: &Moment) -> impl Iterator<Item = (MachineId, RangeInclusive<Index>)> {
+    moment.traces.iter().filter_map(|trace| {
+pick!(*trace.raft()?,
+            raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. }) => (trace.member, first..=last))
+})
 }
 
 /// Returns the index of the entry that a leader appends at this moment, if it appends exactly one.
 fn appended(moment: &Moment, leader: MachineId) -> Option<Index> {
-    let mut all = moment.traces.iter().filter(|trace| trace.member == leader).filter_map(|trace| {
-        pick!(trace.raft()?,
-                raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. })
-                    => (*first, *last))
-    });
-    all.next().filter(|(first, last)| first == last && all.next().is_none()).map(|(first, _)| first)
-}
-
-/// Returns the leader that appends the entry with this index at this moment, if one does.
-fn appends(moment: &Moment, index: Index) -> Option<MachineId> {
-    moment.traces.iter().find_map(|trace| {
-        pick!(trace.raft()?,
-        raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. })
-            if (*first..=*last).contains(&index) => trace.member)
-    })
+    let mut all = all_appended(moment).filter(|(member, _)| *member == leader);
+    let (first, last) = all.next()?.1.into_inner();
+    (first == last && all.next().is_none()).then_some(first)
 }
 
 /// How many of a log's newest entries are searched for one that no member has applied yet.

@@ -6,18 +6,17 @@
 
 mod chain_walk;
 mod entry_walk;
+mod read_walk;
 mod step;
-mod store_steps;
 mod trail;
-mod walk;
 mod watch_walk;
 
-use super::{fate::Fate, member_log::MemberLog, why::answer::Answer};
+use super::{Answer, fate::Fate, member_log::MemberLog};
 use crate::{
     base::{Index, MachineId, Time},
     etcd::{
         lease::{self, LeaseId},
-        raft::message::{Entry, Message, MessageType},
+        raft::{Entry, Message, MessageType},
         server::{self, Request, api::codec::written_id},
     },
     sim::{
@@ -26,6 +25,7 @@ use crate::{
     },
 };
 pub use step::{PathStep, StepKind};
+use trail::Sender;
 
 /// Something that can be followed, and when it began.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -87,14 +87,14 @@ pub struct Round {
 /// Returns everything that can be followed up to the playhead, the newest first: all requests of clients and, from the last
 /// `RECENT` moments, the events for watchers and the expired leases.
 pub fn begun(timeline: &Timeline) -> impl Iterator<Item = Begun> + '_ {
-    let mut asked =
-        timeline.acts().iter().rev().filter_map(|act| asked(timeline, act.moment)).peekable();
+    let mut requests =
+        timeline.acts().iter().rev().filter_map(|act| request_at(timeline, act.moment)).peekable();
     let end = timeline.cursor() + 1;
     let recent = (end.saturating_sub(RECENT)..end).rev();
     let mut own = recent.filter_map(|id| by_itself(id, timeline.moment(id)?)).peekable();
-    std::iter::from_fn(move || match (asked.peek(), own.peek()) {
-        (Some(a), Some(b)) if a.id > b.id => asked.next(),
-        (Some(_), None) => asked.next(),
+    std::iter::from_fn(move || match (requests.peek(), own.peek()) {
+        (Some(a), Some(b)) if a.id > b.id => requests.next(),
+        (Some(_), None) => requests.next(),
         _ => own.next(),
     })
 }
@@ -127,10 +127,10 @@ pub fn run_to_next_step(timeline: &mut Timeline, id: MomentId) -> bool {
 
 /// Returns what began at a moment, if it can be followed.
 pub fn begun_at(timeline: &Timeline, id: MomentId) -> Option<Begun> {
-    asked(timeline, id).or_else(|| by_itself(id, timeline.moment(id)?))
+    request_at(timeline, id).or_else(|| by_itself(id, timeline.moment(id)?))
 }
 
-fn asked(timeline: &Timeline, id: MomentId) -> Option<Begun> {
+fn request_at(timeline: &Timeline, id: MomentId) -> Option<Begun> {
     let acts = timeline.acts();
     let act = &acts[acts.binary_search_by_key(&id, |act| act.moment).ok()?];
     if matches!(&act.action, Action::Call { call, .. } if call.task.is_some()) {
@@ -170,9 +170,9 @@ pub(super) fn is_write(request: &Request) -> bool {
 /// Follows something from its start, and returns its path.
 pub fn follow(timeline: &Timeline, begun: Begun) -> Path {
     match &begun.what {
-        Followed::Request { request, .. } if is_read(request) => walk::follow(timeline, begun),
-        Followed::Request { request, .. } if !is_write(request) => {
-            chain_walk::follow(timeline, begun)
+        &Followed::Request { client, number, ref request } if !is_write(request) => {
+            let walk = if is_read(request) { read_walk::follow } else { chain_walk::follow };
+            walk(timeline, begun, Sender { client, number })
         }
         Followed::Request { .. } | Followed::Expiry { .. } => entry_walk::follow(timeline, begun),
         Followed::Events { .. } => watch_walk::follow(timeline, begun),
@@ -185,8 +185,8 @@ pub(super) fn member(timeline: &Timeline, path: &Path) -> MachineId {
         Followed::Request { client, .. } => {
             let arrived =
                 |step: &PathStep| pick!(step.what, StepKind::Arrived { member, .. } => member);
-            let asked = || timeline.world().client(client)?.asked();
-            path.steps.iter().rev().find_map(arrived).or_else(asked).unwrap_or(MachineId(1))
+            let endpoint = || timeline.world().client(client)?.asked();
+            path.steps.iter().rev().find_map(arrived).or_else(endpoint).unwrap_or(MachineId(1))
         }
         Followed::Events { member, .. } => member,
         Followed::Expiry { leader, .. } => leader,

@@ -186,13 +186,9 @@ fn verdicts(gates: Gates) -> Text {
         (Gate::Auth, text!("permission")),
         (Gate::Quota, text!("quota")),
     ];
-    let asked = all.into_iter().filter(|(gate, _)| gates.asked(*gate));
-    Text::join(
-        asked
-            .map(|(gate, name)| name + if gates.closed == Some(gate) { " ✗" } else { " ✓" })
-            .collect(),
-        ", ",
-    )
+    let checked = all.into_iter().filter(|(gate, _)| gates.asked(*gate));
+    let mark = |gate| if gates.closed == Some(gate) { " ✗" } else { " ✓" };
+    Text::join(checked.map(|(gate, name)| name + mark(gate)).collect(), ", ")
 }
 
 /// Formats the name of a decision, such as `became-leader`.

@@ -3,7 +3,11 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
 
-use super::{Begun, Followed, Path, Round, step::StepKind, store_steps::store_steps, trail::Trail};
+use super::{
+    Begun, Followed, Path, Round,
+    step::StepKind,
+    trail::{Trail, store_steps},
+};
 use crate::{
     base::{MachineId, collections::small::SmallSet},
     etcd::{
@@ -54,25 +58,26 @@ fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> SmallS
     let mut entry = None;
     for (place, trace) in moment.traces.iter().enumerate() {
         let What::Server(what) = &trace.what else { continue };
-        match what {
+        match *what {
             server::Trace::Raft(raft::Trace::Log(Log::CommitLearned { to, .. })) => {
-                trail.step(id, since, StepKind::Learned { member, index: *to });
+                trail.step(id, since, StepKind::Learned { member, index: to });
             }
-            server::Trace::Raft(raft::Trace::Log(Log::CommitAdvanced { to, matches, .. })) => {
-                let (leader, index) = (trace.member, *to);
-                let has = super::walk::has(trail.timeline, matches, index);
+            server::Trace::Raft(raft::Trace::Log(Log::CommitAdvanced {
+                to, ref matches, ..
+            })) => {
+                let (leader, index) = (trace.member, to);
+                let has = super::read_walk::has(trail.timeline, matches, index);
                 trail.step(id, since, StepKind::Committed { leader, index, has });
             }
             server::Trace::Apply(of::Apply::Applied { index, revision, .. }) => {
-                entry = Some((place, *index, *revision));
+                entry = Some((place, index, revision));
             }
             server::Trace::Watch(of::Watch::CaughtUp { watchers, revision, .. }) => {
-                let (watchers, revision) = (*watchers, *revision);
                 trail.step(id, since, StepKind::CaughtUp { member, watchers, revision });
             }
             server::Trace::Watch(of::Watch::EventsSent { client, watch_id, events, revision }) => {
                 if let Peer::Client(client) = client {
-                    clients.insert(*client);
+                    clients.insert(client);
                 }
                 match entry.take() {
                     // the traces after the entry also say which watchers get its events
@@ -80,13 +85,11 @@ fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> SmallS
                         trail.step(id, at, StepKind::Applied { member, index, revision });
                         store_steps(trail, id, member, &moment.traces[place + 1..]);
                     }
-                    None if knows(trail, *client, *watch_id, *revision) => {}
+                    None if knows(trail, client, watch_id, revision) => {}
                     None => {
-                        let (client, watch_id) = (*client, *watch_id);
-                        let (events, revision) = (*events, *revision);
-                        let told =
+                        let step =
                             StepKind::Notified { member, client, watch_id, events, revision };
-                        trail.step(id, at, told);
+                        trail.step(id, at, step);
                     }
                 }
             }

@@ -1,8 +1,9 @@
 //! The steps in which a committed entry changes the store, the leases and the database.
 
 use super::{
-    Kind, lease,
-    teller::{KEYS, Teller, find, short},
+    Kind,
+    builder::{Builder, KEYS, find, short},
+    lease,
 };
 use crate::{
     base::{Bytes, Index, Peer, Text, ToText},
@@ -25,18 +26,18 @@ struct Change<'a> {
 }
 
 /// Adds everything that follows from applying an entry, down to the database.
-pub(super) fn tell(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
-    teller.story.focus.index = Some(index);
-    let decisions = of_entry(teller, moment, index);
-    let changes = store(teller, moment, index, &decisions);
-    let is_stored = lease::applied(teller, moment, &decisions) || changes;
-    if compaction(teller, moment, &decisions) {
+pub(super) fn add_steps(builder: &mut Builder<'_>, moment: MomentId, index: Index) {
+    builder.story.focus.index = Some(index);
+    let decisions = of_entry(builder, moment, index);
+    let changes = store(builder, moment, index, &decisions);
+    let is_stored = lease::applied(builder, moment, &decisions) || changes;
+    if compaction(builder, moment, &decisions) {
         return;
     }
     let failed = |what: &&Trace| pick!(what, Trace::Apply(Apply::ApplyFailed { error, .. }) => error.to_text());
     if let Some(error) = decisions.iter().find_map(failed).filter(|_| !is_stored) {
-        let headline = text!("Your request fails at {}.", teller.story.member);
-        teller.step(moment, Kind::Refused, [text!("It fails"), headline, error]);
+        let headline = text!("Your request fails at {}.", builder.story.member);
+        builder.step(moment, Kind::Refused, [text!("It fails"), headline, error]);
         return;
     }
     if !is_stored {
@@ -45,14 +46,14 @@ pub(super) fn tell(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
             text!("Entry {} is applied, but changes no key.", index),
             text!("Only a change to a key makes a new revision."),
         ];
-        teller.step(moment, Kind::Unchanged, words);
+        builder.step(moment, Kind::Unchanged, words);
         return;
     }
-    notified(teller, moment, &decisions);
-    let Some(written) = batch_written(teller, moment, index) else { return };
-    let text = match teller.has(Kind::Revoked) {
+    notified(builder, moment, &decisions);
+    let Some(written) = batch_written(builder, moment, index) else { return };
+    let text = match builder.has(Kind::Revoked) {
         true => text!("The lease's row is deleted too, so this batch doesn't wait for its 100 ms."),
-        false if teller.has(Kind::Deleted) => {
+        false if builder.has(Kind::Deleted) => {
             text!("A tombstone is a row too. The old values stay until a compaction removes them.")
         }
         false => text!(
@@ -60,31 +61,35 @@ pub(super) fn tell(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
         ),
     };
     let headline = text!("The batch goes into the database file.");
-    teller.step(written, Kind::Batch, [text!("The batch is written"), headline, text]);
+    builder.step(written, Kind::Batch, [text!("The batch is written"), headline, text]);
 }
 
 /// Returns the moment at which the database file has an entry. Until then, the story isn't over.
 pub(super) fn batch_written(
-    teller: &mut Teller<'_>,
+    builder: &mut Builder<'_>,
     from: MomentId,
     entry: Index,
 ) -> Option<MomentId> {
-    let written = find!(teller.since(from), Trace::Database(Database::BatchCommitted { index, .. }) if index >= entry => ());
-    teller.story.over &= written.is_some();
+    let written = find!(builder.since(from), Trace::Database(Database::BatchCommitted { index, .. }) if index >= entry => ());
+    builder.story.over &= written.is_some();
     written.map(|(moment, ())| moment)
 }
 
 /// Returns the member's decisions from applying this entry up to the next one.
-pub(super) fn of_entry<'a>(teller: &Teller<'a>, moment: MomentId, entry: Index) -> Vec<&'a Trace> {
+pub(super) fn of_entry<'a>(
+    builder: &Builder<'a>,
+    moment: MomentId,
+    entry: Index,
+) -> Vec<&'a Trace> {
     let applied = |what: &Trace| pick!(*what, Trace::Apply(Apply::Applied { index, .. }) => index);
-    let all = teller.during(moment).map(|(_, what)| what);
+    let all = builder.during(moment).map(|(_, what)| what);
     let all = all.skip_while(|what| applied(what) != Some(entry));
     all.take_while(|what| applied(what).is_none_or(|index| index == entry)).collect()
 }
 
 /// Adds the steps of the keys that change. Returns false if there are none.
 pub(super) fn store(
-    teller: &mut Teller<'_>,
+    builder: &mut Builder<'_>,
     moment: MomentId,
     index: Index,
     decisions: &[&Trace],
@@ -93,7 +98,7 @@ pub(super) fn store(
     for what in decisions {
         match what {
             Trace::Apply(Apply::TxnDecided { failed, compares }) if *compares > 0 => {
-                compared(teller, moment, failed.as_deref().map(|(compare, _)| compare));
+                compared(builder, moment, failed.as_deref().map(|(compare, _)| compare));
             }
             Trace::Mvcc(mvcc::Trace::KeyPut { key, revision, version, .. }) => {
                 changes.push(Change { key, revision: revision.main, version: Some(*version) });
@@ -105,7 +110,7 @@ pub(super) fn store(
         }
     }
     let Some(&Change { revision, .. }) = changes.first() else { return false };
-    let (count, focus) = (changes.len(), &mut teller.story.focus);
+    let (count, focus) = (changes.len(), &mut builder.story.focus);
     (focus.revision, focus.changes) = (Some(revision), count as i64);
     focus.keys = changes.iter().take(KEYS).map(|change| change.key.clone()).collect();
     let (headline, text) = match count {
@@ -126,15 +131,15 @@ pub(super) fn store(
         ),
     };
     let title = text!("{} becomes revision {}", index, revision);
-    teller.step(moment, Kind::Applied, [title, headline, text]).revision = Some(revision);
+    builder.step(moment, Kind::Applied, [title, headline, text]).revision = Some(revision);
     let kind =
         if changes.iter().any(|it| it.version.is_some()) { Kind::Put } else { Kind::Deleted };
-    teller.step(moment, kind, indexed(&changes, kind)).revision = Some(revision);
+    builder.step(moment, kind, indexed(&changes, kind)).revision = Some(revision);
     true
 }
 
-fn compared(teller: &mut Teller<'_>, moment: MomentId, failed: Option<&Compare>) {
-    let first = pick!(&teller.story.focus.request, Some(Request::Txn(txn)) => txn.compare.first());
+fn compared(builder: &mut Builder<'_>, moment: MomentId, failed: Option<&Compare>) {
+    let first = pick!(&builder.story.focus.request, Some(Request::Txn(txn)) => txn.compare.first());
     let shown = |compare: &Compare| format!("`{compare}`");
     let title = match (failed.map(shown), first.flatten().map(shown)) {
         (Some(compare), _) if compare.len() <= COMPARE => text!("{} is false", compare),
@@ -148,7 +153,7 @@ fn compared(teller: &mut Teller<'_>, moment: MomentId, failed: Option<&Compare>)
     let text = text!(
         "Every member decides that by itself, when it applies the entry. Nothing can come in between."
     );
-    teller.step(moment, Kind::Compared, [title, headline, text]);
+    builder.step(moment, Kind::Compared, [title, headline, text]);
 }
 
 /// Returns the words for what the key index and the batch get.
@@ -182,14 +187,14 @@ fn indexed(changes: &[Change<'_>], kind: Kind) -> [Text; 3] {
 }
 
 /// Adds the step in which a watcher is sent the event: the one that is followed, or else the first.
-pub(super) fn notified(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) {
-    let (me, wanted) = (teller.story.member, teller.story.focus.watcher);
+pub(super) fn notified(builder: &mut Builder<'_>, moment: MomentId, decisions: &[&Trace]) {
+    let (me, wanted) = (builder.story.member, builder.story.focus.watcher);
     let watcher = decisions.iter().find_map(|what| {
         pick!(**what, Trace::Watch(Watch::EventsSent { client: Peer::Client(client), .. })
             if wanted.is_none_or(|wanted| wanted == client) => client)
     });
     let Some(client) = watcher else { return };
-    teller.story.focus.watcher = Some(client);
+    builder.story.focus.watcher = Some(client);
     let words = [
         text!("An event for c{}", client),
         text!("{} sends c{} the event.", me, client),
@@ -197,20 +202,20 @@ pub(super) fn notified(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&
             "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
         ),
     ];
-    teller.step(moment, Kind::Notified, words);
+    builder.step(moment, Kind::Notified, words);
 }
 
 /// Adds the steps of a compaction. Returns false if the entry isn't one.
-fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -> bool {
+fn compaction(builder: &mut Builder<'_>, moment: MomentId, decisions: &[&Trace]) -> bool {
     let line = |what: &&Trace| pick!(**what, Trace::Mvcc(mvcc::Trace::CompactionScheduled { revision, .. }) => revision);
     let Some(line) = decisions.iter().find_map(line) else { return false };
-    teller.story.focus.revision = Some(line);
+    builder.story.focus.revision = Some(line);
     let words = [
         text!("No reads before {}", line),
         text!("Revisions before {} can't be read any more.", line),
         text!("No key changes, so there's no new revision. What's left is cleaning up."),
     ];
-    teller.step(moment, Kind::Line, words);
+    builder.step(moment, Kind::Line, words);
     let words = [
         text!("The key index is trimmed"),
         text!("The key index forgets what no read can reach."),
@@ -220,9 +225,9 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
             line
         ),
     ];
-    teller.step(moment, Kind::Trimmed, words);
-    let finished = find!(teller.since(moment), Trace::Mvcc(mvcc::Trace::CompactionFinished { revision, deleted, .. }) if revision == line => deleted);
-    teller.story.over &= finished.is_some();
+    builder.step(moment, Kind::Trimmed, words);
+    let finished = find!(builder.since(moment), Trace::Mvcc(mvcc::Trace::CompactionFinished { revision, deleted, .. }) if revision == line => deleted);
+    builder.story.over &= finished.is_some();
     let Some((finished, deleted)) = finished else { return true };
     let words = [
         text!("Rows are deleted"),
@@ -231,10 +236,10 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
             "A row stays only if the key index still knows its revision. The log and the WAL aren't touched."
         ),
     ];
-    teller.step(finished, Kind::Swept, words);
-    let txid = teller.during(finished).filter_map(|(_, what)| pick!(*what, Trace::Database(Database::BatchCommitting { txid, .. }) => txid)).last();
-    let written = find!(teller.since(finished), Trace::Database(Database::BatchCommitted { txid: done, .. }) if Some(done) >= txid => ());
-    teller.story.over &= written.is_some();
+    builder.step(finished, Kind::Swept, words);
+    let txid = builder.during(finished).filter_map(|(_, what)| pick!(*what, Trace::Database(Database::BatchCommitting { txid, .. }) => txid)).last();
+    let written = find!(builder.since(finished), Trace::Database(Database::BatchCommitted { txid: done, .. }) if Some(done) >= txid => ());
+    builder.story.over &= written.is_some();
     if let Some((written, ())) = written {
         let words = [
             text!("The file doesn't shrink"),
@@ -243,7 +248,7 @@ fn compaction(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -
                 "BoltDB keeps free pages and uses them for later writes. Only `defrag` gives them back."
             ),
         ];
-        teller.step(written, Kind::Pages, words);
+        builder.step(written, Kind::Pages, words);
     }
     true
 }

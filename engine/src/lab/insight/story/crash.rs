@@ -2,19 +2,19 @@
 
 use super::{
     Kind,
-    teller::{Teller, find},
+    builder::{Builder, find},
 };
 use crate::etcd::server::{
     Trace,
     trace::{Apply, Boot},
 };
 
-pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
-    let (me, moment) = (teller.story.member, teller.story.id);
-    let before = teller.server_at(moment - 1)?;
+pub(super) fn add_steps(builder: &mut Builder<'_>) -> Option<()> {
+    let (me, moment) = (builder.story.member, builder.story.id);
+    let before = builder.server_at(moment - 1)?;
     let (revision, in_file) = (before.store().revision(), before.revision_in_file());
     let index = before.index_of_revision(revision).filter(|_| revision > in_file);
-    (teller.story.focus.revision, teller.story.focus.index) = (Some(revision), index);
+    (builder.story.focus.revision, builder.story.focus.index) = (Some(revision), index);
     if index.is_some() {
         let words = [
             text!("Revision {} is only in memory", revision),
@@ -26,7 +26,7 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
                 in_file
             ),
         ];
-        teller.step(moment - 1, Kind::AtRisk, words);
+        builder.step(moment - 1, Kind::AtRisk, words);
     }
     let words = [
         text!("Memory is gone"),
@@ -36,8 +36,8 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
             before.stable_index()
         ),
     ];
-    teller.step(moment, Kind::Crashed, words);
-    let boot = find!(teller.since(moment), Trace::Boot(Boot::Restarted { commit, last, ref stored, .. }) => (commit, last, stored.consistent));
+    builder.step(moment, Kind::Crashed, words);
+    let boot = find!(builder.since(moment), Trace::Boot(Boot::Restarted { commit, last, ref stored, .. }) => (commit, last, stored.consistent));
     let Some((boot, (commit, last, consistent))) = boot else { return Some(()) };
     let words = [
         text!("The log is read back"),
@@ -48,8 +48,8 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
             commit
         ),
     ];
-    teller.step(boot, Kind::Replayed, words);
-    let restored = teller.server_at(boot)?.revision_in_file();
+    builder.step(boot, Kind::Replayed, words);
+    let restored = builder.server_at(boot)?.revision_in_file();
     let words = [
         text!("The key index is rebuilt"),
         text!("It rebuilds the key index from the database."),
@@ -58,11 +58,11 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
             consistent
         ),
     ];
-    teller.step(boot, Kind::Restored, words).revision = Some(restored);
-    teller.story.over = true;
+    builder.step(boot, Kind::Restored, words).revision = Some(restored);
+    builder.story.over = true;
     let Some(index) = index.filter(|index| *index > consistent) else { return Some(()) };
-    let applied = find!(teller.since(boot), Trace::Apply(Apply::Applied { index: at, .. }) if at == index => ());
-    teller.story.over = applied.is_some();
+    let applied = find!(builder.since(boot), Trace::Apply(Apply::Applied { index: at, .. }) if at == index => ());
+    builder.story.over = applied.is_some();
     if let Some((applied, ())) = applied {
         let words = [
             text!("Entry {} is applied again", index),
@@ -73,7 +73,7 @@ pub(super) fn tell(teller: &mut Teller<'_>) -> Option<()> {
                 index
             ),
         ];
-        teller.step(applied, Kind::Reapplied, words);
+        builder.step(applied, Kind::Reapplied, words);
     }
     Some(())
 }

@@ -2,7 +2,7 @@
 
 use super::{
     Kind, Story,
-    teller::{KEYS, Teller, find},
+    builder::{Builder, KEYS, find},
 };
 use crate::{
     etcd::{
@@ -13,8 +13,8 @@ use crate::{
 };
 
 /// Adds the step of an entry that grants or revokes a lease. Returns false if it does neither.
-pub(super) fn applied(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&Trace]) -> bool {
-    let me = teller.story.member;
+pub(super) fn applied(builder: &mut Builder<'_>, moment: MomentId, decisions: &[&Trace]) -> bool {
+    let me = builder.story.member;
     let found = decisions.iter().find_map(|what| match **what {
         Trace::Lease(lease::Trace::Granted { id, ttl, .. }) => {
             let words = [
@@ -35,18 +35,18 @@ pub(super) fn applied(teller: &mut Teller<'_>, moment: MomentId, decisions: &[&T
         _ => None,
     });
     let Some((id, kind, words)) = found else { return false };
-    teller.story.focus.lease = Some(id);
-    teller.step(moment, kind, words);
+    builder.story.focus.lease = Some(id);
+    builder.step(moment, kind, words);
     true
 }
 
 /// Adds the steps up to the moment at which the leader finds that a lease has expired.
-pub(super) fn expires(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
-    let (me, details) = (teller.story.member, std::mem::take(&mut teller.details));
-    let at = teller.timeline.moment(moment).map(|moment| moment.at).unwrap_or_default();
-    let earlier = teller.timeline.moments().partition_point(|it| it.at + BEFORE < at);
-    countdown(teller, (earlier as MomentId).min(moment - 1), id);
-    teller.details = details;
+pub(super) fn expires(builder: &mut Builder<'_>, moment: MomentId, id: LeaseId) {
+    let (me, details) = (builder.story.member, std::mem::take(&mut builder.details));
+    let at = builder.timeline.moment(moment).map(|moment| moment.at).unwrap_or_default();
+    let earlier = builder.timeline.moments().partition_point(|it| it.at + BEFORE < at);
+    countdown(builder, (earlier as MomentId).min(moment - 1), id);
+    builder.details = details;
     let words = [
         text!("Expired, but the keys remain"),
         text!("{} finds that the lease has expired.", me),
@@ -54,15 +54,15 @@ pub(super) fn expires(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
             "It checks every 500 ms. The keys can still be read, because a clock alone never deletes anything."
         ),
     ];
-    teller.step(moment, Kind::Expired, words);
+    builder.step(moment, Kind::Expired, words);
 }
 
 /// Adds the step that shows the lease running out, if the member counts its time at that moment.
-fn countdown(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
-    teller.story.focus.lease = Some(id);
-    let Some(server) = teller.server_at(moment) else { return };
+fn countdown(builder: &mut Builder<'_>, moment: MomentId, id: LeaseId) {
+    builder.story.focus.lease = Some(id);
+    let Some(server) = builder.server_at(moment) else { return };
     let Some(lease) = server.lessor().lookup(id).filter(|it| it.expiry.is_some()) else { return };
-    teller.story.focus.keys = lease.keys.iter().take(KEYS).cloned().collect();
+    builder.story.focus.keys = lease.keys.iter().take(KEYS).cloned().collect();
     let words = [
         text!("The lease runs down"),
         text!("The lease's time is running out."),
@@ -70,7 +70,7 @@ fn countdown(teller: &mut Teller<'_>, moment: MomentId, id: LeaseId) {
             "A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."
         ),
     ];
-    teller.step(moment, Kind::Countdown, words);
+    builder.step(moment, Kind::Countdown, words);
 }
 
 /// Returns the story of the first keepalive of a command. It plays at the leader, wherever the client sends it.
@@ -80,21 +80,21 @@ pub(super) fn keep_alive(
     lease: LeaseId,
     request: &Request,
 ) -> Story {
-    let mut teller = Teller::new(timeline, id, timeline.world().leader().unwrap_or_default());
-    let renewed = find!(teller.everywhere(id), Trace::Lease(lease::Trace::Renewed { id, ttl }) if id == lease => ttl);
-    let Some((moment, ttl)) = renewed else { return teller.end() };
+    let mut builder = Builder::new(timeline, id, timeline.world().leader().unwrap_or_default());
+    let renewed = find!(builder.everywhere(id), Trace::Lease(lease::Trace::Renewed { id, ttl }) if id == lease => ttl);
+    let Some((moment, ttl)) = renewed else { return builder.end() };
     let mut traces = timeline.moment(moment).into_iter().flat_map(|moment| &moment.traces);
     let leader = traces.find(|trace| matches!(trace.what, What::Server(Trace::Lease(_))));
     let me = leader.map(|trace| trace.member).unwrap_or_default();
-    (teller.story.member, teller.story.over) = (me, true);
-    teller.story.focus.request = Some(request.clone());
-    countdown(&mut teller, id, lease);
+    (builder.story.member, builder.story.over) = (me, true);
+    builder.story.focus.request = Some(request.clone());
+    countdown(&mut builder, id, lease);
     let words = [
         text!("A keepalive arrives"),
         text!("Your keepalive reaches the leader."),
         text!("A follower would pass it on, because it doesn't know how much time is left."),
     ];
-    teller.step(moment, Kind::Arrives, words);
+    builder.step(moment, Kind::Arrives, words);
     let words = [
         text!("{} s again", ttl),
         text!("The lease has its {} seconds again.", ttl),
@@ -102,8 +102,8 @@ pub(super) fn keep_alive(
             "That's no entry, and nothing is written. A new leader simply gives every lease its full time."
         ),
     ];
-    teller.step(moment, Kind::Renewed, words);
-    teller.end()
+    builder.step(moment, Kind::Renewed, words);
+    builder.end()
 }
 
 /// How long before an expiry is found its story begins.

@@ -9,12 +9,12 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a story picks its steps out of all events")]
 
 mod apply;
+mod builder;
 mod crash;
 mod kind;
 mod lease;
 mod read;
 mod snapshot;
-mod teller;
 mod watch;
 mod write;
 
@@ -33,8 +33,8 @@ use crate::{
     },
     sim::{Action, ClientId, MomentId, What, timeline::Timeline, trace::Machine},
 };
+use builder::Builder;
 pub use kind::Kind;
-use teller::Teller;
 
 /// One thing, followed through one member.
 #[derive(Clone, PartialEq, Debug)]
@@ -101,7 +101,7 @@ impl Story {
         if let Some(Action::Call { client, call }) = act {
             match &call.task {
                 Some(Task::Watch { create, interactive: false, .. }) => {
-                    return Some(watch::tell(timeline, id, *client, create));
+                    return Some(watch::story(timeline, id, *client, create));
                 }
                 Some(Task::KeepAlive { id: lease, .. }) => {
                     return Some(lease::keep_alive(timeline, id, *lease, &call.request));
@@ -121,21 +121,21 @@ impl Story {
     /// Returns the story of a request, of events for watchers, or of a lease that expires.
     pub fn of(timeline: &Timeline, begun: Begun) -> Story {
         let path = path::follow(timeline, begun);
-        let mut teller = Teller::new(timeline, path.id, path::member(timeline, &path));
-        (teller.story.over, teller.story.waits) = (path.over, path.waits.clone());
-        teller.story.fate.clone_from(&path.fate);
+        let mut builder = Builder::new(timeline, path.id, path::member(timeline, &path));
+        (builder.story.over, builder.story.waits) = (path.over, path.waits.clone());
+        builder.story.fate.clone_from(&path.fate);
         match &path.what {
             Followed::Request { request, .. } => {
-                teller.story.focus.request = Some(request.clone());
+                builder.story.focus.request = Some(request.clone());
                 match path::is_write(request) {
-                    true => write::tell(&mut teller, &path),
-                    false => read::tell(&mut teller, &path, request),
+                    true => write::add_steps(&mut builder, &path),
+                    false => read::add_steps(&mut builder, &path, request),
                 }
             }
-            Followed::Expiry { .. } => write::tell(&mut teller, &path),
-            Followed::Events { .. } => watch::events(&mut teller, &path),
+            Followed::Expiry { .. } => write::add_steps(&mut builder, &path),
+            Followed::Events { .. } => watch::events(&mut builder, &path),
         }
-        teller.end()
+        builder.end()
     }
 
     /// Returns the newest story that has had a step of this [kind](Kind::name) by now, and the place of that step.
@@ -166,22 +166,22 @@ const STORIES_MAX: usize = 300;
 fn of_disk(timeline: &Timeline, id: MomentId) -> Option<Story> {
     // the later decision of a moment is the rarer one
     timeline.moment(id)?.traces.iter().rev().find_map(|trace| {
-        let mut teller = Teller::new(timeline, id, trace.member);
+        let mut builder = Builder::new(timeline, id, trace.member);
         match &trace.what {
-            What::Machine(Machine::CrashLost { .. }) => crash::tell(&mut teller)?,
+            What::Machine(Machine::CrashLost { .. }) => crash::add_steps(&mut builder)?,
             What::Server(server::Trace::Wal(wal::Trace::Cut { .. })) => {
-                snapshot::segment(&mut teller)?;
+                snapshot::segment(&mut builder)?;
             }
             &What::Server(server::Trace::Snapshot(Snapshot::SnapshotTriggered {
                 applied,
                 count,
                 ..
-            })) => snapshot::take(&mut teller, applied, count),
+            })) => snapshot::take(&mut builder, applied, count),
             &What::Server(server::Trace::Snapshot(Snapshot::SnapshotSending {
                 to, index, ..
-            })) => snapshot::send(&mut teller, to, index)?,
+            })) => snapshot::send(&mut builder, to, index)?,
             _ => return None,
         }
-        Some(teller.end())
+        Some(builder.end())
     })
 }

@@ -3,7 +3,7 @@
 
 use super::{
     Kind,
-    teller::{KEYS, Teller, find, machines, short},
+    builder::{Builder, KEYS, find, machines, short},
     write,
 };
 use crate::{
@@ -16,37 +16,34 @@ use crate::{
     sim::MomentId,
 };
 
-pub(super) fn tell(teller: &mut Teller<'_>, path: &Path, request: &Request) {
+pub(super) fn add_steps(builder: &mut Builder<'_>, path: &Path, request: &Request) {
     let range = pick!(request, Request::Range(range) => range);
     let is_read = range.is_some() || matches!(request, Request::Txn(_));
-    let arrived = path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
-    let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
-    teller.details.extend_from_slice(earlier);
-    for step in steps {
-        teller.details.push(step.clone());
+    for step in builder.last_attempt(path) {
+        builder.details.push(step.clone());
         let moment = step.moment;
         match step.what {
-            _ if teller.of_any_request(step) => {}
-            StepKind::Replied { .. } if teller.failed(moment) => {}
-            _ if !is_read => teller.other(step),
+            _ if builder.of_any_request(step) => {}
+            StepKind::Replied { .. } if builder.failed(moment) => {}
+            _ if !is_read => builder.other(step),
             StepKind::Arrived { .. } => {
                 let is_local = range.is_some_and(|range| range.serializable);
-                arrives(teller, moment, is_local);
-                range.into_iter().filter(|_| is_local).for_each(|it| look_up(teller, moment, it));
+                arrives(builder, moment, is_local);
+                range.into_iter().filter(|_| is_local).for_each(|it| look_up(builder, moment, it));
             }
-            StepKind::Served { member, index, .. } if member == teller.story.member => {
-                caught_up(teller, moment, index);
-                range.into_iter().for_each(|range| look_up(teller, moment, range));
+            StepKind::Served { member, index, .. } if member == builder.story.member => {
+                caught_up(builder, moment, index);
+                range.into_iter().for_each(|range| look_up(builder, moment, range));
             }
-            StepKind::Replied { .. } => answered(teller, moment, range),
-            _ => confirms(teller, step),
+            StepKind::Replied { .. } => answered(builder, moment, range),
+            _ => confirms(builder, step),
         }
     }
 }
 
-fn arrives(teller: &mut Teller<'_>, moment: MomentId, is_local: bool) {
-    let me = teller.story.member;
-    let (headline, text) = match teller.server_at(moment).is_some_and(|it| it.is_leader()) {
+fn arrives(builder: &mut Builder<'_>, moment: MomentId, is_local: bool) {
+    let me = builder.story.member;
+    let (headline, text) = match builder.server_at(moment).is_some_and(|it| it.is_leader()) {
         _ if is_local => (
             text!("You ask {} for a serializable read.", me),
             text!(
@@ -66,12 +63,12 @@ fn arrives(teller: &mut Teller<'_>, moment: MomentId, is_local: bool) {
             ),
         ),
     };
-    teller.step(moment, Kind::ReadArrives, [text!("Your read arrives"), headline, text]);
+    builder.step(moment, Kind::ReadArrives, [text!("Your read arrives"), headline, text]);
 }
 
 /// Adds a step in which the member makes sure that its store is new enough.
-fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
-    let (me, moment) = (teller.story.member, step.moment);
+fn confirms(builder: &mut Builder<'_>, step: &PathStep) {
+    let (me, moment) = (builder.story.member, step.moment);
     match step.what {
         StepKind::Forwarded { leader, .. } => {
             let words = [
@@ -81,7 +78,7 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                     "This is ReadIndex. Nothing is added to the log, and nothing is written to disk."
                 ),
             ];
-            teller.step(moment, Kind::ReadIndex, words);
+            builder.step(moment, Kind::ReadIndex, words);
         }
         StepKind::Held { leader, .. } => {
             let words = [
@@ -91,10 +88,10 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                     "A new leader only knows how far the log is committed once it has committed an entry of its own."
                 ),
             ];
-            teller.step(moment, Kind::Waits, words);
+            builder.step(moment, Kind::Waits, words);
         }
         StepKind::Noted { leader, index, .. } => {
-            teller.story.focus.index = Some(index);
+            builder.story.focus.index = Some(index);
             let words = [
                 text!("Heartbeats go out"),
                 text!("{} checks that it's still the leader.", leader),
@@ -103,7 +100,7 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                     index
                 ),
             ];
-            teller.step(moment, Kind::Heartbeats, words);
+            builder.step(moment, Kind::Heartbeats, words);
         }
         StepKind::Confirmed { leader, index, ref acks } => {
             let words = [
@@ -115,10 +112,10 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                     index
                 ),
             ];
-            teller.step(moment, Kind::Confirmed, words).acks = machines(acks);
+            builder.step(moment, Kind::Confirmed, words).acks = machines(acks);
         }
         StepKind::Trusted { leader, index } => {
-            teller.story.focus.index = Some(index);
+            builder.story.focus.index = Some(index);
             let words = [
                 text!("No heartbeats"),
                 text!("{} trusts that it's still the leader.", leader),
@@ -127,19 +124,19 @@ fn confirms(teller: &mut Teller<'_>, step: &PathStep) {
                     index
                 ),
             ];
-            teller.step(moment, Kind::Trusted, words);
+            builder.step(moment, Kind::Trusted, words);
         }
         // the leader reads for this member, whose own store doesn't matter
-        StepKind::Known { .. } if teller.has(Kind::PassedOn) => {}
-        StepKind::Known { index, applied, .. } => known(teller, moment, index, applied),
-        _ => in_other_modes(teller, step),
+        StepKind::Known { .. } if builder.has(Kind::PassedOn) => {}
+        StepKind::Known { index, applied, .. } => known(builder, moment, index, applied),
+        _ => in_other_modes(builder, step),
     }
 }
 
 /// Adds the step in which the member learns the read index.
-fn known(teller: &mut Teller<'_>, moment: MomentId, index: Index, applied: Index) {
-    let me = teller.story.member;
-    teller.story.focus.index = Some(index);
+fn known(builder: &mut Builder<'_>, moment: MomentId, index: Index, applied: Index) {
+    let me = builder.story.member;
+    builder.story.focus.index = Some(index);
     let title = text!("The read index is {}", index);
     let (kind, headline, text) = match applied < index {
         true => (
@@ -155,15 +152,15 @@ fn known(teller: &mut Teller<'_>, moment: MomentId, index: Index, applied: Index
             text!("So its store has every write that was confirmed before you asked."),
         ),
     };
-    teller.step(moment, kind, [title, headline, text]);
+    builder.step(moment, kind, [title, headline, text]);
 }
 
 /// Adds a step of a read that goes through the log, or to the leader.
-fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
-    let (me, moment) = (teller.story.member, step.moment);
+fn in_other_modes(builder: &mut Builder<'_>, step: &PathStep) {
+    let (me, moment) = (builder.story.member, step.moment);
     match step.what {
         StepKind::Appended { leader, index } => {
-            teller.story.focus.index = Some(index);
+            builder.story.focus.index = Some(index);
             let words = [
                 text!("The read is entry {}", index),
                 text!("Your read becomes entry {}.", index),
@@ -172,11 +169,11 @@ fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
                 ),
             ];
             let kind = if leader == me { Kind::Appended } else { Kind::PassedToLeader };
-            teller.step(moment, kind, words);
-            write::on_disk(teller, moment, index);
+            builder.step(moment, kind, words);
+            write::on_disk(builder, moment, index);
         }
         StepKind::Committed { leader, index, ref has } => {
-            write::committed(teller, moment, (leader, index), has);
+            write::committed(builder, moment, leader, index, has);
         }
         StepKind::PassedOn { leader, .. } => {
             let words = [
@@ -186,7 +183,7 @@ fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
                     "In this mode, the leader answers every read. etcd doesn't do that, because the leader would have all the work."
                 ),
             ];
-            teller.step(moment, Kind::PassedOn, words);
+            builder.step(moment, Kind::PassedOn, words);
         }
         StepKind::HandedBack { leader, .. } => {
             let words = [
@@ -194,46 +191,41 @@ fn in_other_modes(teller: &mut Teller<'_>, step: &PathStep) {
                 text!("The value comes from {}'s store.", leader),
                 text!("{} only hands it on. Its own store isn't read.", me),
             ];
-            teller.step(moment, Kind::HandedBack, words);
+            builder.step(moment, Kind::HandedBack, words);
         }
         _ => {}
     }
 }
 
 /// Adds the step in which the member applies the entry that the read has waited for.
-fn caught_up(teller: &mut Teller<'_>, moment: MomentId, index: Index) {
-    if teller.has(Kind::Behind) || teller.has(Kind::Committed) {
+fn caught_up(builder: &mut Builder<'_>, moment: MomentId, index: Index) {
+    if builder.has(Kind::Behind) || builder.has(Kind::Committed) {
         let words = [
             text!("Entry {} is applied", index),
-            text!("Now {} has applied entry {}.", teller.story.member, index),
+            text!("Now {} has applied entry {}.", builder.story.member, index),
             text!("So its store has every write that was confirmed before you asked."),
         ];
-        teller.step(moment, Kind::CaughtUp, words);
+        builder.step(moment, Kind::CaughtUp, words);
     }
 }
 
 /// Adds the steps from the key to its revision, and from there to the value.
-fn look_up(teller: &mut Teller<'_>, moment: MomentId, range: &RangeRequest) {
-    let compacted = find!(teller.during(moment), Trace::Mvcc(mvcc::Trace::CompactedRevision { asked, compacted }) if asked == range.revision => compacted);
+fn look_up(builder: &mut Builder<'_>, moment: MomentId, range: &RangeRequest) {
+    let compacted = find!(builder.during(moment), Trace::Mvcc(mvcc::Trace::CompactedRevision { asked, compacted }) if asked == range.revision => compacted);
     if let Some((_, compacted)) = compacted {
-        let words = [
-            text!("Too old"),
-            text!("Revision {} is gone.", range.revision),
-            text!("A compaction has removed the history before revision {}.", compacted),
-        ];
-        teller.step(moment, Kind::TooOld, words);
+        builder.too_old(moment, range.revision, compacted);
     }
-    let Some(server) = teller.server_at(moment) else { return };
+    let Some(server) = builder.server_at(moment) else { return };
     let options = RangeOptions { limit: KEYS as i64, revision: range.revision, count: false };
     let keys = KeyRange::new(&range.key, &range.range_end);
     let Ok(found) = server.store().read().range(keys, options, &mut Sink::off()) else { return };
-    let focus = &mut teller.story.focus;
+    let focus = &mut builder.story.focus;
     focus.keys = found.kvs.iter().map(|kv| kv.key.clone()).collect();
     let holds = text!("It holds every key with the revisions at which it changed, but no values.");
     let Some(first) = found.kvs.first() else {
         focus.keys.push(range.key.clone());
         let headline = text!("The key index finds no such key.");
-        teller.step(moment, Kind::Lookup, [text!("No such key"), headline, holds]);
+        builder.step(moment, Kind::Lookup, [text!("No such key"), headline, holds]);
         return;
     };
     let (key, value, revision) = (short(&first.key), short(&first.value), first.mod_revision);
@@ -246,34 +238,34 @@ fn look_up(teller: &mut Teller<'_>, moment: MomentId, range: &RangeRequest) {
         (_, 1) => (text!("The key index says that {} last changed at {}.", key, revision), holds),
         (_, count) => (text!("The key index finds {} keys. The first is {}.", count, key), holds),
     };
-    teller.step(moment, Kind::Lookup, [text!("{} → revision {}", key, revision), headline, text]);
+    builder.step(moment, Kind::Lookup, [text!("{} → revision {}", key, revision), headline, text]);
     if !range.count_only {
         let words = [
             text!("Revision {} → {}", revision, value),
             text!("Revision {} holds {}.", revision, value),
             text!(
                 "{} looks in the batch and in the database. Both are sorted by revision, not by key.",
-                teller.story.member
+                builder.story.member
             ),
         ];
-        teller.step(moment, Kind::Fetch, words);
+        builder.step(moment, Kind::Fetch, words);
     }
 }
 
-fn answered(teller: &mut Teller<'_>, moment: MomentId, range: Option<&RangeRequest>) {
-    let me = teller.story.member;
-    let headline = match teller.has(Kind::HandedBack) {
+fn answered(builder: &mut Builder<'_>, moment: MomentId, range: Option<&RangeRequest>) {
+    let me = builder.story.member;
+    let headline = match builder.has(Kind::HandedBack) {
         true => text!("You get your answer."),
         false => text!("You get your answer, from {}'s own copy.", me),
     };
-    let text = if range.is_some_and(|range| range.serializable) || teller.has(Kind::Trusted) {
+    let text = if range.is_some_and(|range| range.serializable) || builder.has(Kind::Trusted) {
         text!("No majority has confirmed that there's no newer value.")
-    } else if teller.has(Kind::ReadIndex) {
+    } else if builder.has(Kind::ReadIndex) {
         text!("The leader only sent an index. It was never told which key you wanted.")
     } else {
         text!(
             "The read is linearizable: it has seen every write that was confirmed before you asked."
         )
     };
-    teller.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
+    builder.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
 }

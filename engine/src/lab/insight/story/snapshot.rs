@@ -2,7 +2,7 @@
 
 use super::{
     Kind, apply,
-    teller::{Teller, find},
+    builder::{Builder, find},
 };
 use crate::{
     base::{Index, NodeId},
@@ -10,12 +10,13 @@ use crate::{
     sim::MomentId,
 };
 
-/// Tells of the segment that is cut at the story's first moment.
-pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
-    let (me, moment) = (teller.story.member, teller.story.id);
-    let server = teller.server_at(moment)?;
+/// Adds the steps of the segment that is cut at the story's first moment.
+pub(super) fn segment(builder: &mut Builder<'_>) -> Option<()> {
+    let (me, moment) = (builder.story.member, builder.story.id);
+    let server = builder.server_at(moment)?;
     let [.., full, next] = server.wal().segments() else { return None };
-    (teller.story.focus.segment, teller.story.focus.index) = (Some(full.seq), Some(next.index - 1));
+    (builder.story.focus.segment, builder.story.focus.index) =
+        (Some(full.seq), Some(next.index - 1));
     let words = [
         text!("A segment fills"),
         text!("Each write makes the last segment fuller."),
@@ -24,7 +25,7 @@ pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
             server.wal().segment_bytes()
         ),
     ];
-    teller.step(moment - 1, Kind::Filling, words);
+    builder.step(moment - 1, Kind::Filling, words);
     let words = [
         text!("It's full"),
         text!("This write fills the segment."),
@@ -34,7 +35,7 @@ pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
             me
         ),
     ];
-    teller.step(moment, Kind::Cut, words);
+    builder.step(moment, Kind::Cut, words);
     let words = [
         text!("A new segment starts"),
         text!("Entry {} will go into a new segment.", next.index),
@@ -43,15 +44,15 @@ pub(super) fn segment(teller: &mut Teller<'_>) -> Option<()> {
             format!("`0…{:02x}-0…{:02x}.wal`", next.seq, next.index)
         ),
     ];
-    teller.step(moment, Kind::NextSegment, words);
-    teller.story.over = true;
+    builder.step(moment, Kind::NextSegment, words);
+    builder.story.over = true;
     Some(())
 }
 
-/// Tells of the snapshot that is begun at the story's first moment.
-pub(super) fn take(teller: &mut Teller<'_>, index: Index, count: u64) {
-    let (me, moment) = (teller.story.member, teller.story.id);
-    (teller.story.focus.index, teller.story.over) = (Some(index), true);
+/// Adds the steps of the snapshot that is begun at the story's first moment.
+pub(super) fn take(builder: &mut Builder<'_>, index: Index, count: u64) {
+    let (me, moment) = (builder.story.member, builder.story.id);
+    (builder.story.focus.index, builder.story.over) = (Some(index), true);
     let words = [
         text!("A snapshot is due"),
         text!("At entry {}, a snapshot is due.", index),
@@ -60,8 +61,8 @@ pub(super) fn take(teller: &mut Teller<'_>, index: Index, count: u64) {
             count
         ),
     ];
-    teller.step(moment, Kind::SnapshotDue, words);
-    let Some(written) = apply::batch_written(teller, moment, index) else { return };
+    builder.step(moment, Kind::SnapshotDue, words);
+    let Some(written) = apply::batch_written(builder, moment, index) else { return };
     let words = [
         text!("The batch is written"),
         text!("First, the database file gets everything up to entry {}.", index),
@@ -69,9 +70,9 @@ pub(super) fn take(teller: &mut Teller<'_>, index: Index, count: u64) {
             "After the snapshot, those entries will never be applied again. So their changes must be on disk."
         ),
     ];
-    teller.step(written, Kind::Flushed, words);
-    let taken = find!(teller.since(written), Trace::Snapshot(Snapshot::SnapshotTaken { index: at }) if at == index => ());
-    teller.story.over = taken.is_some();
+    builder.step(written, Kind::Flushed, words);
+    let taken = find!(builder.since(written), Trace::Snapshot(Snapshot::SnapshotTaken { index: at }) if at == index => ());
+    builder.story.over = taken.is_some();
     let Some((taken, ())) = taken else { return };
     let words = [
         text!("A snapshot at entry {}", index),
@@ -80,9 +81,9 @@ pub(super) fn take(teller: &mut Teller<'_>, index: Index, count: u64) {
             "It holds the index, the term and the members. Your keys aren't in it, because the database has them."
         ),
     ];
-    teller.step(taken, Kind::SnapshotSaved, words);
-    segments_go(teller, taken);
-    let cut = find!(teller.during(taken), Trace::Snapshot(Snapshot::RaftLogCompacted { index, .. }) => index);
+    builder.step(taken, Kind::SnapshotSaved, words);
+    segments_go(builder, taken);
+    let cut = find!(builder.during(taken), Trace::Snapshot(Snapshot::RaftLogCompacted { index, .. }) => index);
     if let Some((_, cut)) = cut {
         let words = [
             text!("The log is cut at {}", cut),
@@ -92,31 +93,31 @@ pub(super) fn take(teller: &mut Teller<'_>, index: Index, count: u64) {
                 index - cut
             ),
         ];
-        teller.step(taken, Kind::LogCut, words);
+        builder.step(taken, Kind::LogCut, words);
     }
 }
 
 /// Adds the steps of the segments that a snapshot releases and deletes.
-fn segments_go(teller: &mut Teller<'_>, taken: MomentId) -> Option<()> {
+fn segments_go(builder: &mut Builder<'_>, taken: MomentId) -> Option<()> {
     let first = |server: EtcdServer| {
         let segments = server.wal().segments();
         Some((segments.first()?.seq, segments.iter().find(|it| it.locked)?.seq))
     };
-    let (oldest, needed) = first(teller.server_at(taken - 1)?)?;
-    let (oldest_now, needed_now) = first(teller.server_at(taken)?)?;
+    let (oldest, needed) = first(builder.server_at(taken - 1)?)?;
+    let (oldest_now, needed_now) = first(builder.server_at(taken)?)?;
     if needed_now > needed {
-        teller.story.focus.segment = Some(needed_now - 1);
+        builder.story.focus.segment = Some(needed_now - 1);
         let words = [
             text!("A segment is released"),
-            text!("{} no longer needs the older segments.", teller.story.member),
+            text!("{} no longer needs the older segments.", builder.story.member),
             text!(
                 "A restart now begins at the snapshot. A released segment is still full: only its lock is gone."
             ),
         ];
-        teller.step(taken, Kind::Released, words);
+        builder.step(taken, Kind::Released, words);
     }
     if oldest_now > oldest {
-        teller.story.focus.segment = Some(oldest);
+        builder.story.focus.segment = Some(oldest);
         let words = [
             text!("A segment is deleted"),
             text!("The oldest released segment is deleted."),
@@ -124,18 +125,18 @@ fn segments_go(teller: &mut Teller<'_>, taken: MomentId) -> Option<()> {
                 "That only happens while there are more than five. etcd checks every 30 s; here it's done with the snapshot."
             ),
         ];
-        teller.step(taken, Kind::Purged, words);
+        builder.step(taken, Kind::Purged, words);
     }
     Some(())
 }
 
-/// Tells of a snapshot that the leader begins to send. The story plays in the follower.
-pub(super) fn send(teller: &mut Teller<'_>, to: NodeId, index: Index) -> Option<()> {
-    let (leader, moment) = (teller.story.member, teller.story.id);
-    let me = teller.timeline.world().machine_of(to)?;
-    teller.story.member = me;
-    let last = teller.server_at(moment)?.raft().raft.raft_log.last_index();
-    teller.story.focus.index = Some(last);
+/// Adds the steps of a snapshot that the leader begins to send. The story plays in the follower.
+pub(super) fn send(builder: &mut Builder<'_>, to: NodeId, index: Index) -> Option<()> {
+    let (leader, moment) = (builder.story.member, builder.story.id);
+    let me = builder.timeline.world().machine_of(to)?;
+    builder.story.member = me;
+    let last = builder.server_at(moment)?.raft().raft.raft_log.last_index();
+    builder.story.focus.index = Some(last);
     let words = [
         text!("{} is too far behind", me),
         text!("{} needs entry {}, but the leader no longer has it.", me, last + 1),
@@ -144,8 +145,8 @@ pub(super) fn send(teller: &mut Teller<'_>, to: NodeId, index: Index) -> Option<
             leader
         ),
     ];
-    teller.step(moment, Kind::Needed, words);
-    let stored = find!(teller.since(moment), Trace::Snapshot(Snapshot::SnapshotStored { index: at, .. }) if at == index => ());
+    builder.step(moment, Kind::Needed, words);
+    let stored = find!(builder.since(moment), Trace::Snapshot(Snapshot::SnapshotStored { index: at, .. }) if at == index => ());
     let Some((stored, ())) = stored else { return Some(()) };
     let words = [
         text!("The whole database arrives"),
@@ -156,8 +157,8 @@ pub(super) fn send(teller: &mut Teller<'_>, to: NodeId, index: Index) -> Option<
             me
         ),
     ];
-    teller.step(stored, Kind::Sent, words);
-    let applied = find!(teller.since(stored), Trace::Snapshot(Snapshot::SnapshotApplied { index: at, revision, .. }) if at == index => revision);
+    builder.step(stored, Kind::Sent, words);
+    let applied = find!(builder.since(stored), Trace::Snapshot(Snapshot::SnapshotApplied { index: at, revision, .. }) if at == index => revision);
     if let Some((applied, revision)) = applied {
         let words = [
             text!("It replaces the store"),
@@ -167,8 +168,8 @@ pub(super) fn send(teller: &mut Teller<'_>, to: NodeId, index: Index) -> Option<
                 me
             ),
         ];
-        teller.step(applied, Kind::Installed, words);
-        teller.story.over = true;
+        builder.step(applied, Kind::Installed, words);
+        builder.story.over = true;
     }
     Some(())
 }

@@ -3,12 +3,12 @@
 
 use super::{
     Kind, Story, apply,
-    teller::{Teller, find, short},
+    builder::{Builder, find, short},
 };
 use crate::{
     base::{MachineId, Peer},
     etcd::{
-        mvcc::watcher::{QUEUE_MAX, Watcher},
+        mvcc::{Watcher, watcher::QUEUE_MAX},
         server::{
             Trace, WatchCreateRequest,
             trace::{Apply, Watch},
@@ -19,25 +19,25 @@ use crate::{
 };
 
 /// Returns the story of the watcher that a command creates.
-pub(super) fn tell(
+pub(super) fn story(
     timeline: &Timeline,
     id: MomentId,
     client: ClientId,
     create: &WatchCreateRequest,
 ) -> Story {
-    let mut teller = Teller::new(timeline, id, MachineId::default());
-    let created = teller.everywhere(id).find_map(|(moment, what)| {
+    let mut builder = Builder::new(timeline, id, MachineId::default());
+    let created = builder.everywhere(id).find_map(|(moment, what)| {
         let revision = pick!(*what, Trace::Watch(Watch::WatcherCreated { revision, refused: None, .. }) => revision)?;
         pick!(timeline.moment(moment)?.event, Event::Deliver { from, to: Peer::Member(member), .. }
             if from == Peer::Client(client) => (moment, member, revision))
     });
-    let Some((moment, member, revision)) = created else { return teller.end() };
-    teller.story.member = member;
-    teller.story.focus.watcher = Some(client);
-    teller.story.focus.keys = vec![create.key.clone()];
+    let Some((moment, member, revision)) = created else { return builder.end() };
+    builder.story.member = member;
+    builder.story.focus.watcher = Some(client);
+    builder.story.focus.keys = vec![create.key.clone()];
     let start = create.start_revision;
     if (1..=revision).contains(&start) {
-        teller.story.focus.revision = Some(start);
+        builder.story.focus.revision = Some(start);
         let words = [
             text!("Unsynced: it starts at {}", start),
             text!("c{}'s watcher starts in the past.", client),
@@ -47,8 +47,8 @@ pub(super) fn tell(
                 revision
             ),
         ];
-        teller.step(moment, Kind::Unsynced, words);
-        catch_up(&mut teller, client, moment);
+        builder.step(moment, Kind::Unsynced, words);
+        catch_up(&mut builder, client, moment);
     } else {
         let words = [
             text!("A synced watcher"),
@@ -57,57 +57,57 @@ pub(super) fn tell(
                 "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
             ),
         ];
-        teller.step(moment, Kind::Watching, words);
-        if !falls_behind(&mut teller, client, moment) {
-            first_event(&mut teller, client, moment);
+        builder.step(moment, Kind::Watching, words);
+        if !falls_behind(&mut builder, client, moment) {
+            first_event(&mut builder, client, moment);
         }
     }
-    teller.end()
+    builder.end()
 }
 
-/// Tells the events that a member sends at one moment.
-pub(super) fn events(teller: &mut Teller<'_>, path: &Path) {
+/// Adds the steps of the events that a member sends at one moment.
+pub(super) fn events(builder: &mut Builder<'_>, path: &Path) {
     for step in &path.steps {
-        teller.details.push(step.clone());
+        builder.details.push(step.clone());
         match step.what {
-            StepKind::Applied { index, .. } if !teller.has(Kind::Applied) => {
-                applied(teller, step.moment, index);
+            StepKind::Applied { index, .. } if !builder.has(Kind::Applied) => {
+                applied(builder, step.moment, index);
             }
             StepKind::Notified { client: Peer::Client(client), events, .. }
-                if teller.story.focus.watcher.is_none() =>
+                if builder.story.focus.watcher.is_none() =>
             {
-                teller.story.focus.watcher = Some(client);
-                missed(teller, step.moment, client, events);
+                builder.story.focus.watcher = Some(client);
+                missed(builder, step.moment, client, events);
             }
             StepKind::EventsArrived { client, .. }
-                if Some(client) == teller.story.focus.watcher =>
+                if Some(client) == builder.story.focus.watcher =>
             {
-                received(teller, path.id, client);
+                received(builder, path.id, client);
             }
             _ => {}
         }
     }
 }
 
-fn applied(teller: &mut Teller<'_>, moment: MomentId, index: u64) {
-    teller.story.focus.index = Some(index);
-    let decisions = apply::of_entry(teller, moment, index);
-    apply::store(teller, moment, index, &decisions);
-    apply::notified(teller, moment, &decisions);
+fn applied(builder: &mut Builder<'_>, moment: MomentId, index: u64) {
+    builder.story.focus.index = Some(index);
+    let decisions = apply::of_entry(builder, moment, index);
+    apply::store(builder, moment, index, &decisions);
+    apply::notified(builder, moment, &decisions);
 }
 
 /// Adds the steps of the first change that the watcher gets.
-fn first_event(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
-    let sent = find!(teller.since(from), Trace::Watch(Watch::EventsSent { client: to, revision, .. }) if to == Peer::Client(client) => revision);
+fn first_event(builder: &mut Builder<'_>, client: ClientId, from: MomentId) {
+    let sent = find!(builder.since(from), Trace::Watch(Watch::EventsSent { client: to, revision, .. }) if to == Peer::Client(client) => revision);
     let Some((moment, sent)) = sent else { return };
-    let entry = find!(teller.during(moment), Trace::Apply(Apply::Applied { index, revision, .. }) if revision == sent => index);
-    entry.into_iter().for_each(|(_, index)| applied(teller, moment, index));
-    received(teller, moment, client);
+    let entry = find!(builder.during(moment), Trace::Apply(Apply::Applied { index, revision, .. }) if revision == sent => index);
+    entry.into_iter().for_each(|(_, index)| applied(builder, moment, index));
+    received(builder, moment, client);
 }
 
 /// Adds the step in which the events that were sent at a moment reach the client. It ends the story.
-fn received(teller: &mut Teller<'_>, sent: MomentId, client: ClientId) {
-    let later = teller.timeline.moments().iter().zip(0..).skip(sent as usize).take(ARRIVES_WITHIN);
+fn received(builder: &mut Builder<'_>, sent: MomentId, client: ClientId) {
+    let later = builder.timeline.moments().iter().zip(0..).skip(sent as usize).take(ARRIVES_WITHIN);
     let arrivals = later.filter(|(moment, _)| {
         moment.cause == sent
             && matches!(moment.event, Event::Deliver { to, kind: PacketKind::Push, .. } if to == Peer::Client(client))
@@ -118,28 +118,20 @@ fn received(teller: &mut Teller<'_>, sent: MomentId, client: ClientId) {
         text!("c{} has received what was sent.", client),
         text!("It never had to ask again. The watcher stays, and waits for the next change."),
     ];
-    teller.step(moment, Kind::Received, words);
-    teller.story.over = true;
+    builder.step(moment, Kind::Received, words);
+    builder.story.over = true;
 }
 
 /// Adds the steps of an unsynced watcher, until it's synced or cancelled.
-fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
-    let Some((moment, ())) =
-        find!(teller.since(from + 1), Trace::Watch(Watch::CaughtUp { .. }) => ())
-    else {
-        return;
-    };
-    let Some((watcher, _)) = state(teller, moment - 1, client) else { return };
-    let (start, server) = (watcher.min_revision, teller.server_at(moment));
+fn catch_up(builder: &mut Builder<'_>, client: ClientId, from: MomentId) {
+    let caught_up = find!(builder.since(from + 1), Trace::Watch(Watch::CaughtUp { .. }) => ());
+    let Some((moment, ())) = caught_up else { return };
+    let Some((watcher, _)) = state(builder, moment - 1, client) else { return };
+    let (start, server) = (watcher.min_revision, builder.server_at(moment));
     let compacted = server.map_or(0, |server| server.store().compact_revision());
-    teller.story.focus.revision = Some(start);
+    builder.story.focus.revision = Some(start);
     if start < compacted {
-        let words = [
-            text!("Too old"),
-            text!("Revision {} is gone.", start),
-            text!("A compaction has removed the history before revision {}.", compacted),
-        ];
-        teller.step(moment, Kind::TooOld, words);
+        builder.too_old(moment, start, compacted);
         let words = [
             text!("The watcher is cancelled"),
             text!("c{}'s watcher is cancelled.", client),
@@ -147,8 +139,8 @@ fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
                 "etcd never skips an event silently. The client has to read the keys again, and watch from the revision of that read."
             ),
         ];
-        teller.step(moment, Kind::Cancelled, words);
-        teller.story.over = true;
+        builder.step(moment, Kind::Cancelled, words);
+        builder.story.over = true;
         return;
     }
     let words = [
@@ -159,33 +151,33 @@ fn catch_up(teller: &mut Teller<'_>, client: ClientId, from: MomentId) {
             start
         ),
     ];
-    teller.step(moment, Kind::Scan, words);
-    let sent = teller.during(moment).filter_map(|(_, what)| {
+    builder.step(moment, Kind::Scan, words);
+    let sent = builder.during(moment).filter_map(|(_, what)| {
         pick!(*what, Trace::Watch(Watch::EventsSent { client: to, events, .. }) if to == Peer::Client(client) => events)
     });
     let sent: u64 = sent.sum();
     if sent > 0 {
-        missed(teller, moment, client, sent);
+        missed(builder, moment, client, sent);
     }
-    if state(teller, moment, client).is_some_and(|(_, is_synced)| is_synced) {
-        resynced(teller, moment);
+    if state(builder, moment, client).is_some_and(|(_, is_synced)| is_synced) {
+        resynced(builder, moment);
         // a victim's events are still behind those in its buffer
-        if sent > 0 && !teller.has(Kind::Victim) {
-            received(teller, moment, client);
+        if sent > 0 && !builder.has(Kind::Victim) {
+            received(builder, moment, client);
         }
     }
 }
 
-fn missed(teller: &mut Teller<'_>, moment: MomentId, client: ClientId, events: u64) {
+fn missed(builder: &mut Builder<'_>, moment: MomentId, client: ClientId, events: u64) {
     let words = [
         text!("Old events for c{}", client),
         text!("c{} is sent the events that it missed: {} in all.", client, events),
         text!("They come in the order of their revisions. Changes to other keys are left out."),
     ];
-    teller.step(moment, Kind::Missed, words);
+    builder.step(moment, Kind::Missed, words);
 }
 
-fn resynced(teller: &mut Teller<'_>, moment: MomentId) {
+fn resynced(builder: &mut Builder<'_>, moment: MomentId) {
     let words = [
         text!("Now it's synced"),
         text!("Now the watcher is synced."),
@@ -193,19 +185,19 @@ fn resynced(teller: &mut Teller<'_>, moment: MomentId) {
             "It has reached the newest revision. From here on, it gets each change as soon as it's applied."
         ),
     ];
-    teller.step(moment, Kind::Resynced, words);
-    teller.story.over = true;
+    builder.step(moment, Kind::Resynced, words);
+    builder.story.over = true;
 }
 
 /// Adds the steps of a watcher that becomes a victim. Returns false if it doesn't.
-fn falls_behind(teller: &mut Teller<'_>, client: ClientId, from: MomentId) -> bool {
+fn falls_behind(builder: &mut Builder<'_>, client: ClientId, from: MomentId) -> bool {
     let is_slow = |what: &Trace| matches!(what, Trace::Watch(Watch::ClientTooSlow { .. }));
     let slow: Vec<MomentId> =
-        teller.since(from).filter(|(_, what)| is_slow(what)).map(|it| it.0).collect();
+        builder.since(from).filter(|(_, what)| is_slow(what)).map(|it| it.0).collect();
     let is_victim =
-        |moment: &&MomentId| state(teller, **moment, client).is_some_and(|it| it.0.is_victim);
+        |moment: &&MomentId| state(builder, **moment, client).is_some_and(|it| it.0.is_victim);
     let Some(&moment) = slow.first().filter(is_victim) else { return false };
-    let acts = teller.timeline.acts();
+    let acts = builder.timeline.acts();
     let act = |action: Action| {
         acts.iter()
             .filter(move |act| act.moment > from && act.action == action)
@@ -219,7 +211,7 @@ fn falls_behind(teller: &mut Teller<'_>, client: ClientId, from: MomentId) -> bo
                 "Writes go on. Their events first fill the connection, and then a buffer in the member."
             ),
         ];
-        teller.step(paused, Kind::Stalls, words);
+        builder.step(paused, Kind::Stalls, words);
     }
     let words = [
         text!("The buffer is full"),
@@ -229,36 +221,36 @@ fn falls_behind(teller: &mut Teller<'_>, client: ClientId, from: MomentId) -> bo
             QUEUE_MAX
         ),
     ];
-    teller.step(moment, Kind::Full, words);
+    builder.step(moment, Kind::Full, words);
     let words = [
         text!("A victim"),
         text!("The watcher becomes a victim."),
         text!("The event that didn't fit is kept for it. It gets no newer ones for now."),
     ];
-    teller.step(moment, Kind::Victim, words);
-    teller.story.focus.revision = state(teller, moment, client).map(|it| it.0.min_revision);
+    builder.step(moment, Kind::Victim, words);
+    builder.story.focus.revision = state(builder, moment, client).map(|it| it.0.min_revision);
     if let Some(resumed) = act(Action::ResumeClient { client }).find(|resumed| *resumed > moment) {
         let words = [
             text!("c{} reads again", client),
             text!("c{} reads again, so the buffer can empty.", client),
             text!("Meanwhile, the store has moved on without the watcher."),
         ];
-        teller.step(resumed, Kind::Resumes, words);
+        builder.step(resumed, Kind::Resumes, words);
     }
-    recovers(teller, client, slow.last().copied().unwrap_or(moment));
+    recovers(builder, client, slow.last().copied().unwrap_or(moment));
     true
 }
 
 /// Adds the steps of a victim after the last attempt that found no room.
-fn recovers(teller: &mut Teller<'_>, client: ClientId, attempt: MomentId) {
-    let timer = Event::Timer { member: teller.story.member };
+fn recovers(builder: &mut Builder<'_>, client: ClientId, attempt: MomentId) {
+    let timer = Event::Timer { member: builder.story.member };
     let later =
-        teller.timeline.moments().iter().zip(0..).skip(attempt as usize).take(ARRIVES_WITHIN);
+        builder.timeline.moments().iter().zip(0..).skip(attempt as usize).take(ARRIVES_WITHIN);
     let timers = later.filter(|(moment, _)| moment.cause == attempt && moment.event == timer);
     let mut states =
-        timers.filter_map(|(_, moment)| Some((moment, state(teller, moment, client)?)));
+        timers.filter_map(|(_, moment)| Some((moment, state(builder, moment, client)?)));
     match states.find(|(_, (watcher, _))| !watcher.is_victim) {
-        Some((moment, (_, true))) => resynced(teller, moment),
+        Some((moment, (_, true))) => resynced(builder, moment),
         Some((moment, (_, false))) => {
             let words = [
                 text!("Now it's unsynced"),
@@ -267,16 +259,16 @@ fn recovers(teller: &mut Teller<'_>, client: ClientId, attempt: MomentId) {
                     "A loop tries that every 10 ms. The watcher is still behind, like one that starts in the past."
                 ),
             ];
-            teller.step(moment, Kind::Retried, words);
-            catch_up(teller, client, moment);
+            builder.step(moment, Kind::Retried, words);
+            catch_up(builder, client, moment);
         }
         None => {}
     }
 }
 
 /// Returns the client's newest watcher after a moment, and whether it's synced.
-fn state(teller: &Teller<'_>, moment: MomentId, client: ClientId) -> Option<(Watcher, bool)> {
-    let server = teller.server_at(moment)?;
+fn state(builder: &Builder<'_>, moment: MomentId, client: ClientId) -> Option<(Watcher, bool)> {
+    let server = builder.server_at(moment)?;
     let (id, watcher) = server.watches().newest_of(Peer::Client(client))?;
     Some((watcher.clone(), server.watches().watchable().synced().contains(id)))
 }

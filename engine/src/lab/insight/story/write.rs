@@ -1,8 +1,9 @@
-//! The story of a request that becomes an entry, up to the point where it's committed or lost. [`super::apply`] tells the rest.
+//! The story of a request that becomes an entry, up to the point where it's committed or lost. [`super::apply`] has the rest.
 
 use super::{
-    Kind, apply, lease,
-    teller::{Teller, find, machines},
+    Kind, apply,
+    builder::{Builder, find, machines},
+    lease,
 };
 use crate::{
     base::{Index, MachineId, Name, name_list},
@@ -11,39 +12,33 @@ use crate::{
             self,
             trace::{Append, Log, Role},
         },
-        server::{Trace, trace::Fsync},
+        server::{Trace, api::codec::written_id, trace::Fsync},
         wal,
     },
     lab::insight::path::{Path, PathStep, StepKind},
     sim::MomentId,
 };
 
-pub(super) fn tell(teller: &mut Teller<'_>, path: &Path) {
-    // if the request was sent again, only its last attempt plays in this member
-    let arrived = path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
-    let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
-    teller.details.extend_from_slice(earlier);
-    for step in steps {
-        teller.details.push(step.clone());
-        if !teller.of_any_request(step) {
-            of_entry(teller, step);
+pub(super) fn add_steps(builder: &mut Builder<'_>, path: &Path) {
+    for step in builder.last_attempt(path) {
+        builder.details.push(step.clone());
+        if !builder.of_any_request(step) {
+            of_entry(builder, step);
         }
     }
-    if let Some((moment, index)) = teller.story.focus.index.and_then(|index| {
-        let appended = teller.moment_of(Kind::Appended).or(teller.moment_of(Kind::PassedToLeader));
-        Some((appended?, index))
-    }) {
-        let details = std::mem::take(&mut teller.details);
-        on_disk(teller, moment, index);
-        if !teller.has(Kind::Committed) {
-            replaced(teller, moment, index);
+    let appended = builder.moment_of(Kind::Appended).or(builder.moment_of(Kind::PassedToLeader));
+    if let (Some(moment), Some(index)) = (appended, builder.story.focus.index) {
+        let details = std::mem::take(&mut builder.details);
+        on_disk(builder, moment, index);
+        if !builder.has(Kind::Committed) {
+            replaced(builder, moment, index);
         }
-        teller.details = details;
+        builder.details = details;
     }
 }
 
-fn of_entry(teller: &mut Teller<'_>, step: &PathStep) {
-    let (me, moment) = (teller.story.member, step.moment);
+fn of_entry(builder: &mut Builder<'_>, step: &PathStep) {
+    let (me, moment) = (builder.story.member, step.moment);
     match step.what {
         StepKind::Arrived { .. } => {
             let words = [
@@ -51,13 +46,13 @@ fn of_entry(teller: &mut Teller<'_>, step: &PathStep) {
                 text!("Your request reaches {}.", me),
                 text!("{} checks it and keeps you waiting. Nothing is stored yet.", me),
             ];
-            teller.step(moment, Kind::Arrives, words);
+            builder.step(moment, Kind::Arrives, words);
         }
-        StepKind::Expired { lease, .. } => lease::expires(teller, moment, lease),
-        StepKind::Handed { request_id, .. } => teller.story.focus.request_id = Some(request_id),
-        StepKind::Appended { leader, index } => appended(teller, moment, leader, index),
+        StepKind::Expired { lease, .. } => lease::expires(builder, moment, lease),
+        StepKind::Handed { request_id, .. } => builder.story.focus.request_id = Some(request_id),
+        StepKind::Appended { leader, index } => appended(builder, moment, leader, index),
         StepKind::Committed { leader, index, ref has } => {
-            committed(teller, moment, (leader, index), has);
+            committed(builder, moment, leader, index, has);
         }
         StepKind::Learned { index, .. } => {
             let words = [
@@ -67,17 +62,22 @@ fn of_entry(teller: &mut Teller<'_>, step: &PathStep) {
                     "Only the leader counts the copies, so a follower has to be told. Only now may it apply the entry."
                 ),
             ];
-            teller.step(moment, Kind::Learned, words);
+            builder.step(moment, Kind::Learned, words);
         }
-        StepKind::Applied { index, .. } => apply::tell(teller, moment, index),
-        StepKind::Replied { .. } if !teller.failed(moment) => answered(teller, moment),
+        StepKind::Applied { index, .. } => apply::add_steps(builder, moment, index),
+        StepKind::Replied { .. } if !builder.failed(moment) => answered(builder, moment),
         _ => {}
     }
 }
 
-pub(super) fn appended(teller: &mut Teller<'_>, moment: MomentId, leader: MachineId, index: Index) {
-    let me = teller.story.member;
-    teller.story.focus.index = Some(index);
+pub(super) fn appended(
+    builder: &mut Builder<'_>,
+    moment: MomentId,
+    leader: MachineId,
+    index: Index,
+) {
+    let me = builder.story.member;
+    builder.story.focus.index = Some(index);
     if leader != me {
         let words = [
             text!("{} passes it to {}", me, leader),
@@ -87,10 +87,10 @@ pub(super) fn appended(teller: &mut Teller<'_>, moment: MomentId, leader: Machin
                 index
             ),
         ];
-        teller.step(moment, Kind::PassedToLeader, words);
+        builder.step(moment, Kind::PassedToLeader, words);
         return;
     }
-    let (headline, text) = match teller.story.focus.request {
+    let (headline, text) = match builder.story.focus.request {
         Some(_) => (
             text!("It becomes entry {}.", index),
             text!(
@@ -104,16 +104,21 @@ pub(super) fn appended(teller: &mut Teller<'_>, moment: MomentId, leader: Machin
             ),
         ),
     };
-    teller.step(moment, Kind::Appended, [text!("Entry {}, only in memory", index), headline, text]);
+    builder.step(
+        moment,
+        Kind::Appended,
+        [text!("Entry {}, only in memory", index), headline, text],
+    );
 }
 
 pub(super) fn committed(
-    teller: &mut Teller<'_>,
+    builder: &mut Builder<'_>,
     moment: MomentId,
-    (leader, index): (MachineId, Index),
+    leader: MachineId,
+    index: Index,
     has: &[Name],
 ) {
-    let world = teller.timeline.world_at(moment);
+    let world = builder.timeline.world_at(moment);
     let voters = world.configuration().map(|config| &config.voters);
     let votes = |id| voters.is_none_or(|voters| voters.contains(id));
     let has: Vec<Name> = has.iter().filter(|name| votes(name.id)).copied().collect();
@@ -128,13 +133,13 @@ pub(super) fn committed(
             index
         ),
     ];
-    teller.step(moment, Kind::Committed, words).acks = machines(&has);
+    builder.step(moment, Kind::Committed, words).acks = machines(&has);
 }
 
-fn answered(teller: &mut Teller<'_>, moment: MomentId) {
-    let (me, index) = (teller.story.member, teller.story.focus.index.unwrap_or_default());
-    let is_in_file = teller.moment_of(Kind::Batch).is_some_and(|batch| batch <= moment);
-    let (headline, text) = match teller.story.focus.changes > 0 && !is_in_file {
+fn answered(builder: &mut Builder<'_>, moment: MomentId) {
+    let (me, index) = (builder.story.member, builder.story.focus.index.unwrap_or_default());
+    let is_in_file = builder.moment_of(Kind::Batch).is_some_and(|batch| batch <= moment);
+    let (headline, text) = match builder.story.focus.changes > 0 && !is_in_file {
         true => (
             text!("You get your answer before the database file has the change."),
             text!(
@@ -148,20 +153,20 @@ fn answered(teller: &mut Teller<'_>, moment: MomentId) {
             text!("{} sent it as soon as it had applied entry {}.", me, index),
         ),
     };
-    teller.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
+    builder.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
 }
 
 /// Adds the steps in which the member writes the entry to its WAL.
-pub(super) fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
-    let me = teller.story.member;
-    let saved = find!(teller.since(appended),
+pub(super) fn on_disk(builder: &mut Builder<'_>, appended: MomentId, index: Index) {
+    let me = builder.story.member;
+    let saved = find!(builder.since(appended),
         Trace::Wal(wal::Trace::Saved { first, last, .. }) if (first..=last).contains(&index) => ());
-    let Some((saved, ())) = saved.filter(|(saved, ())| holds(teller, *saved, index)) else {
+    let Some((saved, ())) = saved.filter(|(saved, ())| holds(builder, *saved, index)) else {
         return;
     };
-    let accepted = find!(teller.during(saved), Trace::Raft(raft::Trace::Append(Append::AppendAccepted { .. })) => ());
-    let sends = find!(teller.during(saved), Trace::Fsync(Fsync::SentBeforeFsync { .. }) => ());
-    let (kind, words) = match (accepted.is_some() || !teller.has(Kind::Appended), sends) {
+    let accepted = find!(builder.during(saved), Trace::Raft(raft::Trace::Append(Append::AppendAccepted { .. })) => ());
+    let sends = find!(builder.during(saved), Trace::Fsync(Fsync::SentBeforeFsync { .. }) => ());
+    let (kind, words) = match (accepted.is_some() || !builder.has(Kind::Appended), sends) {
         (true, _) => (
             Kind::Replicated,
             [
@@ -193,9 +198,9 @@ pub(super) fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index)
             ],
         ),
     };
-    teller.step(saved, kind, words);
-    let synced = find!(teller.since(saved + 1), Trace::Fsync(Fsync::ReleasedByFsync { stable, .. }) if stable >= index => ());
-    if let Some((synced, ())) = synced.filter(|(synced, ())| holds(teller, *synced, index)) {
+    builder.step(saved, kind, words);
+    let synced = find!(builder.since(saved + 1), Trace::Fsync(Fsync::ReleasedByFsync { stable, .. }) if stable >= index => ());
+    if let Some((synced, ())) = synced.filter(|(synced, ())| holds(builder, *synced, index)) {
         let words = [
             text!("On {}'s disk", me),
             text!("{} has entry {} on disk.", me, index),
@@ -205,29 +210,27 @@ pub(super) fn on_disk(teller: &mut Teller<'_>, appended: MomentId, index: Index)
             ),
         ];
         // on a member that is its own majority, this is the moment of the commit, and comes before it
-        teller.step(synced, Kind::Synced, words);
-        let steps = &mut teller.story.steps;
+        builder.step(synced, Kind::Synced, words);
+        let steps = &mut builder.story.steps;
         let place = steps.iter().position(|step| step.moment == synced).unwrap_or_default();
         steps[place..].rotate_right(1);
     }
 }
 
 /// Returns true if the member's entry at this index is the one that is followed.
-fn holds(teller: &Teller<'_>, moment: MomentId, index: Index) -> bool {
-    teller.server_at(moment).is_some_and(|server| {
+fn holds(builder: &Builder<'_>, moment: MomentId, index: Index) -> bool {
+    builder.server_at(moment).is_some_and(|server| {
         let entry = server.raft().raft.raft_log.entry(index);
-        entry.is_ok_and(|entry| {
-            crate::etcd::server::api::codec::written_id(entry) == teller.story.focus.request_id
-        })
+        entry.is_ok_and(|entry| written_id(entry) == builder.story.focus.request_id)
     })
 }
 
 /// Adds the steps of an entry that reaches no majority, and is replaced by a new leader's.
-fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
-    let me = teller.story.member;
-    let elected = find!(teller.everywhere(appended), Trace::Raft(raft::Trace::Role(Role::BecameLeader { id, term })) => (id, term));
+fn replaced(builder: &mut Builder<'_>, appended: MomentId, index: Index) {
+    let me = builder.story.member;
+    let elected = find!(builder.everywhere(appended), Trace::Raft(raft::Trace::Role(Role::BecameLeader { id, term })) => (id, term));
     let Some((moment, (id, term))) = elected else { return };
-    let leader = teller.timeline.world().name(id);
+    let leader = builder.timeline.world().name(id);
     let words = [
         text!("No majority"),
         text!("Entry {} isn't committed.", index),
@@ -235,7 +238,7 @@ fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
             "The leader hasn't heard from a majority that has it. So nothing is applied, and you keep waiting."
         ),
     ];
-    teller.step(moment - 1, Kind::Unheard, words);
+    builder.step(moment - 1, Kind::Unheard, words);
     let words = [
         text!("{} leads now", leader),
         text!("{} is elected for term {}.", leader, term),
@@ -243,9 +246,9 @@ fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
             "A new leader keeps its own log. Where another member's log differs, the leader's entries replace it."
         ),
     ];
-    teller.step(moment, Kind::Elected, words);
-    let dropped = find!(teller.since(moment), Trace::Raft(raft::Trace::Log(Log::ConflictFound { index: at, .. })) if at <= index => ());
-    match dropped.filter(|(dropped, ())| holds(teller, dropped - 1, index)) {
+    builder.step(moment, Kind::Elected, words);
+    let dropped = find!(builder.since(moment), Trace::Raft(raft::Trace::Log(Log::ConflictFound { index: at, .. })) if at <= index => ());
+    match dropped.filter(|(dropped, ())| holds(builder, dropped - 1, index)) {
         Some((dropped, ())) => {
             let words = [
                 text!("Entry {} is replaced", index),
@@ -254,8 +257,8 @@ fn replaced(teller: &mut Teller<'_>, appended: MomentId, index: Index) {
                     "The new leader has another one in its place. Yours was never committed, so no client got an OK for it."
                 ),
             ];
-            teller.step(dropped, Kind::Dropped, words);
+            builder.step(dropped, Kind::Dropped, words);
         }
-        None => teller.story.over &= !teller.has(Kind::Appended),
+        None => builder.story.over &= !builder.has(Kind::Appended),
     }
 }

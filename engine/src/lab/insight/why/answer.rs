@@ -17,7 +17,7 @@ use crate::{
         raft::tracker::quorum::Joint,
         server::{EtcdServer, Request},
     },
-    sim::{ClientId, Machine, RequestId, World},
+    sim::{ClientId, RequestId, World},
 };
 
 /// The questions that can be asked about the present world.
@@ -72,11 +72,11 @@ pub fn questions(world: &World) -> Vec<Question> {
         server.is_leader() && entry::lonely(world, &server.raft().raft).is_none()
     };
     if servers().any(leads) {
-        let asks = |machine: &&Machine| {
-            let server = machine.server.as_ref();
-            server.is_some_and(|server| is_campaigning(&server.raft().raft))
-        };
-        let alone = world.machines().filter(asks).map(|machine| machine.id);
+        let campaigns = |server: &EtcdServer| is_campaigning(&server.raft().raft);
+        let alone = world
+            .machines()
+            .filter(|it| it.server.as_ref().is_some_and(campaigns))
+            .map(|machine| machine.id);
         all.extend(alone.map(|member| Question::Follows { member }));
     } else {
         let terms = world.machines().filter_map(|machine| {
@@ -100,20 +100,19 @@ pub fn questions(world: &World) -> Vec<Question> {
 
 /// Answers a question from everything that an observer sees.
 pub fn answer(world: &World, question: &Question) -> Answer {
+    let server = |id: &MachineId| world.machine(*id)?.server.as_ref();
     match question {
         Question::Leader => leader::no_leader(world),
-        Question::Quorum { leader } => (world.machine(*leader))
-            .and_then(|machine| machine.server.as_ref())
-            .map(|at| entry::unreached(world, at))
-            .unwrap_or_default(),
+        Question::Quorum { leader } => {
+            server(leader).map(|at| entry::unreached(world, at)).unwrap_or_default()
+        }
         Question::Follows { member } => {
             pick!(standing(world, *member), Standing::Waits { answer, .. } => answer)
                 .unwrap_or_default()
         }
-        Question::Entry { leader, index } => (world.machine(*leader))
-            .and_then(|machine| machine.server.as_ref())
-            .map(|at| entry::uncommitted(world, at, *index))
-            .unwrap_or_default(),
+        Question::Entry { leader, index } => {
+            server(leader).map(|at| entry::uncommitted(world, at, *index)).unwrap_or_default()
+        }
         Question::Watch { client, id, number, .. } => watch::hears(world, *client, *id, *number),
         Question::Lease(id) => lease::lives(world, *id),
         Question::Txn { compare, found } => {
@@ -138,6 +137,12 @@ impl Answer {
         let mut tally: Vec<(Name, bool)> = tally.collect();
         order::sort(&mut tally);
         Answer { tally, halves: halves(voters, has), ..Answer::default() }
+    }
+
+    /// Takes the tally of the answer to a question that this one leads to, and adds its facts.
+    pub(super) fn continue_with(&mut self, next: Answer) {
+        (self.tally, self.halves) = (next.tally, next.halves);
+        self.facts.extend(next.facts);
     }
 
     /// Returns how many more members are needed at least.

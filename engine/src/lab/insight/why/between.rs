@@ -2,7 +2,7 @@
 
 use crate::{
     base::{NodeId, Time},
-    etcd::raft::message::Message,
+    etcd::raft::Message,
     lab::insight::Missing,
     sim::{Body, Machine, Peer, World},
 };
@@ -42,7 +42,12 @@ pub fn on_the_way(
     let mut mine = world.packets().filter(|packet| (packet.from, packet.to) == (from, to));
     let found =
         mine.find(|packet| matches!(&packet.body, Body::Raft(message) if is_it(message)))?;
-    Some(found.due.since(world.now()).us() / 1000)
+    Some(ms_until(world, found.due))
+}
+
+/// Returns the milliseconds from now until a time.
+pub(super) fn ms_until(world: &World, at: Time) -> u64 {
+    at.since(world.now()).us() / 1000
 }
 
 /// Returns true if a machine's clock ticks. It doesn't while the process is paused.

@@ -2,15 +2,12 @@
 
 use super::{
     between::{on_the_way, stands_between, ticks, ticks_at_all},
-    voters::halves,
+    voters::short,
 };
 use crate::{
     base::{Index, NodeId},
     etcd::{
-        raft::{
-            Progress, ProgressState, Raft,
-            message::{Message, MessageType},
-        },
+        raft::{Message, MessageType, Progress, ProgressState, Raft},
         server::EtcdServer,
     },
     lab::insight::{Answer, Fact, Missing},
@@ -85,18 +82,15 @@ fn sending(progress: &Progress) -> Missing {
 /// Returns a fact if a leader reaches no quorum, with the time until it notices and steps down.
 pub fn lonely(world: &World, raft: &Raft) -> Option<Fact> {
     let voters = &raft.tracker.config.voters;
-    let reached =
-        halves(voters, |id| id == raft.id || stands_between(world, raft.id, id).is_none());
-    if reached.iter().all(|half| half.short() == 0) {
+    if short(voters, |id| id == raft.id || stands_between(world, raft.id, id).is_none()) == 0 {
         return None;
     }
     let leader = world.name(raft.id);
     let machine = world.machine(leader.machine?)?;
     // a member that answered since the last check counts at the next one, even if it's cut off by now
-    let heard = |id| raft.tracker.get(id).is_some_and(|pr| pr.recent_active);
+    let is_active = |id| raft.tracker.get(id).is_some_and(|pr| pr.recent_active);
     let left = raft.config.election_tick.saturating_sub(raft.election_elapsed);
-    let active = halves(voters, |id| id == raft.id || heard(id));
-    let passes = active.iter().all(|half| half.short() == 0);
+    let passes = short(voters, |id| id == raft.id || is_active(id)) == 0;
     let left = left + if passes { raft.config.election_tick } else { 0 };
     let ms =
         (raft.config.check_quorum && ticks_at_all(machine)).then(|| ticks(world, machine, left));

@@ -3,16 +3,11 @@
 use super::{
     between::{on_the_way, stands_between, ticks, ticks_at_all},
     entry::lonely,
-    voters::halves,
+    voters::short,
 };
 use crate::{
     base::{Index, MachineId, NONE, Name, NodeId, Term, order::sort_by_key},
-    etcd::raft::{
-        Raft, Role,
-        log::EntryId,
-        message::{Message, MessageType},
-        tracker::quorum::Joint,
-    },
+    etcd::raft::{EntryId, Message, MessageType, Raft, Role, tracker::quorum::Joint},
     lab::insight::{Answer, Fact, Missing, NoVote},
     sim::{Machine, World},
 };
@@ -42,8 +37,7 @@ pub enum Standing {
 pub fn no_leader(world: &World) -> Answer {
     let up = running(world);
     if up.is_empty() {
-        let all: Joint = joint(world.machines().map(Machine::member));
-        let mut answer = Answer::with_tally(world, &all, |_| false);
+        let mut answer = Answer::with_tally(world, &everyone(world), |_| false);
         answer.facts.push(Fact::TooFew);
         return answer;
     }
@@ -52,10 +46,9 @@ pub fn no_leader(world: &World) -> Answer {
     let mut answer = Answer { of_running: true, ..Answer::with_tally(world, &voters, runs) };
     if answer.short() > 0 {
         answer.facts.push(Fact::TooFew);
-        let down = answer.missing().into_iter();
-        answer
-            .facts
-            .extend(down.map(|id| Fact::Missing { member: world.name(id), why: Missing::Down }));
+        for id in answer.missing() {
+            answer.facts.push(Fact::Missing { member: world.name(id), why: Missing::Down });
+        }
         return answer;
     }
     let leaders = up.iter().filter(|(_, raft)| raft.role == Role::Leader);
@@ -108,10 +101,7 @@ pub fn standing(world: &World, at: MachineId) -> Standing {
     }
     let (up, voters) = (running(world), &raft.tracker.config.voters);
     let mut answer = Answer::default();
-    if halves(voters, |id| up.iter().any(|(at, _)| at.member() == id))
-        .iter()
-        .any(|half| half.short() > 0)
-    {
+    if short(voters, |id| up.iter().any(|(at, _)| at.member() == id)) > 0 {
         answer.facts.push(Fact::TooFew);
     }
     if is_campaigning(raft) {
@@ -139,8 +129,7 @@ pub(super) fn is_campaigning(raft: &Raft) -> bool {
 fn voters(world: &World, up: &[(&Machine, &Raft)]) -> Joint {
     let knows = up.iter().filter(|(_, raft)| !raft.tracker.config.voters.ids().is_empty());
     let newest = knows.max_by_key(|(_, raft)| end(raft));
-    let all = || joint(world.machines().map(Machine::member));
-    newest.map_or_else(all, |(_, raft)| raft.tracker.config.voters.clone())
+    newest.map_or_else(|| everyone(world), |(_, raft)| raft.tracker.config.voters.clone())
 }
 
 /// Returns when a member will start an election, in milliseconds and as a fact.
@@ -157,8 +146,7 @@ fn behind(world: &World, up: &[(&Machine, &Raft)], raft: &Raft, voters: &Joint) 
         .map(|(_, other)| other.id)
         .collect();
     let runs = |id: NodeId| up.iter().any(|(_, other)| other.id == id);
-    let others = halves(voters, |id| runs(id) && !ahead.contains(&id));
-    let loses = !ahead.is_empty() && others.iter().any(|half| half.short() > 0);
+    let loses = !ahead.is_empty() && short(voters, |id| runs(id) && !ahead.contains(&id)) > 0;
     loses.then(|| Fact::Behind {
         member: world.name(raft.id),
         last: raft.raft_log.last_id(),
@@ -198,16 +186,17 @@ fn campaign(
 }
 
 fn no_vote(world: &World, candidate: &Raft, at: &Machine, voter: &Raft, refused: bool) -> NoVote {
-    let asks = |m: &Message| matches!(m.msg_type, MessageType::Vote | MessageType::PreVote);
-    let says = |m: &Message| matches!(m.msg_type, MessageType::VoteResp | MessageType::PreVoteResp);
+    let is_request = |m: &Message| matches!(m.msg_type, MessageType::Vote | MessageType::PreVote);
+    let is_response =
+        |m: &Message| matches!(m.msg_type, MessageType::VoteResp | MessageType::PreVoteResp);
     if !refused {
-        if let Some(ms) = on_the_way(world, voter.id, candidate.id, says) {
+        if let Some(ms) = on_the_way(world, voter.id, candidate.id, is_response) {
             return NoVote::Missing { why: Missing::AnswerOnTheWay { ms } };
         }
         if let Some(why) = stands_between(world, candidate.id, voter.id) {
             return NoVote::Missing { why };
         }
-        if let Some(ms) = on_the_way(world, candidate.id, voter.id, asks) {
+        if let Some(ms) = on_the_way(world, candidate.id, voter.id, is_request) {
             return NoVote::Missing { why: Missing::OnTheWay { ms } };
         }
         let lease = voter.config.check_quorum && voter.lead != 0;
@@ -234,7 +223,7 @@ fn parted(world: &World, voters: &Joint) -> Option<Vec<NodeId>> {
     let mut best: Vec<NodeId> = Vec::new();
     for from in all.ids().iter().filter(|id| world.server_of(**id).is_some()) {
         let near = |id: NodeId| id == *from || stands_between(world, *from, id).is_none();
-        if halves(voters, near).iter().all(|half| half.short() == 0) {
+        if short(voters, near) == 0 {
             return None;
         }
         let group: Vec<NodeId> = all.ids().iter().copied().filter(|id| near(*id)).collect();
@@ -249,8 +238,8 @@ fn names(world: &World, ids: Vec<NodeId>) -> Vec<Name> {
     ids.into_iter().map(|id| world.name(id)).collect()
 }
 
-fn joint(ids: impl Iterator<Item = NodeId>) -> Joint {
-    Joint { incoming: ids.collect(), ..Joint::default() }
+fn everyone(world: &World) -> Joint {
+    Joint { incoming: world.machines().map(Machine::member).collect(), ..Joint::default() }
 }
 
 /// Returns the values that decide which of two logs is more up to date.

@@ -37,13 +37,10 @@ pub fn lives(world: &World, id: LeaseId) -> Answer {
         false => Fact::TimeLeft { leader, ms: left },
     };
     let renews = |request: &Request| matches!(request, Request::LeaseKeepAlive(r) if r.id == id);
-    let asked = world.clients().filter_map(|client| {
+    let kept = world.clients().filter_map(|client| {
         let renewal = client.requests.values().find(|waiting| renews(&waiting.request))?;
-        Some((client.id, renewal.member))
-    });
-    let kept = asked.filter_map(|(client, at)| {
-        let member = world.name(world.machine(at)?.member());
-        Some(Fact::KeptAlive { client, member })
+        let member = world.name(world.machine(renewal.member)?.member());
+        Some(Fact::KeptAlive { client: client.id, member })
     });
     Answer { facts: kept.chain([time]).collect(), ..Answer::default() }
 }

@@ -1,17 +1,14 @@
 //! Explains why a read is waiting.
 
 use super::{
-    between::{on_the_way, stands_between},
+    between::{ms_until, on_the_way, stands_between},
     entry::{lonely, uncommitted},
     leader::no_leader,
 };
 use crate::{
     base::{Index, NOWHERE, NodeId},
     etcd::{
-        raft::{
-            Raft,
-            message::{Message, MessageType},
-        },
+        raft::{Message, MessageType, Raft},
         server::{EtcdServer, InternalRaftRequest, Waiter, read::PendingRead},
     },
     lab::insight::{Answer, Fact, Missing},
@@ -33,67 +30,46 @@ pub fn waits(world: &World, client: &Client, request: RequestId) -> Answer {
         return answer;
     };
     for packet in world.packets() {
-        let ms = packet.due.since(world.now()).us() / 1000;
-        match &packet.body {
-            Body::Request { id, .. } if packet.from == me && *id == request => {
-                answer.facts.push(Fact::RequestOnTheWay { member, ms });
-                return answer;
-            }
-            Body::Reply { id, .. } if packet.to == me && *id == request => {
-                answer.facts.push(Fact::ReplyOnTheWay { member, ms });
-                return answer;
-            }
-            Body::Raft(_)
-            | Body::Request { .. }
-            | Body::Reply { .. }
-            | Body::Push { .. }
-            | Body::Say { .. }
-            | Body::Window { .. }
-            | Body::Refused { .. }
-            | Body::Snapshot { .. }
-            | Body::Connect { .. }
-            | Body::Cancel { .. }
-            | Body::Connected { .. }
-            | Body::Closed { .. }
-            | Body::Gone { .. } => {}
+        let ms = ms_until(world, packet.due);
+        if packet.from == me && matches!(packet.body, Body::Request { id, .. } if id == request) {
+            answer.facts.push(Fact::RequestOnTheWay { member, ms });
+            return answer;
+        }
+        if packet.to == me && matches!(packet.body, Body::Reply { id, .. } if id == request) {
+            answer.facts.push(Fact::ReplyOnTheWay { member, ms });
+            return answer;
         }
     }
     if world.network().is_cut(me, peer) || world.network().is_cut(peer, me) {
         answer.facts.push(Fact::Missing { member, why: Missing::CutTo });
     }
-    read_at(world, at, (me, request), &mut answer);
+    read_at(world, at, me, request, &mut answer);
     answer
 }
 
 /// Adds what a read is waiting for at the member that received it.
-fn read_at(world: &World, at: &EtcdServer, of: (Peer, RequestId), answer: &mut Answer) {
+fn read_at(world: &World, at: &EtcdServer, caller: Peer, id: RequestId, answer: &mut Answer) {
     let (member, reads) = (world.name(at.id()), at.reads());
-    let is_it = |waiter: &Waiter| waiter.reply_to.is(of.0, of.1);
+    let is_it = |waiter: &Waiter| waiter.reply_to.is(caller, id);
     let mine = |read: &PendingRead| is_it(&read.waiter);
     if let Some((index, _)) = reads.confirmed().iter().find(|(_, read)| mine(read)) {
-        let (applied, commit) = (at.applied(), at.raft().raft.raft_log.committed);
-        answer.facts.push(Fact::Apply { member, index: *index, applied, commit });
-        return;
+        return answer.facts.push(applies(world, at, *index));
     }
     if let Some((id, _)) = at.proposals().iter().find(|(_, proposal)| is_it(&proposal.waiter)) {
         in_the_log(world, at, *id, answer);
         return;
     }
-    let forward = at.forwards().iter().find(|(_, forward)| is_it(&forward.waiter));
-    if forward.is_some_and(|(_, forward)| forward.to == 0) {
-        add_unknown_leader(world, at, answer);
-        return;
-    }
-    if let Some((id, forward)) = forward {
-        passed_on(world, at.id(), forward.to, *id, answer);
-        return;
+    if let Some((id, forward)) = at.forwards().iter().find(|(_, it)| is_it(&it.waiter)) {
+        return match forward.to {
+            0 => add_unknown_leader(world, at, answer),
+            leader => passed_on(world, at.id(), leader, *id, answer),
+        };
     }
     if reads.queued().iter().any(mine) {
         answer.facts.push(Fact::Queued { member });
         // the round before it has its answer, but this member hasn't applied that index yet
         if let Some(index) = reads.applying() {
-            let (applied, commit) = (at.applied(), at.raft().raft.raft_log.committed);
-            answer.facts.push(Fact::Apply { member, index, applied, commit });
+            answer.facts.push(applies(world, at, index));
         }
     }
     if let Some(round) = reads.round() {
@@ -116,16 +92,10 @@ fn in_the_log(world: &World, at: &EtcdServer, id: u64, answer: &mut Answer) {
         proposal.is_some_and(|proposal| proposal.id == id)
     };
     match open.find(is_it) {
-        Some(index) if index <= log.committed => {
-            let (applied, commit) = (at.applied(), at.raft().raft.raft_log.committed);
-            let member = world.name(member);
-            answer.facts.push(Fact::Apply { member, index, applied, commit });
-        }
+        Some(index) if index <= log.committed => answer.facts.push(applies(world, at, index)),
         Some(index) => {
             answer.facts.push(Fact::InTheLog { index });
-            let why = uncommitted(world, other, index);
-            (answer.tally, answer.halves) = (why.tally, why.halves);
-            answer.facts.extend(why.facts);
+            answer.continue_with(uncommitted(world, other, index));
         }
         None => {
             let why = stands_between(world, member, leader).unwrap_or(Missing::NotYet);
@@ -141,7 +111,7 @@ fn passed_on(world: &World, member: NodeId, leader: NodeId, id: u64, answer: &mu
         matches!(body, Body::Request { id: of, .. } if (*from, *to, *of) == (a, b, id))
             || matches!(body, Body::Reply { id: of, .. } if (*from, *to, *of) == (b, a, id))
     });
-    let ms = |packet: &Packet| packet.due.since(world.now()).us() / 1000;
+    let ms = |packet: &Packet| ms_until(world, packet.due);
     let why = match packet {
         Some(packet) if packet.from == a => Some(Missing::OnTheWay { ms: ms(packet) }),
         Some(packet) => Some(Missing::AnswerOnTheWay { ms: ms(packet) }),
@@ -150,7 +120,7 @@ fn passed_on(world: &World, member: NodeId, leader: NodeId, id: u64, answer: &mu
     if let Some(why) = why {
         answer.facts.push(asks(world, member, leader, why));
     } else if let Some(other) = world.server_of(leader) {
-        read_at(world, other, (a, id), answer);
+        read_at(world, other, a, id, answer);
     }
 }
 
@@ -158,9 +128,7 @@ fn passed_on(world: &World, member: NodeId, leader: NodeId, id: u64, answer: &mu
 fn add_unknown_leader(world: &World, at: &EtcdServer, answer: &mut Answer) {
     answer.facts.push(Fact::NoLeaderToAsk { member: world.name(at.id()), term: at.term() });
     if !world.machines().filter_map(|m| m.server.as_ref()).any(EtcdServer::is_leader) {
-        let why = no_leader(world);
-        (answer.tally, answer.halves) = (why.tally, why.halves);
-        answer.facts.extend(why.facts);
+        answer.continue_with(no_leader(world));
     }
 }
 
@@ -184,9 +152,7 @@ fn asking(world: &World, at: &EtcdServer, context: u64, answer: &mut Answer) {
         let of = other.raft_log.term_or_zero(committed);
         answer.facts.push(Fact::Held { leader: leads, term: other.term, committed, of });
         if let Some(server) = world.server_of(leader) {
-            let entry = uncommitted(world, server, committed + 1);
-            (answer.tally, answer.halves) = (entry.tally, entry.halves);
-            answer.facts.extend(entry.facts);
+            answer.continue_with(uncommitted(world, server, committed + 1));
         }
         return;
     }
@@ -207,6 +173,11 @@ fn asking(world: &World, at: &EtcdServer, context: u64, answer: &mut Answer) {
     answer.facts.push(asks(world, member, leader, why));
 }
 
+fn applies(world: &World, at: &EtcdServer, index: Index) -> Fact {
+    let (applied, commit) = (at.applied(), at.raft().raft.raft_log.committed);
+    Fact::Apply { member: world.name(at.id()), index, applied, commit }
+}
+
 fn asks(world: &World, member: NodeId, leader: NodeId, why: Missing) -> Fact {
     Fact::Asking { member: world.name(member), leader: world.name(leader), why }
 }
@@ -215,7 +186,7 @@ fn asks(world: &World, member: NodeId, leader: NodeId, why: Missing) -> Fact {
 fn round(world: &World, leader: &Raft, number: u64, answer: &mut Answer) {
     let acks = leader.read_only.acked_by(number);
     let tally = Answer::with_tally(world, &leader.tracker.config.voters, |id| acks.contains(&id));
-    (answer.tally, answer.halves) = (tally.tally, tally.halves);
+    answer.continue_with(tally);
     answer.facts.extend(lonely(world, leader));
     let carries = |kind: MessageType| {
         move |message: &Message| {

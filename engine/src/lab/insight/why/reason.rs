@@ -3,7 +3,7 @@
 use super::voters::{Half, counted};
 use crate::{
     base::{Index, Name, Term, Text, decisions::decisions, name_list},
-    etcd::raft::log::EntryId,
+    etcd::raft::EntryId,
     sim::ClientId,
 };
 

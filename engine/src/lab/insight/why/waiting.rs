@@ -2,6 +2,7 @@
 //! common questions (why there's no leader, why an entry isn't committed, why a read waits) have answers of their own: see
 //! [`super::answer()`].
 
+use super::between::ms_until;
 use crate::{
     base::{Index, MachineId},
     etcd::server::{EtcdServer, Request},
@@ -51,8 +52,7 @@ fn clients(world: &World) -> Vec<Wait> {
             request: request.request.clone(),
             member: request.member,
             down: world.machine(request.member).is_none_or(|machine| !machine.is_up()),
-            left_ms: deadline(client.id, request.id)
-                .map_or(0, |at| at.since(world.now()).us() / 1000),
+            left_ms: deadline(client.id, request.id).map_or(0, |at| ms_until(world, at)),
         })
     });
     waiting.collect()
@@ -85,7 +85,7 @@ mod tests {
     };
 
     #[test]
-    fn a_cluster_at_rest_waits_for_nothing_and_what_is_down_is_named() {
+    fn an_idle_cluster_has_no_waits_and_a_crashed_member_is_listed() {
         let mut timeline = Timeline::new(Scenario::new(3, 1));
         timeline.advance(Time::from_ms(5000));
         let quiet = (0..200).any(|_| {

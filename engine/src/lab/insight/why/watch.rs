@@ -1,10 +1,11 @@
 //! Explains why a watch gets no events.
 
+use super::between::ms_until;
 use crate::{
     base::NOWHERE,
     etcd::{
         etcdctl::watching::One,
-        mvcc::watcher::Watcher,
+        mvcc::{Watcher, WatcherId},
         server::{EtcdServer, WatchCreateRequest},
     },
     lab::insight::{Answer, Fact, Missing, Question},
@@ -56,14 +57,13 @@ fn facts(world: &World, client: ClientId, waiting: &Outstanding, one: &One) -> V
     }
     let on_its_way = world.packets().find(|packet| packet.to == here && packet.from == there);
     if let Some(packet) = on_its_way {
-        let ms = packet.due.since(world.now()).us() / 1000;
-        return vec![Fact::ReplyOnTheWay { member, ms }];
+        return vec![Fact::ReplyOnTheWay { member, ms: ms_until(world, packet.due) }];
     }
     if one.watch_id.is_none() {
         let request = world.packets().find(|packet| packet.from == here && packet.to == there);
-        let fact = request.map_or(Fact::NotConnected { client }, |packet| {
-            let ms = packet.due.since(world.now()).us() / 1000;
-            Fact::RequestOnTheWay { member, ms }
+        let fact = request.map_or(Fact::NotConnected { client }, |packet| Fact::RequestOnTheWay {
+            member,
+            ms: ms_until(world, packet.due),
         });
         return vec![fact];
     }
@@ -73,9 +73,9 @@ fn facts(world: &World, client: ClientId, waiting: &Outstanding, one: &One) -> V
     let behind = (newest > revision).then_some(Fact::OldStore { member, revision, newest });
     let start = one.create.start_revision;
     let own = match watcher(server, client, waiting, one) {
-        Some(watcher) if watcher.is_victim => Fact::TooSlow { client },
-        Some(watcher) if !watcher.is_synced => {
-            Fact::CatchesUp { member, next: watcher.next, revision }
+        Some((_, watcher)) if watcher.is_victim => Fact::TooSlow { client },
+        Some((id, watcher)) if !server.watches().watchable().synced().contains(id) => {
+            Fact::CatchesUp { member, next: watcher.min_revision, revision }
         }
         _ if start > revision + 1 => Fact::BeginsLater { start, revision },
         _ => Fact::NothingWritten { since: one.heard.unwrap_or(start - 1) },
@@ -83,19 +83,13 @@ fn facts(world: &World, client: ClientId, waiting: &Outstanding, one: &One) -> V
     behind.into_iter().chain([own]).collect()
 }
 
-/// The progress of a watcher at its member.
-struct WatcherProgress {
-    is_victim: bool,
-    is_synced: bool,
-    next: i64,
-}
-
-fn watcher(
-    server: &EtcdServer,
+/// Returns the member's watcher for a client's watch.
+fn watcher<'a>(
+    server: &'a EtcdServer,
     client: ClientId,
     waiting: &Outstanding,
     one: &One,
-) -> Option<WatcherProgress> {
+) -> Option<(WatcherId, &'a Watcher)> {
     let caller = Peer::Client(client);
     let watches = server.watches();
     let mine = watches
@@ -103,10 +97,7 @@ fn watcher(
         .find(|(_, stream)| stream.to.caller == caller && waiting.on_wire() == stream.to.request);
     let (stream, _) = mine?;
     let mut all = watches.watchable().watchers();
-    let is_it = |of: &(_, &Watcher)| of.1.stream == stream && Some(of.1.watch_id) == one.watch_id;
-    let (id, found) = all.find(is_it)?;
-    let is_synced = watches.watchable().synced().contains(id);
-    Some(WatcherProgress { is_victim: found.is_victim, is_synced, next: found.min_revision })
+    all.find(|(_, it)| it.stream == stream && Some(it.watch_id) == one.watch_id)
 }
 
 /// Formats the keys of a watch: `a`, or a range such as `[a, b)`.

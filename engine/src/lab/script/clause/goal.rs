@@ -3,13 +3,10 @@
 use crate::{
     base::{Index, MachineId, decisions::kebab, quote::go},
     etcd::{
-        etcdctl::parse::{
-            near::{did_you_mean, nearest},
-            value::Wrong,
-        },
+        etcdctl::{Wrong, did_you_mean, nearest},
         server,
     },
-    lab::script::command::Goal,
+    lab::script::Goal,
     sim::{Moment, Peer, Trace, What, World},
 };
 use std::collections::BTreeSet;

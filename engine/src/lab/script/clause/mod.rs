@@ -5,7 +5,7 @@ pub(crate) mod goal;
 mod holds;
 
 use super::{
-    command::TERMINAL,
+    TERMINAL,
     syntax::{
         quoted::quote,
         scenario::{VERSIONS, release},
@@ -15,8 +15,9 @@ use super::{
 use crate::{
     base::{MachineId, Release},
     etcd::etcdctl::{
+        Wrong,
         example::{Example, Recipe},
-        parse::value::{Wrong, node},
+        node,
     },
     sim::ClientId,
 };
@@ -353,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read_again() {
+    fn a_printed_clause_parses_back() {
         let all = [
             "leader",
             "leader n3",
@@ -421,7 +422,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_judged_by_the_world() {
+    fn a_clause_is_checked_against_the_world() {
         let mut timeline = Timeline::new(Scenario::new(3, 7));
         let holds = |timeline: &Timeline, text: &str| clause(text).holds(timeline, 0);
         assert!(

@@ -3,7 +3,7 @@
 use crate::{
     base::{MachineId, Text, Time},
     etcd::server::{self, Fatal},
-    lab::script::{output::Output, run::by_member},
+    lab::script::{Output, run::by_member},
     sim::{
         Action, Moment, Trace, What, World,
         process::flags,

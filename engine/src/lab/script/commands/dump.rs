@@ -5,10 +5,7 @@
 use crate::{
     base::{encoding::message, quote::go},
     etcd::{
-        raft::{
-            ConfChangeType,
-            message::{Entry, EntryType},
-        },
+        raft::{Entry, EntryType},
         server::{ClusterRequest, EntryData, InternalRaftRequest, api::codec::RequestHeader},
         wal::{Decoded, RecordView, inspect},
     },
@@ -40,22 +37,15 @@ pub fn line(entry: &Entry) -> String {
         Ok(EntryData::Request(request)) => head + "\tnorm\t" + &internal(&request),
         Ok(EntryData::Cluster(request)) => head + "\tnorm\t" + &of_cluster(&request),
         Ok(EntryData::ConfChange(change)) => {
-            let method = method(change.change_type);
-            format!("{head}\tconf\tmethod={method} id={:x}", change.node_id)
+            format!(
+                "{head}\tconf\tmethod=ConfChange{:?} id={:x}",
+                change.change_type, change.node_id
+            )
         }
         // the tool only tries the older form, and prints nothing for the newer one
         Ok(EntryData::ConfChangeV2(_)) => head,
         Err(_) if entry.entry_type == EntryType::Normal => head + "\tnorm\t???",
         Err(_) => head + "\tconf\t???",
-    }
-}
-
-fn method(change: ConfChangeType) -> &'static str {
-    match change {
-        ConfChangeType::AddNode => "ConfChangeAddNode",
-        ConfChangeType::RemoveNode => "ConfChangeRemoveNode",
-        ConfChangeType::UpdateNode => "ConfChangeUpdateNode",
-        ConfChangeType::AddLearnerNode => "ConfChangeAddLearnerNode",
     }
 }
 

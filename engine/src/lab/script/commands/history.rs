@@ -1,8 +1,9 @@
 //! The output of `history`.
 
+use super::state_output;
 use crate::{
     base::{Bytes, Text, ToText},
-    lab::script::output::Output,
+    lab::script::Output,
     sim::{
         history::{Operation, Verdict, brief, judge},
         timeline::{Timeline, moment_of},
@@ -24,7 +25,7 @@ pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
     for name in &keys {
         let operations = timeline.operations(name);
         count += operations.len();
-        let (said, shown) = match judge(&operations, STEPS) {
+        let (verdict, shown) = match judge(&operations, STEPS) {
             Verdict::Linearizable(_) if key.is_none() || operations.is_empty() => continue,
             Verdict::Linearizable(order) => (
                 text!("linearizable, in this order:"),
@@ -41,7 +42,7 @@ pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
                 ));
             }
         };
-        return Output::ok(said + "\n" + table(timeline, &shown));
+        return Output::ok(verdict + "\n" + table(timeline, &shown));
     }
     Output::ok(match count {
         0 => text!("there are no operations yet; run put or get first"),
@@ -62,5 +63,5 @@ fn table(timeline: &Timeline, operations: &[Operation]) -> Text {
         ]
     };
     let head = texts!["client", "operation", "sent", "answered"];
-    Text::table([head].into_iter().chain(operations.iter().map(row)).collect())
+    state_output::table(head, operations.iter().map(row))
 }

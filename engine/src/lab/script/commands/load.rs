@@ -1,18 +1,10 @@
 //! `load 50/s put --clients=4 --for=10s`: sends requests at a steady rate, and prints at the end how long they took.
 
 use crate::{
-    base::{
-        Time,
-        quote::{go, lossy},
-    },
-    etcd::etcdctl::parse::{
-        flags::{Flag, Takes, Words, flag},
-        near::{did_you_mean, nearest},
-        value::{Wrong, go_duration},
-    },
+    base::{Time, quote::go},
+    etcd::etcdctl::{Flag, Takes, Wrong, did_you_mean, flag, nearest, parse::value::go_duration},
     lab::script::{
-        command::Command,
-        error::ParseError,
+        Command, ParseError,
         syntax::{
             parse::Args,
             value::{bounded, number},
@@ -43,26 +35,17 @@ const USUAL: Load = Load {
 impl Args<'_> {
     pub(crate) fn load(&mut self, client: ClientId) -> Result<Command, ParseError> {
         self.at += 1;
-        let words = Words::parse(&self.rest(), LOAD).map_err(|error| self.arg_error(error))?;
-        let [(rate_at, rate), (kind_at, kind)] = match words.words.as_slice() {
-            [] => return Err(self.missing("RATE")),
-            [_] => return Err(self.missing(text!("put, get or mix"))),
-            [rate, kind] => [rate, kind],
-            [_, _, (at, _), ..] => return Err(self.too_many(self.at + at)),
-        };
-        let at = |at: usize| move |args: &Self, wrong: Wrong| args.wrong_at(at, wrong);
-        let per_second = per_second(&lossy(rate)).map_err(|wrong| at(*rate_at)(self, wrong))?;
-        let kind = kind_of(&lossy(kind)).map_err(|wrong| at(*kind_at)(self, wrong))?;
-        let count = |name: &str, usual: u32| match words.text(name) {
-            Some((text, at)) => counted(&text).map_err(|wrong| self.wrong_at(at, wrong)),
-            None => Ok(usual),
-        };
-        let (clients, keys) = (count("clients", USUAL.clients)?, count("keys", USUAL.keys)?);
-        let span = match words.text("for") {
-            Some((text, at)) => bounded(&text).map_err(|wrong| self.wrong_at(at, wrong))?,
-            None => USUAL.span,
-        };
-        let size = count("size", USUAL.size)?;
+        let words = self.words(LOAD)?;
+        self.at_most(2, &words)?;
+        let (rate_at, rate) = words.words.first().ok_or_else(|| self.missing("RATE"))?;
+        let (kind_at, kind) =
+            words.words.get(1).ok_or_else(|| self.missing(text!("put, get or mix")))?;
+        let per_second = self.read(*rate_at, rate, per_second)?;
+        let kind = self.read(*kind_at, kind, kind_of)?;
+        let clients = self.flag(&words, "clients", counted)?.unwrap_or(USUAL.clients);
+        let keys = self.flag(&words, "keys", counted)?.unwrap_or(USUAL.keys);
+        let span = self.flag(&words, "for", bounded)?.unwrap_or(USUAL.span);
+        let size = self.flag(&words, "size", counted)?.unwrap_or(USUAL.size);
         Ok(Command::Load { client, load: Load { per_second, kind, clients, keys, span, size } })
     }
 }
@@ -81,10 +64,8 @@ fn kind_of(text: &str) -> Result<LoadKind, Wrong> {
     let found = LoadKind::NAMED.into_iter().find(|(name, _)| *name == text);
     found.map(|(_, kind)| kind).ok_or_else(|| {
         let names = LoadKind::NAMED.map(|(name, _)| name);
-        let remedy = match nearest(text, names) {
-            Some(near) => did_you_mean(near),
-            None => text!("write put, get or mix"),
-        };
+        let remedy =
+            nearest(text, names).map_or_else(|| text!("write put, get or mix"), did_you_mean);
         (text!("there's no load called {}", go(text.as_bytes())), remedy)
     })
 }

@@ -2,13 +2,7 @@
 
 use crate::{
     base::{MachineId, Text, quote::lossy},
-    etcd::etcdctl::{
-        ArgError,
-        parse::{
-            flags::{Flag, Takes, Words, flag},
-            value::node,
-        },
-    },
+    etcd::etcdctl::{ArgError, Flag, Takes, Words, flag, node},
     lab::{
         insight::journal::{
             Level, Setting,
@@ -94,8 +88,8 @@ fn member(word: &str) -> Option<MachineId> {
 impl fmt::Display for Logs {
     /// Writes the words after `journal`, each with a space before it.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Logs { filter: Filter { member: asked, level, text }, last, form } = self;
-        if let Some(id) = asked {
+        let Logs { filter: Filter { member, level, text }, last, form } = self;
+        if let Some(id) = member {
             write!(f, " {id}")?;
         }
         if *level != Level::default() {
@@ -118,25 +112,25 @@ impl fmt::Display for Logs {
 }
 
 /// Returns the lines up to the playhead, with the newest last.
-pub(crate) fn logs(timeline: &Timeline, asked: &Logs) -> Result<Text, Text> {
+pub(crate) fn logs(timeline: &Timeline, wanted: &Logs) -> Result<Text, Text> {
     let world = timeline.world();
-    if let Some(id) = asked.filter.member
+    if let Some(id) = wanted.filter.member
         && world.machine(id).is_none()
     {
         return Err(super::why::no_member(world, id));
     }
-    let count = asked.last.map_or(usize::MAX, |last| last as usize);
+    let count = wanted.last.map_or(usize::MAX, |last| last as usize);
     let found = newest(
         timeline.moments(),
         timeline.cursor(),
         &Setting::new(world),
-        &asked.filter,
+        &wanted.filter,
         (count.saturating_add(1), usize::MAX),
     );
     let first = found.lines.len().saturating_sub(count);
-    let lines = found.lines[first..].iter().map(|line| match asked.filter.member {
-        Some(_) => line.text(asked.form),
-        None => format!("{}\t{}", line.member, line.text(asked.form)),
+    let lines = found.lines[first..].iter().map(|line| match wanted.filter.member {
+        Some(_) => line.text(wanted.form),
+        None => format!("{}\t{}", line.member, line.text(wanted.form)),
     });
     let lines = Text::from(lines.collect::<Vec<_>>().join("\n"));
     Ok(if first > 0 {

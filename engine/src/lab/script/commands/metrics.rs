@@ -23,7 +23,8 @@ pub fn metrics(timeline: &Timeline, member: MachineId, filter: Option<&str>) -> 
     for series in WITHOUT_LABELS {
         counters.get_or_default(series);
     }
-    blocks.extend(counters.iter().map(|(series, seen)| series_lines(world, *series, seen)));
+    blocks
+        .extend(counters.iter().map(|(series, histogram)| series_lines(world, *series, histogram)));
     // a histogram is one block, so its buckets keep their order
     order::sort(&mut blocks);
     let is_wanted = |line: &&str| filter.map_or(!line.contains("_bucket{"), |it| line.contains(it));
@@ -76,7 +77,7 @@ const WITHOUT_LABELS: [Series; 6] = [
 ];
 
 /// Returns the line of a counter, or the lines of a histogram.
-fn series_lines(world: &World, series: Series, seen: &Histogram) -> String {
+fn series_lines(world: &World, series: Series, histogram: &Histogram) -> String {
     let to = |peer| format!("To=\"{:x}\"", world.id_at(peer));
     let (name, labels) = match series {
         Series::WalFsync => ("etcd_disk_wal_fsync_duration_seconds", String::new()),
@@ -97,17 +98,20 @@ fn series_lines(world: &World, series: Series, seen: &Histogram) -> String {
         true => (String::new(), String::new()),
         false => (format!("{{{labels}}}"), format!("{labels},")),
     };
-    let (bounds, count) = (series.bounds(), seen.count());
+    let (bounds, count) = (series.bounds(), histogram.count());
     if bounds.is_empty() {
         return format!("{name}{braced} {count}");
     }
     let (mut lines, mut below) = (String::new(), 0);
-    for (at, bucket) in seen.buckets[..=bounds.len()].iter().enumerate() {
+    for (at, bucket) in histogram.buckets[..=bounds.len()].iter().enumerate() {
         below += bucket;
         let bound = bounds.get(at).map_or("+Inf".into(), |bound| seconds(*bound));
         lines += &format!("{name}_bucket{{{before_le}le=\"{bound}\"}} {below}\n");
     }
-    format!("{lines}{name}_sum{braced} {}\n{name}_count{braced} {count}", seconds(seen.sum.us()))
+    format!(
+        "{lines}{name}_sum{braced} {}\n{name}_count{braced} {count}",
+        seconds(histogram.sum.us())
+    )
 }
 
 /// The names of gRPC's codes, in the order of their numbers.

@@ -9,20 +9,20 @@ use crate::{
             path::{Begun, Followed, begun, begun_at, follow},
             story::{Kind, Story},
         },
-        script::command::Which,
+        script::Which,
     },
     sim::{ClientId, MomentId, timeline::Timeline},
 };
 
 /// Returns a line for each step and for each of its details, or an error if there is nothing to follow.
 pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
-    let asked = |begun: &Begun, of: Option<ClientId>| matches!(begun.what, Followed::Request { client, .. } if of.is_none_or(|of| of == client));
+    let is_request = |begun: &Begun, of: Option<ClientId>| matches!(begun.what, Followed::Request { client, .. } if of.is_none_or(|of| of == client));
     let newest = |is_it: &dyn Fn(&Begun) -> bool| {
         begun(timeline).find(is_it).map(|begun| Story::of(timeline, begun))
     };
     let story = match which {
-        Which::Newest => newest(&|begun| asked(begun, None)),
-        Which::Of(client) => newest(&|begun| asked(begun, Some(client))),
+        Which::Newest => newest(&|begun| is_request(begun, None)),
+        Which::Of(client) => newest(&|begun| is_request(begun, Some(client))),
         Which::SentAt(moment) => Story::at(timeline, moment),
         Which::Events => newest(&|begun| matches!(begun.what, Followed::Events { .. })),
         Which::Lease => newest(&|begun| matches!(begun.what, Followed::Expiry { .. })),

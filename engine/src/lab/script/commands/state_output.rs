@@ -5,14 +5,9 @@ use crate::{
     etcd::{
         data_dir::{Files, for_3_4},
         etcdctl::Call,
-        raft::{
-            ConfChangeSingle, ConfChangeV2,
-            core::Role,
-            log::RaftLog,
-            message::{Entry, EntryType},
-        },
+        raft::{ConfChangeSingle, ConfChangeV2, Entry, EntryType, RaftLog, Role},
         server::{ClusterChange, EntryData, EtcdServer},
-        wal::{self, RecordView, inspect, record::Decoded},
+        wal::{self, Decoded, RecordView, inspect},
     },
     lab::script::syntax::print,
     sim::{Disk, Machine, World},

@@ -13,15 +13,15 @@ use crate::{
                 waiting::{self, Wait},
             },
         },
-        script::{command::Why, syntax::print},
+        script::{Why, syntax::print},
     },
     sim::{ActionError, ClientId, Moment, World, timeline::Timeline},
 };
 
 /// Returns the answer to a question, or an error if the question makes no sense.
-pub fn why(timeline: &Timeline, asked: &Why) -> Result<Text, Text> {
+pub fn why(timeline: &Timeline, question: &Why) -> Result<Text, Text> {
     let world = timeline.world();
-    match asked {
+    match question {
         Why::Pending => Ok(pending(world)),
         Why::NoLeader => Ok(no_leader(world)),
         Why::NotLeader(member) => not_leader(world, *member),
@@ -34,11 +34,7 @@ pub fn why(timeline: &Timeline, asked: &Why) -> Result<Text, Text> {
 /// Returns the answers to all questions that the page suggests, and everything else that is pending.
 fn pending(world: &World) -> Text {
     let questions = insight::questions(world);
-    let answers = questions.iter().map(|asked| {
-        let lines = sentences(&insight::answer(world, asked));
-        block(question(asked), lines)
-    });
-    let mut blocks: Vec<Text> = answers.collect();
+    let mut blocks: Vec<Text> = questions.iter().map(|it| answered(world, it)).collect();
     let waits: Vec<Text> = waiting::all(world).iter().map(wait).collect();
     if !waits.is_empty() {
         blocks.push(block(text!("Pending:"), waits));
@@ -54,13 +50,12 @@ fn no_leader(world: &World) -> Text {
         pick!(standing(world, *id),
         Standing::Leads { term, lonely: None } => text!("{} leads in term {}.", id, term))
     };
-    let ids: Vec<MachineId> = world.machines().map(|machine| machine.id).collect();
-    let leader = ids.iter().find_map(leads);
+    let leader = world.machines().find_map(|machine| leads(&machine.id));
     leader.unwrap_or_else(|| Text::join(sentences(&insight::why::leader::no_leader(world)), "\n"))
 }
 
 fn not_leader(world: &World, member: MachineId) -> Result<Text, Text> {
-    let said = match standing(world, member) {
+    Ok(match standing(world, member) {
         Standing::Unknown => return Err(no_member(world, member)),
         Standing::Removed => text!("{} was removed from the cluster.", member),
         Standing::Down => text!("{} isn't running.", member),
@@ -90,8 +85,7 @@ fn not_leader(world: &World, member: MachineId) -> Result<Text, Text> {
                 text!("{} still follows {} as the leader of term {}.", member, leader, term);
             block(follows, sentences(&answer))
         }
-    };
-    Ok(said)
+    })
 }
 
 fn entry(world: &World, index: u64, of: Option<MachineId>) -> Result<Text, Text> {
@@ -140,14 +134,8 @@ fn entry(world: &World, index: u64, of: Option<MachineId>) -> Result<Text, Text>
 
 fn read(world: &World, client: ClientId) -> Result<Text, Text> {
     let questions = insight::questions(world);
-    let of =
-        |asked: &&Question| matches!(asked, Question::Read { client: of, .. } if *of == client);
-    let mine: Vec<&Question> = questions.iter().filter(of).collect();
-    let blocks = mine.into_iter().map(|asked| {
-        let lines = sentences(&insight::answer(world, asked));
-        block(question(asked), lines)
-    });
-    let blocks: Vec<Text> = blocks.collect();
+    let of = |it: &&Question| matches!(it, Question::Read { client: of, .. } if *of == client);
+    let blocks: Vec<Text> = questions.iter().filter(of).map(|it| answered(world, it)).collect();
     Ok(if blocks.is_empty() {
         text!("c{} has no read that's waiting.", client)
     } else {
@@ -178,14 +166,19 @@ pub(crate) fn no_member(world: &World, member: MachineId) -> Text {
     ActionError::NoSuchMember { member, have: world.members() }.to_text()
 }
 
+/// Returns a question with its answer below.
+fn answered(world: &World, open: &Question) -> Text {
+    block(question(open), sentences(&insight::answer(world, open)))
+}
+
 /// Returns a sentence with the lines that belong to it, indented, below.
 fn block(head: Text, lines: Vec<Text>) -> Text {
     Text::join([vec![head], lines].concat(), "\n  ")
 }
 
 /// Returns a question as a sentence.
-pub fn question(asked: &Question) -> Text {
-    match asked {
+pub fn question(question: &Question) -> Text {
+    match question {
         Question::Leader => text!("Why is there no leader?"),
         Question::Quorum { leader } => text!("Why can't {}, the leader, commit anything?", leader),
         Question::Follows { member } => text!("Why doesn't {} follow a leader?", member),
@@ -241,8 +234,8 @@ pub fn wait(wait: &Wait) -> Text {
                 (member, true) => text!("{}, which isn't running", member),
                 (member, false) => member.to_text(),
             };
-            let asked = line(request);
-            text!("c{} is waiting for {}: {}; it gives up in {} ms.", client, whom, asked, left_ms)
+            let line = line(request);
+            text!("c{} is waiting for {}: {}; it gives up in {} ms.", client, whom, line, left_ms)
         }
         Wait::Parked { member, writes } => {
             text!(

@@ -4,16 +4,13 @@
 use crate::{
     base::{Time, quote::lossy},
     etcd::etcdctl::{
-        Call,
+        Call, Flag, Takes, Task, Words,
         example::{Example, Recipe},
-        parse::{
-            flags::{Flag, Takes, Words, flag},
-            task::{LOCK_TTL, Task},
-        },
+        flag,
+        parse::task::LOCK_TTL,
     },
     lab::script::{
-        command::Command,
-        error::ParseError,
+        Command, ParseError,
         syntax::{parse::Args, value::bounded},
     },
     sim::ClientId,
@@ -28,34 +25,23 @@ pub const REGISTER: &[Flag] = &[flag("ttl", Takes::Number)];
 impl Args<'_> {
     pub(crate) fn work(&mut self, client: ClientId) -> Result<Command, ParseError> {
         self.at += 1;
-        let words = Words::parse(&self.rest(), WORK).map_err(|error| self.arg_error(error))?;
-        let lock = match words.words.as_slice() {
-            [] => return Err(self.missing("LOCK")),
-            [(_, lock)] => lossy(lock),
-            [_, (at, _), ..] => return Err(self.too_many(self.at + at)),
-        };
-        let takes = match words.text("takes") {
-            Some((text, at)) => bounded(&text).map_err(|wrong| self.wrong_at(at, wrong))?,
-            None => TAKES,
-        };
+        let words = self.words(WORK)?;
+        self.at_most(1, &words)?;
+        let lock = self.positional(&words, 0, "LOCK")?;
+        let takes = self.flag(&words, "takes", bounded)?.unwrap_or(TAKES);
         let task = Task::Work { lock, ttl: self.ttl(&words)?, takes };
         Ok(Command::Call { client, call: Box::new(Call::of_program("work", &self.rest(), task)) })
     }
 
     pub(crate) fn register(&mut self, client: ClientId) -> Result<Command, ParseError> {
         self.at += 1;
-        let words = Words::parse(&self.rest(), REGISTER).map_err(|error| self.arg_error(error))?;
-        let (service, address) = match words.words.as_slice() {
-            [] => return Err(self.missing("SERVICE")),
-            [_] => return Err(self.missing("ADDRESS")),
-            [(_, service), (_, address)] => (lossy(service), lossy(address)),
-            [_, _, (at, _), ..] => return Err(self.too_many(self.at + at)),
-        };
+        let words = self.words(REGISTER)?;
+        self.at_most(2, &words)?;
+        let service = self.positional(&words, 0, "SERVICE")?;
+        let address = self.positional(&words, 1, "ADDRESS")?;
         let task = Task::Register { service, address, ttl: self.ttl(&words)? };
-        Ok(Command::Call {
-            client,
-            call: Box::new(Call::of_program("register", &self.rest(), task)),
-        })
+        let call = Box::new(Call::of_program("register", &self.rest(), task));
+        Ok(Command::Call { client, call })
     }
 
     pub(crate) fn program(&mut self, client: ClientId) -> Result<Command, ParseError> {
@@ -66,6 +52,15 @@ impl Args<'_> {
         self.end()?;
         let task = Task::Example { example, me: format!("c{client}") };
         Ok(Command::Call { client, call: Box::new(Call::of_program("program", &words, task)) })
+    }
+
+    fn positional(
+        &self,
+        words: &Words,
+        at: usize,
+        what: &'static str,
+    ) -> Result<String, ParseError> {
+        words.words.get(at).map(|(_, word)| lossy(word)).ok_or_else(|| self.missing(what))
     }
 
     fn ttl(&self, words: &Words) -> Result<i64, ParseError> {

@@ -3,7 +3,7 @@
 mod etcdctl;
 pub(crate) mod output;
 
-use super::{member_action::MemberAction, verbs::LAB};
+use super::{MemberAction, verbs::LAB};
 use crate::base::Text;
 use etcdctl::ETCDCTL;
 

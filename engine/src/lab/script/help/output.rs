@@ -6,7 +6,7 @@ use crate::{
         Printed, Stream,
         commands::{CommandKind, ETCDCTL, changes::moved_to_etcdutl, find, spec, usage},
     },
-    lab::script::{help, output::Output},
+    lab::script::{Output, help},
 };
 
 /// `help`, `help put`: for etcdctl's commands, its own usage comes first.
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn help_is_the_labs_and_etcdctls_own_is_etcdctls() {
+    fn help_shows_the_lab_and_etcdctl_help_shows_etcdctl() {
         let usage =
             |words: &[&str]| Command::Usage(words.iter().map(ToString::to_string).collect());
         assert_eq!(ok("help put"), Command::Help(Some("put".into())));
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn the_beginning_of_one_command_is_enough() {
+    fn a_unique_prefix_names_a_command() {
         for (begun, whole) in [
             ("p a 1", "put a 1"),
             ("ge a", "get a"),

@@ -39,9 +39,7 @@ mod read;
 #[cfg(test)]
 mod tests;
 
-use std::error::Error;
-
-use super::{command::Command, syntax::print};
+use super::{Command, syntax::print};
 use crate::{
     base::{
         Text, Time, ToText,
@@ -51,6 +49,8 @@ use crate::{
     sim::{MomentId, Scenario, timeline::Act},
 };
 use read::{begins, error, lines, read};
+use std::error::Error;
+
 pub use summary::RunSummary;
 
 /// The content of a share text.

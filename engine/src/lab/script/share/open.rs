@@ -28,13 +28,8 @@ pub fn write(timeline: &Timeline) -> Option<String> {
     let mut branches = Vec::new();
     for (at, Branch { origin, head, end }) in timeline.branches().into_iter().enumerate() {
         let (parent, actions) = (origin.map(|(parent, _)| parent), timeline.own_acts(at).to_vec());
-        branches.push(SharedBranch {
-            parent,
-            actions,
-            cursor: head,
-            head,
-            times: Some((end, end)),
-        });
+        let times = Some((end, end));
+        branches.push(SharedBranch { parent, actions, cursor: head, head, times });
     }
     let (open, cursor) = (timeline.branch(), timeline.cursor());
     let at = |moment: MomentId| timeline.moments()[moment as usize].at;

@@ -3,8 +3,8 @@
 use super::{OLDEST, RunSummary, ShareError, SharedBranch, SharedTree, VERSION, brief};
 use crate::{
     base::{Text, Time, hash::sum::crc32c},
-    etcd::etcdctl::parse::value::node,
-    lab::script::{command::Command, syntax::parse::parse_for_any as parse},
+    etcd::etcdctl::node,
+    lab::script::{Command, syntax::parse::parse_for_any as parse},
     sim::{
         MomentId, Scenario,
         timeline::{Act, MOMENTS_MAX},
@@ -22,7 +22,7 @@ pub(super) fn read(text: &str) -> Result<SharedTree, ShareError> {
         branches.push(reader.branch(Some((parent, &branches[parent])))?);
     }
     let open = reader.branch_after("open ", &branches)?.unwrap_or(0);
-    let seen = reader.seen()?;
+    let seen = reader.summary()?;
     reader.end(branches.iter().map(|branch| branch.actions.len()).sum())?;
     Ok(SharedTree { scenario, branches, open, seen })
 }
@@ -130,15 +130,9 @@ impl<'a> Reader<'a> {
 
     fn scenario(&mut self) -> Result<Scenario, ShareError> {
         let (number, line) = self.take()?;
-        pick!(self.command(number, line)?, Command::Cluster(scenario) => scenario).ok_or_else(
-            || {
-                error(
-                    number,
-                    text!("the cluster is missing here"),
-                    text!("write a line such as `cluster 5`"),
-                )
-            },
-        )
+        let remedy = || text!("write a line such as `cluster 5`");
+        pick!(self.command(number, line)?, Command::Cluster(scenario) => scenario)
+            .ok_or_else(|| error(number, text!("the cluster is missing here"), remedy()))
     }
 
     fn command(&self, number: usize, line: &str) -> Result<Command, ShareError> {
@@ -187,8 +181,7 @@ impl<'a> Reader<'a> {
             let act = self.act(actions.last().or(fork))?;
             actions.push(act);
         }
-        let (cursor, head, times) = self.position(actions.last())?;
-        Ok(SharedBranch { parent: parent.map(|(at, _)| at), actions, cursor, head, times })
+        self.position(parent.map(|(at, _)| at), actions)
     }
 
     fn act(&mut self, before: Option<&Act>) -> Result<Act, ShareError> {
@@ -220,9 +213,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads the `seek` line: the moment that was looked at, the last moment and, from format 4 on, the times of
-    /// both.
-    fn position(&mut self, last: Option<&Act>) -> Result<Position, ShareError> {
+    /// Reads the `seek` line that ends a branch: the moment that was looked at, the last moment and, from format 4 on, the
+    /// times of both.
+    fn position(
+        &mut self,
+        parent: Option<usize>,
+        actions: Vec<Act>,
+    ) -> Result<SharedBranch, ShareError> {
         let (number, line) = self.take()?;
         let Some(place) = line.strip_prefix("seek ") else {
             let message = text!("`{}` is neither an action nor `seek`", brief(line));
@@ -238,27 +235,27 @@ impl<'a> Reader<'a> {
             Some((cursor, head)) => (moment(cursor), moment(head).map(Some)),
             None => (moment(place), Some(None)),
         };
-        let (Some((cursor, seen_at)), Some(head)) = (cursor, head) else {
+        let (Some((cursor, cursor_at)), Some(head)) = (cursor, head) else {
             return Err(error(number, text!("this isn't a moment"), text!("write `seek MOMENT`")));
         };
-        let least = last.map_or(0, |act| act.moment).max(cursor);
-        let (head, ended_at) = head.unwrap_or((least, seen_at));
+        let least = actions.last().map_or(0, |act| act.moment).max(cursor);
+        let (head, ended_at) = head.unwrap_or((least, cursor_at));
         check_moment(number, head.max(cursor))?;
         if head < least {
             let message = text!("the position is outside the recording");
             return Err(error(number, message, text!("write `seek MOMENT of LAST`")));
         }
-        Ok((cursor, head, seen_at.zip(ended_at)))
+        Ok(SharedBranch { parent, actions, cursor, head, times: cursor_at.zip(ended_at) })
     }
 
     /// Reads a line such as `seen 5 n3 8e1f02a7`, if there is one.
-    fn seen(&mut self) -> Result<Option<RunSummary>, ShareError> {
+    fn summary(&mut self) -> Result<Option<RunSummary>, ShareError> {
         let Some(line) = self.peek().and_then(|line| line.strip_prefix("seen ")) else {
             return Ok(None);
         };
         let words: Vec<&str> = line.split(' ').collect();
         let (number, _) = self.take()?;
-        let seen = match words[..] {
+        let summary = match words[..] {
             [members, leader, data] => members
                 .parse()
                 .ok()
@@ -268,15 +265,15 @@ impl<'a> Reader<'a> {
         };
         let wrong =
             || error(number, text!("this isn't a summary of the run"), text!("leave the line out"));
-        seen.map(Some).ok_or_else(wrong)
+        summary.map(Some).ok_or_else(wrong)
     }
 
     fn end(&mut self, count: usize) -> Result<(), ShareError> {
         let expected = self.sum;
         let (number, line) = self.take()?;
         let mut words = line.split_whitespace();
-        let (end, said, sum) = (words.next(), words.next(), words.next());
-        if end != Some("end") || said.and_then(|n| n.parse::<usize>().ok()) != Some(count) {
+        let (end, stated, sum) = (words.next(), words.next(), words.next());
+        if end != Some("end") || stated.and_then(|n| n.parse::<usize>().ok()) != Some(count) {
             let message = text!("`{}` doesn't end a text of {} actions", brief(line), count);
             return Err(error(number, message, text!("lines are missing; copy all of it")));
         }
@@ -288,8 +285,6 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 }
-
-type Position = (MomentId, MomentId, Option<(Time, Time)>);
 
 fn check_moment(line: usize, moment: MomentId) -> Result<(), ShareError> {
     if moment <= MOMENTS_MAX {

@@ -2,7 +2,7 @@
 
 use crate::{
     base::{MachineId, Sink, hash::sum::crc32c},
-    etcd::mvcc::read::{KeyRange, RangeOptions},
+    etcd::mvcc::{KeyRange, RangeOptions},
     lab::script::clause::goal::leader,
     sim::World,
 };

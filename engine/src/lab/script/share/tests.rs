@@ -47,7 +47,7 @@ fn branches_read_back_and_the_open_one_has_the_actions_before_its_fork() {
 }
 
 #[test]
-fn the_same_work_may_be_looked_at_elsewhere() {
+fn moving_the_playhead_keeps_the_same_work() {
     let text = tree().to_text();
     assert!(is_same_work(&text, &SharedTree { open: 0, seen: None, ..tree() }.to_text()));
     assert!(!is_same_work(&text, &to_text(&shared())));
@@ -58,7 +58,7 @@ fn the_same_work_may_be_looked_at_elsewhere() {
 }
 
 #[test]
-fn what_is_written_reads_back_also_with_other_line_ends() {
+fn a_share_text_reads_back_with_any_line_ends() {
     let (shared, text) = (shared(), to_text(&shared()));
     assert_eq!(from_text(&text), Ok(shared.clone()));
     assert_eq!(from_text(&format!("\n{}\r\n", text.replace('\n', "\r\n"))), Ok(shared));
@@ -67,7 +67,7 @@ fn what_is_written_reads_back_also_with_other_line_ends() {
 }
 
 #[test]
-fn what_mails_chats_and_editors_did_to_it_is_undone() {
+fn changes_by_mail_programs_chats_and_editors_are_undone() {
     let (shared, text) = (shared(), to_text(&shared()));
     let each =
         |before: &str| text.lines().map(|line| format!("{before}{line}\n")).collect::<String>();

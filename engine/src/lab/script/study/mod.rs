@@ -16,9 +16,7 @@ mod shrink;
 mod worker;
 
 use super::{
-    clause::Clause,
-    command::Command,
-    member_action,
+    Clause, Command, member_action,
     share::{Shared, to_text},
 };
 use crate::{
@@ -62,7 +60,8 @@ pub struct Point {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Batch {
     /// The moment and the time at which the runs begin. A soak has none, and its runs begin at the start.
-    from: (MomentId, Time),
+    moment: MomentId,
+    at: Time,
     seeds: Range<u64>,
     /// The run of this soak is known to fail, and has to be shrunk.
     shrinks: bool,
@@ -87,7 +86,8 @@ pub struct Study {
     /// The batches that no worker has yet, the next one last.
     todo: Vec<Batch>,
     /// How many batches have been answered, and how many have been planned.
-    batches: (u64, u64),
+    answered: u64,
+    planned: u64,
 }
 
 impl Study {
@@ -104,14 +104,8 @@ impl Study {
             acts = with_first(timeline, command)?;
         }
         let head = acts.last().map_or(0, |act| act.moment).max(cursor);
-        let shared = Shared {
-            scenario: timeline.scenario().clone(),
-            actions: acts.clone(),
-            cursor,
-            head,
-            times: None,
-            seen: None,
-        };
+        let (scenario, actions) = (timeline.scenario().clone(), acts.clone());
+        let shared = Shared { scenario, actions, cursor, head, times: None, seen: None };
         let mut study = Study {
             question: question.clone(),
             points: Vec::new(),
@@ -123,7 +117,8 @@ impl Study {
             times: gather(timeline.moments()[..=cursor as usize].iter().map(|moment| moment.at)),
             end: now,
             todo: Vec::new(),
-            batches: (0, 0),
+            answered: 0,
+            planned: 0,
         };
         match question {
             Question::Odds { span, .. } => {
@@ -134,7 +129,7 @@ impl Study {
                 study.end = now + span;
                 study.add_first_points(from)?;
             }
-            Question::Soak { runs, .. } => study.plan((0, Time(0)), runs),
+            Question::Soak { runs, .. } => study.plan(0, Time(0), runs),
         }
         Ok(study)
     }
@@ -157,19 +152,20 @@ impl Study {
     fn add_point(&mut self, moment: MomentId, at: Time) {
         if let Err(place) = self.points.binary_search_by_key(&moment, |point| point.moment) {
             self.points.insert(place, Point { moment, at, results: Vec::new() });
-            self.plan((moment, at), self.seeds());
+            self.plan(moment, at, self.seeds());
         }
     }
 
-    fn plan(&mut self, from: (MomentId, Time), seeds: u64) {
+    fn plan(&mut self, moment: MomentId, at: Time, seeds: u64) {
         for first in (0..seeds.div_ceil(BATCH)).rev().map(|number| 1 + number * BATCH) {
-            self.push(Batch { from, seeds: first..(first + BATCH).min(seeds + 1), shrinks: false });
+            let seeds = first..(first + BATCH).min(seeds + 1);
+            self.push(Batch { moment, at, seeds, shrinks: false });
         }
     }
 
     fn push(&mut self, batch: Batch) {
         self.todo.push(batch);
-        self.batches.1 += 1;
+        self.planned += 1;
     }
 
     /// How many runs begin at each moment.
@@ -183,24 +179,12 @@ impl Study {
     /// Returns the next batch and its request for a worker. `None` means that the others have to be answered first.
     pub fn next_batch(&mut self) -> Option<(Batch, String)> {
         let batch = self.todo.pop()?;
-        let Batch { from: (moment, at), seeds, shrinks } = &batch;
+        let Batch { moment, at, seeds, shrinks } = &batch;
         let since = self.points.first().map_or(0, |point| point.moment);
-        let numbers = [
-            u64::from(*shrinks),
-            since.into(),
-            (*moment).into(),
-            at.us(),
-            self.end.us(),
-            seeds.start,
-            seeds.end,
-        ];
-        let request = format!(
-            "{}\n{}\n{}",
-            numbers.map(|number| number.to_string()).join(" "),
-            self.question,
-            self.story
-        );
-        Some((batch, request))
+        let (shrinks, at, end) = (u8::from(*shrinks), at.us(), self.end.us());
+        let numbers =
+            format!("{shrinks} {since} {moment} {at} {end} {} {}", seeds.start, seeds.end);
+        Some((batch, format!("{numbers}\n{}\n{}", self.question, self.story)))
     }
 
     /// Takes back a batch whose worker is gone.
@@ -215,7 +199,7 @@ impl Study {
             let both = self.smallest.take().into_iter().chain(Failure::read(answer));
             self.smallest = both.min_by_key(|failure| (failure.size(), failure.scenario.seed));
         } else if let Some(point) =
-            self.points.iter_mut().find(|point| point.moment == batch.from.0)
+            self.points.iter_mut().find(|point| point.moment == batch.moment)
         {
             point.results.extend(results);
             sort_by_key(&mut point.results, |(seed, _)| *seed);
@@ -223,7 +207,7 @@ impl Study {
             self.failed.extend(results.filter(|(_, at)| at.is_some()).map(|(seed, _)| seed));
             sort(&mut self.failed);
         }
-        self.batches.0 += 1;
+        self.answered += 1;
         if self.is_done() && !batch.shrinks {
             self.look_closer();
         }
@@ -232,7 +216,7 @@ impl Study {
     /// Halves the stretch in which the odds change most, or shrinks a soak's first failures.
     fn look_closer(&mut self) {
         for seed in self.failed.clone().into_iter().take(SHRUNK) {
-            self.push(Batch { from: (0, Time(0)), seeds: seed..seed + 1, shrinks: true });
+            self.push(Batch { moment: 0, at: Time(0), seeds: seed..seed + 1, shrinks: true });
         }
         if let Some(Jump { before, after }) = self.jump().filter(|_| self.points.len() < POINTS_MAX)
         {
@@ -243,11 +227,11 @@ impl Study {
 
     /// Returns true until the first batch is handed out.
     pub fn is_new(&self) -> bool {
-        self.todo.len() as u64 == self.batches.1
+        self.todo.len() as u64 == self.planned
     }
 
     pub fn is_done(&self) -> bool {
-        self.batches.0 == self.batches.1
+        self.answered == self.planned
     }
 
     /// Returns how much of the work is done, in percent. It's an estimate, because a study may find more work.
@@ -259,8 +243,8 @@ impl Study {
             }
             Question::Odds { .. } | Question::Soak { .. } => 0,
         };
-        let expected = self.batches.1 + u64::from(halvings) * self.seeds().div_ceil(BATCH);
-        if self.is_done() { 100 } else { self.batches.0 * 100 / expected }
+        let expected = self.planned + u64::from(halvings) * self.seeds().div_ceil(BATCH);
+        if self.is_done() { 100 } else { self.answered * 100 / expected }
     }
 
     /// Does all the remaining work in this thread.
@@ -274,12 +258,8 @@ impl Study {
     /// Opens one of the runs as a branch, and plays it until the clause holds or the run ends.
     pub fn open(&self, timeline: &mut Timeline, moment: MomentId, seed: u64) {
         let Some(point) = self.points.iter().find(|point| point.moment == moment) else { return };
-        let end = point
-            .results
-            .iter()
-            .find(|(it, _)| *it == seed)
-            .and_then(|(_, at)| *at)
-            .unwrap_or(self.end);
+        let result = point.results.iter().find(|(it, _)| *it == seed);
+        let end = result.and_then(|(_, at)| *at).unwrap_or(self.end);
         timeline.switch(self.branch);
         if timeline.branch_off(moment, point.at, Action::Reseed { seed }).is_ok() {
             later(&self.acts, moment, end).for_each(|act| timeline.redo(act));
@@ -319,11 +299,8 @@ fn with_first(timeline: &Timeline, command: &Command) -> Result<Vec<Act>, Text> 
         timeline.acts().split_at(timeline.acts().partition_point(|act| act.moment <= cursor));
     let after = after.iter().map(|act| (act.at, act.action.clone()));
     let rest = first.into_iter().map(|action| (at, action)).chain(after).zip(cursor + 1..);
-    Ok(gather(before.iter().cloned().chain(rest.map(|((at, action), moment)| Act {
-        moment,
-        at,
-        action,
-    }))))
+    let rest = rest.map(|((at, action), moment)| Act { moment, at, action });
+    Ok(gather(before.iter().cloned().chain(rest)))
 }
 
 /// The runs in one batch. They take a few milliseconds each.

@@ -8,7 +8,7 @@ use crate::{
     },
     lab::{
         insight::difference::is_milestone,
-        script::{run::by_member, syntax::print},
+        script::{commands::state_output::table, run::by_member, syntax::print},
     },
     sim::{Trace, timeline::Timeline},
 };
@@ -115,12 +115,8 @@ impl Study {
             return Some(TurningPoint::Action(print::action(&act.action)));
         }
         let traces = &timeline.moment(id).filter(|_| timeline.branch() == self.branch)?.traces;
-        traces
-            .iter()
-            .find(|trace| is_milestone(trace))
-            .or(traces.first())
-            .cloned()
-            .map(TurningPoint::Decision)
+        let trace = traces.iter().find(|trace| is_milestone(trace)).or(traces.first())?;
+        Some(TurningPoint::Decision(trace.clone()))
     }
 
     /// Returns the answer for the terminal.
@@ -151,7 +147,7 @@ impl Study {
             TurningPoint::Action(line) => text!("that's the command {}", line),
             TurningPoint::Decision(trace) => by_member(&trace),
         });
-        let said = text!(
+        let summary = text!(
             "decided at moment {} ({}): the odds go from {}% to {}%",
             after.moment,
             after.at,
@@ -166,13 +162,8 @@ impl Study {
                 bar(point.percent(), 100),
             ]
         };
-        let table = Text::table(
-            [texts!["moment", "time", "odds"]]
-                .into_iter()
-                .chain(self.finished().iter().map(row))
-                .collect(),
-        );
-        Text::join([said].into_iter().chain(decision).chain([table]).collect(), "\n")
+        let table = table(texts!["moment", "time", "odds"], self.finished().iter().map(row));
+        Text::join([summary].into_iter().chain(decision).chain([table]).collect(), "\n")
     }
 
     fn failures(&self) -> Text {
@@ -180,7 +171,7 @@ impl Study {
             return text!("none of {} runs broke a promise", self.seeds());
         };
         let (members, actions, time) = failure.size();
-        let said = text!(
+        let summary = text!(
             "{} of {} runs broke a promise. The smallest one: members: {}, actions: {}, time: {}",
             self.failed.len(),
             self.seeds(),
@@ -189,7 +180,7 @@ impl Study {
             time
         );
         let hint = text!("# to open it, paste these lines into the page");
-        Text::join(vec![said, failure.violation.to_text(), hint, failure.text().into()], "\n")
+        Text::join(vec![summary, failure.violation.to_text(), hint, failure.text().into()], "\n")
     }
 }
 
@@ -208,9 +199,9 @@ fn histogram(point: &Point, span: Time) -> Text {
             took.map_or(text!("not within {}", span), |(from, to)| format!("{from}..{to}").into());
         vec![took, seeds.len().to_text(), bar(seeds.len() as u64, most as u64)]
     };
-    let said =
+    let summary =
         text!("shortest {}, median {}, longest {}", times[0], times[times.len() / 2], longest);
-    said + "\n" + Text::table(bars.iter().map(row).collect())
+    summary + "\n" + Text::table(bars.iter().map(row).collect())
 }
 
 fn bar(part: u64, whole: u64) -> Text {

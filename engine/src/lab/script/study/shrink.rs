@@ -28,16 +28,10 @@ impl Failure {
 
     /// Returns the share text. It opens at the broken promise.
     pub fn text(&self) -> String {
-        let Violation { moment, at, .. } = self.violation;
         let (scenario, actions) = (self.scenario.clone(), self.acts.clone());
-        to_text(&Shared {
-            scenario,
-            actions,
-            cursor: moment,
-            head: moment,
-            times: Some((at, at)),
-            seen: None,
-        })
+        let Violation { moment: head, at, .. } = self.violation;
+        let times = Some((at, at));
+        to_text(&Shared { scenario, actions, cursor: head, head, times, seen: None })
     }
 
     /// Plays the result of [`Failure::text`] again.

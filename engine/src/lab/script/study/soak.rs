@@ -10,7 +10,10 @@
 use crate::{
     base::{NodeId, Release, Rng, Time},
     etcd::server::{EtcdServer, PutRequest, Quota, ReadMode, Request, RpcError},
-    lab::script::share::{Shared, to_text},
+    lab::script::{
+        Command,
+        share::{Shared, to_text},
+    },
     sim::{
         Action, AutoCompaction, ClientError, ClientId, Moment, MomentId, Nemesis, Replacement,
         RequestId, Scenario, Upkeep, World,
@@ -18,8 +21,7 @@ use crate::{
         timeline::Act,
     },
 };
-use std::fmt;
-use std::ops::AddAssign;
+use std::{fmt, ops::AddAssign};
 
 /// One fault run. The caller keeps it while it's running, so that there is a text to open even after a panic.
 pub struct Run {
@@ -33,17 +35,8 @@ pub struct Run {
     /// If true, members also lose their disks without being removed from the cluster. Promises may then be broken,
     /// and the violation must name the lost disk.
     wipes: bool,
-    /// True if a lost disk has broken a promise.
-    forgot: bool,
-    /// True once a member has had an alarm, and once a request has been denied.
-    had_alarm: bool,
-    had_denial: bool,
-    /// See [`Totals::excused`].
-    excused: u64,
-    /// True if the members have drifted apart while one of them ignored an alarm.
-    ignored_alarm: bool,
-    /// True if the repair had to raise `--max-learners`.
-    raised_limit: bool,
+    /// What has been counted while it ran.
+    totals: Totals,
 }
 
 /// Totals for one run or for many.
@@ -115,21 +108,8 @@ impl Run {
         let mut checks = Checks::new();
         checks.observe(&world, 0, &start);
         let (now, acts) = (Time(0), Vec::new());
-        Run {
-            scenario,
-            world,
-            checks,
-            now,
-            moment: 0,
-            acts,
-            wipes: false,
-            forgot: false,
-            had_alarm: false,
-            had_denial: false,
-            excused: 0,
-            ignored_alarm: false,
-            raised_limit: false,
-        }
+        let totals = Totals::default();
+        Run { scenario, world, checks, now, moment: 0, acts, wipes: false, totals }
     }
 
     /// Creates the run with this seed, in which members also lose their disks.
@@ -144,7 +124,7 @@ impl Run {
     pub fn go(&mut self) -> Result<Totals, String> {
         let outcome = self.faults().and_then(|()| if self.wipes { Ok(()) } else { self.heal() });
         // members that have lost data or ignored an alarm may differ, also when they restart in the repair
-        if !self.forgot && !self.ignored_alarm {
+        if self.totals.forgot == 0 && self.totals.ignored_alarms == 0 {
             outcome?;
         }
         Ok(Totals {
@@ -153,13 +133,9 @@ impl Run {
             elections: self.checks.elections(),
             entries: self.checks.committed(),
             conf_changes: self.checks.conf_changes(),
-            forgot: u64::from(self.forgot),
-            alarms: self.had_alarm.into(),
-            denials: self.had_denial.into(),
+
             upgrades: self.world.machines().any(|machine| machine.releases.len() > 1).into(),
-            excused: self.excused,
-            ignored_alarms: self.ignored_alarm.into(),
-            raised_limits: self.raised_limit.into(),
+            ..self.totals
         })
     }
 
@@ -197,11 +173,11 @@ impl Run {
     /// Notes whether there's an alarm, and whether a client's last request was denied.
     fn note_refusals(&mut self) {
         let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
-        self.had_alarm |= servers.any(|server| !server.alarms().is_empty());
+        self.totals.alarms |= u64::from(servers.any(|server| !server.alarms().is_empty()));
         let mut outcomes = self.world.clients().filter_map(|client| client.last());
-        self.had_denial |= outcomes.any(|(_, outcome)| {
+        self.totals.denials |= u64::from(outcomes.any(|(_, outcome)| {
             matches!(outcome, Err(ClientError::Rpc(RpcError::PermissionDenied)))
-        });
+        }));
     }
 
     /// Lets time pass until every disk has the cluster's initial configuration. Raft takes this for granted: a member
@@ -273,18 +249,16 @@ impl Run {
     fn observe(&mut self, moment: &Moment) -> Result<(), String> {
         self.moment += 1;
         let violations = self.checks.observe(&self.world, self.moment, moment);
-        self.excused += violations.iter().filter(|it| it.is_forgotten_start).count() as u64;
-        match violations.iter().find(|violation| !violation.is_forgotten_start) {
-            Some(violation) => {
-                self.forgot = violation.names_a_wipe;
-                let mut servers =
-                    self.world.machines().filter_map(|machine| machine.server.as_ref());
-                self.ignored_alarm = violation.property == Property::StateMachineSafety
-                    && servers.any(EtcdServer::ignores_an_alarm);
-                Err(violation.to_string())
-            }
-            None => Ok(()),
-        }
+        self.totals.excused += violations.iter().filter(|it| it.is_forgotten_start).count() as u64;
+        let Some(violation) = violations.iter().find(|it| !it.is_forgotten_start) else {
+            return Ok(());
+        };
+        let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
+        let has_drifted = violation.property == Property::StateMachineSafety;
+        self.totals.forgot = violation.names_a_wipe.into();
+        self.totals.ignored_alarms =
+            (has_drifted && servers.any(EtcdServer::ignores_an_alarm)).into();
+        Err(violation.to_string())
     }
 
     /// Lets time pass until all members agree.
@@ -312,7 +286,7 @@ impl Run {
         if !died.is_some_and(|why| why.contains("too many learner members")) {
             return action;
         }
-        self.raised_limit = true;
+        self.totals.raised_limits = 1;
         let flags = vec![format!("max-learners={}", World::MACHINES_MAX)];
         Action::Replace { member, how: Replacement { flags, ..Replacement::default() } }
     }
@@ -383,7 +357,7 @@ impl Run {
 
     /// Returns the run's parameters as one line.
     pub fn parameters(&self) -> String {
-        let command = crate::lab::script::Command::Cluster(self.scenario.clone());
+        let command = Command::Cluster(self.scenario.clone());
         format!("{command}; moment {}, {} actions", self.moment, self.acts.len())
     }
 

@@ -25,7 +25,8 @@ pub struct Twin {
     /// The first difference. Your run is side 0.
     pub difference: Option<Difference>,
     /// The branch of your run that it follows, and how many of its actions have been repeated.
-    follows: (usize, usize),
+    branch: usize,
+    repeated: usize,
     /// The runs are the same before this time.
     same_until: Time,
 }
@@ -59,15 +60,15 @@ impl Twin {
                 (Timeline::new(scenario::parse(&words).map_err(|error| error.message)?), Time(0))
             }
         };
-        let mut twin =
-            Twin { other, timeline, difference: None, follows: (main.branch(), 0), same_until };
+        let branch = main.branch();
+        let mut twin = Twin { other, timeline, difference: None, branch, repeated: 0, same_until };
         twin.catch_up(main);
         Ok(twin)
     }
 
     /// Goes to the time of `main`'s playhead. If you've switched to the branch that was on the other side, the two change places.
     pub fn follow(&mut self, main: &Timeline) {
-        let (branch, repeated) = self.follows;
+        let Twin { branch, repeated, .. } = *self;
         let is_late = matches!(self.other, Other::Flags(_))
             && main.acts().get(repeated).is_some_and(|act| act.at < self.timeline.end());
         if branch == main.branch() && !is_late {
@@ -86,14 +87,14 @@ impl Twin {
     fn catch_up(&mut self, main: &Timeline) {
         let (end, timeline) = (main.end(), &mut self.timeline);
         let acts =
-            if let Other::Flags(_) = self.other { &main.acts()[self.follows.1..] } else { &[] };
+            if let Other::Flags(_) = self.other { &main.acts()[self.repeated..] } else { &[] };
         if !acts.is_empty()
             || timeline.next_at().is_some_and(|next| next <= end) && timeline.end() < end
         {
             timeline.seek(timeline.head());
             acts.iter().for_each(|act| timeline.redo(act));
             timeline.advance(end);
-            self.follows.1 += acts.len();
+            self.repeated += acts.len();
         }
         if self.difference.is_none() && end.since(SLACK) > self.same_until {
             self.difference =

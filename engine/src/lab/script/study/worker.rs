@@ -14,8 +14,11 @@ use crate::{
 /// Does the work of a study, and remembers what helps with the next batch.
 #[derive(Default)]
 pub struct Worker {
-    /// The first moment, the question and the share text of the last request, and that text's run.
-    known: Option<(u64, String, Shared)>,
+    /// The first moment of the last request, and its question with the share text.
+    since: u64,
+    text: String,
+    /// The run of that text.
+    run: Option<Shared>,
     /// That run at the moments that were asked for.
     starts: Vec<Replay>,
 }
@@ -46,16 +49,13 @@ impl Worker {
             Question::Odds { clause, is_until, .. } => (clause, is_until),
             Question::Decided { clause, .. } => (clause, false),
         };
-        if self.known.as_ref().is_none_or(|(from, known, _)| (*from, &**known) != (since, rest)) {
-            *self = Worker {
-                known: Some((since, rest.into(), from_text(story).ok()?)),
-                starts: Vec::new(),
-            };
+        if self.run.is_none() || self.since != since || self.text != rest {
+            let run = Some(from_text(story).ok()?);
+            *self = Worker { since, text: rest.into(), run, starts: Vec::new() };
         }
-        let (.., shared) = self.known.as_ref()?;
-        let start =
-            start(&mut self.starts, shared, (clause, since as MomentId), moment as MomentId);
-        words(&|seed| trial(start.clone(), shared, seed, (Time(at), Time(end)), is_until))
+        let shared = self.run.as_ref()?;
+        let start = start(&mut self.starts, shared, clause, since as MomentId, moment as MomentId);
+        words(&|seed| trial(start.clone(), shared, seed, Time(at), Time(end), is_until))
     }
 }
 
@@ -63,7 +63,8 @@ impl Worker {
 fn start<'a>(
     starts: &'a mut Vec<Replay>,
     run: &Shared,
-    (clause, since): (Clause, MomentId),
+    clause: Clause,
+    since: MomentId,
     moment: MomentId,
 ) -> &'a Replay {
     let place = starts.partition_point(|start| start.moment < moment);
@@ -83,7 +84,8 @@ fn trial(
     mut replay: Replay,
     run: &Shared,
     seed: u64,
-    (at, end): (Time, Time),
+    at: Time,
+    end: Time,
     is_until: bool,
 ) -> Option<Time> {
     let acts = later(&run.actions, replay.moment, end);

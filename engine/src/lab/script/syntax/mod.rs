@@ -3,13 +3,10 @@
 mod only_if;
 pub mod parse;
 pub mod print;
-pub(crate) mod question;
 pub(crate) mod quoted;
 pub(crate) mod restart;
 pub mod scenario;
 mod settings;
-mod sign;
 pub mod token;
 pub mod value;
-mod wait;
 pub(crate) mod what_if;

@@ -4,8 +4,8 @@
 use super::parse::Args;
 use crate::{
     base::quote::go,
-    etcd::etcdctl::{Call, parse::call::Invocation},
-    lab::script::{command::Command, error::ParseError},
+    etcd::etcdctl::{Call, Invocation},
+    lab::script::{Command, ParseError},
     sim::ClientId,
 };
 
@@ -23,7 +23,7 @@ impl Args<'_> {
         match Call::read(self.release, &words, Some(input.as_bytes())) {
             Ok(Invocation::Call(call)) => Ok(Command::Call { client, call }),
             Ok(Invocation::Usage(_) | Invocation::About(_)) => Err(self.missing("KEY")),
-            Err(error) => Err(ParseError::new(self.line, self.whole(), error.message, example())),
+            Err(error) => Err(self.refuse(error.message, example())),
         }
     }
 }
@@ -61,7 +61,7 @@ mod tests {
     use crate::sim::{Scenario, timeline::Timeline};
 
     #[test]
-    fn it_takes_the_branch_that_txn_would() {
+    fn only_if_takes_the_same_branch_as_txn() {
         let mut timeline = Timeline::new(Scenario::new(3, 7));
         let mut run = |line: &str| run_line(&mut timeline, line).text;
         run("run until leader; run 1s; put stock 10");
@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_kept_as_txn() {
+    fn only_if_is_recorded_as_txn() {
         let command = parse("only-if mod a = 2 then put a 3").expect("it parses").expect("a line");
         assert!(command.to_string().starts_with("txn"), "{command}");
         assert_eq!(parse(&command.to_string()), Ok(Some(command)));

@@ -1,7 +1,5 @@
 //! Parses a line into a [`Command`]. An error points at the mistake and says what to write instead.
 
-use std::ops::Range;
-
 use super::{
     scenario,
     token::{Token, pieces},
@@ -9,29 +7,28 @@ use super::{
     what_if,
 };
 use crate::{
-    base::{Release, Text, Time, V3_5_16, quote::lossy},
+    base::{MachineId, NOWHERE, Release, Text, Time, V3_5_16, quote::lossy},
     etcd::{
         etcdctl::{
-            ArgError, Call, Invocation,
+            ArgError, Call, Flag, Invocation, Takes, Words, Wrong,
             commands::{ETCDCTL, is_command},
-            parse::{
-                flags::{Flag, Takes, Words, flag},
-                near::{did_you_mean, nearest},
-                value::{Wrong, node},
-            },
+            curl::{self, Curl},
+            did_you_mean, flag, nearest, node,
+            parse::value::span,
         },
         raft::ConfChangeTransition,
     },
     lab::script::{
+        Clause, Command, Goal, LinkAction, MemberAction, ParseError, TERMINAL, Which, Why,
         clause::goal,
-        command::{Command, LinkAction, TERMINAL},
-        error::ParseError,
+        commands::logs,
         help::{self, Group},
-        member_action::{self, MemberAction},
+        member_action,
         verbs::{self, Argument},
     },
     sim::{Action, ClientId, World},
 };
+use std::ops::Range;
 
 /// Returns the commands of a text, in order. They're separated by `;` and line ends. A line that can't even be split
 /// into words becomes an error in its place.
@@ -101,6 +98,21 @@ pub const RUN: &[Flag] = &[flag("limit", Takes::Text)];
 
 /// Flags of `propose-conf-change`.
 pub const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANSITIONS))];
+
+/// The first word of a question.
+enum Keyword {
+    NoLeader,
+    Entry,
+    Read,
+    Txn,
+    Member(MachineId),
+}
+
+/// The flags of `wal`.
+pub(crate) const WAL: &[Flag] = &[flag("dump", Takes::Bool)];
+
+pub(crate) const MEMBER: &str = "MEMBER";
+const TIME: &str = "TIME";
 
 /// The words of a line, read from left to right.
 pub(crate) struct Args<'a> {
@@ -173,8 +185,7 @@ impl Args<'_> {
             "type" => self.type_line()?,
             "help" => self.help()?,
             "journal" | "logs" => {
-                let logs = crate::lab::script::commands::logs::parse(&self.rest())
-                    .map_err(|error| self.arg_error(error))?;
+                let logs = logs::parse(&self.rest()).map_err(|error| self.arg_error(error))?;
                 return Ok(Command::Logs(logs));
             }
             _ => {
@@ -238,14 +249,13 @@ impl Args<'_> {
         if let ["=", value, ..] = rest[..] {
             return Some(format!("put {name} {value}"));
         }
-        let verb = match name.to_ascii_lowercase().as_str() {
+        let lower = name.to_ascii_lowercase();
+        let verb = match lower.as_str() {
             "set" | "write" | "insert" | "update" | "store" => "put",
             "read" | "fetch" | "select" | "show" => "get",
             "delete" | "remove" | "rm" | "unset" => "del",
             "ls" | "list" | "keys" if rest.is_empty() => "get --prefix \"\" --keys-only",
-            verb if verb != name && is_command(verb) => {
-                return Some([&[verb], &rest[..]].concat().join(" "));
-            }
+            verb if verb != name && is_command(verb) => verb,
             _ => return None,
         };
         Some([&[verb], &rest[..]].concat().join(" "))
@@ -274,11 +284,12 @@ impl Args<'_> {
         }
         let input = self.input();
 
-        let asked = Call::read(self.release, &self.rest(), input.as_deref()).map_err(|error| {
-            let (code, written) = (error.code, error.written());
-            self.arg_error(error).written(code, written)
-        })?;
-        Ok(match asked {
+        let invocation =
+            Call::read(self.release, &self.rest(), input.as_deref()).map_err(|error| {
+                let (code, written) = (error.code, error.written());
+                self.arg_error(error).written(code, written)
+            })?;
+        Ok(match invocation {
             Invocation::Call(call) => Command::Call { client, call },
             Invocation::Usage(words) => Command::Usage(words),
             Invocation::About(command) => Command::About(command),
@@ -292,53 +303,40 @@ impl Args<'_> {
 
     /// `propose-conf-change n1 v4 l5 r2 --transition=explicit`, as in the transcripts of etcd's raft.
     fn conf_change(&mut self) -> Result<Command, ParseError> {
-        let words = Words::parse(&self.rest(), CONF_CHANGE).map_err(|e| self.arg_error(e))?;
-        let transition = match words.text("transition") {
-            Some((text, at)) => value::transition(&text).map_err(|w| self.wrong_at(at, w))?,
-            None => ConfChangeTransition::Auto,
-        };
-        let Some((first, rest)) = words.words.split_first() else {
-            return Err(self.missing(MEMBER));
-        };
-        let member = node(&lossy(&first.1)).map_err(|wrong| self.wrong_at(first.0, wrong))?;
-        let change = |(at, word): &(usize, Vec<u8>)| {
-            value::change(&lossy(word)).map_err(|wrong| self.wrong_at(*at, wrong))
-        };
-        let changes = rest.iter().map(change).collect::<Result<Vec<_>, _>>()?;
+        let words = self.words(CONF_CHANGE)?;
+        let transition = self
+            .flag(&words, "transition", value::transition)?
+            .unwrap_or(ConfChangeTransition::Auto);
+        let ((at, member), rest) = words.words.split_first().ok_or_else(|| self.missing(MEMBER))?;
+        let member = self.read(*at, member, node)?;
+        let changes = rest.iter().map(|(at, word)| self.read(*at, word, value::change));
+        let changes = changes.collect::<Result<Vec<_>, _>>()?;
         Ok(Command::Act(Action::ProposeConfChange { member, changes, transition }))
     }
 
     /// Parses the lab's own `help`. A command may follow, or `etcdctl` for etcdctl's own usage.
     fn help(&mut self) -> Result<Command, ParseError> {
         let words: Vec<String> = self.rest().iter().map(|word| lossy(word)).collect();
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
         if words.iter().any(|word| word.starts_with('-')) {
             self.at -= 1;
             return self.call(TERMINAL);
         }
         self.at = self.tokens.len();
-        match words.as_slice() {
-            [] => return Ok(Command::Help(None)),
-            ["etcdctl", rest @ ..] => {
-                return Ok(Command::Usage(rest.iter().map(|word| word.to_string()).collect()));
-            }
-            _ => {}
-        }
         let name = words.join(" ");
-        match help::entry(&name) {
-            Some(_) => Ok(Command::Help(Some(name))),
-            None => Ok(Command::Usage(words.iter().map(|word| word.to_string()).collect())),
-        }
+        Ok(match words.split_first() {
+            None => Command::Help(None),
+            Some((first, rest)) if first == "etcdctl" => Command::Usage(rest.to_vec()),
+            Some(_) if help::entry(&name).is_some() => Command::Help(Some(name)),
+            Some(_) => Command::Usage(words),
+        })
     }
 
     fn steps(&mut self) -> Result<u32, ParseError> {
-        if self.at == self.tokens.len() {
-            return Ok(1);
-        }
-        self.take("MOMENTS", |text| match number(text)? {
+        let moments = self.optional(|text| match number(text)? {
             n @ 1..=STEPS_MAX => Ok(n as u32),
             n => Err((text!("can't step {} moments", n), text!("write 1 to {}", STEPS_MAX))),
-        })
+        });
+        Ok(moments?.unwrap_or(1))
     }
 
     fn seek(&mut self) -> Result<Command, ParseError> {
@@ -348,21 +346,15 @@ impl Args<'_> {
                 let too_big = |_| (text!("there's no moment {}", text), Text::default());
                 return moment.map(Command::SeekMoment).map_err(too_big);
             }
-            crate::etcd::etcdctl::parse::value::span(text).map(Command::SeekTime).map_err(
-                |(message, _)| {
-                    (message, text!("write the number of a moment, or a time such as 1200ms"))
-                },
-            )
+            let remedy = || text!("write the number of a moment, or a time such as 1200ms");
+            span(text).map(Command::SeekTime).map_err(|(message, _)| (message, remedy()))
         })
     }
 
     /// Reads one duration, or the shortest and the longest.
     pub(crate) fn spans(&mut self) -> Result<(Time, Time), ParseError> {
         let min = self.take(TIME, bounded)?;
-        if self.at == self.tokens.len() {
-            return Ok((min, min));
-        }
-        let max = self.take(TIME, bounded)?;
+        let max = self.optional(bounded)?.unwrap_or(min);
         if min <= max {
             return Ok((min, max));
         }
@@ -392,12 +384,50 @@ impl Args<'_> {
         what: impl Into<Text>,
         read: impl Fn(&str) -> Result<T, Wrong>,
     ) -> Result<T, ParseError> {
-        if self.at >= self.tokens.len() {
+        if self.is_done() {
             return Err(self.missing(what));
         }
         let value = read(&self.text()).map_err(|wrong| self.wrong(wrong))?;
         self.at += 1;
         Ok(value)
+    }
+
+    /// Reads the next word as a value, if there is one.
+    pub(crate) fn optional<T>(
+        &mut self,
+        read: impl Fn(&str) -> Result<T, Wrong>,
+    ) -> Result<Option<T>, ParseError> {
+        (!self.is_done()).then(|| self.take("", read)).transpose()
+    }
+
+    /// Splits the words that are left into these flags and positional words.
+    pub(crate) fn words(&self, flags: &[Flag]) -> Result<Words, ParseError> {
+        Words::parse(&self.rest(), flags).map_err(|error| self.arg_error(error))
+    }
+
+    /// Reads the value of a flag, if it's given.
+    pub(crate) fn flag<T>(
+        &self,
+        words: &Words,
+        name: &str,
+        read: impl Fn(&str) -> Result<T, Wrong>,
+    ) -> Result<Option<T>, ParseError> {
+        words.value(name).map(|(value, at)| self.read(at, value, read)).transpose()
+    }
+
+    /// Reads a word as a value. `ahead` is its place among the words that are left.
+    pub(crate) fn read<T>(
+        &self,
+        ahead: usize,
+        word: &[u8],
+        read: impl Fn(&str) -> Result<T, Wrong>,
+    ) -> Result<T, ParseError> {
+        read(&lossy(word)).map_err(|wrong| self.wrong_at(ahead, wrong))
+    }
+
+    /// Returns an error if there are more positional words than this.
+    pub(crate) fn at_most(&self, count: usize, words: &Words) -> Result<(), ParseError> {
+        words.words.get(count).map_or(Ok(()), |(at, _)| Err(self.too_many(self.at + at)))
     }
 
     /// Reads the next word as an argument of a command in [`verbs`].
@@ -409,10 +439,9 @@ impl Args<'_> {
         let end = self.tokens.last().map_or(0, |token| token.span.end);
         let after = (end + 1).min(self.line.len());
         let after = if self.line.is_char_boundary(after) { after } else { end };
-        let name = self.tokens.first().map(|token| lossy(&token.bytes)).unwrap_or_default();
-        let remedy = help::entry(&name).map(help::usage);
+
         let message = text!("{} is missing", what.into());
-        ParseError::new(self.line, after..after, message, remedy.unwrap_or_default())
+        ParseError::new(self.line, after..after, message, self.usage())
     }
 
     pub(crate) fn wrong(&self, wrong: Wrong) -> ParseError {
@@ -436,14 +465,19 @@ impl Args<'_> {
 
     pub(crate) fn too_many(&self, at: usize) -> ParseError {
         let span = self.tokens.get(at).map_or(self.whole(), |token| token.span.clone());
+
+        ParseError::new(self.line, span, text!("there's one word too many"), self.usage())
+    }
+
+    /// Returns the usage of the line's command; empty if it has none.
+    fn usage(&self) -> Text {
         let name = self.tokens.first().map(|token| lossy(&token.bytes)).unwrap_or_default();
-        let remedy = help::entry(&name).map(help::usage);
-        ParseError::new(
-            self.line,
-            span,
-            text!("there's one word too many"),
-            remedy.unwrap_or_default(),
-        )
+        help::entry(&name).map(help::usage).unwrap_or_default()
+    }
+
+    /// Returns an error for the whole command.
+    pub(crate) fn refuse(&self, message: Text, remedy: Text) -> ParseError {
+        ParseError::new(self.line, self.whole(), message, remedy)
     }
 
     pub(crate) fn end(&self) -> Result<(), ParseError> {
@@ -467,11 +501,7 @@ impl Args<'_> {
 
     fn split_word(&mut self, span: Range<usize>) {
         let (mut start, mut at) = (span.start, span.start);
-        let word = |range: Range<usize>| Token {
-            bytes: self.line.as_bytes()[range.clone()].to_vec(),
-            span: range,
-            is_input: false,
-        };
+        let word = |range: Range<usize>| Token::word(&self.line.as_bytes()[range.clone()], range);
         let mut out = Vec::new();
         while at < span.end {
             let rest = &self.line[at..span.end];
@@ -494,7 +524,153 @@ impl Args<'_> {
         }
         self.tokens.extend(out);
     }
-}
 
-pub(crate) const MEMBER: &str = "MEMBER";
-const TIME: &str = "TIME";
+    /// Parses the words after `why`: nothing, `no-leader`, `n2 not-leader`, `entry 5 [n1]`, `read [c1]` or `txn`.
+    fn why(&mut self) -> Result<Why, ParseError> {
+        if self.is_done() {
+            return Ok(Why::Pending);
+        }
+        let keyword = |text: &str| match text {
+            "no-leader" => Ok(Keyword::NoLeader),
+            "entry" => Ok(Keyword::Entry),
+            "read" => Ok(Keyword::Read),
+            "txn" => Ok(Keyword::Txn),
+            _ => value::asked_member(text).map(Keyword::Member),
+        };
+        Ok(match self.take("QUESTION", keyword)? {
+            Keyword::NoLeader => Why::NoLeader,
+            Keyword::Entry => {
+                let index = self.take("INDEX", number)?;
+                Why::Entry { index, leader: self.optional(node)? }
+            }
+            Keyword::Read => Why::Read(self.optional(client)?.unwrap_or(TERMINAL)),
+            Keyword::Txn => Why::Txn,
+            Keyword::Member(member) => {
+                self.take("not-leader", value::not_leader)?;
+                Why::NotLeader(member)
+            }
+        })
+    }
+
+    /// `metrics n1`, `metrics n1 fsync`
+    fn metrics(&mut self) -> Result<Command, ParseError> {
+        let member = self.take(MEMBER, node)?;
+        Ok(Command::Metrics(member, self.optional(|text| Ok(text.to_string()))?))
+    }
+
+    /// `curl n1/health`. `at` is the member on whose machine it's typed.
+    pub(crate) fn curl(
+        &mut self,
+        client: ClientId,
+        at: Option<MachineId>,
+    ) -> Result<Command, ParseError> {
+        self.at += 1;
+        match curl::parse(&self.rest(), at).map_err(|error| self.arg_error(error))? {
+            Curl::Call(call) => Ok(Command::Call { client, call }),
+            Curl::Metrics(NOWHERE) => Err(self.wrong((
+                text!("no member listens at this address"),
+                text!("write curl n1/metrics"),
+            ))),
+            Curl::Metrics(member) => Ok(Command::Metrics(member, Some(String::new()))),
+        }
+    }
+
+    /// Parses `--dump`, if it's there.
+    fn dump(&mut self) -> bool {
+        let dump = self.text() == "--dump";
+        self.at += usize::from(dump);
+        dump
+    }
+
+    /// Parses `--for=3.4`, if it's there.
+    fn older(&mut self) -> Result<bool, ParseError> {
+        let older = self.optional(|text| match text {
+            "--for=3.4" => Ok(true),
+            _ => {
+                let message =
+                    text!("a data directory can't be exported with {}", format!("{text:?}"));
+                Err((message, text!("write --for=3.4 for etcd 3.4, and nothing for etcd 3.5")))
+            }
+        });
+        Ok(older?.unwrap_or(false))
+    }
+
+    /// Parses the words after `path`: nothing, `c1`, `events`, `lease` or a moment.
+    fn path(&mut self) -> Result<Which, ParseError> {
+        if self.is_done() {
+            return Ok(Which::Newest);
+        }
+        self.take(text!("CLIENT or MOMENT"), |text| {
+            let remedy = || {
+                text!("write path, path c1, path events, path lease, or the moment when the request began")
+            };
+            match text {
+"events" => Ok(Which::Events),
+"lease" => Ok(Which::Lease),
+_ if text.bytes().all(|b| b.is_ascii_digit()) => {
+let moment = text.parse().map(Which::SentAt);
+moment.map_err(|_| (text!("there's no moment {}", text), remedy()))
+}
+_ => client(text).map(Which::Of).map_err(|(message, _)| (message, remedy())),
+}
+})
+    }
+
+    /// Parses all words that are left as one clause.
+    pub(crate) fn clause(&mut self) -> Result<Clause, ParseError> {
+        let words = self.rest().into_iter().enumerate().collect();
+        self.clause_among(&Words { words, ..Words::default() }, 0)
+    }
+
+    /// `pause when leader n3`, `pause when never`.
+    fn pause_when(&mut self) -> Result<Command, ParseError> {
+        self.at += 1;
+        if self.text() == "never" && self.at + 1 == self.tokens.len() {
+            return Ok(Command::PauseWhen(None));
+        }
+        Ok(Command::PauseWhen(Some(self.clause()?)))
+    }
+
+    fn run(&mut self) -> Result<Command, ParseError> {
+        if self.text() != "until" {
+            self.split();
+            let span = self.take(text!("TIME or until"), bounded)?;
+            self.end()?;
+            return Ok(Command::Run(span));
+        }
+        self.at += 1;
+        let words = self.words(RUN)?;
+        let limit = self.flag(&words, "limit", bounded)?.unwrap_or(Goal::LIMIT);
+        Ok(Command::RunUntil { goal: self.goal(&words)?, limit })
+    }
+
+    /// Parses the positional words after `run until`.
+    fn goal(&self, words: &Words) -> Result<Goal, ParseError> {
+        let (at, name) = words.words.first().ok_or_else(|| self.missing("GOAL"))?;
+        let (name, count) = (lossy(name), words.words.len());
+        // `applied n1` is a decision, but `applied > 7` is a clause
+        let is_decision = count == 2 && goal::known(&name).is_ok();
+        if (count > 1 || name == "answered") && Clause::begins(&name) && !is_decision {
+            return self.clause_among(words, 0).map(Goal::Holds);
+        }
+        self.at_most(2, words)?;
+        let member = words.words.get(1).map(|(at, word)| self.read(*at, word, node)).transpose()?;
+        if let Some((_, goal)) = Goal::NAMED.into_iter().find(|(known, _)| *known == name) {
+            return self.at_most(1, words).map(|()| goal);
+        }
+        goal::known(&name).map_err(|wrong| self.wrong_at(*at, wrong))?;
+        Ok(Goal::Trace { name, member })
+    }
+
+    /// Parses the positional words from `first` on as a clause.
+    pub(super) fn clause_among(&self, words: &Words, first: usize) -> Result<Clause, ParseError> {
+        let words = &words.words[first..];
+        if words.is_empty() {
+            return Err(self.missing("CLAUSE"));
+        }
+        let texts: Vec<String> = words.iter().map(|(_, word)| lossy(word)).collect();
+        let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
+        Clause::parse(&texts)
+            .map_err(|(at, wrong)| self.wrong_at(words.get(at).map_or(0, |(at, _)| *at), wrong))
+    }
+}

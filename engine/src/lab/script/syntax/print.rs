@@ -1,8 +1,6 @@
 //! Prints a [`Command`] or an [`Action`] as a line. The page shows such a line for every click. The line parses back
 //! to the same command.
 
-use std::fmt;
-
 use super::{quoted::quote, scenario};
 use crate::{
     base::MachineId,
@@ -12,12 +10,12 @@ use crate::{
         server::ClusterState,
     },
     lab::script::{
-        command::{Command, Goal, TERMINAL, Which, Why},
-        member_action::MemberAction,
+        Command, Goal, MemberAction, TERMINAL, Which, Why,
         verbs::{self, with_row},
     },
     sim::Action,
 };
+use std::fmt;
 
 /// Returns the line of an action.
 pub fn action(action: &Action) -> String {
@@ -80,15 +78,15 @@ impl fmt::Display for Command {
             }
             Command::Wal { member, dump: false } => write!(f, "wal {member}"),
             Command::Wal { member, dump: true } => write!(f, "wal {member} --dump"),
-            Command::Logs(asked) => write!(f, "journal{asked}"),
-            Command::Why(asked) => write!(f, "why{asked}"),
+            Command::Logs(logs) => write!(f, "journal{logs}"),
+            Command::Why(question) => write!(f, "why{question}"),
             Command::Path(Which::Newest) => f.write_str("path"),
             Command::Path(Which::Of(client)) => write!(f, "path c{client}"),
             Command::Path(Which::SentAt(moment)) => write!(f, "path {moment}"),
             Command::Path(Which::Events) => f.write_str("path events"),
             Command::Path(Which::Lease) => f.write_str("path lease"),
             Command::Jobs(of) => write!(f, "jobs{}", crate::lab::script::jobs::shown_client(*of)),
-            Command::WhatIf(asked) => asked.fmt(f),
+            Command::WhatIf(question) => question.fmt(f),
             Command::Help(None) => f.write_str("help"),
             Command::Help(Some(name)) => write!(f, "help {name}"),
             Command::Usage(words) => {
@@ -136,8 +134,8 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match action {
         Action::Crash { member } => write!(f, "crash {member}"),
         Action::Shutdown { member } => write!(f, "shutdown {member}"),
-        Action::Wipe { member, state: told } => {
-            write!(f, "wipe {member}{}", state(MemberAction::Wipe(*told)))
+        Action::Wipe { member, state: cluster } => {
+            write!(f, "wipe {member}{}", state(MemberAction::Wipe(*cluster)))
         }
         Action::Load { client, load } => write!(f, "request c{client} load {load}"),
         Action::Type { client, command, line } => {
@@ -166,12 +164,8 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Action::Latency { min, max } => write!(f, "latency {min} {max}"),
         Action::ZoneLatency { zones, min, max } => {
             // two names without a bar would mean the pair
-            write!(
-                f,
-                "latency {}{} {min} {max}",
-                members(zones),
-                if zones.len() == 1 { " |" } else { "" }
-            )
+            let bar = if zones.len() == 1 { " |" } else { "" };
+            write!(f, "latency {}{bar} {min} {max}", members(zones))
         }
         Action::Replace { member, how } => f.write_str(&super::restart::line(*member, how)),
         Action::RestartFrom { member, dir } => {

@@ -1,6 +1,6 @@
 //! Quotes words. This is the inverse of [`super::token`].
 
-use super::sign::ANSI_C;
+use super::token::ANSI_C;
 use crate::base::quote::printable;
 
 /// Quotes a word so that `pieces` and bash both read these bytes.

@@ -7,15 +7,8 @@ use super::{
 };
 use crate::{
     base::{MachineId, quote::lossy},
-    etcd::etcdctl::parse::{
-        flags::{ArgError, Flag, Takes, Words, flag},
-        value::node,
-    },
-    lab::script::{
-        command::Command,
-        error::ParseError,
-        member_action::{self, MemberAction},
-    },
+    etcd::etcdctl::{ArgError, Flag, Takes, Words, flag, node},
+    lab::script::{Command, MemberAction, ParseError, member_action},
     sim::{Action, Replacement, process::flags},
 };
 
@@ -80,10 +73,8 @@ impl Args<'_> {
                 let message = text!(
                     "--force-new-cluster and --data-dir can't be combined with other flags here"
                 );
-                return Err(self.wrong_at(
-                    at,
-                    (message, text!("restart the member twice, with one change each time")),
-                ));
+                let remedy = text!("restart the member twice, with one change each time");
+                return Err(self.wrong_at(at, (message, remedy)));
             }
             (false, Some((dir, _))) => Action::RestartFrom { member, dir },
             (false, None) => Action::RestartAlone { member },

@@ -7,14 +7,11 @@ use crate::{
         quote::{go, lossy},
     },
     etcd::{
-        etcdctl::parse::{
-            flags::{ArgError, Flag, Takes, Words, flag},
-            value::{Wrong, span},
-        },
+        etcdctl::{ArgError, Flag, Takes, Words, Wrong, flag, parse::value::span},
         server::Quota,
         wal::segment::SEGMENT_BYTES,
     },
-    sim::{AutoCompaction, ReadMode, Rule, Scenario, Upkeep},
+    sim::{AutoCompaction, ReadMode, Rule, Scenario, Upkeep, process::flags::split},
 };
 
 /// Flags of `cluster`.
@@ -77,41 +74,19 @@ pub const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
 pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
     let words = Words::parse(args, FLAGS)?;
     let mut scenario = Scenario { members: members(&words)?, ..Scenario::default() };
-    if let Some(seed) = read(&words, "seed", number)? {
-        scenario.seed = seed;
-    }
-    scenario.release = read(&words, "version", release)?.unwrap_or(scenario.release);
+    set(&mut scenario.seed, &words, "seed", number)?;
+    set(&mut scenario.release, &words, "version", release)?;
     let timings = &mut scenario.timings;
-    let set = |into: &mut (Time, Time), name| -> Result<(), ArgError> {
-        if let Some(spans) = read(&words, name, range)? {
-            *into = spans;
-        }
-        Ok(())
-    };
-    set(&mut timings.latency, "latency")?;
-    set(&mut timings.client_latency, "client-latency")?;
-    set(&mut timings.fsync, "fsync")?;
-    if let Some(heartbeat) = read(&words, "heartbeat-interval", beat)? {
-        timings.heartbeat = heartbeat;
-    }
-    if let Some(ticks) = read(&words, "election-ticks", ticks)? {
-        timings.election_ticks = ticks;
-    }
-    if let Some(timeout) = read(&words, "command-timeout", bounded)? {
-        timings.command_timeout = timeout;
-    }
-    if let Some(count) = read(&words, "snapshot-count", snapshot_count)? {
-        scenario.snapshot_count = count;
-    }
-    if let Some(entries) = read(&words, "snapshot-catchup-entries", entries)? {
-        scenario.catch_up_entries = entries;
-    }
-    if let Some(bytes) = read(&words, "segment-size-bytes", segment_bytes)? {
-        scenario.segment_bytes = bytes;
-    }
-    if let Some(bytes) = read(&words, "max-size-per-msg", at_least_one)? {
-        scenario.max_size_per_msg = bytes;
-    }
+    set(&mut timings.latency, &words, "latency", range)?;
+    set(&mut timings.client_latency, &words, "client-latency", range)?;
+    set(&mut timings.fsync, &words, "fsync", range)?;
+    set(&mut timings.heartbeat, &words, "heartbeat-interval", beat)?;
+    set(&mut timings.election_ticks, &words, "election-ticks", ticks)?;
+    set(&mut timings.command_timeout, &words, "command-timeout", bounded)?;
+    set(&mut scenario.snapshot_count, &words, "snapshot-count", snapshot_count)?;
+    set(&mut scenario.catch_up_entries, &words, "snapshot-catchup-entries", entries)?;
+    set(&mut scenario.segment_bytes, &words, "segment-size-bytes", segment_bytes)?;
+    set(&mut scenario.max_size_per_msg, &words, "max-size-per-msg", at_least_one)?;
     if let Some(messages) = read(&words, "max-inflight-msgs", at_least_one)? {
         scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
     }
@@ -122,9 +97,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
             scenario.rules.set(rule, on);
         }
     }
-    if let Some(mode) = read(&words, "reads", read_mode)? {
-        scenario.reads = mode;
-    }
+    set(&mut scenario.reads, &words, "reads", read_mode)?;
     if scenario.reads == ReadMode::Lease && !scenario.rules.check_quorum {
         let at = words.text("reads").map_or(words.len, |(_, at)| at);
         let message = text!("lease reads need check-quorum");
@@ -135,54 +108,57 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
 
 /// Returns the words after `cluster`, with only the values that differ from the default.
 pub fn words(scenario: &Scenario) -> String {
-    let usual = Scenario::default();
-    let mut out = format!("{}", scenario.members);
-    let mut add = |differs: bool, name: &str, value: String| {
-        if differs {
-            out += &format!(" --{name}={value}");
-        }
-    };
-    let (ours, theirs) = (&scenario.timings, &usual.timings);
-    add(scenario.release != usual.release, "version", scenario.release.short_name());
-    add(scenario.seed != usual.seed, "seed", scenario.seed.to_string());
-    add(ours.heartbeat != theirs.heartbeat, "heartbeat-interval", ours.heartbeat.to_string());
-    add(
-        ours.election_ticks != theirs.election_ticks,
-        "election-ticks",
-        ours.election_ticks.to_string(),
+    let mut out = scenario.members.to_string();
+    let usual = settings(&Scenario::default());
+    let mut flags: Vec<(&str, String)> =
+        settings(scenario).into_iter().filter(|it| !usual.contains(it)).collect();
+    flags.extend(
+        scenario.flags.iter().map(|flag| split(flag)).map(|(name, value)| (name, value.into())),
     );
-    let spans = |(min, max): (Time, Time)| format!("{min}..{max}");
-    add(ours.latency != theirs.latency, "latency", spans(ours.latency));
-    add(ours.client_latency != theirs.client_latency, "client-latency", spans(ours.client_latency));
-    add(ours.fsync != theirs.fsync, "fsync", spans(ours.fsync));
-    add(
-        ours.command_timeout != theirs.command_timeout,
-        "command-timeout",
-        ours.command_timeout.to_string(),
-    );
-    let counts = [
-        ("snapshot-count", scenario.snapshot_count, usual.snapshot_count),
-        ("snapshot-catchup-entries", scenario.catch_up_entries, usual.catch_up_entries),
-        ("segment-size-bytes", scenario.segment_bytes, usual.segment_bytes),
-        ("max-size-per-msg", scenario.max_size_per_msg, usual.max_size_per_msg),
-        (
-            "max-inflight-msgs",
-            u64::from(scenario.max_inflight_msgs),
-            u64::from(usual.max_inflight_msgs),
-        ),
-    ];
-    for (name, ours, theirs) in counts {
-        add(ours != theirs, name, ours.to_string());
-    }
-    add(scenario.reads != usual.reads, "reads", scenario.reads.name().to_string());
-    add_upkeep(&scenario.upkeep, &mut add);
-    for (name, value) in scenario.flags.iter().map(|flag| crate::sim::process::flags::split(flag)) {
-        add(true, name, value.into());
-    }
-    for rule in scenario.rules.off() {
-        add(true, rule.name(), false.to_string());
-    }
+    flags.extend(scenario.rules.off().map(|rule| (rule.name(), false.to_string())));
+    flags.iter().for_each(|(name, value)| out += &format!(" --{name}={value}"));
     out
+}
+
+/// Returns the name and the value of each flag that sets a field of the scenario.
+fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
+    let Scenario { timings, upkeep, .. } = scenario;
+    let spans = |(min, max): (Time, Time)| format!("{min}..{max}");
+    let mut all = vec![
+        ("version", scenario.release.short_name()),
+        ("seed", scenario.seed.to_string()),
+        ("heartbeat-interval", timings.heartbeat.to_string()),
+        ("election-ticks", timings.election_ticks.to_string()),
+        ("latency", spans(timings.latency)),
+        ("client-latency", spans(timings.client_latency)),
+        ("fsync", spans(timings.fsync)),
+        ("command-timeout", timings.command_timeout.to_string()),
+        ("snapshot-count", scenario.snapshot_count.to_string()),
+        ("snapshot-catchup-entries", scenario.catch_up_entries.to_string()),
+        ("segment-size-bytes", scenario.segment_bytes.to_string()),
+        ("max-size-per-msg", scenario.max_size_per_msg.to_string()),
+        ("max-inflight-msgs", scenario.max_inflight_msgs.to_string()),
+        ("reads", scenario.reads.name().to_string()),
+    ];
+    let mut compacts = |mode: &str, retention| {
+        all.extend([(COMPACTION_MODE, mode.into()), (COMPACTION_RETENTION, retention)])
+    };
+    match upkeep.auto_compaction {
+        AutoCompaction::Off => {}
+        AutoCompaction::Periodic(period) => compacts("periodic", period.to_string()),
+        AutoCompaction::Revision(kept) => compacts("revision", kept.to_string()),
+    }
+    all.extend([
+        (PROGRESS_INTERVAL, upkeep.progress_interval.to_string()),
+        (CHECKPOINT, upkeep.lease_checkpoint.to_string()),
+        (CHECKPOINT_PERSIST, upkeep.lease_checkpoint_persist.to_string()),
+        (QUOTA, upkeep.quota.0.to_string()),
+        (INITIAL_CHECK, upkeep.initial_corrupt_check.to_string()),
+        (COMPACT_CHECK, upkeep.compact_hash_check_time.is_some().to_string()),
+    ]);
+    all.extend(upkeep.corrupt_check_time.map(|time| (CHECK_TIME, time.to_string())));
+    all.extend(upkeep.compact_hash_check_time.map(|time| (COMPACT_CHECK_TIME, time.to_string())));
+    all
 }
 
 /// Returns the flags that go to etcd as they are. A release that doesn't have them refuses to start.
@@ -211,35 +187,6 @@ fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
         corrupt_check_time: check_time.map(|time| time.max(Time::from_ms(1))),
         compact_hash_check_time: words.on(COMPACT_CHECK).then_some(hash_time),
     })
-}
-
-/// Calls `add` for each of those flags: whether it differs from the default, its name and its value.
-fn add_upkeep(upkeep: &Upkeep, add: &mut impl FnMut(bool, &str, String)) {
-    let mode = |at: usize| COMPACTION_MODES[at].to_string();
-    match upkeep.auto_compaction {
-        AutoCompaction::Off => {}
-        AutoCompaction::Periodic(period) => {
-            add(true, COMPACTION_MODE, mode(0));
-            add(true, COMPACTION_RETENTION, period.to_string());
-        }
-        AutoCompaction::Revision(kept) => {
-            add(true, COMPACTION_MODE, mode(1));
-            add(true, COMPACTION_RETENTION, kept.to_string());
-        }
-    }
-    let interval = upkeep.progress_interval;
-    add(interval != Upkeep::default().progress_interval, PROGRESS_INTERVAL, interval.to_string());
-    add(upkeep.lease_checkpoint, CHECKPOINT, true.to_string());
-    add(upkeep.lease_checkpoint_persist, CHECKPOINT_PERSIST, true.to_string());
-    add(upkeep.quota != Quota::default(), QUOTA, upkeep.quota.0.to_string());
-    add(upkeep.initial_corrupt_check, INITIAL_CHECK, true.to_string());
-    add(upkeep.compact_hash_check_time.is_some(), COMPACT_CHECK, true.to_string());
-    for (name, time) in [
-        (CHECK_TIME, upkeep.corrupt_check_time),
-        (COMPACT_CHECK_TIME, upkeep.compact_hash_check_time),
-    ] {
-        add(time.is_some(), name, time.unwrap_or_default().to_string());
-    }
 }
 
 /// Parses the size of a segment. The limit is etcd's own size, which has to fit into the page's memory.
@@ -313,6 +260,17 @@ fn read<T>(
     let Some((text, at)) = words.text(name) else { return Ok(None) };
     let error = |(message, remedy): Wrong| ArgError::new(at, 1, message).remedy(remedy);
     value(&text).map(Some).map_err(error)
+}
+
+/// Replaces a default with the value of a flag, if it's given.
+fn set<T>(
+    default: &mut T,
+    words: &Words,
+    name: &str,
+    value: fn(&str) -> Result<T, Wrong>,
+) -> Result<(), ArgError> {
+    read(words, name, value)?.into_iter().for_each(|value| *default = value);
+    Ok(())
 }
 
 /// Parses a range such as `14ms..22ms`, or a single duration for both ends.

@@ -5,9 +5,8 @@ use super::{parse::Args, token::Token};
 use crate::{
     base::{MachineId, quote::lossy},
     etcd::etcdctl::{
-        Stream, Words,
+        Flag, Stream, Takes, Words,
         commands::{EFFECTIVE, ETCDCTL, GLOBAL, is_command},
-        parse::flags::{Flag, Takes},
         settings::{CONFLICT, conflict},
     },
     lab::script::{Command, ParseError, TERMINAL},
@@ -28,7 +27,7 @@ impl Args<'_> {
         if first.next().is_some_and(|program| program.bytes == b"etcdutl") {
             return Ok(unknown);
         }
-        let has_key = self.has_watch_key();
+        let (has_key, globals) = (self.has_watch_key(), ETCDCTL.declared_flags(self.release));
         for token in settings {
             let Some((name, value)) = setting(&token.bytes) else { continue };
             let Some(name) = name.strip_prefix("ETCDCTL_").filter(|_| !value.is_empty()) else {
@@ -39,21 +38,17 @@ impl Args<'_> {
             match name {
                 "API" if self.release.reads_api_variable() => self.api(&token, value)?,
                 "WATCH_KEY" if has_key => {
-                    let said = "bad number of arguments (found conflicting environment key)";
+                    let reason = "bad number of arguments (found conflicting environment key)";
                     let remedy = text!("leave out ETCDCTL_WATCH_KEY or the key");
-                    let error = ParseError::new(self.line, token.span.clone(), said, remedy);
-                    return Err(error.written(128, vec![(Stream::Err, format!("Error: {said}\n"))]));
+                    let error = ParseError::new(self.line, token.span.clone(), reason, remedy);
+                    return Err(
+                        error.written(128, vec![(Stream::Err, format!("Error: {reason}\n"))])
+                    );
                 }
-                "WATCH_KEY" | "WATCH_RANGE_END" if is_watch => self.tokens.push(Token {
-                    bytes: value.to_vec(),
-                    span: token.span.clone(),
-                    is_input: false,
-                }),
-                _ if ETCDCTL
-                    .declared_flags(self.release)
-                    .iter()
-                    .any(|known| known.name == flag) =>
-                {
+                "WATCH_KEY" | "WATCH_RANGE_END" if is_watch => {
+                    self.tokens.push(Token::word(value, token.span.clone()))
+                }
+                _ if globals.iter().any(|known| known.name == flag) => {
                     self.global(&token, name, &flag, value)?;
                 }
                 _ => unknown.push(lossy(&token.bytes)),
@@ -84,12 +79,7 @@ impl Args<'_> {
         }
         if verb != "etcdctl" && !is_command(&verb) {
             let message = text!("the machine of {} only has etcdctl", machine);
-            return Err(ParseError::new(
-                self.line,
-                self.whole(),
-                message,
-                text!("leave out the member"),
-            ));
+            return Err(self.refuse(message, text!("leave out the member")));
         }
         let mut command = self.call(TERMINAL)?;
         if let Command::Call { call, .. } = &mut command {
@@ -126,7 +116,7 @@ impl Args<'_> {
         // before the command, where no other flag can take this one as its value
         let is_before = |token: &&Token| token.bytes == b"etcdctl" || token.bytes.ends_with(b":");
         let at = self.tokens.iter().take_while(is_before).count();
-        self.tokens.insert(at, Token { bytes, span: token.span.clone(), is_input: false });
+        self.tokens.insert(at, Token::word(bytes, token.span.clone()));
         Ok(())
     }
 

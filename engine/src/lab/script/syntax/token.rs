@@ -5,12 +5,11 @@
 //! Nothing is expanded, and there are no other programs. Where bash would do more than split (`|`, `>`, `&&`,
 //! `$NAME`, `{a,b}`), the line is refused, and the error says what to write instead. If such a character were taken
 //! as part of a word, the command would silently write a wrong key. `partition n1 | n2` and `cut n1 -> n2` are
-//! allowed. Unlike in bash, `$'\x00'` is a zero byte, because keys are bytes.
+//! allowed. Unlike in bash, `$'\x00'` is a zero byte, because keys are bytes. The other escapes follow bash's
+//! `ansicstr`.
 
+use crate::{base::Text, etcd::etcdctl::Stream, lab::script::ParseError};
 use std::ops::Range;
-
-use super::sign::{Refused, ansi_c};
-use crate::lab::script::error::ParseError;
 
 /// One word.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,6 +20,12 @@ pub struct Token {
     pub span: Range<usize>,
     /// True if this isn't a word but the command's standard input: the word after `<<<`, or the lines after `<<END`.
     pub is_input: bool,
+}
+
+impl Token {
+    pub(super) fn word(bytes: impl Into<Vec<u8>>, span: Range<usize>) -> Token {
+        Token { bytes: bytes.into(), span, is_input: false }
+    }
 }
 
 /// A command in a text: its words, and the part of the text that it takes up.
@@ -216,7 +221,7 @@ impl Reader<'_> {
         if has_braces(&bare) {
             return Err(self.refuse(start..self.at, Refused::Braces));
         }
-        Ok(Token { bytes, span: start..self.at, is_input: false })
+        Ok(Token::word(bytes, start..self.at))
     }
 
     /// Returns true if the character belongs to one of the lab's own commands.
@@ -386,6 +391,192 @@ fn push(c: char, bytes: &mut Vec<u8>) {
     bytes.extend_from_slice(c.encode_utf8(&mut [0; 4]).as_bytes());
 }
 
+/// Why a line is refused.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Refused {
+    /// `|`
+    Pipe,
+    /// `&&`, `||`
+    Condition,
+    /// `&`
+    Background,
+    /// `>`, `>>`, `&>`
+    File,
+    /// `<`, `<<`
+    Input,
+    /// `(`, `)`
+    Group,
+    /// `$NAME`
+    Variable,
+    /// `$(`, a backquote
+    Substitution,
+    /// `{a,b}`
+    Braces,
+    /// `~`
+    Home,
+    /// A long dash, which a word processor has made of two short ones.
+    Dash,
+    /// `;` without a command before it.
+    Empty,
+    Unclosed(char),
+    /// A backslash at the very end.
+    Backslash,
+    /// `<<END` without a line that consists of this word.
+    Endless,
+}
+
+impl Refused {
+    /// Returns the error for this part of the line.
+    fn at(self, line: &str, span: Range<usize>) -> ParseError {
+        let marked = line.get(span.clone()).unwrap_or_default().to_string();
+        let (message, remedy) = self.explain(&marked);
+        let written = self.bash(line, &span).map(|text| (Stream::Err, text));
+        ParseError::new(line, span, message, remedy)
+            .written(BASH_SYNTAX, written.into_iter().collect())
+    }
+
+    /// Returns bash's own error if bash would refuse the line too.
+    fn bash(self, line: &str, span: &Range<usize>) -> Option<String> {
+        let error_line = |what: &str| format!("bash: -c: line 1: {what}\n");
+        if let Refused::Unclosed(quote) = self {
+            return Some(error_line(&format!(
+                "unexpected EOF while looking for matching `{quote}'"
+            )));
+        }
+        (self == Refused::Empty).then(|| {
+            let before = line.get(..span.start).unwrap_or_default();
+            let token = if before.ends_with(';') { ";;" } else { ";" };
+            let begin = before.rfind('\n').map_or(0, |at| at + 1);
+            let typed = line.get(begin..).and_then(|line| line.lines().next());
+            let typed = error_line(&format!("`{}'", typed.unwrap_or_default()));
+            error_line(&format!("syntax error near unexpected token `{token}'")) + &typed
+        })
+    }
+
+    /// Returns the message, and what to write instead.
+    fn explain(self, marked: &str) -> (Text, Text) {
+        let quoted = text!("write '{}' if you mean the text", marked);
+        match self {
+            Refused::Pipe => (
+                text!("you can't pipe an answer into another program here"),
+                text!("leave out {} and everything after it, or {}", marked, quoted),
+            ),
+            Refused::Condition => (
+                text!("one command can't depend on another here"),
+                text!("write ; to run one after the other, or {}", quoted),
+            ),
+            Refused::Background => (
+                text!("you can't run a command in the background here"),
+                text!("write ; to run one after the other, or {}", quoted),
+            ),
+            Refused::File => (
+                text!("there are no files here to write to"),
+                text!("leave out {} and everything after it, or {}", marked, quoted),
+            ),
+            Refused::Input => (
+                text!("there are no files here to read from"),
+                text!("write <<< and the text itself, or {}", quoted),
+            ),
+            Refused::Endless => (
+                text!("the text after << has no last line"),
+                text!("end it with a line that has only the word after <<"),
+            ),
+            Refused::Group => (
+                text!("you can't group commands here"),
+                text!("write them one after the other with ; in between, or {}", quoted),
+            ),
+            Refused::Variable => (
+                text!("there are no variables here"),
+                text!("write the value itself, or {}", quoted),
+            ),
+            Refused::Substitution => (
+                text!("you can't put one command inside another here"),
+                text!("write what it would print, or put the text in '…'"),
+            ),
+            Refused::Braces => (
+                text!("braces don't turn into several words here"),
+                text!("write the words one by one, or {}", quoted),
+            ),
+            Refused::Dash => {
+                (text!("this is a long dash and not --"), text!("write -- instead, or {}", quoted))
+            }
+            Refused::Home => (text!("there's no home directory here"), quoted),
+            Refused::Empty => (
+                text!("there's nothing before this ;"),
+                text!("leave it out, or write ';' if you mean the text"),
+            ),
+            Refused::Unclosed(quote) => {
+                let remedy = text!(
+                    "close it with another {}, or write \\{} for the character itself",
+                    quote,
+                    quote
+                );
+                (text!("the quote {} isn't closed", quote), remedy)
+            }
+            Refused::Backslash => (
+                text!("there's nothing after the last backslash"),
+                text!("write what comes next, or write '\\'"),
+            ),
+        }
+    }
+}
+
+/// bash's exit code if it can't parse a line.
+const BASH_SYNTAX: u8 = 2;
+
+/// The characters after a backslash in `$'…'`, and the bytes that they stand for.
+pub(super) const ANSI_C: [(char, u8); 10] = [
+    ('\\', b'\\'),
+    ('\'', b'\''),
+    ('n', b'\n'),
+    ('r', b'\r'),
+    ('t', b'\t'),
+    ('a', 7),
+    ('b', 8),
+    ('f', 12),
+    ('v', 11),
+    ('e', 27),
+];
+
+/// Reads the characters after a backslash and returns how many bytes of the text they take up.
+fn ansi_c(rest: &str, bytes: &mut Vec<u8>) -> usize {
+    let taken = rest.chars().next().and_then(|letter| escape(letter, rest, bytes));
+    // before anything else, the backslash is an ordinary character
+    bytes.extend(taken.is_none().then_some(b'\\'));
+    taken.unwrap_or(0)
+}
+
+fn escape(letter: char, rest: &str, bytes: &mut Vec<u8>) -> Option<usize> {
+    let (byte, taken) = match letter {
+        'E' => (27, 1),
+        '"' | '?' => (letter as u8, 1),
+        'x' | 'u' | 'U' | '0'..='7' => return numbered(letter, rest, bytes),
+        'c' if rest.len() > 1 && rest.is_char_boundary(2) => {
+            (rest.as_bytes()[1].to_ascii_uppercase() & 0x1f, 2)
+        }
+        _ => (ANSI_C.iter().find(|(known, _)| *known == letter)?.1, 1),
+    };
+    bytes.push(byte);
+    Some(taken)
+}
+
+/// `\xff`, `\u4e2d`, `\101`
+fn numbered(letter: char, rest: &str, bytes: &mut Vec<u8>) -> Option<usize> {
+    let (skip, most, radix) = match letter {
+        'x' => (1, 2, 16),
+        'u' => (1, 4, 16),
+        'U' => (1, 8, 16),
+        _ => (0, 3, 8),
+    };
+    let digits = rest[skip..].chars().take(most).take_while(|c| c.is_digit(radix)).count();
+    let number = u32::from_str_radix(&rest[skip..skip + digits], radix).ok()?;
+    match letter {
+        'u' | 'U' => push(char::from_u32(number)?, bytes),
+        _ => bytes.push((number & 0xff) as u8),
+    }
+    Some(skip + digits)
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::quoted::quote;
@@ -434,7 +625,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_shell_would_do_more_is_refused() {
+    fn unsupported_shell_syntax_is_refused() {
         let cases = [
             ("put a 1 && get a", "&&", "depend"),
             ("get a || get b", "||", "depend"),

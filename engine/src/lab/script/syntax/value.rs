@@ -3,9 +3,9 @@
 use crate::{
     base::{MachineId, Time, quote::go},
     etcd::{
-        etcdctl::parse::{
-            near::{did_you_mean, nearest},
-            value::{Wrong, node, numbered, scaled, span},
+        etcdctl::{
+            Wrong, did_you_mean, nearest, node,
+            parse::value::{numbered, scaled, span},
         },
         raft::{ConfChangeTransition, ConfChangeType},
     },
@@ -55,10 +55,8 @@ pub fn rate(text: &str) -> Result<u32, Wrong> {
 pub fn rule(text: &str) -> Result<Rule, Wrong> {
     Rule::named(text).ok_or_else(|| {
         let names = Rule::ALL.map(Rule::name);
-        let remedy = match nearest(text, names) {
-            Some(near) => did_you_mean(near),
-            None => text!("the rules are {}", names.join(", ")),
-        };
+        let remedy = nearest(text, names)
+            .map_or_else(|| text!("the rules are {}", names.join(", ")), did_you_mean);
         (text!("there's no rule called {}", go(text.as_bytes())), remedy)
     })
 }
@@ -70,10 +68,8 @@ pub fn failpoint(text: &str) -> Result<Option<Failpoint>, Wrong> {
     }
     Failpoint::named(text).map(Some).ok_or_else(|| {
         let names = Failpoint::NAMED.map(|(name, _)| name);
-        let remedy = match nearest(text, names) {
-            Some(near) => did_you_mean(near),
-            None => text!("write off, or one of {}", names.join(", ")),
-        };
+        let remedy = nearest(text, names)
+            .map_or_else(|| text!("write off, or one of {}", names.join(", ")), did_you_mean);
         (text!("there's no failpoint called {}", go(text.as_bytes())), remedy)
     })
 }
@@ -178,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shares_and_peers() {
+    fn percentages_and_peers_are_parsed() {
         assert_eq!(peer("c2"), Ok(Peer::Client(2)));
         assert_eq!(peer("n2"), Ok(Peer::Member(MachineId(2))));
         assert_eq!(per_mille("2.5%"), Ok(25));

@@ -8,14 +8,9 @@ use super::{
 };
 use crate::{
     base::{Bytes, Time, quote::lossy},
-    etcd::etcdctl::parse::{
-        flags::{Flag, Takes, Words, flag},
-        value::Wrong,
-    },
+    etcd::etcdctl::{Flag, Takes, Wrong, flag},
     lab::script::{
-        clause::Clause,
-        command::Command,
-        error::ParseError,
+        Clause, Command, ParseError,
         study::{Question, twin::Other},
     },
     sim::MomentId,
@@ -60,7 +55,7 @@ pub(crate) fn flags(name: &str) -> &'static [Flag] {
 impl Args<'_> {
     pub(crate) fn what_if(&mut self, name: &str) -> Result<WhatIf, ParseError> {
         let is_off = self.text() == "off";
-        let asked = match name {
+        let command = match name {
             "branches" => WhatIf::Branches,
             "branch" => WhatIf::Branch(self.take("NUMBER", place)?),
             "history" if self.is_done() => WhatIf::History(None),
@@ -71,11 +66,7 @@ impl Args<'_> {
             "breakpoint" if self.is_done() => WhatIf::Breakpoint(None),
             "breakpoint" if is_off => {
                 self.at += 1;
-                WhatIf::BreakpointOff(if self.is_done() {
-                    None
-                } else {
-                    Some(self.take("NUMBER", place)?)
-                })
+                WhatIf::BreakpointOff(self.optional(place)?)
             }
             "breakpoint" => return Ok(WhatIf::Breakpoint(Some(self.clause()?))),
             "compare" if is_off => WhatIf::Compare(self.take("off", |_| Ok(None))?),
@@ -84,84 +75,43 @@ impl Args<'_> {
             _ => return self.question(name).map(WhatIf::Study),
         };
         self.end()?;
-        Ok(asked)
+        Ok(command)
     }
 
     fn other_flags(&mut self) -> Result<WhatIf, ParseError> {
-        let words =
-            Words::parse(&self.rest(), scenario::FLAGS).map_err(|error| self.arg_error(error))?;
-        if let Some((at, _)) = words.words.first() {
-            return Err(self.too_many(self.at + at));
-        }
+        self.at_most(0, &self.words(scenario::FLAGS)?)?;
         let with_members = [self.rest(), vec![b"3".to_vec()]].concat();
         scenario::parse(&with_members).map_err(|error| self.arg_error(error))?;
-        Ok(WhatIf::Compare(Some(Other::Flags(
-            self.rest().iter().map(|word| lossy(word)).collect(),
-        ))))
+        let flags = self.rest().iter().map(|word| lossy(word)).collect();
+        Ok(WhatIf::Compare(Some(Other::Flags(flags))))
     }
 
     fn question(&mut self, name: &str) -> Result<Question, ParseError> {
-        let words =
-            Words::parse(&self.rest(), flags(name)).map_err(|error| self.arg_error(error))?;
-        let said: Vec<String> = words.words.iter().map(|(_, word)| lossy(word)).collect();
-        let mut said: Vec<&str> = said.iter().map(String::as_str).collect();
-        let wrong = |(at, wrong): (usize, Wrong)| {
-            self.wrong_at(words.words.get(at).map_or(0, |(at, _)| *at), wrong)
-        };
+        let words = self.words(flags(name))?;
         if name == "soak" {
-            if let Some((at, _)) = words.words.first() {
-                return Err(self.too_many(self.at + at));
-            }
+            self.at_most(0, &words)?;
             let rule =
                 self.flag(&words, "rule", |text| rule(text.strip_suffix("=off").unwrap_or(text)))?;
-            return Ok(Question::Soak {
-                rule,
-                runs: self.flag(&words, "runs", seeds)?.unwrap_or(RUNS),
-            });
+            let runs = self.flag(&words, "runs", seeds)?.unwrap_or(RUNS);
+            return Ok(Question::Soak { rule, runs });
         }
-        let has_count =
-            said.first().is_some_and(|word| word.starts_with(|sign: char| sign.is_ascii_digit()));
         let count =
-            has_count.then(|| seeds(said.remove(0))).transpose().map_err(|why| wrong((0, why)))?;
-        let is_until = name == "odds" && said.first() == Some(&"until");
-        let skipped = usize::from(has_count) + usize::from(is_until);
-        let said = &said[usize::from(is_until)..];
-        if said.is_empty() {
-            return Err(self.missing("CLAUSE"));
-        }
-        let clause = Clause::parse(said).map_err(|(at, why)| wrong((at + skipped, why)))?;
+            words.words.first().filter(|(_, word)| word.first().is_some_and(u8::is_ascii_digit));
+        let count = count.map(|(at, word)| self.read(*at, word, seeds)).transpose()?;
+        let next = usize::from(count.is_some());
+        let is_until = name == "odds" && words.words.get(next).is_some_and(|it| it.1 == b"until");
+        let clause = self.clause_among(&words, next + usize::from(is_until))?;
         let span = self.flag(&words, "for", bounded)?;
         if name == "decided" {
             let from = self.flag(&words, "from", |text| {
                 Ok(number(text)?.min(MomentId::MAX.into()) as MomentId)
             })?;
-            return Ok(Question::Decided {
-                seeds: count.unwrap_or(SEEDS_PER_MOMENT),
-                from,
-                span: span.unwrap_or_default(),
-                clause,
-            });
+            let (seeds, span) = (count.unwrap_or(SEEDS_PER_MOMENT), span.unwrap_or_default());
+            return Ok(Question::Decided { seeds, from, span, clause });
         }
         let first = self.flag(&words, "do", action)?;
-        Ok(Question::Odds {
-            seeds: count.unwrap_or(SEEDS),
-            span: span.unwrap_or(SPAN),
-            first,
-            is_until,
-            clause,
-        })
-    }
-
-    fn flag<T>(
-        &self,
-        words: &Words,
-        name: &str,
-        read: fn(&str) -> Result<T, Wrong>,
-    ) -> Result<Option<T>, ParseError> {
-        words
-            .text(name)
-            .map(|(text, at)| read(&text).map_err(|wrong| self.wrong_at(at, wrong)))
-            .transpose()
+        let (seeds, span) = (count.unwrap_or(SEEDS), span.unwrap_or(SPAN));
+        Ok(Question::Odds { seeds, span, first, is_until, clause })
     }
 }
 
@@ -224,20 +174,17 @@ impl fmt::Display for Question {
         let unusual =
             |count: u64, usual| if count == usual { String::new() } else { format!(" {count}") };
         // a clause's words may look like flags
-        let last =
-            |clause: String| if clause.contains(" -") { format!("-- {clause}") } else { clause };
+        let last = |clause: &Clause| match clause.to_string() {
+            words if words.contains(" -") => format!("-- {words}"),
+            words => words,
+        };
         match self {
             Question::Odds { seeds, span, first, is_until, clause } => {
                 let span = flag("for", (*span != SPAN).then(|| span.to_string()));
                 let first =
                     flag("do", first.as_ref().map(|command| quote(command.to_string().as_bytes())));
                 let until = if *is_until { " until" } else { "" };
-                write!(
-                    f,
-                    "odds{}{span}{first}{until} {}",
-                    unusual(*seeds, SEEDS),
-                    last(clause.to_string())
-                )
+                write!(f, "odds{}{span}{first}{until} {}", unusual(*seeds, SEEDS), last(clause))
             }
             Question::Decided { seeds, from, span, clause } => {
                 let span = flag("for", (*span != Time(0)).then(|| span.to_string()));
@@ -246,7 +193,7 @@ impl fmt::Display for Question {
                     f,
                     "decided{}{from}{span} {}",
                     unusual(*seeds, SEEDS_PER_MOMENT),
-                    last(clause.to_string())
+                    last(clause)
                 )
             }
             Question::Soak { rule, runs } => {

@@ -230,7 +230,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
         })
 }
 
-fn asked() -> impl Strategy<Value = Why> {
+fn why() -> impl Strategy<Value = Why> {
     let entry = (any::<u64>(), prop::option::of(machine()));
     prop_oneof![
         Just(Why::Pending),
@@ -280,7 +280,7 @@ pub fn command() -> impl Strategy<Value = Command> {
             Command::PauseWhen((id < 8).then_some(Clause::Leader(Some(MachineId(id)))))
         }),
         any::<u32>().prop_map(Command::SeekMoment),
-        asked().prop_map(Command::Why),
+        why().prop_map(Command::Why),
         prop_oneof![
             Just(Which::Newest),
             Just(Which::Events),

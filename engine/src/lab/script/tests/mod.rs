@@ -48,7 +48,7 @@ fn every_example_in_help_is_a_command_that_prints_as_it_is_written() {
 }
 
 #[test]
-fn lines_mean_what_they_say() {
+fn lines_parse_to_the_expected_commands() {
     let request = |line: &str| match ok(line) {
         Command::Call { call, .. } => call.request,
         other => panic!("{other:?}"),
@@ -244,23 +244,23 @@ fn mistakes_in_a_question_are_pointed_at() {
         ),
         ("path 99999999999", "99999999999", "there's no moment 99999999999"),
     ];
-    for (line, at, said) in cases {
+    for (line, at, expected) in cases {
         let (marked, explained) = mistake(line);
         assert_eq!(marked, at, "{line}");
-        assert!(explained.contains(said), "{line}: {explained}");
+        assert!(explained.contains(expected), "{line}: {explained}");
     }
 }
 
 proptest! {
     #[test]
-    fn what_is_printed_reads_back(command in any::command()) {
+    fn a_printed_command_parses_back(command in any::command()) {
         let line = command.to_string();
         let read = parse(&line).map_err(|e| TestCaseError::fail(e.to_string()))?;
         prop_assert_eq!(read, Some(command));
     }
 
     #[test]
-    fn an_action_survives_its_line(action in any::action()) {
+    fn a_printed_action_parses_back(action in any::action()) {
         let line = syntax::print::action(&action);
         let command = parse(&line).map_err(|e| TestCaseError::fail(e.to_string()))?;
         prop_assert_eq!(command.map(|command| command.actions()), Some(vec![action]));
@@ -306,7 +306,7 @@ fn a_request_is_called_by_a_word_of_its_command() {
 }
 
 #[test]
-fn the_leader_is_a_name_wherever_a_member_is_asked_for() {
+fn leader_is_accepted_in_place_of_any_member() {
     let mut timeline = crate::sim::timeline::Timeline::new(Scenario::new(3, 7));
     run_line(&mut timeline, "run until leader");
     for line in ["fsync leader 5ms", "clock leader 90%", "disk leader full", "metrics leader"] {

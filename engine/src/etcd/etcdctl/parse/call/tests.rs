@@ -28,7 +28,7 @@ fn no_flag_gets_lost_in_the_line_of_a_request() {
 }
 
 #[test]
-fn what_stands_behind_dashes_is_what_a_watch_starts() {
+fn words_after_two_dashes_are_the_command_of_a_watch() {
     let read = |line: &str| match parse(line).map(|call| call.task) {
         Ok(Some(Task::Watch { create, command, .. })) => {
             Ok(([create.key, create.range_end], command.len()))
@@ -45,14 +45,14 @@ fn what_stands_behind_dashes_is_what_a_watch_starts() {
 }
 
 #[test]
-fn a_flag_that_only_3_6_has_is_unknown_and_called_so() {
-    let told = |line: &str| {
+fn a_flag_of_3_6_is_unknown_to_3_5_and_gets_a_hint() {
+    let error_of = |line: &str| {
         let Err(error) = parse(line) else { panic!("3.5.16 has no such flag: {line}") };
         (error.message.to_string(), error.remedy.contains("3.6"))
     };
     let unknown = |flag: &str| format!("unknown flag: --{flag}");
-    assert_eq!(told("get a --min-mod-rev=2"), (unknown("min-mod-rev"), true));
-    assert_eq!(told("member list --consistency=s"), (unknown("consistency"), true));
-    assert_eq!(told("put a 1 --max-recv-bytes=9"), (unknown("max-recv-bytes"), true));
-    assert_eq!(told("put a 1 --min-mod-rev=2"), (unknown("min-mod-rev"), false));
+    assert_eq!(error_of("get a --min-mod-rev=2"), (unknown("min-mod-rev"), true));
+    assert_eq!(error_of("member list --consistency=s"), (unknown("consistency"), true));
+    assert_eq!(error_of("put a 1 --max-recv-bytes=9"), (unknown("max-recv-bytes"), true));
+    assert_eq!(error_of("put a 1 --min-mod-rev=2"), (unknown("min-mod-rev"), false));
 }

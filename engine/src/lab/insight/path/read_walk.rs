@@ -3,35 +3,28 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a path picks its steps out of all events")]
 
 use super::{
-    Begun, Followed, Path, Round,
+    Begun, Path, Round,
     step::{PathStep, StepKind},
-    trail::Trail,
+    trail::{Sender, Trail},
 };
 use crate::{
     base::{Index, MachineId, Name, NodeId, Time},
     etcd::{
-        raft::{self, message::MessageType},
+        raft::{self, MessageType},
         server::{self, trace as of},
     },
-    lab::insight::why::{read, voters::halves},
-    sim::{
-        ClientId, Event, Moment, MomentId, PacketKind, Peer, RequestId, What, timeline::Timeline,
-        trace::Client as ClientTrace,
-    },
+    lab::insight::why::voters::halves,
+    sim::{Event, Moment, MomentId, PacketKind, Peer, What, timeline::Timeline},
 };
 
 /// Returns the path of a read.
-pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
-    let Followed::Request { client, number, .. } = begun.what else {
-        unreachable!("a read is a request")
-    };
-    let mut walk = Walk {
+pub(super) fn follow(timeline: &Timeline, begun: Begun, sender: Sender) -> Path {
+    let mut walk = ReadWalk {
         trail: Trail::new(timeline, begun.id),
-        client,
-        number,
+        sender,
         now: Round::default(),
         shown: Round::default(),
-        asked: None,
+        read_index_at: None,
         proposed_at: None,
         held: None,
         acked: Vec::new(),
@@ -41,14 +34,10 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
     for (id, moment) in walk.trail.moments() {
         walk.event(id, moment);
         for trace in moment.traces.iter() {
-            match &trace.what {
-                What::Server(what) => walk.trace(id, moment, trace.member, what),
-                What::Client(ClientTrace::RequestSent { client: of, request, member })
-                    if (*of, *request) == (client, number) =>
-                {
-                    walk.goes_out(id, *member);
-                }
-                _ => {}
+            if let What::Server(what) = &trace.what {
+                walk.trace(id, moment, trace.member, what);
+            } else if walk.trail.connects(id, &trace.what, sender) {
+                walk.start_over();
             }
         }
         if id <= timeline.cursor() {
@@ -58,21 +47,18 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
             break;
         }
     }
-    let world = timeline.world();
-    let waiting = world.client(client).filter(|client| client.requests.contains_key(&number));
-    let waits = waiting.map(|client| read::waits(world, client, number));
-    walk.trail.end(begun, walk.shown, waits)
+
+    walk.trail.end(begun, walk.shown, sender.waits(timeline.world()))
 }
 
-struct Walk<'a> {
+struct ReadWalk<'a> {
     trail: Trail<'a>,
-    client: ClientId,
-    number: RequestId,
+    sender: Sender,
     now: Round,
     /// The value of `now` at the playhead.
     shown: Round,
     /// The moment when the member asked for a read index.
-    asked: Option<MomentId>,
+    read_index_at: Option<MomentId>,
     /// The moment when the read was proposed, if it goes through the log.
     proposed_at: Option<MomentId>,
     /// The leader that holds the read back until its first commit.
@@ -83,23 +69,23 @@ struct Walk<'a> {
     replying: Option<MomentId>,
 }
 
-impl Walk<'_> {
+impl ReadWalk<'_> {
     fn event(&mut self, id: MomentId, moment: &Moment) {
-        let (client, cause) = (self.client, moment.cause);
+        let (client, cause) = (self.sender.client, moment.cause);
         let me = Peer::Client(client);
         match moment.event {
             Event::Deliver {
                 from, to: Peer::Member(member), kind: PacketKind::Request, ..
             } if from == me && cause == self.trail.sent => {
                 self.now = Round { member, ..Round::default() };
-                self.trail.step(id, self.trail.at(cause), StepKind::Arrived { client, member });
+                self.trail.after_cause(id, StepKind::Arrived { client, member });
             }
             Event::Deliver {
                 from, to: Peer::Member(leader), kind: PacketKind::Request, ..
             } if self.passed_by(from) && self.now.member != leader => {
                 let member = self.now.member;
                 self.now.member = leader;
-                self.trail.step(id, self.trail.at(cause), StepKind::PassedOn { member, leader });
+                self.trail.after_cause(id, StepKind::PassedOn { member, leader });
             }
             Event::Deliver { from: Peer::Member(leader), to, kind: PacketKind::Reply, .. }
                 if self.passed_by(to) && Some(cause) == self.replying =>
@@ -107,7 +93,7 @@ impl Walk<'_> {
                 let member = self.now.passed.map_or(leader, |(member, _)| member);
                 self.now.member = member;
                 self.replying = Some(id);
-                self.trail.step(id, self.trail.at(cause), StepKind::HandedBack { member, leader });
+                self.trail.after_cause(id, StepKind::HandedBack { member, leader });
             }
             Event::Deliver {
                 to: Peer::Member(leader),
@@ -122,26 +108,21 @@ impl Walk<'_> {
             Event::Deliver { to, from: Peer::Member(member), kind: PacketKind::Reply, .. }
                 if to == me && Some(cause) == self.replying =>
             {
-                self.trail.step(id, self.trail.at(cause), StepKind::Replied { client, member });
-                self.trail.over = self.index.is_some() || ends(moment, client, self.number);
+                self.trail.after_cause(id, StepKind::Replied { client, member });
+                self.trail.over = self.index.is_some() || ends(moment, self.sender);
             }
             Event::Deliver {
                 to, from: Peer::Member(member), kind: PacketKind::Refused, ..
             } if to == me && member == self.now.member => {
-                self.trail.step(id, self.trail.at(cause), StepKind::Refused { client, member });
+                self.trail.after_cause(id, StepKind::Refused { client, member });
             }
             Event::Lost { from, to, kind: PacketKind::Raft(kind), why, .. } => {
                 self.lost(id, cause, kind, StepKind::Lost { from, to, why });
             }
-            Event::Retry { client: of, request } if (of, request) == (client, self.number) => {
-                self.trail.step(id, self.trail.before(), StepKind::Retried { client });
-                self.start_over(id);
-            }
-            Event::Timeout { client: of, request } if (of, request) == (client, self.number) => {
-                self.trail.step(id, self.trail.before(), StepKind::GaveUp { client });
-                self.trail.over = true;
-            }
             _ => {}
+        }
+        if self.trail.timer(id, &moment.event, self.sender) {
+            self.start_over();
         }
     }
 
@@ -154,31 +135,18 @@ impl Walk<'_> {
         let mine = *from == leader && kind == MessageType::Heartbeat
             || *to == leader && kind == MessageType::HeartbeatResp;
         // later heartbeats ask again, so the same loss is only shown once
-        let is_told = || self.trail.steps.iter().any(|step| step.what == lost);
-        if !self.now.confirmed && mine && cause >= self.noted_at() && !is_told() {
-            self.trail.step(id, self.trail.at(cause), lost);
+        let is_known = || self.trail.steps.iter().any(|step| step.what == lost);
+        if !self.now.confirmed && mine && cause >= self.noted_at() && !is_known() {
+            self.trail.after_cause(id, lost);
         }
     }
 
     /// Starts over because the request is sent again. Nothing that happened before counts.
-    fn start_over(&mut self, sent: MomentId) {
-        self.trail.sent = sent;
+    fn start_over(&mut self) {
         self.now = Round::default();
-        (self.asked, self.index, self.replying) = (None, None, None);
+        (self.read_index_at, self.index, self.replying) = (None, None, None);
         (self.held, self.proposed_at) = (None, None);
         self.acked.clear();
-    }
-
-    /// The client is connected now, so the request leaves.
-    fn goes_out(&mut self, id: MomentId, member: MachineId) {
-        if self.trail.sent != id {
-            self.trail.step(
-                id,
-                self.trail.before(),
-                StepKind::Connected { client: self.client, member },
-            );
-            self.start_over(id);
-        }
     }
 
     fn passed_by(&self, peer: Peer) -> bool {
@@ -193,20 +161,20 @@ impl Walk<'_> {
         });
         if let (Some(index), None) = (appended, self.now.entry) {
             self.now.entry = Some(index);
-            self.trail.step(id, self.trail.before(), StepKind::Appended { leader, index });
+            self.trail.after_last(id, StepKind::Appended { leader, index });
         }
     }
 
     fn forwarded(&mut self, id: MomentId, moment: &Moment, from: Peer, to: Peer) {
         let member = self.now.member;
-        let (Some(asked), Some(context), Peer::Member(leader)) = (self.asked, self.now.context, to)
+        let (Some(read_index_at), Some(context), Peer::Member(leader)) =
+            (self.read_index_at, self.now.context, to)
         else {
             return;
         };
         let open = self.now.noted.is_none() && self.held.is_none() && self.index.is_none();
-        if open && from == Peer::Member(member) && moment.cause >= asked {
-            let since = self.trail.at(moment.cause);
-            self.trail.step(id, since, StepKind::Forwarded { member, leader, context });
+        if open && from == Peer::Member(member) && moment.cause >= read_index_at {
+            self.trail.after_cause(id, StepKind::Forwarded { member, leader, context });
             self.note(id, moment, leader);
         }
     }
@@ -264,18 +232,14 @@ impl Walk<'_> {
             step.moment == id
                 && matches!(step.what, StepKind::Arrived { .. } | StepKind::PassedOn { .. })
         });
-        let waits = self.asked.is_none();
+        let waits = self.read_index_at.is_none();
         match *trace {
             Read(ref trace) => self.server_read(id, moment, here, trace),
             Propose(of::Propose::Refused { ref error })
                 if error.is_of_auth() && self.index.is_some() =>
             {
                 self.replying = Some(id);
-                self.trail.step(
-                    id,
-                    self.trail.before(),
-                    StepKind::Denied { member, error: error.clone() },
-                );
+                self.trail.after_last(id, StepKind::Denied { member, error: error.clone() });
             }
             Propose(of::Propose::ProposalWaits { request_id })
             | Forward(of::Forward::ForwardWaits { request_id })
@@ -298,7 +262,7 @@ impl Walk<'_> {
                 if self.now.passed.is_some() =>
             {
                 self.replying = Some(id);
-                self.trail.step(id, self.trail.before(), StepKind::LeaderChanged { member });
+                self.trail.after_last(id, StepKind::LeaderChanged { member });
             }
             Apply(of::Apply::Applied { index, request_id, .. })
                 if Some(request_id) == self.now.proposed =>
@@ -313,13 +277,13 @@ impl Walk<'_> {
     fn server_read(&mut self, id: MomentId, moment: &Moment, here: bool, trace: &of::Read) {
         use of::Read::*;
         let member = self.now.member;
-        let waits = self.asked.is_none();
+        let waits = self.read_index_at.is_none();
         match *trace {
             ReadQueued { behind } if here && waits => {
                 self.trail.step(id, moment.at, StepKind::Queued { member, behind });
             }
             ReadIndexAsked { context, reads } if waits => {
-                self.asked = Some(id);
+                self.read_index_at = Some(id);
                 self.now.context = Some(context);
                 let since = if here { moment.at } else { self.trail.before() };
                 self.trail.step(id, since, StepKind::Asked { member, context, reads });
@@ -328,7 +292,7 @@ impl Walk<'_> {
                 self.propose(id, moment, request_id);
             }
             ReadIndexRetried { context } if Some(context) == self.now.context => {
-                self.trail.step(id, self.trail.before(), StepKind::AskedAgain { member });
+                self.trail.after_last(id, StepKind::AskedAgain { member });
             }
             ReadIndexKnown { context, index, applied } if Some(context) == self.now.context => {
                 self.index = Some(index);
@@ -337,11 +301,11 @@ impl Walk<'_> {
             ReadServed { applied, needed, linearizable: true } if Some(needed) == self.index => {
                 self.replying = Some(id);
                 let served = StepKind::Served { member, index: needed, applied };
-                self.trail.step(id, self.trail.before(), served);
+                self.trail.after_last(id, served);
             }
             ReadFailedLeaderChanged { .. } if !waits && self.index.is_none() => {
                 self.replying = Some(id);
-                self.trail.step(id, self.trail.before(), StepKind::LeaderChanged { member });
+                self.trail.after_last(id, StepKind::LeaderChanged { member });
             }
             _ => {}
         }
@@ -351,29 +315,32 @@ impl Walk<'_> {
         let member = self.now.member;
         self.now.proposed = Some(request_id);
         self.proposed_at = Some(id);
-        self.trail.step(id, self.trail.before(), StepKind::Proposed { member });
+        self.trail.after_last(id, StepKind::Proposed { member });
         self.append(id, moment, member);
     }
 
     fn raft(&mut self, id: MomentId, moment: &Moment, member: MachineId, trace: &raft::Trace) {
-        use raft::{Trace, trace};
+        use raft::{
+            Trace,
+            trace::{Log, Read},
+        };
         let me = self.now.member;
         match trace {
-            Trace::Read(trace::Read::ReadWithoutLeader { term, .. })
-                if member == me && self.asked.is_some() =>
+            Trace::Read(Read::ReadWithoutLeader { term, .. })
+                if member == me && self.read_index_at.is_some() =>
             {
                 let term = *term;
                 self.trail.step(id, moment.at, StepKind::NoLeader { member, term });
             }
             // the member is the leader itself, or the leader has held the read back until now
             Trace::Read(
-                trace @ (trace::Read::ReadHeld { .. }
-                | trace::Read::ReadRequested { .. }
-                | trace::Read::ReadTrusted { .. }),
-            ) if self.asked == Some(id) && member == me || self.held == Some(member) => {
+                trace @ (Read::ReadHeld { .. }
+                | Read::ReadRequested { .. }
+                | Read::ReadTrusted { .. }),
+            ) if self.read_index_at == Some(id) && member == me || self.held == Some(member) => {
                 self.at_leader(id, moment, member, trace);
             }
-            Trace::Read(trace::Read::ReadAcknowledged { from, number, acks, voters, .. }) => {
+            Trace::Read(Read::ReadAcknowledged { from, number, acks, voters, .. }) => {
                 let Some((leader, mine)) = self.now.noted else { return };
                 let counts = leader == member && *number >= mine && !self.now.confirmed;
                 if counts && !self.acked.contains(from) {
@@ -386,18 +353,14 @@ impl Walk<'_> {
                     self.trail.step(id, self.heartbeat_sent(moment), what);
                 }
             }
-            Trace::Log(trace::Log::CommitAdvanced { from, to, matches, .. }) => {
+            Trace::Log(Log::CommitAdvanced { from, to, matches, .. }) => {
                 let Some(index) = self.now.entry.filter(|index| from < index && index <= to) else {
                     return;
                 };
                 let (leader, has) = (member, has(self.trail.timeline, matches, index));
-                self.trail.step(
-                    id,
-                    self.trail.before(),
-                    StepKind::Committed { leader, index, has },
-                );
+                self.trail.after_last(id, StepKind::Committed { leader, index, has });
             }
-            Trace::Read(trace::Read::ReadConfirmed { number, index, acks, .. })
+            Trace::Read(Read::ReadConfirmed { number, index, acks, .. })
                 if self.now.noted == Some((member, *number)) && !self.now.confirmed =>
             {
                 self.now.confirmed = true;
@@ -406,18 +369,14 @@ impl Walk<'_> {
                 let acks = acks.iter().map(|id| world.name(*id)).collect();
                 self.trail.step(id, moment.at, StepKind::Confirmed { leader, index, acks });
             }
-            Trace::Read(trace::Read::ReadAnswered { index, .. })
+            Trace::Read(Read::ReadAnswered { index, .. })
                 if member == me
                     && self.now.confirmed
                     && self.index.is_none()
                     && self.replying.is_none() =>
             {
                 let index = *index;
-                self.trail.step(
-                    id,
-                    self.trail.at(moment.cause),
-                    StepKind::Answered { member, index },
-                );
+                self.trail.after_cause(id, StepKind::Answered { member, index });
             }
             _ => {}
         }
@@ -444,13 +403,12 @@ impl Walk<'_> {
 }
 
 /// Returns the members that have an entry, as far as its leader knows.
-pub(crate) fn has(timeline: &Timeline, matches: &[(NodeId, Index)], index: Index) -> Vec<Name> {
+pub(super) fn has(timeline: &Timeline, matches: &[(NodeId, Index)], index: Index) -> Vec<Name> {
     let has = matches.iter().filter(|(_, matched)| *matched >= index);
     has.map(|(id, _)| timeline.world().name(*id)).collect()
 }
 
 /// Returns true if a client's request ends in this moment.
-pub(crate) fn ends(moment: &Moment, client: ClientId, number: RequestId) -> bool {
-    let is_it = |what: &What| matches!(*what, What::Client(ClientTrace::RequestEnded { client: of, request, .. }) if (of, request) == (client, number));
-    moment.traces.iter().any(|trace| is_it(&trace.what))
+pub(super) fn ends(moment: &Moment, sender: Sender) -> bool {
+    moment.traces.iter().any(|trace| sender.ends_with(&trace.what))
 }

@@ -4,23 +4,23 @@ use super::{Focus, Kind, Step, Story};
 use crate::{
     base::{MachineId, Name, Text, order::sort_by_key},
     etcd::server::{self, EtcdServer},
-    lab::insight::path::{PathStep, StepKind},
-    sim::{ClientError, MomentId, What, timeline::Timeline, trace::Client},
+    lab::insight::path::{Path, PathStep, StepKind},
+    sim::{MomentId, What, timeline::Timeline, trace::Client},
 };
 
 /// A story that is being put together.
-pub(super) struct Teller<'a> {
+pub(super) struct Builder<'a> {
     pub timeline: &'a Timeline,
     pub story: Story,
     /// The details that the next step gets.
     pub details: Vec<PathStep>,
 }
 
-impl<'a> Teller<'a> {
-    pub fn new(timeline: &'a Timeline, id: MomentId, member: MachineId) -> Teller<'a> {
+impl<'a> Builder<'a> {
+    pub fn new(timeline: &'a Timeline, id: MomentId, member: MachineId) -> Builder<'a> {
         let (focus, steps) = (Focus::default(), Vec::new());
         let story = Story { id, member, focus, steps, over: false, waits: None, fate: None };
-        Teller { timeline, story, details: Vec::new() }
+        Builder { timeline, story, details: Vec::new() }
     }
 
     /// Adds a step with its title, its headline and its text.
@@ -71,18 +71,35 @@ impl<'a> Teller<'a> {
         true
     }
 
+    /// Makes details of a request's earlier attempts, and returns the steps of the last one. Only that one plays in this member.
+    pub fn last_attempt<'p>(&mut self, path: &'p Path) -> &'p [PathStep] {
+        let arrived =
+            path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
+        let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
+        self.details.extend_from_slice(earlier);
+        steps
+    }
+
+    /// Adds the step in which a compaction has removed the revision that is wanted.
+    pub fn too_old(&mut self, moment: MomentId, revision: i64, compacted: i64) {
+        let words = [
+            text!("Too old"),
+            text!("Revision {} is gone.", revision),
+            text!("A compaction has removed the history before revision {}.", compacted),
+        ];
+        self.step(moment, Kind::TooOld, words);
+    }
+
     /// Adds the step in which an error reaches the client. Returns false if the answer isn't an error.
     pub fn failed(&mut self, moment: MomentId) -> bool {
-        let Some(error) = self.error(moment) else { return false };
+        let mut traces = self.timeline.moment(moment).into_iter().flat_map(|it| &it.traces);
+        let error = traces.find_map(|trace| {
+pick!(&trace.what, What::Client(Client::RequestEnded { error, .. }) => error.as_ref())?
+});
+        let Some(error) = error else { return false };
         let words = [text!("An error"), text!("You get an error."), error.to_string().into()];
         self.step(moment, Kind::GaveUp, words);
         true
-    }
-
-    fn error(&self, moment: MomentId) -> Option<&'a ClientError> {
-        self.timeline.moment(moment)?.traces.iter().find_map(|trace| {
-            pick!(&trace.what, What::Client(Client::RequestEnded { error, .. }) => error.as_ref())?
-        })
     }
 
     /// Returns true if the story has a step of this kind.
@@ -126,11 +143,12 @@ impl<'a> Teller<'a> {
         if let Some(last) = steps.last_mut().filter(|last| last.kind != Kind::Other) {
             last.details.append(&mut self.details);
         }
-        // a detail went to the next step that was told, but some have a step of their own that was told at another time
+        // a detail went to the next step that was added, but some have a step of their own that was added at another time
         for at in 0..steps.len() {
             for detail in std::mem::take(&mut steps[at].details) {
-                let is_its =
-                    |step: &Step| step.moment == detail.moment && tells(step.kind, &detail.what);
+                let is_its = |step: &Step| {
+                    step.moment == detail.moment && stands_for(step.kind, &detail.what)
+                };
                 let place = steps.iter().position(is_its).unwrap_or(at);
                 steps[place].details.push(detail);
             }
@@ -141,7 +159,7 @@ impl<'a> Teller<'a> {
 }
 
 /// Returns true if a step of this kind says the same as a detail.
-fn tells(kind: Kind, detail: &StepKind) -> bool {
+fn stands_for(kind: Kind, detail: &StepKind) -> bool {
     matches!(
         (kind, detail),
         (Kind::Synced, StepKind::Synced { .. })

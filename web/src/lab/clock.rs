@@ -20,7 +20,7 @@ impl Lab {
     /// the number is then 0.
     pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
         let played = self.play_until(room_ms, &busy);
-        let was_waiting = !self.shells.parked.is_empty();
+        let was_waiting = !self.pending.parked.is_empty();
         // a line that has continued may have started a request, which is due before the time that we had
         let worked = self.work(&busy).or(was_waiting.then_some(FRAME_MS));
         played.into_iter().chain(worked).reduce(f64::min)
@@ -98,7 +98,7 @@ impl Lab {
     /// Ends the rush started by `run_to_answer` if the answer is there.
     fn end_rush(&mut self) -> bool {
         let Some((block, stop)) = self.playback.rush else { return false };
-        if self.waiting.iter().any(|under_way| under_way.block == block) {
+        if self.pending.waiting.iter().any(|under_way| under_way.block == block) {
             return false;
         }
         self.playback.rush = None;
@@ -242,7 +242,7 @@ impl Lab {
                 let Some(moment) = self.timeline.moment(self.timeline.cursor()) else {
                     return false;
                 };
-                let waiting = self.waiting.iter().map(|under_way| &under_way.waiting);
+                let waiting = self.pending.waiting.iter().map(|under_way| &under_way.waiting);
                 let mut ended = waiting.filter(|waiting| waiting.ended_in(moment));
                 ended.any(|waiting| script::run::is_finished(&self.timeline, waiting))
             }

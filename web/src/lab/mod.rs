@@ -9,12 +9,14 @@ mod aside;
 mod clock;
 pub mod link;
 pub mod marks;
+mod pending;
 pub mod playback;
-mod printing;
+mod printer;
 pub mod runs;
 pub mod shell;
 mod slices;
 mod start;
+mod terminals;
 mod typed;
 mod what_if;
 
@@ -51,13 +53,15 @@ use engine::{
     },
 };
 use marks::Marks;
+use pending::{Pending, UnderWay};
 use playback::Playback;
+use printer::Printer;
 use runs::Runs;
 use start::before_first_election;
 pub use start::newest;
 use std::rc::Rc;
 pub use typed::is_help;
-use typed::{PendingCommand, Typed, UnderWay};
+use typed::{NextCommand, Typed, parse};
 
 /// The page's state.
 pub struct Lab {
@@ -73,7 +77,7 @@ pub struct Lab {
     pub news: Option<News>,
     marks: Marks,
     spans: Spans,
-    waiting: Vec<UnderWay>,
+    pending: Pending,
     /// Breakpoints, the run beside this one, and the last study.
     pub session: Session,
     /// How many studies have begun, and the block in which the last one's answer appears.
@@ -128,7 +132,7 @@ impl Lab {
             news: None,
             marks,
             spans,
-            waiting: Vec::new(),
+            pending: Pending::default(),
             session: Session::default(),
             studies: 0,
             study_block: None,
@@ -140,7 +144,6 @@ impl Lab {
             in_lesson: false,
             excused: 0,
             parked: None,
-
             shells: Shells::default(),
             aside: None,
         }
@@ -195,6 +198,11 @@ impl Lab {
         before
     }
 
+    fn printer(&mut self) -> Printer<'_> {
+        let Lab { timeline, scrollback, questions, .. } = self;
+        Printer { timeline, scrollback, questions }
+    }
+
     /// Updates the marks, the news and the terminal after time has passed since the moment `before`.
     fn passed(&mut self, before: MomentId) {
         self.marks.update(&self.timeline);
@@ -216,7 +224,7 @@ impl Lab {
     /// Prints the answers of commands that end at this very moment.
     fn answer_now(&mut self) {
         let cursor = self.timeline.cursor();
-        if !self.waiting.is_empty() {
+        if !self.pending.waiting.is_empty() {
             self.settle(|timeline, waiting| {
                 timeline.moment(cursor).is_some_and(|moment| waiting.ended_in(moment))
             });
@@ -226,7 +234,7 @@ impl Lab {
     /// Prints the answers of finished commands. It checks only those for which `may` returns true.
     fn settle(&mut self, may: impl Fn(&Timeline, &Waiting) -> bool) {
         let mut over = Vec::new();
-        for mut under_way in std::mem::take(&mut self.waiting) {
+        for mut under_way in std::mem::take(&mut self.pending.waiting) {
             let waiting = &under_way.waiting;
             let output = match may(&self.timeline, waiting) {
                 true => script::run::finish(&self.timeline, waiting),
@@ -243,19 +251,19 @@ impl Lab {
                         // the block was cleared in the meantime
                         false => {
                             let terminal = under_way.block.terminal;
-                            self.echo(terminal, &under_way.line, under_way.typed)
+                            self.printer().echo(terminal, &under_way.line, under_way.typed)
                         }
                     };
-                    if self.deliver(&output, block, under_way.then.job.as_mut()) {
-                        self.add(&under_way, &output, block);
+                    if self.printer().deliver(&output, block, under_way.then.job.as_mut()) {
+                        self.printer().add_remark(&under_way, &output, block);
                     }
                     over.push(under_way.then);
                 }
-                None => self.waiting.push(under_way),
+                None => self.pending.waiting.push(under_way),
             }
         }
         over.into_iter().for_each(|then| self.run_typed(then));
-        self.listen();
+        self.show_live_output();
     }
 
     // ---- actions ----
@@ -263,7 +271,7 @@ impl Lab {
     /// Runs a command that was clicked.
     pub fn run(&mut self, command: Command) {
         let line = command.to_string();
-        self.carry_out(PendingCommand { command, line, typed: false, then: Typed::default() });
+        self.carry_out(NextCommand { command, line, typed: false, then: Typed::default() });
     }
 
     /// Runs what was typed: one command, or several, one after the other.
@@ -273,11 +281,16 @@ impl Lab {
             line if is_help(line) => "help",
             _ => text,
         };
-        let mut commands = self.split(terminal, text);
+        let mut commands = Typed::split(terminal, text, &self.shells, &mut self.scrollback);
         if commands.lines.is_empty() && !text.trim().is_empty() {
-            let _ = self.echo(terminal, text.trim(), true);
+            let _ = self.printer().echo(terminal, text.trim(), true);
         }
-        if !self.queue(&mut commands) {
+        if !self.pending.enqueue(
+            &mut commands,
+            &self.shells,
+            &self.timeline,
+            !self.playback.playing,
+        ) {
             self.run_typed(commands);
         }
         self.pass_to_run();
@@ -286,8 +299,11 @@ impl Lab {
     /// Runs the commands of a text one after the other and lets virtual time pass until their answers are there. This is for
     /// scripts.
     pub fn run_to_end(&mut self, text: &str) -> Output {
-        let outputs = self.split(FIRST, text).lines.into_iter().map(|line| match line {
-            Ok(line) if self.needs_shell(FIRST, &line) => self.run_shell_to_end(line),
+        let commands = Typed::split(FIRST, text, &self.shells, &mut self.scrollback);
+        let outputs = commands.lines.into_iter().map(|line| match line {
+            Ok(line) if self.shells.is_needed(self.timeline.world(), FIRST, &line) => {
+                self.run_shell_to_end(line)
+            }
             Ok(line) => self.run_line_to_end(&line),
             Err(mistake) => self.refuse(&mistake),
         });
@@ -295,19 +311,19 @@ impl Lab {
     }
 
     fn refuse(&mut self, mistake: &script::ParseError) -> Output {
-        self.point_at(FIRST, mistake);
+        self.printer().point_at(FIRST, mistake);
         Output::mistake(mistake)
     }
 
     fn run_line_to_end(&mut self, line: &str) -> Output {
-        let parsed = match self.parse(line) {
+        let parsed = match parse(&self.timeline, line) {
             Err(mistake) => return self.refuse(&mistake),
             Ok(parsed) => parsed,
         };
-        let block = self.echo(FIRST, line, true);
-        self.note_undo(line, block);
+        let block = self.printer().echo(FIRST, line, true);
+        self.printer().note_undo(line, block);
         let output = self.run_command_to_end(parsed, block);
-        self.print(&output, block);
+        self.printer().print(&output, block);
         output
     }
 
@@ -330,13 +346,13 @@ impl Lab {
     /// Runs a command. Returns the commands that may start now, or `None` if this one has to wait for its answer.
     fn carry_out(
         &mut self,
-        PendingCommand { command, line, typed, mut then }: PendingCommand,
+        NextCommand { command, line, typed, mut then }: NextCommand,
     ) -> Option<Typed> {
         let (block, line) = match &mut then.job {
-            Some(job) => self.echo_expanded(job, &line),
-            None => (self.echo(then.terminal, &line, typed), line),
+            Some(job) => self.printer().echo_expanded(job, &line),
+            None => (self.printer().echo(then.terminal, &line, typed), line),
         };
-        self.note_undo(&line, block);
+        self.printer().note_undo(&line, block);
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
             let playing = !typed || self.playback.playing;
@@ -346,7 +362,7 @@ impl Lab {
             return Some(then);
         }
         if let Some(refusal) = memory::refuse(&command, self.timeline.world()) {
-            self.deliver(&refusal, block, then.job.as_mut());
+            self.printer().deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
         self.session.has_workers = true;
@@ -354,7 +370,7 @@ impl Lab {
             script::run::start_in(session, timeline, &command)
         }) {
             Started::Done(output) => {
-                self.deliver(&output, block, then.job.as_mut());
+                self.printer().deliver(&output, block, then.job.as_mut());
                 if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
                     self.scrollback.answer(block, LineKind::Hint(hint), "", None);
                 }
@@ -362,8 +378,8 @@ impl Lab {
             }
             Started::Waiting(waiting) => {
                 let live = None;
-                self.waiting.push(UnderWay { waiting, then, block, line, typed, live });
-                self.listen();
+                self.pending.waiting.push(UnderWay { waiting, then, block, line, typed, live });
+                self.show_live_output();
             }
         }
         None

@@ -72,6 +72,17 @@ impl Playback {
         }
     }
 
+    /// Returns a span of virtual time as text, and the real time that it takes if that differs.
+    pub fn countdown(&self, left: Time) -> (String, Option<String>) {
+        let text = |seconds: f64| match seconds {
+            long if long >= 100.0 => format!("{long:.0} s"),
+            short => format!("{short:.1} s"),
+        };
+        let (left, rate) = (left.us() as f64 / 1e6, self.rate());
+        let differs = self.playing && rate.is_finite() && (rate - 1.0).abs() > f64::EPSILON;
+        (text(left), differs.then(|| text(left / rate)))
+    }
+
     /// Forgets how the two times relate, after virtual time jumped or its speed changed.
     pub fn jump(&mut self) {
         self.anchor = None;

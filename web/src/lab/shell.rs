@@ -1,7 +1,7 @@
 //! Runs the lines that need a shell. The shell expands them into commands of the lab, and each of these runs like a typed one and
 //! has its own block in the terminal. `docs/shell.md` has the whole picture.
 
-use super::{Lab, slices::Parked};
+use super::{Lab, printer::Printer};
 use crate::{
     browser::shell_module::{self, Module},
     present::scrollback::{Block, FIRST, LineKind, TerminalId},
@@ -28,10 +28,8 @@ pub(super) struct Shells {
     /// The terminals in which `set -e` may be on. Their shell has to see a whole text, to stop in the middle of it.
     guarded: Vec<TerminalId>,
     jobs: usize,
-    /// The phrases that the shell has said. A [`Text`] needs them for as long as the page lives.
+    /// The phrases that the shell has sent. A [`Text`] needs them for as long as the page lives.
     phrases: Vec<&'static str>,
-    /// The commands that have given way to the page.
-    pub parked: Vec<Parked>,
 }
 
 /// Why the shell has stopped.
@@ -80,13 +78,30 @@ fn is_wanted(text: &str, has_shell: bool) -> bool {
 impl Shells {
     /// A new cluster comes with new shells, so that old variables can't change what a lesson does.
     pub fn for_new_cluster(self) -> Shells {
-        Shells { used: Vec::new(), guarded: Vec::new(), parked: Vec::new(), ..self }
+        Shells { used: Vec::new(), guarded: Vec::new(), ..self }
     }
 
     /// Returns true if only the shell can split a text into commands.
     pub fn must_read(&self, terminal: TerminalId, text: &str) -> bool {
         is_wanted(text, self.used.contains(&terminal))
             || (self.guarded.contains(&terminal) && script::commands(text).len() > 1)
+    }
+
+    /// Returns true if a text needs the shell. Once a terminal has used its shell, requests need it too, because variables and
+    /// the terminal's machine decide where they go.
+    pub fn is_needed(&self, world: &World, terminal: TerminalId, text: &str) -> bool {
+        let has_shell = self.used.contains(&terminal);
+        let is_request = |line: Result<&str, ParseError>| {
+            let parsed = line.map(|line| script::parse_in(world, line));
+            matches!(parsed, Ok(Ok(Some(Command::Call { .. }))))
+        };
+        // the shell's words are text, so keys and values with other bytes go straight to the lab
+        let is_text = || {
+            let mut words = token::pieces(text).into_iter().flatten().flat_map(|it| it.tokens);
+            words.all(|word| str::from_utf8(&word.bytes).is_ok())
+        };
+        self.must_read(terminal, text)
+            || (has_shell && script::commands(text).into_iter().any(is_request) && is_text())
     }
 
     pub fn close(&mut self, terminal: TerminalId) {
@@ -195,25 +210,48 @@ fn facts(world: &World) -> messages::Lab {
     messages::Lab { running, verbs, requests }
 }
 
-impl Lab {
-    /// Returns true if a text needs the shell. Once a terminal has used its shell, requests need it too, because variables and
-    /// the terminal's machine decide where they go.
-    pub(super) fn needs_shell(&self, terminal: TerminalId, text: &str) -> bool {
-        let has_shell = self.shells.used.contains(&terminal);
-        let is_request = |line: Result<&str, ParseError>| {
-            let parsed = line.map(|line| script::parse_in(self.timeline.world(), line));
-            matches!(parsed, Ok(Ok(Some(Command::Call { .. }))))
+// the commands that the shell asks for
+impl Printer<'_> {
+    /// Begins the block of a command that the shell asks for. Returns the block, and the line as it's shown.
+    pub fn echo_expanded(&mut self, job: &mut Job, line: &str) -> (Block, String) {
+        let typed = std::mem::take(&mut job.line);
+        let shown = match line.char_indices().nth(ECHO_MAX) {
+            Some((end, _)) => format!("{}…", &line[..end]),
+            None => line.to_string(),
         };
-        // the shell's words are text, so keys and values with other bytes go straight to the lab
-        let is_text = || {
-            let mut words = token::pieces(text).into_iter().flatten().flat_map(|it| it.tokens);
-            words.all(|word| str::from_utf8(&word.bytes).is_ok())
-        };
-        self.shells.must_read(terminal, text)
-            || (has_shell && script::commands(text).into_iter().any(is_request) && is_text())
+        // a command that the shell has left as it was isn't shown twice
+        let is_same = line == typed || line.strip_prefix("etcdctl ") == Some(&typed);
+        let block = job.block.filter(|_| is_same).unwrap_or_else(|| {
+            let moment = Some(self.timeline.cursor());
+            self.scrollback.push_in(job.terminal, LineKind::Echo, shown.as_str(), moment)
+        });
+        job.block = Some(block);
+        (block, shown)
     }
 
-    /// Lets the shell continue, and prints what it says. `outputs` collects what is printed.
+    /// Prints a command's output, or hands it to the shell that asked for it. Returns true if all of it is shown.
+    pub fn deliver(&mut self, output: &Output, block: Block, job: Option<&mut Job>) -> bool {
+        let is_shown = job.as_ref().is_none_or(|job| job.captured == Captured::default());
+        let rest = job.map(|job| job.capture_output(output));
+        self.print(rest.as_ref().unwrap_or(output), block);
+        is_shown
+    }
+
+    /// Prints the mistake in a command that the shell asks for, and returns what is shown of it.
+    pub fn refuse_expanded(&mut self, job: &mut Job, mistake: &ParseError) -> Output {
+        let (block, _) = self.echo_expanded(job, &mistake.line);
+        let output = match mistake.printed() {
+            Some(printed) => printed_output(Printed { parts: mistake.parts(), ..printed }),
+            None => Output { text: mistake.explain(), ..Output::default() },
+        };
+        let rest = job.capture_output(&output);
+        self.print(&rest, block);
+        rest
+    }
+}
+
+impl Lab {
+    /// Lets the shell continue, and prints its output. `outputs` collects what is printed.
     pub(super) fn resume(
         &mut self,
         job: &mut Job,
@@ -224,9 +262,9 @@ impl Lab {
         let mut print = |lab: &mut Lab, job: &mut Job, output: Output| {
             let block = *job.block.get_or_insert_with(|| {
                 let text = if let Step::Start { text, .. } = &request.step { text } else { "" };
-                lab.echo(job.terminal, text, true)
+                lab.printer().echo(job.terminal, text, true)
             });
-            lab.print(&output, block);
+            lab.printer().print(&output, block);
             outputs.iter_mut().for_each(|outputs| outputs.push(output.clone()));
         };
         let events = self.shells.exchange(&request);
@@ -238,7 +276,8 @@ impl Lab {
         for event in events {
             let part = match event {
                 Event::Line(line) => {
-                    (job.block, job.line) = (Some(self.echo(job.terminal, &line, true)), line);
+                    (job.block, job.line) =
+                        (Some(self.printer().echo(job.terminal, &line, true)), line);
                     continue;
                 }
                 Event::Stdout(text) => (Stream::Out, text.into()),
@@ -263,43 +302,6 @@ impl Lab {
         Resumed::GivesWay
     }
 
-    /// Begins the block of a command that the shell asks for. Returns the block, and the line as it's shown.
-    pub(super) fn echo_expanded(&mut self, job: &mut Job, line: &str) -> (Block, String) {
-        let typed = std::mem::take(&mut job.line);
-        let shown = match line.char_indices().nth(ECHO_MAX) {
-            Some((end, _)) => format!("{}…", &line[..end]),
-            None => line.to_string(),
-        };
-        // a command that the shell has left as it was isn't shown twice
-        let is_same = line == typed || line.strip_prefix("etcdctl ") == Some(&typed);
-        let block = job.block.filter(|_| is_same).unwrap_or_else(|| {
-            let moment = Some(self.timeline.cursor());
-            self.scrollback.push_in(job.terminal, LineKind::Echo, shown.as_str(), moment)
-        });
-        job.block = Some(block);
-        (block, shown)
-    }
-
-    /// Prints a command's output, or hands it to the shell that asked for it. Returns true if all of it is shown.
-    pub(super) fn deliver(&mut self, output: &Output, block: Block, job: Option<&mut Job>) -> bool {
-        let is_shown = job.as_ref().is_none_or(|job| job.captured == Captured::default());
-        let rest = job.map(|job| job.capture_output(output));
-        self.print(rest.as_ref().unwrap_or(output), block);
-        is_shown
-    }
-
-    /// Prints the mistake in a command that the shell asks for, and returns what is shown of it.
-    pub(super) fn refuse_expanded(&mut self, job: &mut Job, mistake: &ParseError) -> Output {
-        let (block, _) = self.echo_expanded(job, &mistake.line);
-        let output = match mistake.printed() {
-            Some(printed) => printed_output(Printed { parts: mistake.parts(), ..printed }),
-            None => Output { text: mistake.explain(), ..Output::default() },
-        };
-        let rest = job.capture_output(&output);
-        self.print(&rest, block);
-        rest
-    }
-
     /// Runs a text in the shell and lets virtual time pass until it's over. The exit code is the shell's.
     pub(super) fn run_shell_to_end(&mut self, text: String) -> Output {
         let (mut job, mut outputs) = (self.shells.start(FIRST, text), Vec::new());
@@ -310,11 +312,11 @@ impl Lab {
                 Resumed::Over => break,
             };
             outputs.push(match script::parse_in(self.timeline.world(), &line) {
-                Err(mistake) => self.refuse_expanded(&mut job, &mistake),
+                Err(mistake) => self.printer().refuse_expanded(&mut job, &mistake),
                 Ok(command) => {
-                    let (block, _) = self.echo_expanded(&mut job, &line);
+                    let (block, _) = self.printer().echo_expanded(&mut job, &line);
                     let rest = job.capture_output(&self.run_command_to_end(command, block));
-                    self.print(&rest, block);
+                    self.printer().print(&rest, block);
                     rest
                 }
             });

@@ -1,8 +1,12 @@
 //! Lines that take long give way to the page. They're parked with the commands behind them, and [`Lab::wake`] continues them
 //! slice by slice, even while the clock is paused.
 
-use super::{Lab, typed::Typed};
-use crate::present::scrollback::{Block, LineKind, Owed};
+use super::{
+    Lab,
+    pending::{Parked, Rest},
+    typed::Typed,
+};
+use crate::present::scrollback::{Block, LineKind};
 use engine::{
     base::Time,
     lab::script::{self, Command, run::Output},
@@ -22,43 +26,10 @@ const SPAN: Time = Time::from_ms(20);
 /// How often a line looks whether the workers have finished its study.
 const STUDY_MS: f64 = 200.0;
 
-/// Commands that have given way.
-pub(super) struct Parked {
-    pub then: Typed,
-    block: Block,
-    rest: Rest,
-    /// The recording and the moment at which they stopped.
-    place: (u32, MomentId),
-}
-
-/// What is left to do before the next command.
-#[derive(Clone, Copy)]
-pub(super) enum Rest {
-    Nothing,
-    RunUntil(Time),
-    /// The shell needs the answer of the study with this number.
-    Study(u32),
-}
-
-impl Parked {
-    pub fn owed(&self) -> Owed {
-        let (block, then) = (self.block, self.then.lines.iter().flatten().cloned().collect());
-        Owed {
-            block,
-            member: None,
-            left: None,
-            load: None,
-            keeps_running: true,
-            has_turn: None,
-            then,
-        }
-    }
-}
-
 impl Lab {
     pub(super) fn park(&mut self, then: Typed, block: Block, rest: Rest) {
-        let place = (self.record_id, self.timeline.cursor());
-        self.shells.parked.push(Parked { then, block, rest, place });
+        let (record_id, moment) = (self.record_id, self.timeline.cursor());
+        self.pending.parked.push(Parked { then, block, rest, record_id, moment });
     }
 
     /// Continues parked commands until `busy` returns true, but at least for one slice. Returns the number of real milliseconds
@@ -66,7 +37,7 @@ impl Lab {
     pub(super) fn work(&mut self, busy: &dyn Fn() -> bool) -> Option<f64> {
         loop {
             let is_open = self.open_study().is_some();
-            let (studies, parked) = (self.studies, &mut self.shells.parked);
+            let (studies, parked) = (self.studies, &mut self.pending.parked);
             let waits =
                 |it: &Parked| matches!(it.rest, Rest::Study(of) if of == studies && is_open);
             let Some(at) = parked.iter().position(|it| !waits(it)) else {
@@ -74,20 +45,20 @@ impl Lab {
             };
             let next = parked.remove(at);
             self.continue_parked(next);
-            if busy() && !self.shells.parked.is_empty() {
+            if busy() && !self.pending.parked.is_empty() {
                 return Some(0.0);
             }
         }
     }
 
-    fn continue_parked(&mut self, Parked { mut then, block, rest, place }: Parked) {
+    fn continue_parked(&mut self, Parked { mut then, block, rest, record_id, moment }: Parked) {
         // in the past or on another branch, the commands would change a run that they weren't typed for
-        let has_moved = place.0 != self.record_id || place.1 > self.timeline.cursor();
+        let has_moved = record_id != self.record_id || moment > self.timeline.cursor();
         let then = match (rest, &self.session.study) {
             (Rest::Study(number), Some(study)) if number == self.studies => {
                 let report =
                     Output { text: study.report(&self.timeline), ok: true, ..Output::default() };
-                self.deliver(&report, block, then.job.as_mut());
+                self.printer().deliver(&report, block, then.job.as_mut());
                 Some(then)
             }
             (Rest::Nothing, _) if !has_moved => Some(then),
@@ -124,30 +95,14 @@ impl Lab {
             self.park(then, block, Rest::RunUntil(end));
             return None;
         };
-        self.deliver(&output, block, then.job.as_mut());
+        self.printer().deliver(&output, block, then.job.as_mut());
         Some(then)
-    }
-
-    /// Returns the block in which the line of this block is working now. A loop may have moved on since the page was drawn.
-    pub(super) fn current_block(&self, drawn: Block) -> Block {
-        let waiting = self.waiting.iter().map(|it| (it.block, it.then.job.is_some()));
-        let all = waiting.chain(self.shells.parked.iter().map(|it| (it.block, true)));
-        let mut current = drawn;
-        for (block, is_long) in all {
-            if block == drawn {
-                return drawn;
-            }
-            if is_long && block.terminal == drawn.terminal && block.line > drawn.line {
-                current = block;
-            }
-        }
-        current
     }
 
     /// Ends the parked commands whose block `is_meant` picks.
     pub(super) fn stop_parked(&mut self, is_meant: &dyn Fn(Block) -> bool) {
-        while let Some(at) = self.shells.parked.iter().position(|it| is_meant(it.block)) {
-            let Parked { then, block, rest, .. } = self.shells.parked.remove(at);
+        while let Some(at) = self.pending.parked.iter().position(|it| is_meant(it.block)) {
+            let Parked { then, block, rest, .. } = self.pending.parked.remove(at);
             if matches!(rest, Rest::Study(number) if number == self.studies) {
                 self.cancel_study();
             }

@@ -5,13 +5,17 @@
 
 use super::{
     Lab,
-    shell::{Job, Resumed},
-    slices::{MOMENTS_AT_ONCE, Rest},
+    pending::Rest,
+    shell::{Job, Resumed, Shells},
+    slices::MOMENTS_AT_ONCE,
 };
-use crate::present::scrollback::{Block, LineKind, TerminalId};
+use crate::present::scrollback::{LineKind, Scrollback, TerminalId};
 use engine::{
-    lab::script::{self, Command, ParseError, run::Waiting, syntax::print},
-    sim::{Action, MomentId, timeline::Act},
+    lab::script::{self, Command, ParseError},
+    sim::{
+        MomentId,
+        timeline::{Act, Timeline},
+    },
     text,
 };
 use shell::pasted::{self, Cleaned};
@@ -19,7 +23,7 @@ use std::collections::VecDeque;
 
 /// A command that hasn't run yet.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct PendingCommand {
+pub(super) struct NextCommand {
     pub command: Command,
     /// The text as typed, or the command's own text.
     pub line: String,
@@ -38,69 +42,13 @@ pub(super) struct Typed {
 }
 
 impl Typed {
-    /// Moves the remaining lines out.
-    pub fn take(&mut self) -> Typed {
-        let (lines, job) = (std::mem::take(&mut self.lines), self.job.take());
-        Typed { terminal: self.terminal, lines, job }
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.lines.is_empty() && self.job.is_none()
-    }
-}
-
-/// A command that waits for its answer.
-pub(super) struct UnderWay {
-    pub waiting: Waiting,
-    pub then: Typed,
-    /// The block in which the answer appears, and the command line that begins it.
-    pub block: Block,
-    pub line: String,
-    pub typed: bool,
-    /// For a command that is still running: the line with its output so far, and the length of that output.
-    pub live: Option<(u64, usize)>,
-}
-
-/// Returns true if a line asks for the list of all commands. etcdctl would take `help me` for `help member`.
-pub fn is_help(line: &str) -> bool {
-    ["help", "?", "？", "help me", "帮助"].contains(&line.trim())
-}
-
-const UNDO: &str = "undo";
-
-/// Returns true if a command does nothing but let time pass.
-fn is_run(command: &Command) -> bool {
-    matches!(command, Command::Run(_) | Command::RunUntil { .. })
-}
-
-impl Lab {
-    /// Parses a line. `undo` goes to the moment before the last action.
-    pub(super) fn parse(&self, line: &str) -> Result<Option<Command>, ParseError> {
-        if line.trim() != UNDO {
-            return script::parse_in(self.timeline.world(), line);
-        }
-        let before = self.last_act().map(|act| Some(Command::SeekMoment(act.moment - 1)));
-        before.ok_or_else(|| {
-            ParseError::new(line, 0..line.len(), text!("there's nothing to undo"), "")
-        })
-    }
-
-    fn last_act(&self) -> Option<&Act> {
-        self.timeline.acts().iter().rfind(|act| act.moment <= self.timeline.cursor())
-    }
-
-    /// Says what a line is about to undo, if it's `undo`.
-    pub(super) fn note_undo(&mut self, line: &str, block: Block) {
-        let Some(act) = self.last_act().filter(|_| line.trim() == UNDO) else { return };
-        let note = text!(
-            "# back to before `{}`; another command replaces it, and Play repeats it",
-            print::action(&act.action)
-        );
-        self.scrollback.answer(block, LineKind::Output, note, None);
-    }
-
     /// Splits text that was typed or pasted into commands. A text that needs the shell stays in one piece.
-    pub(super) fn split(&mut self, terminal: TerminalId, text: &str) -> Typed {
+    pub fn split(
+        terminal: TerminalId,
+        text: &str,
+        shells: &Shells,
+        scrollback: &mut Scrollback,
+    ) -> Typed {
         let Cleaned { text: bare, removed, kept } =
             match text.len() > script::syntax::parse::LINE_MAX {
                 true => Cleaned { text: text.into(), ..Cleaned::default() },
@@ -118,71 +66,66 @@ impl Lab {
                 "invisible characters were removed or became plain spaces: {}",
                 names(&removed)
             );
-            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+            scrollback.push_in(terminal, LineKind::Output, note, None);
         }
         if !kept.is_empty() {
             let note =
                 text!("a quoted text has invisible characters, and keeps them: {}", names(&kept));
-            self.scrollback.push_in(terminal, LineKind::Output, note, None);
+            scrollback.push_in(terminal, LineKind::Output, note, None);
         }
-        let lines = match self.shells.must_read(terminal, &bare) {
+        let lines = match shells.must_read(terminal, &bare) {
             true => [Ok(bare)].into(),
             false => script::commands(&bare).into_iter().map(|it| it.map(str::to_string)).collect(),
         };
         Typed { terminal, lines, job: None }
     }
 
-    /// Appends commands to the last ones in the same terminal that they have to wait for. Returns false if they may start now.
-    pub(super) fn queue(&mut self, commands: &mut Typed) -> bool {
-        let needs_shell = |line: &String| self.needs_shell(commands.terminal, line);
-        // a parked shell lets actions on the cluster pass, because it may never end
-        let waits = commands.lines.iter().flatten().any(needs_shell);
-        let mut parked = self.shells.parked.iter_mut().map(|parked| &mut parked.then);
-        if let Some(ahead) =
-            parked.rfind(|it| it.terminal == commands.terminal && (waits || it.job.is_none()))
-        {
-            ahead.lines.append(&mut commands.lines);
-            return true;
-        }
-        let (is_paused, timeline) = (!self.playback.playing, &self.timeline);
-        // another client is another program, so it doesn't wait for this one's answer
-        let first = commands.lines.front().and_then(|line| self.parse(line.as_ref().ok()?).ok()?);
-        let client =
-            first.and_then(|it| it.actions().first()?.client()).unwrap_or(script::TERMINAL);
-        let ahead = self.waiting.iter().rposition(|UnderWay { waiting, then, .. }| {
-            let is_free = waiting.keeps_running && script::jobs::is_standing(timeline, waiting);
-            let is_busy = is_paused && waiting.client == client && !is_free;
-            then.terminal == commands.terminal && (!then.is_empty() || is_busy)
-        });
-        let Some(ahead) = ahead else { return false };
-        // a fault right after a single request still meets it on its way
-        let is_strict = is_paused && !self.waiting[ahead].then.is_empty();
-        let waits = |line: &Result<String, ParseError>| {
-            let Ok(line) = line else { return false };
-            self.needs_shell(commands.terminal, line)
-                || self.parse(line).ok().flatten().is_some_and(|command| {
-                    let is_cancel = matches!(command, Command::Act(Action::Cancel { .. }));
-                    matches!(command, Command::Call { .. } | Command::Load { .. })
-                        || is_strict && (command.is_action() && !is_cancel || is_run(&command))
-                })
-        };
-        let waits = match is_paused {
-            true => commands.lines.front().is_some_and(waits),
-            false => !commands.lines.is_empty() && commands.lines.iter().all(waits),
-        };
-        if waits {
-            self.waiting[ahead].then.lines.append(&mut commands.lines);
-        }
-        waits
+    /// Moves the remaining lines out.
+    pub fn take(&mut self) -> Typed {
+        let (lines, job) = (std::mem::take(&mut self.lines), self.job.take());
+        Typed { terminal: self.terminal, lines, job }
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.lines.is_empty() && self.job.is_none()
+    }
+}
+
+/// Returns true if a line asks for the list of all commands. etcdctl would take `help me` for `help member`.
+pub fn is_help(line: &str) -> bool {
+    ["help", "?", "？", "help me", "帮助"].contains(&line.trim())
+}
+
+pub(super) const UNDO: &str = "undo";
+
+/// Returns true if a command does nothing but let time pass.
+pub(super) fn is_run(command: &Command) -> bool {
+    matches!(command, Command::Run(_) | Command::RunUntil { .. })
+}
+
+/// Parses a line. `undo` goes to the moment before the last action.
+pub(super) fn parse(timeline: &Timeline, line: &str) -> Result<Option<Command>, ParseError> {
+    if line.trim() != UNDO {
+        return script::parse_in(timeline.world(), line);
+    }
+    let before = last_act(timeline).map(|act| Some(Command::SeekMoment(act.moment - 1)));
+    before.ok_or_else(|| ParseError::new(line, 0..line.len(), text!("there's nothing to undo"), ""))
+}
+
+/// Returns the last action up to the playhead.
+pub(super) fn last_act(timeline: &Timeline) -> Option<&Act> {
+    timeline.acts().iter().rfind(|act| act.moment <= timeline.cursor())
+}
+
+impl Lab {
     /// While the clock is paused, lets time pass for the commands in front of a `run`, as a lesson does.
     pub(super) fn pass_to_run(&mut self) {
         let is_due = |lab: &Lab| {
-            let mut lines = lab.waiting.iter().flat_map(|it| it.then.lines.iter().flatten());
+            let mut lines =
+                lab.pending.waiting.iter().flat_map(|it| it.then.lines.iter().flatten());
             lines.any(|line| {
                 line.starts_with("run")
-                    && lab.parse(line).ok().flatten().is_some_and(|it| is_run(&it))
+                    && parse(&lab.timeline, line).ok().flatten().is_some_and(|it| is_run(&it))
             })
         };
         for _ in 0..MOMENTS_AHEAD {
@@ -207,7 +150,9 @@ impl Lab {
                     }
                 },
                 None => match commands.lines.pop_front() {
-                    Some(Ok(text)) if self.needs_shell(terminal, &text) => {
+                    Some(Ok(text))
+                        if self.shells.is_needed(self.timeline.world(), terminal, &text) =>
+                    {
                         commands.job = Some(self.shells.start(terminal, text));
                         continue;
                     }
@@ -216,17 +161,17 @@ impl Lab {
                 },
             };
             work += if commands.job.is_some() { EXPANDED_WORK } else { TYPED_WORK };
-            match line.and_then(|line| Ok((self.parse(&line)?, line))) {
+            match line.and_then(|line| Ok((parse(&self.timeline, &line)?, line))) {
                 Ok((Some(command), line)) => {
                     let (before, is_run) = (self.timeline.cursor(), is_run(&command));
                     let Some(then) = self.begin_typed(command, line, commands) else { return };
                     commands = then;
                     work += if is_run { self.timeline.cursor().saturating_sub(before) } else { 0 };
                 }
-                Ok((None, line)) => _ = self.echo(terminal, &line, true),
+                Ok((None, line)) => _ = self.printer().echo(terminal, &line, true),
                 Err(mistake) => match &mut commands.job {
-                    Some(job) => drop(self.refuse_expanded(job, &mistake)),
-                    None => self.point_at(terminal, &mistake),
+                    Some(job) => drop(self.printer().refuse_expanded(job, &mistake)),
+                    None => self.printer().point_at(terminal, &mistake),
                 },
             }
         }
@@ -235,7 +180,7 @@ impl Lab {
     fn give_way(&mut self, commands: Typed) {
         let newest = || Some(self.scrollback.lines_of(commands.terminal).last()?.block);
         let block = commands.job.as_ref().and_then(|job| job.block).or_else(newest);
-        let block = block.unwrap_or_else(|| self.echo(commands.terminal, "", true));
+        let block = block.unwrap_or_else(|| self.printer().echo(commands.terminal, "", true));
         self.park(commands, block, Rest::Nothing);
     }
 
@@ -243,13 +188,13 @@ impl Lab {
     fn begin_typed(&mut self, command: Command, line: String, mut then: Typed) -> Option<Typed> {
         if let Command::Run(span) = command {
             let block = match &mut then.job {
-                Some(job) => self.echo_expanded(job, &line).0,
-                None => self.echo(then.terminal, &line, true),
+                Some(job) => self.printer().echo_expanded(job, &line).0,
+                None => self.printer().echo(then.terminal, &line, true),
             };
             return self.run_slice(self.timeline.now() + span, MOMENTS_AT_ONCE, block, then);
         }
         let studies = self.studies;
-        let then = self.carry_out(PendingCommand { command, line, typed: true, then })?;
+        let then = self.carry_out(NextCommand { command, line, typed: true, then })?;
         // the answer of a study goes to the shell, and not straight to the terminal
         let is_awaited = then.job.is_some() && self.studies != studies;
         let Some(block) = self.study_block.take_if(|_| is_awaited) else { return Some(then) };

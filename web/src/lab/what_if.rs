@@ -41,9 +41,11 @@ impl Lab {
         let result = go(&mut self.session, &mut self.timeline);
         let shared = last_shared(&before, self.timeline.acts());
         let scrollback = &self.scrollback;
-        self.waiting.retain(|it| scrollback.began(it.block).is_some_and(|moment| moment <= shared));
+        self.pending
+            .waiting
+            .retain(|it| scrollback.began(it.block).is_some_and(|moment| moment <= shared));
         self.scrollback.drop_after(shared);
-        self.list_actions(shared, ACTIONS_LISTED);
+        self.printer().list_actions(shared, ACTIONS_LISTED);
         (self.marks, self.spans) = (Marks::default(), Spans::new(&self.timeline));
         (self.watch, self.record_id) = (self.timeline.watch(), self.record_id + 1);
         self.pause();

@@ -37,8 +37,14 @@ use web::{
 
 fn panel(timeline: &Timeline) -> String {
     let (member, options) = (MachineId(1), Options::default());
-    let panel =
-        Panel::new(timeline, member, Tab::Alerts, &options, (None, None), &mut Read::default());
+    let panel = Panel::new(
+        timeline,
+        member,
+        Tab::Alerts,
+        &options,
+        Default::default(),
+        &mut Read::default(),
+    );
     inspector(header(member), Tab::Alerts, panel.expect("n1 exists"), options)
 }
 

@@ -41,7 +41,7 @@ fn show(timeline: &Timeline, journal: JournalOptions, name: &str) -> String {
         MachineId(1),
         Tab::Journal,
         &options,
-        (None, None),
+        Default::default(),
         &mut Read::default(),
     );
     let html = inspector(header(MachineId(1)), Tab::Journal, panel.expect("n1 is there"), options);
@@ -122,7 +122,14 @@ fn older_lines_are_one_step_away() {
     let mut view = |to| {
         let journal = JournalOptions { to, ..debug.clone() };
         let options = Options { journal, ..options.clone() };
-        match Panel::new(&timeline, MachineId(1), Tab::Journal, &options, (None, None), &mut read) {
+        match Panel::new(
+            &timeline,
+            MachineId(1),
+            Tab::Journal,
+            &options,
+            Default::default(),
+            &mut read,
+        ) {
             Some(Panel::Journal(view)) => view,
             other => panic!("{other:?}"),
         }
@@ -144,7 +151,7 @@ fn why_shows_the_servers_lines_with_their_level_and_quotes_what_was_refused() {
             MachineId(1),
             Tab::Why,
             &options,
-            (None, None),
+            Default::default(),
             &mut Read::default(),
         );
         inspector(header(MachineId(1)), Tab::Why, panel.expect("n1 is there"), options)

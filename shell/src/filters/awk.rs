@@ -3,6 +3,7 @@
 use super::pattern::{Dialect, Pattern};
 use super::{Escapes, Flags, Read, input, lines, push, unescape, unsupported};
 use crate::{Text, work};
+use std::cmp::Ordering;
 
 /// Numbers and escapes only count in the forms that every awk prints as they're written.
 const VALUE: &str = r#"\$\d+\b|\$NF\b|\$\(NF *- *\d+\)|NF\b|NR\b|(?:0|[1-9]\d*)(?:\.\d*[1-9])?\b|"(?:[^"\\]|\\[nrt"\\])*""#;
@@ -16,9 +17,15 @@ struct Record<'a> {
     fields: Vec<&'a str>,
 }
 
+struct Operand {
+    text: String,
+    /// The number that the text stands for. A text in quotes is never a number.
+    number: Option<f64>,
+}
+
 enum Condition<'a> {
     Matches { value: &'a str, regex: Pattern, is_negated: bool },
-    Compares(&'a str, &'a str, &'a str),
+    Compares { left: &'a str, holds: fn(Ordering) -> bool, right: &'a str },
     IsTrue(&'a str),
 }
 
@@ -82,8 +89,23 @@ fn condition(text: &str) -> Option<Condition<'_>> {
     let parts = Pattern::new(&forms).ok()?.regex.captures(text)?;
     let part = |at| parts.get(at).map(|part| part.as_str());
     Some(match part(2).zip(part(3)) {
-        Some((sign, right)) => Condition::Compares(part(1)?, sign, right),
+        Some((sign, right)) => {
+            Condition::Compares { left: part(1)?, holds: comparison(sign)?, right }
+        }
         None => Condition::IsTrue(part(1)?),
+    })
+}
+
+/// Returns the test that a sign stands for.
+fn comparison(sign: &str) -> Option<fn(Ordering) -> bool> {
+    Some(match sign {
+        "==" => Ordering::is_eq,
+        "!=" => Ordering::is_ne,
+        "<" => Ordering::is_lt,
+        "<=" => Ordering::is_le,
+        ">" => Ordering::is_gt,
+        ">=" => Ordering::is_ge,
+        _ => return None,
     })
 }
 
@@ -109,12 +131,11 @@ impl Record<'_> {
         })
     }
 
-    /// Returns a value, and the number that it stands for. A text in quotes is never a number.
-    fn operand(&self, item: &str) -> Result<(String, Option<f64>), Text> {
+    fn operand(&self, item: &str) -> Result<Operand, Text> {
         let value = self.value(item)?;
         let is_number = !item.starts_with('"') && value.contains(|c: char| c.is_ascii_digit());
         let number = value.trim().parse().ok().filter(|_| is_number);
-        Ok((value, number))
+        Ok(Operand { text: value, number })
     }
 
     async fn meets(&self, condition: &Condition<'_>) -> Result<bool, Text> {
@@ -123,18 +144,17 @@ impl Record<'_> {
                 regex.matches(&self.value(value)?).await? != *is_negated
             }
             Condition::IsTrue(item) => {
-                let (value, number) = self.operand(item)?;
-                number.map_or(!value.is_empty(), |number| number != 0.0)
+                let Operand { text, number } = self.operand(item)?;
+                number.map_or(!text.is_empty(), |number| number != 0.0)
             }
-            Condition::Compares(left, sign, right) => {
+            Condition::Compares { left, holds, right } => {
                 let (left, right) = (self.operand(left)?, self.operand(right)?);
-                let numbers =
-                    left.1.zip(right.1).and_then(|(left, right)| left.partial_cmp(&right));
-                let order = numbers.unwrap_or(left.0.cmp(&right.0));
-                match *sign {
-                    "!=" => order.is_ne(),
-                    _ => sign.contains(['<', '=', '>'][(order as i8 + 1) as usize]),
-                }
+                // unless both are numbers, they're compared as texts
+                let numbers = left
+                    .number
+                    .zip(right.number)
+                    .and_then(|(left, right)| left.partial_cmp(&right));
+                holds(numbers.unwrap_or(left.text.cmp(&right.text)))
             }
         })
     }

@@ -164,7 +164,7 @@ impl App {
             Msg::Fade(old) => {
                 self.look.notice = self.look.notice.take().filter(|notice| *notice != old)
             }
-            Msg::Tell(notice) => self.look.notice = Some(notice),
+            Msg::Notify(notice) => self.look.notice = Some(notice),
             Msg::BringBack(None) => lab.runs.offered = None,
             Msg::BringBack(Some(id)) => {
                 self.look.dialog = None;

@@ -191,7 +191,7 @@ impl Look {
             || self.level != Level::Cluster
             || self.shows_why
             || self.shows_tools
-            || self.panes.is_seen(Pane::Lanes, Width::now())
+            || self.panes.is_visible(Pane::Lanes, Width::now())
     }
 
     /// Opens a member. A close-up or a tool that is about one member stays, and switches to this one.

@@ -102,7 +102,7 @@ pub struct App {
     opening: Option<(Source, Opening)>,
     hall: hall::Hall,
     /// What the page around this one was last told.
-    told: LessonPlace,
+    posted_place: LessonPlace,
     _listeners: Vec<EventListener>,
     _observers: [Option<browser::SizeObserver>; 2],
     /// The level and the member that the address names, until they're shown.
@@ -149,7 +149,7 @@ impl Component for App {
             saved: (0, 0),
             opening: None,
             hall: hall::Hall::default(),
-            told: LessonPlace::default(),
+            posted_place: LessonPlace::default(),
             _listeners: browser::listen(&on)
                 .into_iter()
                 .chain(embed::listen(&on))
@@ -365,13 +365,13 @@ impl App {
             moment: self.frame.moment,
             last: self.frame.head,
         };
-        if place.lesson != self.told.lesson {
-            lesson::write_address(self.told.lesson.is_some(), &self.look);
+        if place.lesson != self.posted_place.lesson {
+            lesson::write_address(self.posted_place.lesson.is_some(), &self.look);
             kept::keep_lesson(self.look.lessons.own());
         }
-        if place != self.told {
-            embed::tell(&place);
-            self.told = place;
+        if place != self.posted_place {
+            embed::post_place(&place);
+            self.posted_place = place;
         }
     }
 
@@ -406,7 +406,7 @@ impl App {
             true => MomentId::MAX,
             false => lab.excused,
         };
-        let seen = |moment| moment > excused && moment <= timeline.cursor();
+        let is_current = |moment| moment > excused && moment <= timeline.cursor();
         let seen = timeline.violations().iter().filter(|violation| seen(violation.moment));
         View {
             words: look.words,
@@ -422,7 +422,7 @@ impl App {
             link: (look.dialog == Some(Dialog::Qr)).then(|| self.link(lab)).flatten(),
             width: Width::now(),
             offered: lab.runs.offered,
-            runs: lab.runs.list().map(|run| (run.id, run.at, run.actions)).collect(),
+            runs: lab.runs.list().map(|run| run.entry()).collect(),
             full: timeline.is_full(),
             outdated: loaded::is_outdated().then(|| lab.is_fleeting()),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),

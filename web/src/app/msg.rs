@@ -121,7 +121,7 @@ pub enum Msg {
     /// Copy the HTML that shows this moment in another page.
     Embed,
     /// Show a notice.
-    Tell(Notice),
+    Notify(Notice),
     /// Restore an earlier run. `None` closes the offer to restore one.
     BringBack(Option<u32>),
     RemoveRun(u32),
@@ -216,7 +216,7 @@ impl Msg {
             Msg::Why(_) | Msg::Tools(_) | Msg::ResizeStage(..) => Then::Redraw,
             Msg::AsTable | Msg::Lanes(_) | Msg::Theme(_) | Msg::Dialog(_) => Then::Redraw,
             Msg::Language(_) | Msg::Speak(_) | Msg::Present => Then::Redraw,
-            Msg::Resize(_) | Msg::Dismiss | Msg::Fade(_) | Msg::Tell(_) => Then::Redraw,
+            Msg::Resize(_) | Msg::Dismiss | Msg::Fade(_) | Msg::Notify(_) => Then::Redraw,
             Msg::Share | Msg::Embed | Msg::Save | Msg::SaveLesson | Msg::Keep(_) => Then::Redraw,
             Msg::Choose { .. } | Msg::Files(_) => Then::Redraw,
             Msg::Begin(_) | Msg::Restore(..) | Msg::Rehearse(_) => Then::Keep,

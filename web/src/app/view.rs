@@ -2,7 +2,7 @@
 
 use crate::{
     app::{look::Look, msg::Selection},
-    lab::playback::Playback,
+    lab::{playback::Playback, runs::EarlierRun},
     levels::cluster::geometry::Layout,
     page::panes::Width,
     present::{
@@ -36,8 +36,8 @@ pub struct View<'a> {
     pub width: Width,
     /// The previous run, if the page offers to restore it.
     pub offered: Option<u32>,
-    /// The runs that can be restored: ID, time, and number of actions.
-    pub runs: Vec<(u32, f64, usize)>,
+    /// The runs that can be restored.
+    pub runs: Vec<EarlierRun>,
     /// No more moments can be recorded.
     pub full: bool,
     /// The site has a newer build than this page. True if a reload would lose a run.

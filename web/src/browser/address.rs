@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_others_did_to_an_address_is_undone() {
+    fn an_address_that_a_mail_program_mangled_is_repaired() {
         for (torn, whole) in [
             ("#z=ab_C&lang=zh", "z=ab_C&lang=zh"),
             ("##z%3dab", "z=ab"),

@@ -116,9 +116,9 @@ pub fn reveal(selector: &str) {
 
 /// Returns how many pixels of the window one of the element's own pixels takes. It's more than one where the page is enlarged.
 pub fn scale(element: &Element) -> f64 {
-    let (seen, own) =
+    let (zoomed, own) =
         (element.get_bounding_client_rect().width(), f64::from(element.client_width()));
-    if seen > 0.0 && own > 0.0 { seen / own } else { 1.0 }
+    if zoomed > 0.0 && own > 0.0 { zoomed / own } else { 1.0 }
 }
 
 /// Moves the focus to the first element that matches a selector. Returns false if that fails.
@@ -181,13 +181,13 @@ pub fn copy(text: &str, on: impl FnOnce(bool) + 'static) {
     }
     let copied = navigator.clipboard().write_text(text);
     let on = Rc::new(Cell::new(Some(on)));
-    let tell = |done: bool| {
+    let callback = |done: bool| {
         let on = on.clone();
         Closure::once_into_js(move |_: JsValue| on.take().into_iter().for_each(|on| on(done)))
     };
     let then = js_sys::Reflect::get(&copied, &"then".into());
     if let Some(then) = then.ok().and_then(|then| then.dyn_into::<js_sys::Function>().ok()) {
-        let _ = then.call2(&copied, &tell(true), &tell(false));
+        let _ = then.call2(&copied, &callback(true), &callback(false));
     }
 }
 

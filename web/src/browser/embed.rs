@@ -44,9 +44,9 @@ pub fn listen(on: &Callback<Msg>) -> Option<EventListener> {
 
 /// Reads a message from the outer page. Any page may send anything, so numbers out of range are ignored.
 fn wanted(data: &JsValue) -> Option<Msg> {
-    let asked = Reflect::get(data, &NAME.into()).ok()?;
+    let request = Reflect::get(data, &NAME.into()).ok()?;
     let number = |name: &str| {
-        let number = Reflect::get(&asked, &name.into()).ok()?.as_f64()?;
+        let number = Reflect::get(&request, &name.into()).ok()?.as_f64()?;
         (number >= 0.0 && number < f64::from(u32::MAX)).then_some(number as u32)
     };
     if let Some(step) = number("step") {
@@ -55,7 +55,7 @@ fn wanted(data: &JsValue) -> Option<Msg> {
     if let Some(moment) = number("seek") {
         return Some(Msg::Seek(moment));
     }
-    let play = Reflect::get(&asked, &"play".into()).ok()?.as_bool()?;
+    let play = Reflect::get(&request, &"play".into()).ok()?.as_bool()?;
     Some(if play { Msg::Play } else { Msg::Pause })
 }
 
@@ -69,7 +69,7 @@ pub struct LessonPlace {
 }
 
 /// Reports the reader's place to the outer page, if there is one.
-pub fn tell(place: &LessonPlace) {
+pub fn post_place(place: &LessonPlace) {
     let mut fields = Vec::new();
     if let Some((lesson, step, steps)) = &place.lesson {
         fields.push(("lesson", lesson.into()));

@@ -95,8 +95,8 @@ pub fn install(lab: &Rc<RefCell<Lab>>, on: &Callback<Msg>) {
     set("text", text.into_js_value());
     for (name, msg) in [("play", Msg::Play), ("pause", Msg::Pause)] {
         let on = on.clone();
-        let say = Closure::<dyn Fn()>::new(move || on.emit(msg.clone()));
-        set(name, say.into_js_value());
+        let emit = Closure::<dyn Fn()>::new(move || on.emit(msg.clone()));
+        set(name, emit.into_js_value());
     }
     let _ = js_sys::Reflect::set(&crate::browser::dom::window(), &"lab".into(), &face);
 }

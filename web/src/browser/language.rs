@@ -13,7 +13,7 @@ pub const ALL: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文
 /// Returns the language that the page opens in. If that can't be loaded, it's English.
 pub async fn first() -> Words {
     let hash = crate::browser::address::fragment();
-    load(in_link(&hash).or_else(stored).unwrap_or_else(asked)).await.unwrap_or(Words::EN)
+    load(in_link(&hash).or_else(stored).unwrap_or_else(preferred)).await.unwrap_or(Words::EN)
 }
 
 /// Returns the words of a language, or `None` if they can't be loaded. English is always available, with the words that are
@@ -99,7 +99,7 @@ fn stored() -> Option<&'static str> {
 }
 
 /// Returns the first of the browser's languages that the page has.
-fn asked() -> &'static str {
+fn preferred() -> &'static str {
     let languages = dom::window().navigator().languages();
     let mut languages = languages.iter().filter_map(|language| language.as_string());
     languages.find_map(|language| known_code(short(&language))).unwrap_or(ALL[0].0)
@@ -116,7 +116,7 @@ mod tests {
     use super::{in_link, without};
 
     #[test]
-    fn whoever_chooses_another_language_is_not_brought_back() {
+    fn choosing_another_language_overrides_the_one_in_the_link() {
         assert_eq!(
             without("#lesson=07-taken-back.2&lang=zh&embed"),
             "lesson=07-taken-back.2&embed"
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_names_a_language_whatever_stands_around_it() {
+    fn the_language_is_found_among_the_other_parts_of_a_link() {
         assert_eq!(in_link("#s=abc&lang=zh"), Some("zh-Hans"));
         assert_eq!(in_link("#s=abc&lesson=07.2&lang=zh)."), Some("zh-Hans"));
         assert_eq!(in_link("#lang=en"), Some("en"));

@@ -115,13 +115,13 @@ fn pressed() -> EventListener {
 /// Ignores the second half of a double click if the button under the pointer has changed in the meantime.
 fn twice() -> EventListener {
     let options = gloo_events::EventListenerOptions::run_in_capture_phase();
-    let said = std::cell::RefCell::new(None);
+    let pressed_label = std::cell::RefCell::new(None);
     EventListener::new_with_options(&dom::window(), "click", options, move |event| {
-        let says = button(event).and_then(|button| button.text_content());
+        let label = button(event).and_then(|button| button.text_content());
         let first = event.dyn_ref::<web_sys::UiEvent>().is_none_or(|event| event.detail() < 2);
         if first {
-            said.replace(says);
-        } else if says != *said.borrow() {
+            pressed_label.replace(label);
+        } else if label != *pressed_label.borrow() {
             event.stop_immediate_propagation();
         }
     })
@@ -324,17 +324,18 @@ impl Drop for SizeObserver {
 pub fn watch(place: &NodeRef, on: impl Fn(u32, u32) + 'static) -> Option<SizeObserver> {
     let element = place.cast::<web_sys::Element>()?;
     let watched = element.clone();
-    let tell = Closure::<dyn FnMut()>::new(move || {
+    let on_resize = Closure::<dyn FnMut()>::new(move || {
         on(watched.client_width().unsigned_abs(), watched.client_height().unsigned_abs());
     });
-    let (telling, frame) = (tell.as_ref().clone(), Rc::new(Cell::new(0)));
-    let asked = frame.clone();
+    let (callback, frame) = (on_resize.as_ref().clone(), Rc::new(Cell::new(0)));
+    let next_frame = frame.clone();
     let soon = Closure::<dyn FnMut()>::new(move || {
-        asked.set(dom::window().request_animation_frame(telling.unchecked_ref()).unwrap_or(0));
+        next_frame
+            .set(dom::window().request_animation_frame(callback.unchecked_ref()).unwrap_or(0));
     });
     let observer = web_sys::ResizeObserver::new(soon.as_ref().unchecked_ref()).ok()?;
     observer.observe(&element);
-    Some(SizeObserver { observer, frame, _called: [tell, soon] })
+    Some(SizeObserver { observer, frame, _called: [on_resize, soon] })
 }
 
 /// Returns the theme that the visitor chose last time.
@@ -373,7 +374,7 @@ pub fn load_all_words(on: &Callback<Msg>) {
 fn no_words() -> Msg {
     match crate::browser::loaded::is_outdated() {
         true => Msg::Refresh,
-        false => Msg::Tell(Notice { what: Noticed::NoWords, bad: true }),
+        false => Msg::Notify(Notice { what: Noticed::NoWords, bad: true }),
     }
 }
 
@@ -431,7 +432,7 @@ fn copy(text: &str, on: &Callback<Msg>) {
     let on = on.clone();
     dom::copy(text, move |copied| {
         let what = if copied { Noticed::Copied } else { Noticed::CopyFailed };
-        on.emit(Msg::Tell(Notice { what, bad: !copied }));
+        on.emit(Msg::Notify(Notice { what, bad: !copied }));
     });
 }
 
@@ -447,7 +448,7 @@ pub fn share(fragment: &str, on: &Callback<Msg>) {
             true => Noticed::Shared,
             false => Noticed::ByHand(url),
         };
-        on.emit(Msg::Tell(Notice { what, bad: !copied }));
+        on.emit(Msg::Notify(Notice { what, bad: !copied }));
     });
 }
 
@@ -462,7 +463,7 @@ pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
     );
     dom::copy(&frame.clone(), move |copied| {
         let what = if copied { Noticed::Copied } else { Noticed::ByHand(frame) };
-        on.emit(Msg::Tell(Notice { what, bad: !copied }));
+        on.emit(Msg::Notify(Notice { what, bad: !copied }));
     });
 }
 

@@ -20,9 +20,9 @@ pub fn install() {
 
 /// Writes the message in this language.
 pub fn speak(words: Words) {
-    let said = dom::find("#broken textarea").and_then(|area| area.text_content());
+    let report = dom::find("#broken textarea").and_then(|area| area.text_content());
     dom::all("#broken").iter().for_each(Element::remove);
-    let _ = write(words, &said.unwrap_or_default());
+    let _ = write(words, &report.unwrap_or_default());
 }
 
 /// Stores the text of the run that the message will offer.

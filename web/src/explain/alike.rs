@@ -27,7 +27,7 @@ pub fn join(one: &mut Decision, other: Decision) {
             into.value = Value::Members(all);
         }
     }
-    let new = other.log.into_iter().filter(|said| !one.log.contains(said)).collect::<Vec<_>>();
+    let new = other.log.into_iter().filter(|line| !one.log.contains(line)).collect::<Vec<_>>();
     one.log.extend(new);
 }
 

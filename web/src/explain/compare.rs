@@ -34,7 +34,7 @@ pub enum Value {
     /// An entry of the log.
     Entry(Entry),
     /// What was reported to a client.
-    Told(ClientId, ClientOutcome),
+    Outcome(ClientId, ClientOutcome),
     /// A key.
     Raw(Bytes),
     YesNo(bool),

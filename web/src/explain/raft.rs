@@ -62,12 +62,13 @@ fn role(trace: &Role) -> Parts {
         }
         ForgetLeaderIgnored | SteppedDown { .. } => vec![],
         QuorumChecked { active, .. } => {
-            let heard: Vec<NodeId> = active.iter().filter(|(_, a)| *a).map(|(id, _)| *id).collect();
-            let (count, quorum) = (heard.len(), active.len() / 2 + 1);
+            let answering: Vec<NodeId> =
+                active.iter().filter(|(_, a)| *a).map(|(id, _)| *id).collect();
+            let (count, quorum) = (answering.len(), active.len() / 2 + 1);
             let relation = if count >= quorum { "≥" } else { "<" };
             vec![
                 two(Operand::HeardFrom, count, relation, quorum, Operand::Quorum),
-                several(Operand::Members, &heard),
+                several(Operand::Members, &answering),
             ]
         }
     };
@@ -232,12 +233,12 @@ fn read(trace: &Read) -> Parts {
             vec![one(Operand::ReadIndex, index), one(Operand::ReadNumber, number)]
         }
         ReadAcknowledged { number, acks, voters, .. } => {
-            let heard = Compared {
+            let confirmations = Compared {
                 name: Operand::HeardFrom,
                 value: Value::Members(acks.clone()),
                 with: Some(("/", Value::Plain(voters.to_string()), Operand::Voters)),
             };
-            vec![one(Operand::ReadNumber, number), heard]
+            vec![one(Operand::ReadNumber, number), confirmations]
         }
         ReadConfirmed { index, acks, .. } => {
             vec![several(Operand::HeardFrom, acks), one(Operand::ReadIndex, index)]

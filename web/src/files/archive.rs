@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_packed_comes_back() {
+    fn files_survive_packing_and_unpacking() {
         let files: Files =
             [("member/snap/db", 5_000), ("member/wal/0000000000000000-0000000000000000.wal", 700)]
                 .map(|(path, len)| (path.to_string(), vec![7; len]))
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_browser_cannot_unpack_is_named() {
+    fn an_unsupported_archive_format_is_named() {
         let refused = unpack(b"\xfd7zXZ\0\0");
         let Err(Refusal::Engine(why)) = refused else { panic!("{refused:?}") };
         assert_eq!(why, "it's packed with xz: unpack it first");

@@ -138,16 +138,16 @@ mod tests {
     #[test]
     fn all_members_are_restored_from_one_file() {
         let mut timeline = Timeline::new(Scenario::new(3, 2));
-        let mut say = |line: &str| run_line(&mut timeline, line);
+        let mut run = |line: &str| run_line(&mut timeline, line);
         let before =
             "run until leader; run 2s; put a 1; snapshot save 'my x.db' --endpoints=n1; put a 2";
-        assert!(say(before).ok);
+        assert!(run(before).ok);
         let members: Vec<MachineId> = MachineId::first(3).collect();
-        let output = say(&restore_all(1, "my x.db", &members));
+        let output = run(&restore_all(1, "my x.db", &members));
         // that the second write is lost with the disks is said too
         assert_eq!(output.text.matches("restored snapshot").count(), 3, "{output}");
-        assert!(say("run until leader; run 2s").ok);
-        assert_eq!(say("get a").text.trim_end(), "a\n1");
+        assert!(run("run until leader; run 2s").ok);
+        assert_eq!(run("get a").text.trim_end(), "a\n1");
         assert_ne!(timeline.world().member_at(MachineId(1)), NONE);
     }
 }

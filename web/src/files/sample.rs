@@ -12,21 +12,21 @@ use engine::{
 pub fn sample() -> Vec<Named> {
     let scenario = Scenario { snapshot_count: 60, catch_up_entries: 20, ..Scenario::new(1, 11) };
     let mut timeline = Timeline::new(scenario);
-    let mut say = |line: String| drop(run_line(&mut timeline, &line));
-    say("run until leader; run 2s; lease grant 3600; lease grant 60".into());
+    let mut run = |line: String| drop(run_line(&mut timeline, &line));
+    run("run until leader; run 2s; lease grant 3600; lease grant 60".into());
     for pod in 0..12 {
         let name = format!("/registry/pods/default/web-{pod}");
-        say(format!("put {name} '{}'", object("Pod", &format!("web-{pod}"), 300)));
+        run(format!("put {name} '{}'", object("Pod", &format!("web-{pod}"), 300)));
     }
-    say(format!("put /registry/configmaps/default/big '{}'", object("ConfigMap", "big", 9_000)));
-    say("put /registry/secrets/default/token hunter2; put /registry/secrets/default/token changed"
+    run(format!("put /registry/configmaps/default/big '{}'", object("ConfigMap", "big", 9_000)));
+    run("put /registry/secrets/default/token hunter2; put /registry/secrets/default/token changed"
         .into());
     for round in 0..60 {
         let node = round % 3;
         let beat = object("Lease", &format!("node-{node}, renewed {round}"), 120);
-        say(format!("put /registry/leases/kube-node-lease/node-{node} '{beat}'"));
+        run(format!("put /registry/leases/kube-node-lease/node-{node} '{beat}'"));
     }
-    say("del /registry/pods/default/web-7; run 1s; put /registry/events/default/last seen; run 20ms".into());
+    run("del /registry/pods/default/web-7; run 1s; put /registry/events/default/last seen; run 20ms".into());
     data_files(timeline.world(), MachineId(1))
 }
 

@@ -52,13 +52,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_runbook_is_told_from_an_error() {
+    fn a_runbook_is_distinguished_from_an_error_message() {
         assert!(is_runbook("#!/bin/sh\necho") && is_runbook("# step 1\n$ sudo etcdctl put a 1"));
         assert!(!is_runbook("Error: context deadline exceeded, says my etcdctl"));
     }
 
     #[test]
-    fn a_text_is_told_by_what_is_in_it_and_a_lone_file_by_its_name_too() {
+    fn a_text_is_recognized_by_its_content_and_a_lone_file_also_by_its_name() {
         let run = "Hi,\n> etcdscope 4\n> cluster 3\n> seek 0\n> end 0\n";
         let lesson = "---\ntitle: A\nminutes: 1\ncluster: cluster 3\n---\n## A\n";
         let file = |name: &str, text: &str| -> Named { (name.into(), text.into()) };

@@ -119,7 +119,7 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
     let each = members
         .iter()
         .enumerate()
-        .map(|(at, found)| member(words, (at, found), differs(compared.as_ref(), at), on));
+        .map(|(at, found)| member(words, at, found, differs(compared.as_ref(), at), on));
     let texts = texts.iter().map(|(name, content)| {
         let onclick = send(on, Msg::Load(name.clone(), content.clone()));
         html! { <button {onclick} translate="no">{ name.clone() }</button> }
@@ -158,7 +158,7 @@ fn nothing(words: Words, stray: Option<&str>, on: &Callback<Msg>) -> Html {
 }
 
 /// The report on the member at this index. `differs` is true if its data isn't that of the others.
-fn member(words: Words, (at, found): (usize, &DataDir), differs: bool, on: &Callback<Msg>) -> Html {
+fn member(words: Words, at: usize, found: &DataDir, differs: bool, on: &Callback<Msg>) -> Html {
     let (text, DataDir { name, report, .. }) = (&words.files, found);
     html! {
         <section class="report">

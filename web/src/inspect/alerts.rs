@@ -15,13 +15,13 @@ use engine::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let text = &seen.words.alerts;
-    if let Some((alarm, _)) = seen.frame.alarms.first() {
+pub(super) fn answer(context: &Seen) -> Answer {
+    let text = &context.words.alerts;
+    if let Some((alarm, _)) = context.frame.alarms.first() {
         return Answer::urgent(text.is_raised(alarm.name()));
     }
-    let found = |alert: &Alert| seen.words.engine(&alert.finding);
-    let alerts = seen.read.borrow_mut().monitor(seen.timeline).alerts(seen.timeline.now());
+    let found = |alert: &Alert| context.words.engine(&alert.finding);
+    let alerts = context.read.borrow_mut().monitor(context.timeline).alerts(context.timeline.now());
     match alerts.first() {
         None => Answer::calm(text.no_alerts),
         Some(alert) if alert.is_firing() => Answer::urgent(text.alert_firing(&found(alert))),

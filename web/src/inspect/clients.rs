@@ -18,15 +18,15 @@ use engine::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let (text, view) = (&seen.words.clients, ClientsView::new(seen.timeline));
+pub(super) fn answer(context: &Seen) -> Answer {
+    let (text, view) = (&context.words.clients, ClientsView::new(context.timeline));
     if let Some(Queue { name, is_election, places, length, .. }) = view.queues.first() {
-        let says = if *is_election {
+        let sentence = if *is_election {
             text.elected(length - 1, &owner(&places[0]), name)
         } else {
             text.holds(length - 1, &owner(&places[0]), name)
         };
-        return Answer::urgent(says);
+        return Answer::urgent(sentence);
     }
     if let Some(client) = view.clients.iter().find(|client| client.is_paused) {
         return Answer::urgent(text.is_paused(client.id));
@@ -111,7 +111,7 @@ fn one(words: Words, view: &ClientsView, client: &ClientRow, on: &Callback<Msg>)
                 <code translate="no">{ &job.line }</code>
                 <span class="aside">{ sent.or(job.asks.map(|member| text.asks(member))) }</span>
                 { button(text.cancel, format!("cancel c{} {}", client.id, job.number), on) }
-                <samp translate="no">{ &job.said }</samp>
+                <samp translate="no">{ &job.output }</samp>
             </li>
         }
     };

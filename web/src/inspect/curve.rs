@@ -31,7 +31,7 @@ pub(super) fn curve(
     let rows = points.iter().map(|(moment, at, percent)| {
         html! { <tr><td>{ moment }</td><td>{ span(*at) }</td><td>{ format!("{percent}%") }</td></tr> }
     });
-    let said = decision.map(|it| {
+    let explanation = decision.map(|it| {
         let trace = match it {
             TurningPoint::Action(line) => return html! { <p>{ text.your_command }{ " " }<code translate="no">{ line }</code></p> },
             TurningPoint::Decision(trace) => trace,
@@ -44,7 +44,7 @@ pub(super) fn curve(
         <>
             { heading(*words, text.curve, options, go) }
             if options.tables { { table("", &plain(text.columns), rows) } } else { { picture(props, points, jump) } }
-            { said }
+            { explanation }
             if jump.is_some() { <p><button class="primary" onclick={send(on, Msg::ShowJump)}>{ text.show_jump }</button></p> }
         </>
     }

@@ -13,9 +13,9 @@ use crate::{
 use engine::{lab::script::TERMINAL, sim::history::brief};
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let text = &seen.words.clients;
-    match seen.read.borrow_mut().history.overall(seen.timeline) {
+pub(super) fn answer(context: &Seen) -> Answer {
+    let text = &context.words.clients;
+    match context.read.borrow_mut().history.overall(context.timeline) {
         Overall::Unknown => Answer::calm(text.from_files),
         Overall::Wrong(key) => Answer::urgent(text.no_order(&brief(&key))),
         Overall::Ordered(_, 0) => Answer::calm(text.no_keys),

@@ -81,11 +81,13 @@ fn member(words: Words, Header { id, member, role, term }: &Header) -> Html {
 }
 
 /// Capitalizes the beginning of a sentence, unless it's a member's name such as n3.
-pub(super) fn begun(said: &str) -> String {
-    let mut signs = said.chars();
+pub(super) fn begun(sentence: &str) -> String {
+    let mut signs = sentence.chars();
     match (signs.next(), signs.next()) {
-        (Some(_), Some(second)) if second.is_ascii_digit() => said.into(),
-        (Some(first), _) => format!("{}{}", first.to_ascii_uppercase(), &said[first.len_utf8()..]),
+        (Some(_), Some(second)) if second.is_ascii_digit() => sentence.into(),
+        (Some(first), _) => {
+            format!("{}{}", first.to_ascii_uppercase(), &sentence[first.len_utf8()..])
+        }
         (None, _) => String::new(),
     }
 }

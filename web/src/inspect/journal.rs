@@ -25,14 +25,14 @@ use engine::lab::{
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let (text, member) = (&seen.words.journal, seen.member.id);
-    match worst(seen.timeline, seen.machine, &mut seen.read.borrow_mut().warnings) {
+pub(super) fn answer(context: &Seen) -> Answer {
+    let (text, member) = (&context.words.journal, context.member.id);
+    match worst(context.timeline, context.machine, &mut context.read.borrow_mut().warnings) {
         (Some(line), _) => {
             let gist = line.said.msg.split(';').next().unwrap_or_default();
             Answer::urgent(text.logged(member, &short(gist, QUOTED)))
         }
-        _ if !seen.machine.is_up() => Answer::urgent(seen.words.answers.not_running(member)),
+        _ if !context.machine.is_up() => Answer::urgent(context.words.answers.not_running(member)),
         (None, Some(back)) => Answer::calm(text.calm(member, Span(back))),
         (None, None) => Answer::calm(text.calm_since_start(member)),
     }
@@ -62,8 +62,8 @@ pub(super) fn JournalPanel(props: &PanelProps<JournalView>) -> Html {
                 <div class="journal-scroll">
                     <ol class="journal" aria-label={words.journal.lines} {onkeydown}>
                         { for view.lines.iter().enumerate().map(|(at, one)| {
-                            let reached = at == stop;
-                            line(words, at, one, (options.journal.everybody, reached), on)
+                            let style = LineStyle { names_member: options.journal.everybody, is_tab_stop: at == stop };
+                            line(words, at, one, style, on)
                         }) }
                     </ol>
                 </div>
@@ -89,11 +89,17 @@ pub(crate) fn move_focus(event: &KeyboardEvent) -> Option<()> {
     button.dyn_into::<web_sys::HtmlElement>().ok()?.focus().ok()
 }
 
+struct LineStyle {
+    names_member: bool,
+    /// The Tab key reaches only one line. The arrow keys reach the others.
+    is_tab_stop: bool,
+}
+
 fn line(
     words: crate::text::Words,
     at: usize,
     line: &JournalLine,
-    (named, reached): (bool, bool),
+    style: LineStyle,
     on: &Callback<Msg>,
 ) -> Html {
     let moment = line.moment;
@@ -107,11 +113,11 @@ fn line(
     html! {
         <li key={format!("{moment}-{at}")}>
             <button class={classes!("entry", class)} translate="no" {onclick}
-                tabindex={if reached { "0" } else { "-1" }}
+                tabindex={if style.is_tab_stop { "0" } else { "-1" }}
                 aria-current={line.is_now.then_some("true")}>
                 <span class="stamp">
                     <span>{ span(line.at) }</span>
-                    <span>if named { <b>{ format!("{} ", line.member) }</b> }<i>{ line.level.name() }</i></span>
+                    <span>if style.names_member { <b>{ format!("{} ", line.member) }</b> }<i>{ line.level.name() }</i></span>
                 </span>
                 { text(&line.text) }
             </button>

@@ -12,15 +12,16 @@ use crate::{
 use yew::prelude::*;
 
 /// An alert that is firing, or else the first number of the member that's worth a look.
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let (text, member, alert) = (&seen.words.metrics, seen.member.id, alerts::answer(seen));
+pub(super) fn answer(context: &Seen) -> Answer {
+    let (text, member, alert) =
+        (&context.words.metrics, context.member.id, alerts::answer(context));
     if alert.is_urgent {
         return alert;
     }
-    if !seen.machine.is_up() {
-        return Answer::urgent(seen.words.answers.not_running(member));
+    if !context.machine.is_up() {
+        return Answer::urgent(context.words.answers.not_running(member));
     }
-    let view = MetricsView::new(seen.timeline, member, Stretch::TenSeconds);
+    let view = MetricsView::new(context.timeline, member, Stretch::TenSeconds);
     let value = |measure: Measure| view.charts[measure as usize].at(view.look_at(view.now));
     if value(Measure::Revision).is_none() {
         return Answer::calm(text.restarted(member));

@@ -146,7 +146,7 @@ mod tests {
     use super::{runs, short};
 
     #[test]
-    fn a_value_stands_for_the_time_before_it_and_gaps_stay() {
+    fn a_sample_covers_the_time_before_it_and_a_missing_one_leaves_a_gap() {
         let values = [Some(1.0), Some(2.0), None, Some(3.0)];
         let drawn = runs(&values, &[0.0, 0.2, 0.4, 0.6]);
         let first = vec![(0.0, 1.0), (0.0, 1.0), (0.0, 2.0), (0.2, 2.0)];

@@ -87,15 +87,23 @@ pub enum Panel {
     Down,
 }
 
+/// What Why and Odds are about.
+#[derive(Clone, Copy, Default)]
+pub struct Subject<'a> {
+    /// For Why: the last event on the timeline.
+    pub event: Option<MomentId>,
+    /// For Odds.
+    pub study: Option<&'a Study>,
+}
+
 impl Panel {
     /// Returns what a tab shows of a member at the playhead, or None if there's no such member.
-    /// `event` is the last event on the timeline.
     pub fn new(
         timeline: &Timeline,
         member: MachineId,
         tab: Tab,
         options: &Options,
-        (event, study): (Option<MomentId>, Option<&Study>),
+        subject: Subject,
         read: &mut Read,
     ) -> Option<Panel> {
         let world = timeline.world();
@@ -117,14 +125,14 @@ impl Panel {
                 seldom(|| Panel::Users(Rc::new(UsersView::new(server, options))))
             }),
             Tab::Versions => seldom(|| Panel::Versions(read.versions.view(timeline))),
-            Tab::Odds => seldom(|| Panel::Odds(Rc::new(OddsView::new(timeline, study)))),
+            Tab::Odds => seldom(|| Panel::Odds(Rc::new(OddsView::new(timeline, subject.study)))),
             Tab::Programs => seldom(|| Panel::Programs(Rc::new(ProgramsView::new(world, options)))),
             Tab::History => {
                 seldom(|| Panel::History(read.history.view(timeline, &options.history_key)))
             }
             Tab::Why => seldom(|| {
                 let member = if options.everybody { NOWHERE } else { member };
-                let mut view = WhyView::new(timeline, explained(timeline, event), member);
+                let mut view = WhyView::new(timeline, explained(timeline, subject.event), member);
                 (view.before, view.after) = around(timeline, timeline.cursor(), member);
                 view.ask(timeline, options.ask.as_ref());
                 Panel::Why(Rc::new(view))
@@ -257,7 +265,7 @@ mod tests {
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
         let read = &RefCell::default();
-        let seen = Seen {
+        let context = Seen {
             words: Words::EN,
             timeline,
             frame: &frame,
@@ -267,7 +275,7 @@ mod tests {
             machine,
             study: None,
         };
-        seen.answer(tab).expect("the panel has an answer")
+        context.answer(tab).expect("the panel has an answer")
     }
 
     #[test]

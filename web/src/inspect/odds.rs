@@ -17,9 +17,9 @@ use crate::{
 use engine::{lab::script::study::Bar, sim::MomentId};
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let text = &seen.words.what_if;
-    let Some(study) = seen.study.map(|study| StudyView::new(seen.timeline, study)) else {
+pub(super) fn answer(context: &Seen) -> Answer {
+    let text = &context.words.what_if;
+    let Some(study) = context.study.map(|study| StudyView::new(context.timeline, study)) else {
         return Answer::calm(text.no_study);
     };
     if let Some(percent) = study.progress {

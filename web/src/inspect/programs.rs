@@ -20,8 +20,8 @@ use engine::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let (text, all) = (&seen.words.programs, programs::all(seen.timeline.world()));
+pub(super) fn answer(context: &Seen) -> Answer {
+    let (text, all) = (&context.words.programs, programs::all(context.timeline.world()));
     match all.iter().find(|it| it.fails) {
         Some(it) => Answer::urgent(text.mistaken(it.client, &letter(it.example))),
         None => Answer::calm(if all.is_empty() { text.none } else { text.agree }),

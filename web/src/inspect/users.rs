@@ -11,16 +11,16 @@ use crate::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let text = &seen.words.users;
-    match seen.machine.server.as_ref().map(|server| server.auth_store().is_enabled()) {
+pub(super) fn answer(context: &Seen) -> Answer {
+    let text = &context.words.users;
+    match context.machine.server.as_ref().map(|server| server.auth_store().is_enabled()) {
         Some(is_on) => Answer::calm(if is_on { text.auth_on } else { text.auth_off }),
-        None => Answer::urgent(seen.words.answers.not_running(seen.member.id)),
+        None => Answer::urgent(context.words.answers.not_running(context.member.id)),
     }
 }
 
-pub(super) fn is_used(seen: &Seen) -> bool {
-    let mut servers = seen.timeline.world().machines().filter_map(|it| it.server.as_ref());
+pub(super) fn is_used(context: &Seen) -> bool {
+    let mut servers = context.timeline.world().machines().filter_map(|it| it.server.as_ref());
     servers.any(|server| !server.auth_store().users().is_empty())
 }
 

@@ -18,10 +18,10 @@ use engine::{
 };
 use yew::prelude::*;
 
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let (text, world) = (&seen.words.versions, seen.timeline.world());
-    if is_used(seen) {
-        let view = seen.read.borrow_mut().versions.view(seen.timeline);
+pub(super) fn answer(context: &Seen) -> Answer {
+    let (text, world) = (&context.words.versions, context.timeline.world());
+    if is_used(context) {
+        let view = context.read.borrow_mut().versions.view(context.timeline);
         if let Some(member) = view.upgrade.members.iter().find(|it| it.refused.is_some()) {
             return Answer::urgent(text.refuses(member.id, member.release.version));
         }
@@ -36,9 +36,9 @@ pub(super) fn answer(seen: &Seen) -> Answer {
 }
 
 /// Returns true once a machine has had another release than the others.
-pub(super) fn is_used(seen: &Seen) -> bool {
-    let mut all = seen.timeline.world().machines().flat_map(|it| &it.releases);
-    all.any(|(_, release)| *release != seen.machine.release())
+pub(super) fn is_used(context: &Seen) -> bool {
+    let mut all = context.timeline.world().machines().flat_map(|it| &it.releases);
+    all.any(|(_, release)| *release != context.machine.release())
 }
 
 #[component]

@@ -31,12 +31,12 @@ use engine::{
 use yew::prelude::*;
 
 /// Returns the last event before the playhead that wasn't somebody's command.
-pub(super) fn answer(seen: &Seen) -> Answer {
-    let past = seen.marks.iter().rev().filter(|mark| mark.moment <= seen.frame.moment);
+pub(super) fn answer(context: &Seen) -> Answer {
+    let past = context.marks.iter().rev().filter(|mark| mark.moment <= context.frame.moment);
     let last = past.into_iter().find(|mark| !matches!(mark.what, News::Did(_) | News::Broke(_)));
-    last.map_or(Answer::calm(seen.words.answers.no_event), |mark| Answer {
+    last.map_or(Answer::calm(context.words.answers.no_event), |mark| Answer {
         moment: Some(mark.moment),
-        ..Answer::calm(crate::timeline::say(seen.words, &mark.what))
+        ..Answer::calm(crate::timeline::news_text(context.words, &mark.what))
     })
 }
 
@@ -162,11 +162,11 @@ fn log_lines(words: Words, log: &[LogLine]) -> Html {
     if log.is_empty() {
         return Html::default();
     }
-    let lines = log.iter().map(|said| {
-        let quiet = said.level < Level::default();
+    let lines = log.iter().map(|line| {
+        let quiet = line.level < Level::default();
         html! {
             <>
-                <pre translate="no"><b>{ said.level.name() }</b>{ " " }{ said.text() }</pre>
+                <pre translate="no"><b>{ line.level.name() }</b>{ " " }{ line.text() }</pre>
                 if quiet { <small class="aside">{ words.why.quiet }</small> }
             </>
         }
@@ -219,16 +219,16 @@ fn value_html(words: Words, names: &Names, value: &Value) -> Html {
         Value::Machine(machine) => verbatim(machine.to_string()),
         Value::Message(kind, peer) => verbatim(format!("{kind} · {}", names.name(*peer))),
         Value::Each(all) => {
-            let each = |(id, said): &(NodeId, String)| format!("{} {said}", names.name(*id));
+            let each = |(id, value): &(NodeId, String)| format!("{} {value}", names.name(*id));
             listed(words, all.iter().map(each).map(verbatim))
         }
         Value::Entry(entry) => {
             let content = EntryContent::new(names, entry);
             html! { { text.entry(&content::entry(words, &content), entry.term) } }
         }
-        Value::Told(client, told) => {
+        Value::Outcome(client, outcome) => {
             let client = Peer::Client(*client).to_string();
-            match told {
+            match outcome {
                 ClientOutcome::Nothing => html! { { text.told_nothing(&client) } },
                 ClientOutcome::Done => html! { { text.told_done(&client) } },
                 ClientOutcome::Failed(error) => verbatim(format!("{client}: {error}")),
@@ -253,7 +253,7 @@ fn causes(words: Words, causes: &[Cause], on: &Callback<Msg>) -> Html {
     let rows = causes.iter().map(|cause| {
         let onclick = send(on, Msg::Seek(cause.moment));
         let happened = words.happened(&cause.happened);
-        let said = match (&cause.silence, &cause.decided) {
+        let reason = match (&cause.silence, &cause.decided) {
             (Some(silence), _) => words.silence(silence),
             (None, Some(trace)) => text.led_to(&happened, words.rule(explain::rule(trace)).title),
             (None, None) => happened,
@@ -263,7 +263,7 @@ fn causes(words: Words, causes: &[Cause], on: &Callback<Msg>) -> Html {
                 if cause.skipped > 0 { <span class="skipped">{ text.skipped(cause.skipped) }</span> }
                 <button class="cause" {onclick}>
                     <span class="when">{ words.at(cause.at) }</span>
-                    <span>{ said }</span>
+                    <span>{ reason }</span>
                 </button>
             </li>
         }

@@ -11,16 +11,16 @@ impl Lab {
         &mut self,
         timeline: Timeline,
         line: &str,
-        tell: impl FnOnce(&mut Lab) -> T,
+        act: impl FnOnce(&mut Lab) -> T,
     ) -> T {
         let mut story = Lab::paused(self.words, timeline);
         story.scrollback.push(LineKind::Echo, line, None);
-        let told = tell(&mut story);
+        let result = act(&mut story);
         (story.record_id, story.playback.speed) = (self.record_id + 1, self.playback.speed);
         story.runs = std::mem::take(&mut self.runs);
         let own = std::mem::replace(self, story);
         self.aside = Some(Box::new(own));
-        told
+        result
     }
 
     /// Returns to the visitor's run, if it's waiting aside.

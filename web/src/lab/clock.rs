@@ -280,7 +280,7 @@ mod tests {
     use engine::sim::{Action, Scenario};
 
     #[test]
-    fn pause_when_a_member_crashes_passes_by_all_other_faults() {
+    fn pausing_on_a_crash_ignores_other_faults() {
         let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
         let run = "run until leader; latency 5ms 6ms; campaign n2; clock n2 90%; cut n1 n2; pause n1; \
             run 100ms; crash n3; run 100ms";

@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_text_comes_back() {
+    fn a_text_survives_packing_and_unpacking() {
         let long = "put a 1\n".repeat(PACKED_MAX);
         for text in ["", "a", "ab", "abc", "etcdscope 3\ncluster 5\nseek 3\n", "键 = 值", &long] {
             let fragment = to_fragment(text);
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn what_others_did_to_a_link_is_undone() {
+    fn a_link_that_a_chat_mangled_still_opens() {
         let run = "etcdscope 3\ncluster 3\nseek 0\nend 0\n";
         for link in [to_fragment(run), format!("{PLAIN}{}", base64::URL.encode(run.as_bytes()))] {
             let half = link.len() / 2;
@@ -194,14 +194,14 @@ mod tests {
     }
 
     #[test]
-    fn a_packed_mountain_is_refused() {
+    fn a_link_that_unpacks_to_a_huge_text_is_refused() {
         let mountain = compress_with_dict(&vec![b'a'; PACKED_MAX + 1], KNOWN.as_bytes());
         let link = format!("{PACKED}{}", base64::URL.encode(&mountain));
         assert!(matches!(from_fragment(&link), Some(Err(_))));
     }
 
     #[test]
-    fn what_is_no_link_is_left_alone_and_half_a_link_is_no_link() {
+    fn other_fragments_are_ignored_and_a_damaged_link_is_an_error() {
         assert_eq!(from_fragment("#terminal"), None);
         assert_eq!(from_fragment(""), None);
         assert_eq!(from_fragment("#z=ab*D"), Some(Err(Torn::Cut)));

@@ -24,7 +24,7 @@ use std::rc::Rc;
 pub struct Marks {
     found: Rc<Vec<Mark>>,
     /// Moments below this one have been examined.
-    seen: MomentId,
+    examined: MomentId,
     pub recalled: Recalled,
 }
 
@@ -33,9 +33,9 @@ impl Marks {
     pub fn update(&mut self, timeline: &Timeline) {
         let end = timeline.head() + 1;
         self.drop_from(end);
-        let news = (self.seen..end).filter_map(|id| mark(timeline, id, timeline.moment(id)?));
+        let news = (self.examined..end).filter_map(|id| mark(timeline, id, timeline.moment(id)?));
         let news: Vec<Mark> = news.collect();
-        self.seen = end;
+        self.examined = end;
         if !news.is_empty() {
             Rc::make_mut(&mut self.found).extend(news);
         }
@@ -43,9 +43,9 @@ impl Marks {
 
     /// Forgets the marks from this moment on, because the recording from there on was dropped.
     pub fn drop_from(&mut self, id: MomentId) {
-        if id < self.seen {
+        if id < self.examined {
             Rc::make_mut(&mut self.found).retain(|mark| mark.moment < id);
-            self.seen = id;
+            self.examined = id;
             self.recalled.take();
         }
     }

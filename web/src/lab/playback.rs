@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_computer_makes_up_for_a_little_and_forgets_the_rest() {
+    fn a_slow_computer_catches_up_only_a_little() {
         let mut playback = Playback::new(true);
         let start = Time::from_ms(1000);
         playback.target(0.0, start);
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_speed_that_is_named_is_the_one_at_which_time_passes() {
+    fn the_shown_speed_is_the_actual_speed() {
         for (speed, named) in SPEEDS.into_iter().enumerate() {
             assert_eq!(Playback { speed, ..Playback::new(true) }.actual(), named);
         }
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_is_not_made_up_for() {
+    fn time_does_not_catch_up_after_a_long_gap() {
         let mut playback = Playback::new(true);
         let start = Time::from_ms(1000);
         playback.target(0.0, start);

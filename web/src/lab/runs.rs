@@ -24,6 +24,14 @@ pub struct Kept {
     pub is_work: bool,
 }
 
+/// What a menu shows of a [`Kept`] run.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct EarlierRun {
+    pub id: u32,
+    pub at: f64,
+    pub actions: usize,
+}
+
 /// How a run is kept.
 #[derive(Clone, Debug)]
 pub enum Run {
@@ -38,6 +46,10 @@ impl Kept {
     pub fn new(at: f64, actions: usize, run: Run) -> Kept {
         let id = getrandom::u32().unwrap_or_default();
         Kept { id, at, actions, run, found: None, is_stored: false, is_work: false }
+    }
+
+    pub fn entry(&self) -> EarlierRun {
+        EarlierRun { id: self.id, at: self.at, actions: self.actions }
     }
 
     /// The run's share text, if it has one.
@@ -188,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_takes_its_place_a_run_can_be_had_back() {
+    fn a_replaced_run_can_be_restored() {
         let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
         lab.type_line(FIRST, "cluster 3");
         assert_eq!(actions(&lab), [0; 0], "nothing was done");
@@ -224,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn only_work_that_is_nowhere_else_needs_a_question() {
+    fn closing_the_page_warns_only_about_unsaved_work() {
         let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
         lab.put(read("etcdscope 3\ncluster 3\n@1 0 crash n1\nseek 1\nend 1").expect("a run"));
         lab.is_opened(None);

@@ -66,8 +66,8 @@ pub(super) fn card(words: Words, detail: &Detail, on: &Callback<Msg>) -> Html {
 
 /// The message's name in the Raft paper, and its meaning.
 fn what(words: Words, class: Class) -> String {
-    let (paper, says) = words.signs.message(class);
-    format!("{paper}: {says}")
+    let (paper, meaning) = words.signs.message(class);
+    format!("{paper}: {meaning}")
 }
 
 /// Describes the message for screen readers.

@@ -124,7 +124,7 @@ impl Scene {
         let window = self.view.window;
         let chosen = self.detail.as_ref().map(|detail| detail.line.sent);
         let mut places = chosen.into_iter().chain([self.view.now]);
-        let seen = places.find(|at| window.contains(*at));
-        window.zoomed(seen.map_or(0.5, |at| window.part(at)), factor)
+        let visible = places.find(|at| window.contains(*at));
+        window.zoomed(visible.map_or(0.5, |at| window.part(at)), factor)
     }
 }

@@ -82,8 +82,8 @@ pub fn Lanes(props: &LanesProps) -> Html {
 fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
     let LanesProps { words, on, .. } = props;
     let (text, window) = (&words.lanes, scene.view.window);
-    let say = |msg: LanesMsg| send(on, Msg::Lanes(msg));
-    let button = |label, sign, msg| icon::button(label, sign, say(msg));
+    let emit = |msg: LanesMsg| send(on, Msg::Lanes(msg));
+    let button = |label, sign, msg| icon::button(label, sign, emit(msg));
     let (saved, words) = (scene.clone(), *words);
     let save = Callback::from(move |_: MouseEvent| {
         let file = svg::file(&saved.view, FILE_WIDTH, words);
@@ -104,9 +104,9 @@ fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
                 { button(text.later, icon::right(), LanesMsg::Show(window.panned(0.5))) }
             </div>
             <button class="small" aria-pressed={scene.follows.to_string()}
-                onclick={say(LanesMsg::Follow)}>{ text.follow }</button>
+                onclick={emit(LanesMsg::Follow)}>{ text.follow }</button>
             <button class="small" aria-pressed={scene.view.heartbeats.to_string()}
-                onclick={say(LanesMsg::Heartbeats)}>{ text.heartbeats }</button>
+                onclick={emit(LanesMsg::Heartbeats)}>{ text.heartbeats }</button>
             <Keys {words} />
             if scene.view.one_of > 1 {
                 <span class="thinned" role="note">
@@ -114,7 +114,7 @@ fn tools(props: &LanesProps, scene: &Rc<Scene>) -> Html {
                 </span>
             }
             <span class="grow"></span>
-            <button class="quiet small" onclick={say(LanesMsg::Table)}>
+            <button class="quiet small" onclick={emit(LanesMsg::Table)}>
                 { if props.table { text.as_picture } else { text.as_table } }
             </button>
             <button class="quiet small" id="lanes-save" title={text.save_title} onclick={save}>

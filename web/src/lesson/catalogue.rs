@@ -26,10 +26,10 @@ pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>
             <p role="alert">{ text.lost }{ " " }<button onclick={again}>{ text.again }</button></p>
         };
     }
-    let asked = if asks { lessons.asked.clone() } else { String::new() };
+    let query = if asks { lessons.query.clone() } else { String::new() };
     match &lessons.all {
         None => html! { <p role="status">{ text.loading }</p> },
-        Some(all) => html! { <Catalogue {words} all={all.clone()} {asks} {asked} {on} /> },
+        Some(all) => html! { <Catalogue {words} all={all.clone()} {asks} {query} {on} /> },
     }
 }
 
@@ -39,13 +39,13 @@ struct CatalogueProps {
     all: Rc<Vec<Rc<Lesson>>>,
     asks: bool,
     /// The text that the search begins with.
-    asked: String,
+    query: String,
     on: Callback<Msg>,
 }
 
 #[component]
-fn Catalogue(CatalogueProps { words, all, asks, asked, on }: &CatalogueProps) -> Html {
-    let (text, sought) = (&words.lesson, use_state(|| asked.clone()));
+fn Catalogue(CatalogueProps { words, all, asks, query, on }: &CatalogueProps) -> Html {
+    let (text, sought) = (&words.lesson, use_state(|| query.clone()));
     use_effect_with(*asks, |asks| {
         if *asks {
             dom::focus("dialog .seek");
@@ -141,7 +141,7 @@ pub(super) fn on_paper(words: Words, name: &str, label: &'static str) -> Html {
 /// The entries of a collection: experiments, messages or terms.
 fn entries(words: Words, all: &[Rc<Lesson>], collection: &Rc<Lesson>, on: &Callback<Msg>) -> Html {
     let entries = (0..collection.steps.len()).map(
-        |at| html! { <li key={at}>{ entry(words, all, (collection, at), None, false, on) }</li> },
+        |at| html! { <li key={at}>{ entry(words, all, collection, at, None, false, on) }</li> },
     );
     html! { <ul class="catalogue">{ for entries }</ul> }
 }

@@ -17,7 +17,7 @@ use crate::{
 use engine::{
     base::Time,
     lab::{
-        lesson::{Demo as Told, Lesson, play},
+        lesson::{Demo as Script, Lesson, play},
         script::{Command, LinkAction},
     },
     sim::Action,
@@ -39,14 +39,14 @@ const SIZE: (u32, u32) = (340, 210);
 pub struct DemoProps {
     pub words: Words,
     pub lesson: Rc<Lesson>,
-    pub told: Told,
+    pub script: Script,
 }
 
 pub enum Happened {
     /// The next event is due.
     Wake,
     /// The figure came into view, or left it.
-    Seen(bool),
+    Visible(bool),
     Clicked(Selection),
 }
 
@@ -78,20 +78,20 @@ impl Component for Demo {
     }
 
     fn update(&mut self, ctx: &Context<Demo>, happened: Happened) -> bool {
-        if let Happened::Seen(true) = happened {
+        if let Happened::Visible(true) = happened {
             self.figure.get_or_insert_with(|| Figure::new(ctx.props()));
         }
         let Some(figure) = &mut self.figure else { return false };
         match happened {
             Happened::Wake => {}
-            Happened::Seen(true) => figure.lab.play(),
-            Happened::Seen(false) => figure.lab.pause(),
+            Happened::Visible(true) => figure.lab.play(),
+            Happened::Visible(false) => figure.lab.pause(),
             Happened::Clicked(what) => figure.touch(what),
         }
         let next = figure.lab.wake(dom::clock_ms(), || false);
         if next.is_none() && figure.lab.timeline().is_full() {
             // the recording is full, so the figure starts again instead of standing still
-            figure.lab.put(play::demo(&ctx.props().lesson, &ctx.props().told));
+            figure.lab.put(play::demo(&ctx.props().lesson, &ctx.props().script));
         }
         let link = ctx.link().clone();
         let again = move || link.send_message(Happened::Wake);
@@ -101,7 +101,8 @@ impl Component for Demo {
 
     fn rendered(&mut self, ctx: &Context<Demo>, first: bool) {
         if first {
-            self.watch = VisibilityObserver::new(&self.place, ctx.link().callback(Happened::Seen));
+            self.watch =
+                VisibilityObserver::new(&self.place, ctx.link().callback(Happened::Visible));
         }
         let Some(layer) = self.layer.cast::<web_sys::Element>() else { return };
         let Some(Figure { lab, frame, layout, packets, .. }) = &mut self.figure else { return };
@@ -130,7 +131,7 @@ impl Component for Demo {
 
 impl Figure {
     fn new(props: &DemoProps) -> Figure {
-        let lab = Lab::paused(props.words, play::demo(&props.lesson, &props.told));
+        let lab = Lab::paused(props.words, play::demo(&props.lesson, &props.script));
         let frame = Rc::new(lab.frame());
         let layout = Rc::new(laid_out(&frame));
         Figure { lab, frame, layout, drawn: f64::NEG_INFINITY, packets: Packets::default() }
@@ -187,7 +188,7 @@ fn laid_out(frame: &Frame) -> Layout {
 /// Reports when an element comes into view and when it leaves, until this is dropped.
 struct VisibilityObserver {
     observer: IntersectionObserver,
-    _tell: Closure<dyn FnMut(js_sys::Array)>,
+    _callback: Closure<dyn FnMut(js_sys::Array)>,
 }
 
 impl Drop for VisibilityObserver {
@@ -199,13 +200,13 @@ impl Drop for VisibilityObserver {
 impl VisibilityObserver {
     fn new(place: &NodeRef, on: Callback<bool>) -> Option<VisibilityObserver> {
         let element = place.cast::<web_sys::Element>()?;
-        let tell = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             let last = entries.iter().last();
             let last = last.and_then(|entry| entry.dyn_into::<IntersectionObserverEntry>().ok());
             last.iter().for_each(|entry| on.emit(entry.is_intersecting()));
         });
-        let observer = IntersectionObserver::new(tell.as_ref().unchecked_ref()).ok()?;
+        let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref()).ok()?;
         observer.observe(&element);
-        Some(VisibilityObserver { observer, _tell: tell })
+        Some(VisibilityObserver { observer, _callback: callback })
     }
 }

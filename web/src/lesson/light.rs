@@ -47,7 +47,7 @@ mod tests {
     use super::selector;
 
     #[test]
-    fn nothing_but_names_is_looked_for() {
+    fn only_plain_names_are_searched_for() {
         assert_eq!(selector("leader").as_deref(), Some(".member.leader"));
         assert_eq!(selector("n3").as_deref(), Some(".member[data-member=\"n3\"]"));
         assert_eq!(selector("wal").as_deref(), Some("[data-part=wal]"));

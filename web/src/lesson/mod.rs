@@ -68,7 +68,7 @@ pub struct Lessons {
     own: Option<Rc<str>>,
     is_first_wanted: bool,
     /// The text that “Got an error?” opens with.
-    asked: String,
+    query: String,
     /// The place that a link leads to.
     wanted: Option<place::Place>,
     /// The text of the lesson that came in that link.
@@ -247,7 +247,7 @@ pub fn change(msg: LessonMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>
     let place = lessons.open.as_ref().map_or(0, |reading| reading.step);
     match msg {
         LessonMsg::Load => {
-            (lessons.lost, lessons.asked) = (false, String::new());
+            (lessons.lost, lessons.query) = (false, String::new());
             match lessons.all {
                 None => lessons.load(look.words, on),
                 Some(_) => place::read_on(lab, look),
@@ -255,7 +255,7 @@ pub fn change(msg: LessonMsg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>
         }
         LessonMsg::Ask(text) => {
             change(LessonMsg::Load, lab, look, on);
-            (look.lessons.asked, look.dialog) = (text, Some(Dialog::Ask));
+            (look.lessons.query, look.dialog) = (text, Some(Dialog::Ask));
         }
         LessonMsg::Retell => {
             lessons.term = None;

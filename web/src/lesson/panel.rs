@@ -53,14 +53,14 @@ fn Panel(props: &PanelProps) -> Html {
     });
     // in our own collections, readers look up a single step instead of reading one after the other
     let is_looked_up = lesson.is_collection() && reading.is_ours;
-    let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
         <section class={classes!("lesson", reading.shows_text.then_some("shows-text"), step.tells_story().then_some("tells-story"))} aria-label={lesson.title.clone()}>
             <header>
                 <b>{ lesson.title.clone() }</b>
                 if !is_looked_up { { place(*words, reading) } }
-                { icon::button(text.to_step, icon::again(), say(LessonMsg::Again)) }
-                { icon::button(text.leave, icon::cross(), say(LessonMsg::Leave)) }
+                { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
+                { icon::button(text.leave, icon::cross(), emit(LessonMsg::Leave)) }
             </header>
             <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
                 <h2>{ step.title.clone() }</h2>
@@ -68,13 +68,13 @@ fn Panel(props: &PanelProps) -> Html {
                     { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
                 </div>
                 // absent parts still take their place in the list, so that Yew keeps the others as they are
-                { step.demo.clone().map(|told| figure(*words, reading, told, on)).unwrap_or_default() }
+                { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
                 { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
                 { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
                 { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
                 { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
                 if let Some(next) = next.as_ref().filter(|_| reading.step + 1 == lesson.steps.len() || lesson.is_free(reading.step)) {
-                    <button class="door next-lesson" onclick={say(LessonMsg::Next)}>
+                    <button class="door next-lesson" onclick={emit(LessonMsg::Next)}>
                         <b>{ text.next_lesson }</b>{ " " }<span>{ next }</span>{ icon::arrow() }
                     </button>
                 }
@@ -89,15 +89,15 @@ fn Panel(props: &PanelProps) -> Html {
 fn figure(
     words: Words,
     reading: &Reading,
-    told: engine::lab::lesson::Demo,
+    script: engine::lab::lesson::Demo,
     on: &Callback<Msg>,
 ) -> Html {
     let lesson = reading.lesson.clone();
-    let caption = paragraph(words, &told.caption, on);
+    let caption = paragraph(words, &script.caption, on);
     html! {
         <details key={format!("{} {}", lesson.name, reading.step)}>
             <summary>{ words.lesson.demo }</summary>
-            <figure><Demo {words} {lesson} {told} /><figcaption>{ caption }</figcaption></figure>
+            <figure><Demo {words} {lesson} {script} /><figcaption>{ caption }</figcaption></figure>
         </details>
     }
 }
@@ -105,8 +105,8 @@ fn figure(
 /// The box for operators.
 fn real_life(words: Words, it: &RealLife, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
-    let part = |name: &'static str, said: &Paragraph| {
-        html! { <><dt>{ name }</dt><dd>{ paragraph(words, said, on) }</dd></> }
+    let part = |name: &'static str, pieces: &Paragraph| {
+        html! { <><dt>{ name }</dt><dd>{ paragraph(words, pieces, on) }</dd></> }
     };
     html! {
         <section class="card-in real-life" aria-label={text.real_life}>
@@ -141,24 +141,24 @@ fn place(words: Words, reading: &Reading) -> Html {
 /// The buttons: back, one for each step, and next.
 fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
-    let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
         let label = text.step(at + 1, &step.title);
         let current = (at == reading.step).then_some("step");
         html! {
             <button class="dot" title={label.clone()} aria-label={label} aria-current={current}
-                onclick={say(LessonMsg::Go(at))}></button>
+                onclick={emit(LessonMsg::Go(at))}></button>
         }
     });
     let is_last = reading.step + 1 == reading.lesson.steps.len();
     html! {
         <nav>
-            <button disabled={reading.step == 0} onclick={say(LessonMsg::Back)}>{ text.back }</button>
+            <button disabled={reading.step == 0} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
-            <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={say(LessonMsg::Text)}>
+            <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
                 { text.text }
             </button>
-            <button class="primary" disabled={is_last && embed::is_on()} onclick={say(LessonMsg::On)}>
+            <button class="primary" disabled={is_last && embed::is_on()} onclick={emit(LessonMsg::On)}>
                 { if is_last { text.finish } else { text.next } }
             </button>
         </nav>
@@ -267,17 +267,17 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
     let text = &words.lesson;
     let reached = reading.reached.iter().filter(|reached| **reached).count();
     let done = reading.is_done();
-    let marks = goal.marks.iter().enumerate().map(|(at, (_, said))| {
+    let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
         let done = reading.reached.get(at) == Some(&true);
         html! {
             <li class={classes!(done.then_some("done"))}>
                 { if done { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
-                { still(said) }
+                { still(pieces) }
             </li>
         }
     });
     let all = goal.marks.len();
-    let say = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
         <section class={classes!("card-in", "goal", done.then_some("done"))}
             aria-label={text.goal}>
@@ -290,10 +290,10 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
                 // a copy for an exam has neither hint nor solution
                 if reading.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }
                 else if !goal.hint.is_empty() {
-                    <button class="quiet" onclick={say(LessonMsg::Hint)}>{ text.hint }</button>
+                    <button class="quiet" onclick={emit(LessonMsg::Hint)}>{ text.hint }</button>
                 }
                 if !goal.solution.is_empty() {
-                    <button class="quiet" onclick={say(LessonMsg::Solve)}>{ text.solution }</button>
+                    <button class="quiet" onclick={emit(LessonMsg::Solve)}>{ text.solution }</button>
                 }
             } else {
                 { for goal.after.iter().map(|pieces| paragraph(words, pieces, on)) }

@@ -158,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_names_a_step_whatever_stands_behind_it() {
+    fn a_link_opens_its_step_despite_trailing_text() {
         let place = |link: &str| place_of(link);
         let found = |moments| Some(("07-taken-back".to_string(), 1, moments));
         assert_eq!(place("#s=abc&lesson=07-taken-back.2"), found([None, None]));

@@ -21,14 +21,14 @@ use yew::prelude::*;
 /// The results for the typed text.
 pub(super) fn results(words: Words, all: &[Rc<Lesson>], sought: &str, on: &Callback<Msg>) -> Html {
     let (text, found) = (&words.lesson, search(all, sought));
-    let said = if found.is_empty() { text.unknown.to_string() } else { text.found(found.len()) };
+    let summary = if found.is_empty() { text.unknown.to_string() } else { text.found(found.len()) };
     let rows = found.iter().enumerate().map(|(at, found)| {
         let key = format!("{} {} {}", found.lesson.name, found.step, at == 0);
         html! { <li {key}>{ result(words, all, found, at == 0 && found.is_exact, on) }</li> }
     });
     html! {
         <>
-            <p role="status">{ said }</p>
+            <p role="status">{ summary }</p>
             <ol class="catalogue">{ for rows }</ol>
             if is_log(sought.as_bytes()) {
                 <p><button onclick={send(on, pasted(sought))}>{ text.as_log }</button></p>
@@ -49,7 +49,7 @@ fn result(
     on: &Callback<Msg>,
 ) -> Html {
     if found.lesson.apart {
-        return entry(words, all, (&found.lesson, found.step), Some(&found.sentence), is_open, on);
+        return entry(words, all, &found.lesson, found.step, Some(&found.sentence), is_open, on);
     }
     let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), found.step)));
     html! {
@@ -65,7 +65,8 @@ fn result(
 pub(super) fn entry(
     words: Words,
     all: &[Rc<Lesson>],
-    (collection, at): (&Rc<Lesson>, usize),
+    collection: &Rc<Lesson>,
+    at: usize,
     sentence: Option<&str>,
     is_open: bool,
     on: &Callback<Msg>,
@@ -75,7 +76,7 @@ pub(super) fn entry(
     let named = step.advice.as_ref().map(|it| &it.lesson);
     let lesson = all.iter().find(|lesson| Some(&lesson.name) == named);
     // the last paragraph of a message is about its cluster here, which the card doesn't show
-    let told =
+    let shown =
         step.text.len().saturating_sub(usize::from(step.advice.is_some() && !step.lab.is_empty()));
     html! {
         <details class="entry-card" open={is_open}>
@@ -83,7 +84,7 @@ pub(super) fn entry(
                 <b>{ step.title.clone() }</b>{ icon::arrow() }
                 <small>{ sentence.map_or_else(|| first_sentence(step), str::to_string) }</small>
             </summary>
-            { for step.text[..told].iter().map(|pieces| html! { <p>{ still(pieces) }</p> }) }
+            { for step.text[..shown].iter().map(|pieces| html! { <p>{ still(pieces) }</p> }) }
             { step.advice.as_ref().map(|it| advice(words, it)) }
             if step.advice.is_none() || !step.lab.is_empty() {
                 <button onclick={open(collection, at)}>{ text.show_term }</button>

@@ -68,23 +68,23 @@ pub fn search(all: &[Rc<Lesson>], text: &str) -> Vec<SearchHit> {
         exact.map(|it| SearchHit { is_exact: true, ..it.found(&[]) }).collect();
     let text = text.trim().trim_end_matches(['?', '？']).to_ascii_lowercase();
     let words = words_of(&text);
-    let asked = words.iter().take(WORDS).filter_map(|word| {
+    let terms = words.iter().take(WORDS).filter_map(|word| {
         let count = places.iter().filter(|place| place.has(word)).count();
         // IDs and times say nothing, and neither do most pairs of Chinese characters
         let is_noise = count == 0 && word.contains(|sign: char| !sign.is_ascii_alphabetic());
         (!is_noise).then(|| (word, 1 + (places.len() / count.max(1)).max(1).ilog2() as usize))
     });
-    let asked: Vec<(&String, usize)> = asked.collect();
-    let whole: usize = asked.iter().map(|(_, worth)| worth).sum();
+    let terms: Vec<(&String, usize)> = terms.collect();
+    let whole: usize = terms.iter().map(|(_, worth)| worth).sum();
     // a question has the asker's own words, but an error has to be known almost completely
     let is_question = text.split(' ').next().is_some_and(is_asking) || !text.is_ascii();
     let least = (whole * if is_question { 60 } else { 100 }).max(1);
     let mut found: Vec<(usize, &SearchText)> =
-        places.iter().map(|it| (it.worth(&text, &asked), it)).collect();
+        places.iter().map(|it| (it.worth(&text, &terms), it)).collect();
     sort_by_key(&mut found, |(worth, _)| Reverse(*worth));
     for (_, place) in found.iter().take_while(|(worth, _)| *worth >= least).take(MOST) {
         if !hits.iter().any(|hit| Rc::ptr_eq(&hit.lesson, place.lesson) && hit.step == place.step) {
-            hits.push(place.found(&asked));
+            hits.push(place.found(&terms));
         }
     }
     hits.truncate(MOST);
@@ -109,17 +109,17 @@ impl Lessons {
 /// Returns the one place whose name fits a question best. Nobody asked for a search, so only whole words count: all of the
 /// name's, or most of the question's.
 fn answer(all: &[Rc<Lesson>], question: &str) -> Option<Found> {
-    let mut asked =
+    let mut terms =
         words_of(&question.chars().take(WORDS).collect::<String>().to_ascii_lowercase());
-    asked.retain(|word| engine::etcd::etcdctl::parse::value::node(word).is_err());
+    terms.retain(|word| engine::etcd::etcdctl::parse::value::node(word).is_err());
     let fit = |name: &String| {
         let named = words_of(name);
-        let is_asked = |known: &&String| {
-            asked.iter().any(|word| word == *known || word.strip_suffix('s') == Some(known))
+        let is_term = |known: &&String| {
+            terms.iter().any(|word| word == *known || word.strip_suffix('s') == Some(known))
         };
-        let both = named.iter().filter(is_asked).count();
-        let is_whole = both > 0 && (both == named.len() || 2 * both > asked.len());
-        if is_whole { 1000 * both / (named.len() + asked.len() - both).max(1) } else { 0 }
+        let both = named.iter().filter(is_term).count();
+        let is_whole = both > 0 && (both == named.len() || 2 * both > terms.len());
+        if is_whole { 1000 * both / (named.len() + terms.len() - both).max(1) } else { 0 }
     };
     let places: Vec<SearchText> = all.iter().flat_map(places).collect();
     // of two that fit alike, the one with that title wins, then a term, then the first
@@ -129,7 +129,7 @@ fn answer(all: &[Rc<Lesson>], question: &str) -> Option<Found> {
     };
     let place =
         places.iter().rev().max_by_key(|place| worth(place)).filter(|it| worth(it).0 > Some(0))?;
-    let hit = place.found(&asked.iter().map(|word| (word, 1)).collect::<Vec<_>>());
+    let hit = place.found(&terms.iter().map(|word| (word, 1)).collect::<Vec<_>>());
     let first = hit.lesson.steps[hit.step].text.first().filter(|_| hit.lesson.apart);
     let (title, text) = (hit.title().into(), first.map_or(hit.sentence.clone(), plain));
     Some(Found { lesson: hit.lesson, step: hit.step, title, text })
@@ -166,9 +166,9 @@ impl SearchText<'_> {
 
     /// Returns 100 times the worth of the words in the text, and as much again for those in the best name. The words of a long text
     /// only count in full if they're in the same paragraph.
-    fn worth(&self, text: &str, asked: &[(&String, usize)]) -> usize {
+    fn worth(&self, text: &str, terms: &[(&String, usize)]) -> usize {
         let sum = |words: &SmallSet<String>| -> usize {
-            asked
+            terms
                 .iter()
                 .filter(|(word, _)| words.iter().any(|known| alike(known, word)))
                 .map(|it| it.1)
@@ -195,11 +195,11 @@ impl SearchText<'_> {
     }
 
     /// Returns the hit with the step that fits best: one that's listed as the answer, or else the one with the best sentence.
-    fn found(&self, asked: &[(&String, usize)]) -> SearchHit {
+    fn found(&self, terms: &[(&String, usize)]) -> SearchHit {
         let worth = |text: &String| {
             let known = words_of(&text.to_ascii_lowercase());
             let fits =
-                asked.iter().filter(|(word, _)| known.iter().any(|known| alike(known, word)));
+                terms.iter().filter(|(word, _)| known.iter().any(|known| alike(known, word)));
             fits.map(|(_, worth)| worth).sum::<usize>()
         };
         let (lesson, mut best) = (self.lesson.clone(), None);

@@ -76,7 +76,7 @@ fn real_errors_get_the_right_entry_first() {
 fn messages_from_other_reports_get_their_entry() {
     let (all, reports) = (shipped("en"), rows("trouble/reports.tsv"));
     let answered = reports.iter().map(|row| (row, first(&all, &row[0])));
-    let wrong: Vec<_> = answered.filter(|(row, said)| !said.starts_with(&row[1])).collect();
+    let wrong: Vec<_> = answered.filter(|(row, answer)| !answer.starts_with(&row[1])).collect();
     assert!(wrong.is_empty() && reports.len() >= 30, "{wrong:#?}");
 }
 
@@ -94,8 +94,11 @@ fn the_search_does_not_guess() {
         ("why does my lease live longer after a restart?", "TTL"),
         ("etcdMembersDown", "lost TCP"),
     ] {
-        let said = first(&all, question);
-        assert!(said.split(": ").next().is_some_and(|it| it.contains(title)), "{question}: {said}");
+        let answer = first(&all, question);
+        assert!(
+            answer.split(": ").next().is_some_and(|it| it.contains(title)),
+            "{question}: {answer}"
+        );
     }
     assert!(first(&shipped("zh"), "数据库满了怎么办").contains("配额"));
 }
@@ -141,11 +144,11 @@ fn every_error_of_our_own_terminal_is_known() {
     let cases =
         fs::read_dir(recorded.join("cases")).expect("the cases").flatten().map(|it| it.path());
     for all in cases.chain([recorded.join("etcdctl-lines.jsonl")]).map(text) {
-        let said =
+        let printed =
             all.split("Error: ").skip(1).filter_map(|it| it.lines().next()?.split("\\n").next());
         // that's the exit code of the visitor's own program
         errors.extend(
-            said.filter(|it| !it.starts_with("exit status")).map(|it| format!("Error: {it}")),
+            printed.filter(|it| !it.starts_with("exit status")).map(|it| format!("Error: {it}")),
         );
     }
     assert!(errors.len() > 200);

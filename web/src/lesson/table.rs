@@ -18,11 +18,11 @@ pub(super) const MESSAGES: &str = "messages";
 
 /// Returns the wordings of a collection's entries.
 pub(super) fn known(messages: &Lesson) -> Known<'_> {
-    let says = messages
+    let patterns = messages
         .steps
         .iter()
         .map(|step| step.advice.iter().flat_map(|it| &it.says).map(String::as_str));
-    Known::new(says)
+    Known::new(patterns)
 }
 
 impl Table {
@@ -45,7 +45,7 @@ impl Table {
 
     /// Shows an entry as a card.
     pub fn card(&self, words: Words, at: usize, is_open: bool, on: &Callback<Msg>) -> Html {
-        entry(words, &self.all, (&self.messages, at), None, is_open, on)
+        entry(words, &self.all, &self.messages, at, None, is_open, on)
     }
 }
 

@@ -56,8 +56,8 @@ fn runs(view: &View, on: &Callback<Msg>) -> Html {
         html! {
             <li>
                 <span class="grow">{ header::run_name(words, run) }</span>
-                <button onclick={send(on, Msg::BringBack(Some(run.0)))}>{ words.page.bring_back }</button>
-                <button onclick={send(on, Msg::RemoveRun(run.0))}>{ words.files.remove_run }</button>
+                <button onclick={send(on, Msg::BringBack(Some(run.id)))}>{ words.page.bring_back }</button>
+                <button onclick={send(on, Msg::RemoveRun(run.id))}>{ words.files.remove_run }</button>
             </li>
         }
     });

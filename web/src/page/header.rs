@@ -3,6 +3,7 @@
 use crate::{
     app::msg::{Dialog, Msg, Theme},
     browser::{dom, language},
+    lab::runs::EarlierRun,
     lesson::{self, LessonMsg},
     levels::{Level, Tool},
     present::suggest::partition,
@@ -35,8 +36,8 @@ pub struct HeaderProps {
     pub theme: Theme,
     pub presenting: bool,
     pub as_table: bool,
-    /// The runs that can be restored: ID, time, and number of actions.
-    pub runs: Vec<(u32, f64, usize)>,
+    /// The runs that can be restored.
+    pub runs: Vec<EarlierRun>,
     /// Nothing was done to the cluster yet, so there's nothing to share.
     pub fresh: bool,
     pub level: Level,
@@ -133,7 +134,7 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
     let all = runs.first().map(|_| item(on, page.all_runs, Msg::Dialog(Some(Dialog::Runs))));
     let runs = runs.iter().take(RUNS_LISTED);
     let runs =
-        runs.map(|run| item(on, run_name(*words, run), Msg::BringBack(Some(run.0)))).chain(all);
+        runs.map(|run| item(on, run_name(*words, run), Msg::BringBack(Some(run.id)))).chain(all);
     let setups = [Setup::Plain, Setup::Kubeadm].into_iter().zip(page.rehearse_setups);
     let setups = setups.map(|(setup, label)| item(on, *label, Msg::Rehearse(Some(setup))));
     let rehearse = Group { title: Some(page.rehearse), items: setups.collect() };
@@ -149,8 +150,8 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
 const RUNS_LISTED: usize = 5;
 
 /// Returns what an earlier run is called: its time and its number of actions.
-pub(crate) fn run_name(words: Words, (_, at, actions): &(u32, f64, usize)) -> String {
-    words.page.earlier_run(*actions, &date(words, *at))
+pub(crate) fn run_name(words: Words, run: &EarlierRun) -> String {
+    words.page.earlier_run(run.actions, &date(words, run.at))
 }
 
 /// Formats day and time as usual in the page's language; `at` is in milliseconds since 1970.

@@ -90,7 +90,7 @@ pub fn draw(
             if view.look.dialog.is_some() { { seldom(|| dialogs::dialog(view, on)) } }
             <p class="unseen" role="status" aria-live="polite"
                 translate={view.look.spoken.1.as_ref().and_then(News::translate)}>
-                { view.look.spoken.1.as_ref().map(|news| timeline::say(words, news)) }
+                { view.look.spoken.1.as_ref().map(|news| timeline::news_text(words, news)) }
             </p>
         </div>
     }
@@ -104,9 +104,9 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
         <div class="column">
             { crumbs::crumbs(view, on) }
             if let Some(versions) = rehearsed {
-                { seldom(|| rehearsal::say(words, versions)) }
+                { seldom(|| rehearsal::headline(words, versions)) }
             } else if !in_lesson {
-                { say::say(view, headline, on) }
+                { say::headline(view, headline, on) }
             }
             { lesson::panel(words, &look.lessons, on) }
             <div class="terminal-place" id="terminal">{ terminal }</div>
@@ -150,8 +150,9 @@ fn open(view: &View) -> Classes {
         Level::Part(_) => "off-cluster at-part",
         Level::Tool(_) => "off-cluster at-tool",
     };
-    let seen = panes::ALL.into_iter().filter(|pane| view.look.panes.is_seen(*pane, view.width));
-    let panes: Classes = seen.map(|pane| format!("{}-open", panes::name(pane))).collect();
+    let visible =
+        panes::ALL.into_iter().filter(|pane| view.look.panes.is_visible(*pane, view.width));
+    let panes: Classes = visible.map(|pane| format!("{}-open", panes::name(pane))).collect();
     classes!(level, panes, view.look.shows_why.then_some("why-open"))
 }
 

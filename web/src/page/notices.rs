@@ -17,14 +17,14 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     let page = &view.words.page;
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
     let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere);
-    let mut said = noticed(view.words, what);
+    let mut sentence = noticed(view.words, what);
     if is_link && view.twin.is_some() {
-        said = format!("{said} {}", page.shared_alone);
+        sentence = format!("{sentence} {}", page.shared_alone);
     }
     html! {
         <div class={classes!("notice", bad.then_some("bad"))} role={bad.then_some("alert")}>
             { if *bad { icon::warning() } else { icon::tick() } }
-            <span>{ said }</span>
+            <span>{ sentence }</span>
             if *what == Noticed::NotKept && !view.runs.is_empty() {
                 <button onclick={send(on, Msg::Dialog(Some(Dialog::Runs)))}>{ page.all_runs }</button>
             }
@@ -115,22 +115,23 @@ fn noticed(words: Words, what: &Noticed) -> String {
 /// Says that a run now has another outcome than when it was saved, and what differs.
 fn drifted(words: Words, name: &str, drift: &Drift) -> String {
     let page = &words.page;
-    let mut said = vec![page.drifted(name)];
+    let mut sentences = vec![page.drifted(name)];
     if let Some((then, now)) = drift.seen {
-        let leader = |seen: RunSummary| seen.leader.map_or(page.nobody.into(), |id| id.to_string());
+        let leader =
+            |summary: RunSummary| summary.leader.map_or(page.nobody.into(), |id| id.to_string());
         if then.leader != now.leader {
-            said.push(page.other_leader(&leader(then), &leader(now)));
+            sentences.push(page.other_leader(&leader(then), &leader(now)));
         }
         if then.members != now.members {
-            said.push(page.other_members(then.members, now.members));
+            sentences.push(page.other_members(then.members, now.members));
         }
         if then.data != now.data {
-            said.push(page.other_data.to_string());
+            sentences.push(page.other_data.to_string());
         }
     }
     if !drift.skipped.is_empty() {
         let skipped: Vec<String> = drift.skipped.iter().map(|line| words.engine(line)).collect();
-        said.push(page.left_out(&skipped.join("; ")));
+        sentences.push(page.left_out(&skipped.join("; ")));
     }
-    said.join(" ")
+    sentences.join(" ")
 }

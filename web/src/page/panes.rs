@@ -51,7 +51,7 @@ impl Panes {
 
     /// Opens a closed pane and closes an open one. On a narrow screen, an open pane that is hidden comes to the front.
     pub fn toggle(&mut self, pane: Pane, width: Width) {
-        match self.is_seen(pane, width) {
+        match self.is_visible(pane, width) {
             false => self.show(pane),
             true if width == Width::Narrow => self.covers = false,
             true => self.open.retain(|open| *open != pane),
@@ -71,7 +71,7 @@ impl Panes {
     }
 
     /// True if the pane is open and nothing hides it.
-    pub fn is_seen(&self, pane: Pane, width: Width) -> bool {
+    pub fn is_visible(&self, pane: Pane, width: Width) -> bool {
         match width {
             Width::Narrow => self.front() == Some(pane),
             Width::Wide => self.is_open(pane),

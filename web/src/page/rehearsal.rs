@@ -11,7 +11,7 @@ use engine::{base::Release, lab::insight::rehearsal::Advice};
 use yew::prelude::*;
 
 /// The headline.
-pub(super) fn say(words: Words, view: &VersionsView) -> Html {
+pub(super) fn headline(words: Words, view: &VersionsView) -> Html {
     let (text, upgrade) = (&words.versions, &view.upgrade);
     let (title, more) = sentences(words, view);
     let (all, left) = (upgrade.members.len(), upgrade.pending().count());

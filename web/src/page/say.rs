@@ -21,7 +21,7 @@ const UNTIL_LEADER: &str = "run until leader";
 const COMMAND_MAX: usize = 40;
 
 /// The headline of the page. `own` is that of a member, a close-up or a tool.
-pub(super) fn say(view: &View, own: Html, on: &Callback<Msg>) -> Html {
+pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     if let Some(tour) = &view.look.tour {
         return tour::bar(view.words, tour, &view.frame, on);
     }

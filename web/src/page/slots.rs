@@ -2,7 +2,7 @@
 
 use crate::{
     app::{look::Look, msg::Msg},
-    inspect::{Inspector, Panel, Seen, Tab},
+    inspect::{Inspector, Panel, Seen, Subject, Tab},
     lab::Lab,
     levels::{Level, Part, Tool, closeup, member},
     present::{
@@ -116,13 +116,8 @@ impl Slots {
         let sheet = source.draw(part, size, index);
         let details = options.tables.then(|| source.details(part, index));
         let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
-        parts.stage = closeup::stage(
-            (&sheet, percent),
-            (part, machine.id),
-            details,
-            (options, is_guided),
-            &self.on,
-        );
+        let placement = closeup::Placement { part, member: machine.id, percent, is_guided };
+        parts.stage = closeup::stage(&sheet, placement, details, options, &self.on);
         (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
         parts.command = sheet.command;
     }
@@ -133,12 +128,14 @@ impl Slots {
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
         drop(self.read(lab)); // forgets what was read from another recording
         let machine = timeline.world().machine(member.id)?;
-        let seen = Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
+        let context =
+            Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
-            let answer = seen.answer(tab);
+            let answer = context.answer(tab);
             let event = answer.as_ref().and_then(|answer| answer.moment);
             let (options, read) = (look.options.clone(), &mut *self.read(lab));
-            let panel = Panel::new(timeline, member.id, tab, &options, (event, study), read);
+            let panel =
+                Panel::new(timeline, member.id, tab, &options, Subject { event, study }, read);
             // Why may explain another moment, and then the panel itself says what happened
             let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
             let answer = answer.filter(|_| has_first_line && !is_other);
@@ -154,17 +151,17 @@ impl Slots {
             // these have a headline of their own, so the answer goes above the picture
             let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
             parts.stage = draw(tab, look.level.has_member().then_some(header), is_guided);
-            let answer = seen.answer(tab).map(|it| it.sentence());
+            let answer = context.answer(tab).map(|it| it.sentence());
             parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
         }
         if look.shows_why {
             parts.why = draw(Tab::Why, None, look.options.because.is_none());
         }
         let notes = Tool::MENU.iter().filter(|_| look.shows_tools).map(|halves| {
-            if !seen.uses(halves[0]) {
+            if !context.uses(halves[0]) {
                 return html! { <small class="unused">{ words.inspect.unused }</small> };
             }
-            let mut answers: Vec<_> = halves.iter().filter_map(|it| seen.answer(it.tab())).collect();
+            let mut answers: Vec<_> = halves.iter().filter_map(|it| context.answer(it.tab())).collect();
             answers.dedup();
             answers.iter().map(|it| html! { <small class={it.is_urgent.then_some("urgent")}>{ it.sentence() }</small> }).collect()
         });

@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_from_right_to_left_turns_nothing_else() {
+    fn right_to_left_text_does_not_reorder_the_text_around_it() {
         assert_eq!(text("مفتاح".as_bytes(), 9), "\u{2068}مفتاح\u{2069}");
         assert_eq!(text("a\u{202e}b".as_bytes(), 20), "a\\xe2\\x80\\xaeb");
     }

@@ -263,7 +263,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_go_on_and_old_lines_go() {
+    fn ids_keep_rising_while_old_lines_are_dropped() {
         let mut back = Scrollback::default();
         for n in 0..LINES_MAX + 3 {
             back.push(LineKind::Output, format!("{n}\n"), None);
@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_leaves_out_answers_and_repetitions() {
+    fn the_history_leaves_out_answers_and_repetitions() {
         let mut back = Scrollback::default();
         let command = || LineKind::Command { mistake: None };
         let first = back.push(command(), "get a", None);
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_command_has_printed_so_far_is_one_line() {
+    fn the_output_of_a_running_command_is_one_line() {
         let mut back = Scrollback::default();
         let watch = back.push(LineKind::Command { mistake: None }, "watch a", None);
         let live = back.answer(watch, LineKind::Output, "PUT", None);
@@ -333,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn what_never_happened_is_marked_and_another_clusters_moments_are_gone() {
+    fn undone_lines_are_marked_and_a_new_cluster_clears_their_moments() {
         let mut back = Scrollback::default();
         let command = || LineKind::Command { mistake: None };
         for moment in [5, 9] {

@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_or_all_before_the_cursor_goes() {
+    fn a_word_or_the_text_before_the_cursor_is_deleted() {
         let mut edit = Edit::typed("put 键 värde ");
         assert_eq!(edit.erase(12, true), 6);
         assert_eq!(edit.text, "put 键 ");
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_search_goes_backwards_through_what_contains_the_text() {
+    fn a_search_goes_backwards_through_matching_commands() {
         let (mut edit, old) = (Edit::typed("a"), ["put a 1", "get b", "del a", "heal"]);
         for expected in ["heal", "del a", "put a 1", "put a 1"] {
             edit.search(&old);
@@ -266,16 +266,16 @@ mod tests {
     }
 
     #[test]
-    fn several_candidates_show_what_they_share_and_then_take_turns() {
+    fn tab_completes_the_common_prefix_and_then_cycles_through_candidates() {
         let mut edit = Edit::typed("r");
         assert!(edit.complete(false, offering(&["release", "restart"])));
         assert_eq!(edit.text, "re");
-        let mut seen = Vec::new();
+        let mut texts = Vec::new();
         for _ in 0..3 {
             edit.complete(false, |_| unreachable!("the candidates are there already"));
-            seen.push(edit.text.clone());
+            texts.push(edit.text.clone());
         }
-        assert_eq!(seen, ["release", "restart", "release"]);
+        assert_eq!(texts, ["release", "restart", "release"]);
         edit.complete(true, |_| Completion::default());
         assert_eq!(edit.text, "restart");
     }

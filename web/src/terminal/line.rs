@@ -16,7 +16,7 @@ pub(super) struct LineProps {
     pub line: Rc<Line>,
     pub words: Words,
     /// The moment at which the line's command sent its request, if that can be followed.
-    pub asked: Option<u32>,
+    pub request_moment: Option<u32>,
     /// The line was printed after the playhead's moment.
     pub later: bool,
     /// The line's command is still running.
@@ -26,7 +26,7 @@ pub(super) struct LineProps {
 
 #[component]
 pub(super) fn LineRow(props: &LineProps) -> Html {
-    let LineProps { line, words, asked, later, runs, on } = props;
+    let LineProps { line, words, request_moment, later, runs, on } = props;
     let seek = line.moment.map(|moment| {
         let onclick = on.reform(move |_| Msg::Seek(moment));
         let label = words.terminal.seek(moment);
@@ -37,7 +37,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
         }
     });
     let way = |label: &'static str| {
-        asked.map(|moment| {
+        request_moment.map(|moment| {
             let onclick = on.reform(move |_| Msg::Follow(moment));
             let title = words.terminal.path_hint;
             html! {
@@ -45,11 +45,15 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
             }
         })
     };
-    let said = line_text(*words, (line, *runs), seek, &way, on);
+    let content = line_text(*words, line, *runs, seek, &way, on);
     match (line.dropped, later) {
-        (true, _) => html! { <div class="dropped" title={words.terminal.dropped}>{ said }</div> },
-        (false, true) => html! { <div class="later" title={words.terminal.later}>{ said }</div> },
-        (false, false) => said,
+        (true, _) => {
+            html! { <div class="dropped" title={words.terminal.dropped}>{ content }</div> }
+        }
+        (false, true) => {
+            html! { <div class="later" title={words.terminal.later}>{ content }</div> }
+        }
+        (false, false) => content,
     }
 }
 
@@ -78,7 +82,8 @@ fn answer(words: Words, Found { lesson, step, title, text }: &Found, on: &Callba
 /// The line itself.
 fn line_text(
     words: Words,
-    (line, runs): (&Line, bool),
+    line: &Line,
+    runs: bool,
     seek: Option<Html>,
     way: &dyn Fn(&'static str) -> Option<Html>,
     on: &Callback<Msg>,
@@ -104,7 +109,7 @@ fn line_text(
             html! { <div class="line output" translate="no">{ printed(&words.engine(&line.text)) }</div> }
         }
         LineKind::Note(news) => html! {
-            <div class="line note">{ crate::timeline::say(words, news) }</div>
+            <div class="line note">{ crate::timeline::news_text(words, news) }</div>
         },
         LineKind::Hint(hint) => html! {
             <div class="line note">{ hinted(words, hint) }</div>
@@ -258,7 +263,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_table_is_known_by_its_frame() {
+    fn a_table_is_recognized_by_its_frame() {
         assert!(has_table("Failed to get the status\n+----+----+\n| ID | NAME |"));
         assert!(has_table("┌────┬────┐\n│ ID │ NAME │"));
         assert!(!has_table("a\n+1\n-----"));

@@ -80,10 +80,10 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
         props.pending.iter().filter(|owed| owed.block.terminal == number).collect();
     let end = (lines.last().map(|line| line.id), pending.len());
     let log = use_element(end, |log, _| show_newest(&log));
-    let mut asked = None;
+    let mut request_moment = None;
     let rows = lines.iter().enumerate().map(|(at, line)| {
         if line.id == line.block.line {
-            asked = line.moment.filter(|_| line.has_path);
+            request_moment = line.moment.filter(|_| line.has_path);
         }
         let later = line.moment.zip(props.playhead).is_some_and(|(of, now)| of > now);
         let ends = lines.get(at + 1).is_none_or(|next| next.block != line.block);
@@ -91,8 +91,8 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
         let owed = pending.iter().filter(|owed| ends && owed.block == line.block);
         html! {
             <key={line.id}>
-                <LineRow line={(*line).clone()} {words} {asked} {later} {runs} on={props.on.clone()} />
-                { for owed.map(|owed| waiting(props, owed, asked)) }
+                <LineRow line={(*line).clone()} {words} {request_moment} {later} {runs} on={props.on.clone()} />
+                { for owed.map(|owed| waiting(props, owed, request_moment)) }
             </>
         }
     });
@@ -153,7 +153,7 @@ fn welcome(words: Words, on: &Callback<Msg>) -> Html {
 }
 
 /// A command that is still running. `asked` is the moment of its request, if that can be followed.
-fn waiting(props: &TerminalsProps, owed: &Owed, asked: Option<u32>) -> Html {
+fn waiting(props: &TerminalsProps, owed: &Owed, request_moment: Option<u32>) -> Html {
     let text = &props.words.terminal;
     let (paused, block) = (props.paused, owed.block);
     let whom = match (owed.load, owed.member, paused) {
@@ -188,7 +188,7 @@ fn waiting(props: &TerminalsProps, owed: &Owed, asked: Option<u32>) -> Html {
                     { text.to_the_answer }
                 </button>
             }
-            if let Some(moment) = asked {
+            if let Some(moment) = request_moment {
                 <button onclick={send(&props.on, Msg::Follow(moment))}>{ text.why_waits }</button>
             }
             <button class="cancel" onclick={send(&props.on, Msg::Cancel(block))}>

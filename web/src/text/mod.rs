@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn time_is_said_in_a_fitting_unit() {
+    fn time_is_printed_in_a_fitting_unit() {
         assert_eq!(span(Time(840)), "840 µs");
         assert_eq!(span(Time(12_560)), "12.5 ms");
         assert_eq!(span(Time(3_207_001)), "3.207 s");

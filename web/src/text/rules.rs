@@ -56,8 +56,8 @@ const fn line(text: &'static str) -> Option<(&'static str, &'static str, &'stati
         if bytes[at] == b'\n' {
             if sign > begin {
                 let (before, rest) = text.split_at(at);
-                let (name, said) = before.split_at(begin).1.split_at(sign - begin);
-                return Some((name, said.split_at(3).1, rest.split_at(1).1));
+                let (name, sentence) = before.split_at(begin).1.split_at(sign - begin);
+                return Some((name, sentence.split_at(3).1, rest.split_at(1).1));
             }
             (begin, sign) = (at + 1, 0);
         } else if sign == 0 && bytes[at] == b'=' && at > begin + 1 {

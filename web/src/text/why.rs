@@ -60,7 +60,7 @@ impl Words {
     /// Names a message as its receiver does.
     fn kind(&self, kind: PacketKind) -> String {
         let text = &self.events;
-        let said = match kind {
+        let sentence = match kind {
             PacketKind::Raft(kind) => return kind.to_string(),
             PacketKind::Request => text.request,
             PacketKind::Reply => text.reply,
@@ -74,7 +74,7 @@ impl Words {
             PacketKind::Window => text.window,
             PacketKind::Cancel => text.cancel,
         };
-        said.to_string()
+        sentence.to_string()
     }
 
     /// Formats a time to the microsecond: `123.456 ms`, `1.234567 s`.

@@ -168,20 +168,20 @@ macro_rules! words {
         $crate::words!(@group now $(#[$doc])* $vis struct $($group)*);
     };
     (@group $when:ident $(#[$doc:meta])* $vis:vis struct $Words:ident {
-        $( $(#[$about:meta])* $name:ident $(($($gap:tt)*))? : $said:tt ; )*
+        $( $(#[$about:meta])* $name:ident $(($($gap:tt)*))? : $wording:tt ; )*
     }) => {
         $(#[$doc])*
         #[derive(Clone)]
         $vis struct $Words {
-            $( $(#[$about])* pub $name: $crate::words!(@type $(($($gap)*))? $said), )*
+            $( $(#[$about])* pub $name: $crate::words!(@type $(($($gap)*))? $wording), )*
         }
 
         impl $Words {
-            pub const EN: $Words = $Words { $( $name: $crate::words!(@value $when $said), )* };
+            pub const EN: $Words = $Words { $( $name: $crate::words!(@value $when $wording), )* };
 
             /// The words, cases and texts that another language must have.
             pub const SHAPE: $crate::text::words::Shape =
-                &[$( (stringify!($name), $crate::words!(@cases $said), $crate::words!(@texts $said)) ),*];
+                &[$( (stringify!($name), $crate::words!(@cases $wording), $crate::words!(@texts $wording)) ),*];
 
             /// Returns the same words in another language.
             pub fn translated(&self, from: &mut $crate::text::other::Lines) -> $Words {
@@ -198,7 +198,7 @@ macro_rules! words {
                 all
             }
 
-            $( $crate::words!(@method [$(#[$about])*] $name $(($($gap)*))? $said); )*
+            $( $crate::words!(@method [$(#[$about])*] $name $(($($gap)*))? $wording); )*
         }
     };
 
@@ -224,12 +224,12 @@ macro_rules! words {
 
     // the cases of a word, and how many texts each has
     (@cases $text:literal) => { &[""] };
-    (@cases [$($said:tt),* $(,)?]) => { &[$($crate::words!(@none $said)),*] };
-    (@cases { $($case:pat => $said:tt),* $(,)? }) => { &[$(stringify!($case)),*] };
-    (@none $said:tt) => { "" };
+    (@cases [$($wording:tt),* $(,)?]) => { &[$($crate::words!(@none $wording)),*] };
+    (@cases { $($case:pat => $wording:tt),* $(,)? }) => { &[$(stringify!($case)),*] };
+    (@none $wording:tt) => { "" };
     (@texts [($a:literal, $b:literal) $($rest:tt)*]) => { 2 };
     (@texts { $case:pat => ($a:literal, $b:literal) $($rest:tt)* }) => { 2 };
-    (@texts $said:tt) => { 1 };
+    (@texts $wording:tt) => { 1 };
 
     // a method for each word that takes arguments
     (@method [$($about:tt)*] $name:ident ($Of:ident) { $($Variant:ident => $text:literal),* $(,)? }) => {
@@ -275,7 +275,7 @@ macro_rules! words {
             $crate::text::words::fill(self.$name, &[$(stringify!($gap)),+], &[$(&$gap),+])
         }
     };
-    (@method [$($about:tt)*] $name:ident $said:tt) => {};
+    (@method [$($about:tt)*] $name:ident $wording:tt) => {};
 
     // never called, but the compiler checks here that every gap exists and is used
     (@exact ($($gap:ident : $type:ty),+) $text:literal) => {

@@ -62,19 +62,19 @@ pub enum Speed {
 pub fn Transport(props: &TransportProps) -> Html {
     let TransportProps { words, moment, head, on, .. } = props;
     let time = &words.time;
-    let say = |msg: Msg| send(on, msg);
+    let emit = |msg: Msg| send(on, msg);
     let (word, sign) = match props.playback.playing {
         true => (time.pause, icon::pause()),
         false => (time.play, icon::play()),
     };
     html! {
         <section class="transport" aria-label={time.title}>
-            <button class="play" aria-label={word} title={word} onclick={say(Msg::Toggle)}>{ sign }</button>
+            <button class="play" aria-label={word} title={word} onclick={emit(Msg::Toggle)}>{ sign }</button>
             if !props.playback.playing {
                 <span class="steps">
                     <button class="quiet icon" aria-label={time.back} title={time.back}
-                        disabled={*moment == 0} onclick={say(Msg::Back)}>{ icon::back() }</button>
-                    { icon::button(time.forward, icon::forward(), say(Msg::Forward)) }
+                        disabled={*moment == 0} onclick={emit(Msg::Back)}>{ icon::back() }</button>
+                    { icon::button(time.forward, icon::forward(), emit(Msg::Forward)) }
                 </span>
             }
             <span class="when mono" aria-hidden="true" title={time.position(*moment, *head, Span(props.now))}>
@@ -97,7 +97,7 @@ fn switches(props: &TransportProps) -> Vec<Html> {
     let TransportProps { words, panes, width, on, .. } = props;
     let switch = |pane: Pane| {
         let name = words.page.pane(pane);
-        let is_on = panes.is_seen(pane, *width);
+        let is_on = panes.is_visible(pane, *width);
         html! {
             <button id={format!("switch-{}", panes::name(pane))} class="quiet" title={name}
                 aria-pressed={is_on.to_string()} onclick={send(on, Msg::Pane(pane))}>
@@ -155,7 +155,7 @@ fn speeds(props: &TransportProps) -> Html {
 }
 
 /// Describes an event in a sentence.
-pub fn say(words: Words, news: &News) -> String {
+pub fn news_text(words: Words, news: &News) -> String {
     let text = &words.news;
     match news {
         News::Elected { member, term } => text.elected(*member, *term),

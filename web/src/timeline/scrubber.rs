@@ -78,7 +78,7 @@ fn Marks(props: &MarksProps) -> Html {
         } else {
             ""
         };
-        let label = super::say(props.words, &mark.what);
+        let label = super::news_text(props.words, &mark.what);
         let moment = mark.moment;
         let onclick = send(&props.on, Msg::Seek(moment));
         html! {

@@ -24,7 +24,7 @@ pub fn tree(words: Words, view: &BranchesView, on: &Callback<Msg>) -> Html {
 fn row(words: Words, view: &BranchesView, row: &Row, on: &Callback<Msg>) -> Html {
     let text = &words.time;
     let share = |at: Time| format!("{:.1}%", 100.0 * at.us() as f64 / view.end.us().max(1) as f64);
-    let run = |asked: WhatIf| send(on, Msg::Run(Command::WhatIf(asked)));
+    let run = |what_if: WhatIf| send(on, Msg::Run(Command::WhatIf(what_if)));
     let branch = if let RunName::Branch(at, _) = row.name { Some(at) } else { None };
     let other = branch.filter(|_| !row.is_compared).map(Other::Branch);
     let style = format!(

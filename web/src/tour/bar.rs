@@ -56,7 +56,7 @@ fn Bar(props: &BarProps) -> Html {
 fn headline(words: Words, props: &BarProps) -> (String, String) {
     let (text, tour) = (&words.tour, &props.tour);
     let own = |(title, more): (&str, &str)| (title.to_string(), more.to_string());
-    if tour.state != StopState::Seen {
+    if tour.state != StopState::Reached {
         return match tour.stop {
             Stop::Vote => own(text.vote[0]),
             Stop::Write => own(text.write[0]),
@@ -98,8 +98,8 @@ fn way_on(props: &BarProps) -> Html {
     let is_last = Stop::ALL.last() == Some(&tour.stop);
     let (label, msg) = match (tour.state, tour.stop) {
         (StopState::Runs, _) => (text.skip, TourMsg::Skip),
-        (StopState::Seen, _) if is_last => (text.finish, TourMsg::Next),
-        (StopState::Seen, _) => (text.next, TourMsg::Next),
+        (StopState::Reached, _) if is_last => (text.finish, TourMsg::Next),
+        (StopState::Reached, _) => (text.next, TourMsg::Next),
         (StopState::Asks, Stop::Vote) => (text.vote_do, TourMsg::Do(None)),
         (StopState::Asks, _) if props.frame.leader().is_none() => {
             (text.let_lead, TourMsg::Do(None))

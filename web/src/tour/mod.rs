@@ -47,7 +47,7 @@ pub enum StopState {
     /// The action was carried out, and time passes.
     Runs,
     /// The result is there.
-    Seen,
+    Reached,
 }
 
 /// What the visitor can do in the tour.

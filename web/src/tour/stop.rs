@@ -162,13 +162,13 @@ impl Tour {
 
     /// Pauses and returns true if the stop has just ended.
     pub fn arrive(&mut self, lab: &mut Lab) -> bool {
-        if self.state == StopState::Seen || lab.timeline().in_the_past() {
+        if self.state == StopState::Reached || lab.timeline().in_the_past() {
             return false;
         }
         let Some((moment, request)) = self.reached(lab) else { return false };
         lab.stop_at(moment);
         self.new = lab.frame().leader().map(|view| view.id).unwrap_or_default();
-        (self.state, self.request) = (StopState::Seen, request);
+        (self.state, self.request) = (StopState::Reached, request);
         true
     }
 

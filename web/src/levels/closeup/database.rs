@@ -22,7 +22,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     let (words, machine) = (source.words, source.machine);
     let text = &words.closeup;
     let Some(db) = Database::read(machine, source.choice) else {
-        sheet.say(words.pages.none, "");
+        sheet.set_answer(words.pages.none, "");
         sheet.disk();
         return sheet.only(words.pages.none);
     };
@@ -36,7 +36,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     };
     let is_near = |quota: &u64| *quota / 8 <= db.size;
     let quota_hint = quota.filter(is_near).map(|_| words.pages.quota_hint.to_string());
-    sheet.say(answer, quota_hint.unwrap_or(after_a_crash(words, db.state)));
+    sheet.set_answer(answer, quota_hint.unwrap_or(after_a_crash(words, db.state)));
     let pitch = if sheet.height < 440 { 30 } else { 38 };
     // on a low stage, a deep tree leaves out its middle
     let most = ((sheet.height - 200) / pitch) as usize;
@@ -75,11 +75,11 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     }
     let top = sheet.band(heights[2], text.file, &words.pages.pages(db.pages.len() as u64));
     pages(sheet, &db, top);
-    sizes(sheet, &db, (quota, quota.filter(is_near)), top);
+    sizes(sheet, &db, quota, quota.filter(is_near), top);
 }
 
 /// Draws bars for the space in use, the file, and the quota if that is `near`.
-fn sizes(sheet: &mut Sheet, db: &Database, (quota, near): (Option<u64>, Option<u64>), top: i32) {
+fn sizes(sheet: &mut Sheet, db: &Database, quota: Option<u64>, near: Option<u64>, top: i32) {
     let words = sheet.words;
     let scale = near.map_or(db.size, |quota| quota.max(db.size));
     let bars = [(words.pages.in_use, db.in_use, "ink"), (words.pages.file, db.size, "plain")];

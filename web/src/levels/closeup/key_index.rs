@@ -55,7 +55,7 @@ pub(super) fn changes(index: &KeyIndex) -> Vec<Change> {
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
     let (text, newest) = (&source.words.closeup, store.revision());
     let Some((key, index, at)) = chosen(store, source.choice) else {
-        sheet.say(text.no_keys(newest), text.index_more);
+        sheet.set_answer(text.no_keys(newest), text.index_more);
         return sheet.only(text.no_keys_hint);
     };
     let found = index.get(at).filter(|_| at >= store.compact_revision());
@@ -95,7 +95,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
     let handle = x(at).clamp(4 + width / 2, sheet.width - 4 - width / 2);
     sheet.plate(Rect::around(handle, top + 12, width, 22), 6, "you", text.read_at, "bold on");
     let found = found.map(|found| found.modified);
-    generations(sheet, (half, top + 68), &columns, (index, &changes), found);
+    generations(sheet, half, top + 68, &columns, index, &changes, found);
     if let Some(n) = columns.iter().position(|it| it.has(store.compact_revision())) {
         let x = half.start + half.pitch * n as i32;
         sheet.link((x, top + 25), (x, top + 82), "limit");
@@ -104,7 +104,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
     let compacted = source.words.map.compacted_at(store.compact_revision());
     let note = if store.compact_revision() > 0 { &compacted } else { text.in_database };
     let below = sheet.band(heights[2], text.read_row, note);
-    rows(sheet, (half, below + 27), &columns, (store, &changes), found);
+    rows(sheet, half, below + 27, &columns, store, &changes, found);
     way.extend(match found {
         Some(it) => vec![(x(at), top + 68), (x(it.main), top + 68), (x(it.main), below)],
         None => vec![(x(at), top + 60)],
@@ -123,16 +123,16 @@ fn answer(sheet: &mut Sheet, store: &Store, name: &str, at: i64, found: Option<K
                 true => text.was_empty(at, name),
                 false => text.was(at, name, &entry::text(&row.kv.value, 24)),
             };
-            sheet.say(answer, text.index_more);
+            sheet.set_answer(answer, text.index_more);
             let numbers = [row.kv.create_revision, row.kv.mod_revision, row.kv.version];
             let facts = text.key_facts.iter().zip(numbers);
             sheet.facts =
                 facts.map(|((name, means), it)| (*name, *means, it.to_string())).collect();
         }
         None if at < store.compact_revision() => {
-            sheet.say(text.too_old(at), text.too_old_more(store.compact_revision()));
+            sheet.set_answer(text.too_old(at), text.too_old_more(store.compact_revision()));
         }
-        None => sheet.say(text.was_not(at, name), text.index_more),
+        None => sheet.set_answer(text.was_not(at, name), text.index_more),
     }
 }
 
@@ -213,9 +213,11 @@ fn within<'a>(changes: &'a [Change], column: &Column) -> &'a [Change] {
 /// Draws a capsule for each generation, with the version of each put and a cross for the tombstone.
 fn generations(
     sheet: &mut Sheet,
-    (half, y): (Half, i32),
+    half: Half,
+    y: i32,
     columns: &[Column],
-    (index, changes): (&KeyIndex, &[Change]),
+    index: &KeyIndex,
+    changes: &[Change],
     found: Option<Revision>,
 ) {
     let (words, mut began) = (sheet.words, None);
@@ -260,9 +262,11 @@ fn generations(
 /// Draws the row of each revision. Those of other keys are grey.
 fn rows(
     sheet: &mut Sheet,
-    (half, y): (Half, i32),
+    half: Half,
+    y: i32,
     columns: &[Column],
-    (store, changes): (&Store, &[Change]),
+    store: &Store,
+    changes: &[Change],
     found: Option<Revision>,
 ) {
     let batch = store.backend().batch().filter(|it| it.bucket == Bucket::Key && it.value.is_some());

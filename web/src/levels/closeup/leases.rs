@@ -40,10 +40,10 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         None => text.no_countdown(me),
     };
     match all.first().map(|first| (first.expiry, left(words, first, clock))) {
-        None => sheet.say(text.no_leases(me), words.leases.empty),
-        Some((Some(end), _)) if end <= clock => sheet.say(text.expired, who.clone()),
-        Some((_, Some(left))) => sheet.say(text.next_ends(&left), who.clone()),
-        Some((_, None)) => sheet.say(text.has_leases(all.len(), me), who.clone()),
+        None => sheet.set_answer(text.no_leases(me), words.leases.empty),
+        Some((Some(end), _)) if end <= clock => sheet.set_answer(text.expired, who.clone()),
+        Some((_, Some(left))) => sheet.set_answer(text.next_ends(&left), who.clone()),
+        Some((_, None)) => sheet.set_answer(text.has_leases(all.len(), me), who.clone()),
     }
     let room = if sheet.is_narrow() { 3 } else { 7 };
     let levels = all.len().clamp(1, room).ilog2() as i32 + 1;

@@ -90,7 +90,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     let (mut logs, me) = (all(world), source.machine.id);
     let conflict = conflict(&logs);
     let (answer, more) = answer(source, &logs, conflict);
-    sheet.say(answer, more);
+    sheet.set_answer(answer, more);
     let last = logs.iter().map(|(_, log)| log.last()).max().unwrap_or(0) as i64;
     if last == 0 {
         return sheet.only(source.words.logs.empty);
@@ -176,7 +176,7 @@ fn row(
         let entry = log.entry(index).filter(|_| !column.is_fold());
         // an entry that the row above has too only shows its term, if it comes before the chosen one
         let is_repeated = above.last().is_some_and(|(_, above)| above.entry(index) == entry);
-        let is_told = column.to >= at || !is_repeated;
+        let has_label = column.to >= at || !is_repeated;
         let class = match class {
             "old" if column.is_fold() => "fold",
             "old" if column.has(at) => "full",
@@ -189,8 +189,8 @@ fn row(
             entry.map(|it| Label::of_entry(&names, it)),
         );
         match (height, term) {
-            (52.., term) if is_told => sheet.cell(rect, class, term.as_deref(), label.as_ref()),
-            (34.., _) if is_told => sheet.cell(rect, class, None, label.as_ref()),
+            (52.., term) if has_label => sheet.cell(rect, class, term.as_deref(), label.as_ref()),
+            (34.., _) if has_label => sheet.cell(rect, class, None, label.as_ref()),
             (_, term) => {
                 let ink = if class == "full" { "on" } else { "note" };
                 sheet.plate(rect, 3, class, &term.unwrap_or_default(), ink);

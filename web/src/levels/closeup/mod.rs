@@ -21,7 +21,7 @@ use crate::{
 pub use details::{Detail, of_raft as raft_details};
 use engine::sim::{Machine, timeline::Timeline};
 use sheet::Sheet;
-pub use view::{facts, headline, picture, room, stage};
+pub use view::{Placement, facts, headline, picture, room, stage};
 
 /// What a close-up is drawn from.
 pub struct Source<'a> {
@@ -45,7 +45,8 @@ impl Source<'_> {
             (Part::Leases, Some(server)) => leases::draw(&mut sheet, self, server),
             // these parts are in the memory of the process
             (Part::Raft | Part::KeyIndex | Part::Watchers | Part::Leases, None) => {
-                sheet.say(self.words.story.down(self.machine.id), self.words.story.down_more);
+                sheet
+                    .set_answer(self.words.story.down(self.machine.id), self.words.story.down_more);
                 sheet.only(self.words.inspect.down);
             }
         }

@@ -33,13 +33,13 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     let (text, raft, names) = (&words.closeup, &server.raft().raft, world.names());
     let (lead, term, log) = (names.name(raft.lead), raft.term, &raft.raft_log);
     match raft.role {
-        Role::Leader => sheet.say(text.leads(me, term), text.leads_more),
+        Role::Leader => sheet.set_answer(text.leads(me, term), text.leads_more),
         Role::Follower if raft.lead == NONE => {
-            sheet.say(text.no_leader(me), words.raft.election_timer_hint)
+            sheet.set_answer(text.no_leader(me), words.raft.election_timer_hint)
         }
-        Role::Follower => sheet.say(text.follows(me, lead, term), text.follows_more),
-        Role::PreCandidate => sheet.say(text.asks_first(me), text.asks_first_more),
-        Role::Candidate => sheet.say(text.asks(me, term), text.asks_more),
+        Role::Follower => sheet.set_answer(text.follows(me, lead, term), text.follows_more),
+        Role::PreCandidate => sheet.set_answer(text.asks_first(me), text.asks_first_more),
+        Role::Candidate => sheet.set_answer(text.asks(me, term), text.asks_more),
     }
     let config = &raft.tracker.config;
     if config.voters.is_joint() {

@@ -74,7 +74,7 @@ impl Sheet {
         }
     }
 
-    pub fn say(&mut self, answer: impl Into<String>, more: impl Into<String>) {
+    pub fn set_answer(&mut self, answer: impl Into<String>, more: impl Into<String>) {
         (self.answer, self.more) = (answer.into(), more.into());
     }
 

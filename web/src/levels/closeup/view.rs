@@ -36,12 +36,22 @@ pub fn facts(sheet: &Sheet) -> Html {
     html! { if !sheet.facts.is_empty() { <table class="part-facts"><tbody>{ for rows }</tbody></table> } }
 }
 
+/// Which close-up is on the stage, and how it's shown.
+pub struct Placement {
+    pub part: Part,
+    pub member: MachineId,
+    /// How much the sheet is enlarged.
+    pub percent: i32,
+    /// A lesson, the tour or a rehearsal has the headline.
+    pub is_guided: bool,
+}
+
 /// The close-up with its line above it: the question, or the answer if the column has another headline.
 pub fn stage(
-    (sheet, percent): (&Sheet, i32),
-    (part, member): (Part, MachineId),
+    sheet: &Sheet,
+    Placement { part, member, percent, is_guided }: Placement,
     details: Option<Vec<Detail>>,
-    (options, is_guided): (&Options, bool),
+    options: &Options,
     on: &Callback<Msg>,
 ) -> Html {
     let (words, is_table) = (sheet.words, details.is_some());

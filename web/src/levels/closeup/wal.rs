@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let (text, all) = (&words.closeup, SegmentView::all(machine));
     sheet.disk();
     let Some(segment) = Segment::read(machine, &all, source.choice.of, index) else {
-        sheet.say(text.no_wal(machine.id), text.wal_more);
+        sheet.set_answer(text.no_wal(machine.id), text.wal_more);
         return sheet.only(words.wal.empty);
     };
     let last = segment.total.saturating_sub(1);
@@ -100,19 +100,21 @@ fn answer(sheet: &mut Sheet, machine: &Machine, segment: &Segment, names: &Names
         .as_ref()
         .map(|it| it.raft().raft.raft_log.last_index().saturating_sub(it.stable_index()));
     match lost {
-        _ if is_damaged => sheet.say(text.damaged(last, segment.view.seq), text.damaged_more),
-        Some(0) => sheet.say(text.nothing_to_lose, text.wal_more),
-        Some(entries) => sheet.say(text.could_lose(entries), text.could_lose_more),
-        None => sheet.say(text.wal_stays(machine.id), text.wal_more),
+        _ if is_damaged => {
+            sheet.set_answer(text.damaged(last, segment.view.seq), text.damaged_more)
+        }
+        Some(0) => sheet.set_answer(text.nothing_to_lose, text.wal_more),
+        Some(entries) => sheet.set_answer(text.could_lose(entries), text.could_lose_more),
+        None => sheet.set_answer(text.wal_stays(machine.id), text.wal_more),
     }
 }
 
 /// Returns the number of the chosen record. At first, the newest entry is more telling than the hard state after it.
 pub(super) fn chosen(segment: &Segment, choice: &Choice, names: &Names) -> usize {
     let last = segment.total.saturating_sub(1);
-    let is_telling =
+    let has_content =
         |n: &usize| segment.record(*n, names).is_some_and(|it| it.kind() != RecordKind::State);
-    let newest = || (0..=last).rev().take(3).find(is_telling).unwrap_or(last);
+    let newest = || (0..=last).rev().take(3).find(has_content).unwrap_or(last);
     choice.at.map_or_else(newest, |at| (at as usize).min(last))
 }
 

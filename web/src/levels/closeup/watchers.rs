@@ -102,11 +102,15 @@ fn answer(sheet: &mut Sheet, source: &Source, all: &[WatcherRow]) {
                 true => words.watch.empty.into(),
                 false => text.watched_at(&names(words, &others)),
             };
-            sheet.say(text.no_watchers(source.machine.id), more);
+            sheet.set_answer(text.no_watchers(source.machine.id), more);
         }
-        (0, 0, all) => sheet.say(text.synced(all), words.watch.group_hint(Group::Synced)),
-        (0, behind, _) => sheet.say(text.unsynced(behind), words.watch.group_hint(Group::Unsynced)),
-        (victims, ..) => sheet.say(text.victims(victims), words.watch.group_hint(Group::Victim)),
+        (0, 0, all) => sheet.set_answer(text.synced(all), words.watch.group_hint(Group::Synced)),
+        (0, behind, _) => {
+            sheet.set_answer(text.unsynced(behind), words.watch.group_hint(Group::Unsynced))
+        }
+        (victims, ..) => {
+            sheet.set_answer(text.victims(victims), words.watch.group_hint(Group::Victim))
+        }
     }
 }
 

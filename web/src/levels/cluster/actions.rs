@@ -170,8 +170,8 @@ fn link_actions(words: Words, frame: &Frame, a: Peer, b: Peer) -> Vec<ActionButt
 fn of_packet(words: Words, frame: &Frame, packet: &PacketView) -> Offer {
     let (from, to) = (packet.from.to_string(), packet.to.to_string());
     let left = packet.due.since(frame.now);
-    let (paper, says) = words.signs.message(packet.class);
-    let mut detail = format!("{paper}: {says} · {from} → {to}");
+    let (paper, meaning) = words.signs.message(packet.class);
+    let mut detail = format!("{paper}: {meaning} · {from} → {to}");
     if packet.held {
         detail = format!("{detail} · {}", words.stage.held_state);
     } else {

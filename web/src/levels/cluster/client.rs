@@ -29,8 +29,8 @@ pub fn Client(props: &ClientProps) -> Html {
     let ClientProps { words, view, layout, selected, on } = props;
     let (me, member) = (Peer::Client(view.id), Peer::Member(view.endpoint));
     // a client is connected to no member until it has sent a request
-    let has_asked = view.waits.is_some() || view.last.is_some();
-    let wire = layout.way(me, member).filter(|_| has_asked).map(|way| way.path());
+    let has_request = view.waits.is_some() || view.last.is_some();
+    let wire = layout.way(me, member).filter(|_| has_request).map(|way| way.path());
     if layout.has_prompt(view.id) {
         let class = classes!("thread", view.waits.is_some().then_some("waits"));
         return html! { <path {class} d={wire} /> };
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_long_for_a_line_goes_on_in_a_second() {
+    fn long_text_wraps_onto_a_second_line() {
         assert_eq!(fold("put a 1 …", 22), ["put a 1 …"]);
         assert_eq!(fold("context deadline exceeded", 22), ["context deadline", "exceeded"]);
         assert_eq!(fold("context deadline exceeded", 16), ["context deadline", "exceeded"]);

@@ -144,10 +144,10 @@ impl Packets {
     /// still, their places are known, so no text covers a member, a card or another text.
     fn thin_out(&mut self, frame: &Frame, layout: &Layout, clock: Clock) {
         let mut texts: Vec<Area> = Vec::new();
-        let mut said: SmallMap<(Peer, Peer), Time> = SmallMap::new();
+        let mut last_labelled: SmallMap<(Peer, Peer), Time> = SmallMap::new();
         for view in &frame.packets {
             let Some(node) = self.nodes.get_mut(&view.id) else { continue };
-            let before = said.get(&(view.from, view.to));
+            let before = last_labelled.get(&(view.from, view.to));
             let part = |before: &Time| {
                 view.sent.since(*before).us() as f64 / view.due.since(view.sent).us().max(1) as f64
             };
@@ -160,7 +160,7 @@ impl Packets {
             let close = close || covers && (clock.still || clock.rate == 0.0);
             if !close && !view.brief.is_empty() {
                 texts.push(text);
-                said.insert((view.from, view.to), view.sent);
+                last_labelled.insert((view.from, view.to), view.sent);
             }
             set_class(&node.element, "close", &mut node.close, close);
         }

@@ -331,7 +331,7 @@ pub(super) mod tests {
     const BESIDE: Option<Point> = Some(Point { x: -16.0, y: 200.0 });
 
     #[test]
-    fn nothing_lies_over_anything_and_nothing_leaves_the_stage() {
+    fn members_and_clients_neither_overlap_nor_leave_the_stage() {
         for size in STAGES {
             for members in 1..=9 {
                 for clients in 0..=4 {

@@ -32,11 +32,11 @@ const MESSAGES: [(Class, Option<MessageType>); 16] = [
 pub fn signs(words: Words) -> Html {
     let text = &words.signs;
     let messages = MESSAGES.iter().map(|(class, kind)| {
-        let (paper, says) = text.message(*class);
+        let (paper, meaning) = text.message(*class);
         let hue = if is_clients(*class) { "no-term" } else { "of-ink" };
         let name = kind.map(|kind| html! { <b translate="no">{ kind.to_string() }{ " " }</b> });
         html! {
-            <li>{ picture(*class, false, hue) }<span>{ name }<em>{ paper }</em>{ ": " }{ says }</span></li>
+            <li>{ picture(*class, false, hue) }<span>{ name }<em>{ paper }</em>{ ": " }{ meaning }</span></li>
         }
     });
     let beside = text.beside.iter().map(|(sign, means)| {

@@ -96,7 +96,7 @@ fn Menu(MenuProps { words, on }: &MenuProps) -> Html {
 
 fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
     let (words, text, story) = (look.words, &look.words.story, &open.story);
-    let say = |msg: StoryMsg| send(on, Msg::Story(msg));
+    let emit = |msg: StoryMsg| send(on, Msg::Story(msg));
     let (steps, done) = (&story.steps, open.done);
     let is_free = look.lessons.open.is_none() && look.tour.is_none();
     let is_at_end = done == steps.len() && story.over;
@@ -119,15 +119,15 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
             }
             <div class="row">
-                <button class="back" disabled={done < 2} onclick={say(StoryMsg::Back)}>{ text.back }</button>
-                <button class={classes!("forward", is_free.then_some("primary"))} onclick={say(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
+                <button class="back" disabled={done < 2} onclick={emit(StoryMsg::Back)}>{ text.back }</button>
+                <button class={classes!("forward", is_free.then_some("primary"))} onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
                     { if is_at_end { text.again } else { text.next } }
                 </button>
                 <button class="link why" disabled={step.is_none()} aria-expanded={look.inside.shows_why.to_string()}
-                    onclick={say(StoryMsg::Why)}>{ text.why }</button>
+                    onclick={emit(StoryMsg::Why)}>{ text.why }</button>
                 { for step.map(|step| source(lab, open, step)) }
                 if is_free {
-                    { icon::button(text.end, icon::cross(), say(StoryMsg::Close)) }
+                    { icon::button(text.end, icon::cross(), emit(StoryMsg::Close)) }
                 }
             </div>
         </div>

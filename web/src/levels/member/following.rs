@@ -60,7 +60,8 @@ pub struct Following {
     /// Why it has a cluster of its own.
     pub own: Option<Own>,
     /// The recording and its last moment, when the story was worked out.
-    seen: (u32, MomentId),
+    record_id: u32,
+    head: MomentId,
     /// When the story is closed, time jumps to the end of the recording and continues.
     resumes: bool,
 }
@@ -213,7 +214,7 @@ fn is_followed(line: &str) -> bool {
 pub fn look_around(lab: &mut Lab, look: &mut Look) {
     let is_guided = look.lessons.open.is_some() || look.tour.is_some();
     let (timeline, open) = (lab.timeline(), look.inside.story.as_ref());
-    let seen = (lab.record_id, timeline.head());
+    let (record_id, head) = (lab.record_id, timeline.head());
     let wanted = look
         .follows
         .then(|| look.options.followed.or_else(|| Some(chosen(timeline, &look.options)?.id)));
@@ -221,13 +222,14 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
     if let Some(open) = open.filter(|_| !is_guided) {
         let is_left =
             look.member != Some(open.story.member) || matches!(look.level, Level::Cluster);
-        if is_left || open.seen.0 != seen.0 || wanted.is_none() {
+        if is_left || open.record_id != record_id || wanted.is_none() {
             return close(lab, look);
         }
     }
     let is_known = open.is_some_and(|open| {
         Some(open.story.id) == wanted
-            && (open.seen == seen || open.story.over && open.seen.0 == seen.0)
+            && open.record_id == record_id
+            && (open.head == head || open.story.over)
     });
     if !is_known {
         let old = look.inside.story.take();
@@ -236,7 +238,8 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
         let named = look.step_view.and_then(|(_, member)| member);
         let story = wanted.and_then(|id| Story::at(timeline, id));
         let story = story.filter(|story| named.is_none_or(|named| named == story.member));
-        look.inside.story = story.map(|story| Following { story, done, own, seen, resumes });
+        look.inside.story =
+            story.map(|story| Following { story, done, own, record_id, head, resumes });
         if let Some(open) = look.inside.story.as_ref().filter(|it| !it.story.steps.is_empty()) {
             look.member = Some(open.story.member);
         }
@@ -253,8 +256,8 @@ pub fn look_around(lab: &mut Lab, look: &mut Look) {
 fn open<'a>(story: Story, resumes: bool, lab: &Lab, look: &'a mut Look) -> &'a mut Following {
     look.show_named("path", Some(story.member));
     (look.options.followed, look.inside.idea) = (Some(story.id), None);
-    let seen = (lab.record_id, lab.timeline().head());
-    look.inside.story.insert(Following { story, done: 0, own: None, seen, resumes })
+    let (record_id, head) = (lab.record_id, lab.timeline().head());
+    look.inside.story.insert(Following { story, done: 0, own: None, record_id, head, resumes })
 }
 
 /// Opens a story for a lesson, which decides what the playhead does.
@@ -268,7 +271,7 @@ pub fn go(step: usize, lab: &mut Lab, look: &mut Look) {
     if step >= open.story.steps.len() && !open.story.over {
         let here = lab.timeline().cursor();
         open.story = lab.run_story(open.story.id).unwrap_or_else(|| open.story.clone());
-        open.seen.1 = lab.timeline().head();
+        open.head = lab.timeline().head();
         lab.seek(here);
     }
     if let Some(next) = open.story.steps.get(step) {
@@ -291,7 +294,7 @@ fn tick(ms: u32, on: &Callback<Msg>) -> Timeout {
 fn close(lab: &mut Lab, look: &mut Look) {
     (look.follows, look.options.followed) = (false, None);
     (look.inside.timer, look.inside.shows_why) = (None, false);
-    let Some(open) = look.inside.story.take().filter(|open| open.seen.0 == lab.record_id) else {
+    let Some(open) = look.inside.story.take().filter(|open| open.record_id == lab.record_id) else {
         return;
     };
     lab.come_back();

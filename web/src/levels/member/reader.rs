@@ -53,17 +53,13 @@ impl Reader {
         let is_now = |step: &&Step| step.moment == cursor;
         let until = past.last().filter(is_now).and_then(|step| step.revision);
         let mut contents =
-            Contents::read((world, timeline.now()), &plan, stopped.as_deref(), (capacity, until));
+            Contents::read(world, timeline.now(), &plan, stopped.as_deref(), capacity, until);
         // the engine only has the states before and after a moment, so each facet switches at the step that changes it
         if later.first().is_some_and(|step| is_now(&step)) {
             let before = timeline.world_at(cursor - 1);
             let stopped = self.stopped(lab, &before, member, cursor - 1);
-            let before = Contents::read(
-                (&before, timeline.now()),
-                &plan,
-                stopped.as_deref(),
-                (capacity, None),
-            );
+            let before =
+                Contents::read(&before, timeline.now(), &plan, stopped.as_deref(), capacity, None);
             let changes = |steps: &[Step]| -> Vec<_> {
                 steps
                     .iter()

@@ -264,7 +264,7 @@ fn row(bucket: &[u8], key: &[u8], value: Option<&[u8]>) -> Row {
         () if is(Bucket::Lease) => number(key).map(|id| format!("{id:x}")),
         () => None,
     };
-    let said = value.map(|value| {
+    let summary = value.map(|value| {
         let known = match () {
             () if is(Bucket::Key) => key_value(key, value),
             () if is(Bucket::Lease) => ttl(value),
@@ -276,7 +276,7 @@ fn row(bucket: &[u8], key: &[u8], value: Option<&[u8]>) -> Row {
         known.unwrap_or_else(|| plain(value))
     });
     let name = name.unwrap_or_else(|| plain(key));
-    Row { bucket: plain(bucket), name, value: said, page: None }
+    Row { bucket: plain(bucket), name, value: summary, page: None }
 }
 
 fn key_value(key: &[u8], value: &[u8]) -> Option<String> {

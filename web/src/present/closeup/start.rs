@@ -110,7 +110,7 @@ mod tests {
     use engine::{base::MachineId, lab::script::run_line, sim::Scenario};
 
     #[test]
-    fn a_start_tells_what_it_found() {
+    fn a_start_reports_what_it_found_on_disk() {
         let scenario = Scenario { snapshot_count: 5, ..Scenario::new(1, 3) };
         let mut timeline = Timeline::new(scenario);
         let start = |timeline: &Timeline| {

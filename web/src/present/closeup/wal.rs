@@ -144,7 +144,7 @@ impl<'a> Segment<'a> {
     }
 
     pub fn open(&self, number: usize, names: &Names) -> Option<OpenRecord> {
-        open((self.disk, &self.path), names, self.index, number)
+        open(self.disk, &self.path, names, self.index, number)
     }
 }
 
@@ -210,7 +210,8 @@ impl Default for RecordContent {
 }
 
 fn open(
-    (disk, path): (&Disk, &str),
+    disk: &Disk,
+    path: &str,
     names: &Names,
     index: &WalIndex,
     number: usize,

@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn it_agrees_with_reading_all_whatever_is_shown_next() {
+    fn the_index_agrees_with_reading_the_whole_wal() {
         let mut rng = Rng::stream(7, "wal", 1);
         let (mut disk, mut wal) = empty_log();
         let path = wal.path().to_string();
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_read_is_not_read_again() {
+    fn records_are_read_only_once() {
         let mut rng = Rng::stream(7, "wal", 2);
         let (mut disk, mut wal) = empty_log();
         let path = wal.path().to_string();

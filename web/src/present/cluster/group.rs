@@ -140,11 +140,12 @@ pub fn reads(raft: &Raft, names: &Names) -> Vec<WaitingRead> {
         from: names.name(if message.from == 0 { raft.id } else { message.from }),
         round,
     };
-    let asked = queue.unconfirmed.iter().zip(queue.confirmed + 1..).map(|((message, index), n)| {
-        let acked = |id| queue.acks.iter().any(|(member, acked)| *member == id && *acked >= n);
-        read(message, Some((*index, n, count(raft, names, |id| acked(id).then_some(true)))))
-    });
-    asked.chain(raft.pending_reads.iter().map(|message| read(message, None))).collect()
+    let unconfirmed =
+        queue.unconfirmed.iter().zip(queue.confirmed + 1..).map(|((message, index), n)| {
+            let acked = |id| queue.acks.iter().any(|(member, acked)| *member == id && *acked >= n);
+            read(message, Some((*index, n, count(raft, names, |id| acked(id).then_some(true)))))
+        });
+    unconfirmed.chain(raft.pending_reads.iter().map(|message| read(message, None))).collect()
 }
 
 /// Returns the leadership transfer in progress.

@@ -135,7 +135,7 @@ impl Claim {
 pub type Recalled = RefCell<Option<(MomentId, Option<Headline>)>>;
 
 /// The cluster at the playhead, and the marks up to there.
-struct Seen<'a> {
+struct Situation<'a> {
     timeline: &'a Timeline,
     world: &'a World,
     frame: &'a Frame,
@@ -166,7 +166,7 @@ pub fn headline(
         Some((machine, &server?.raft().raft))
     });
     let running = running.collect();
-    let seen = Seen { timeline, world, frame, marks, recalled, voters, running };
+    let situation = Situation { timeline, world, frame, marks, recalled, voters, running };
     let headline = match marks.last() {
         _ if frame.moment < frame.head => Headline::Past { later: frame.head - frame.moment },
         _ if timeline.is_full() => Headline::Full { moments: frame.moment },
@@ -174,12 +174,12 @@ pub fn headline(
             Headline::Violated(*property)
         }
         _ if config.is_some_and(|config| config.is_joint()) => Headline::Joint,
-        _ => seen.cluster(),
+        _ => situation.cluster(),
     };
-    Claim { headline, voters: seen.voters.len() }
+    Claim { headline, voters: situation.voters.len() }
 }
 
-impl Seen<'_> {
+impl Situation<'_> {
     fn is_majority(&self, count: usize) -> bool {
         count > self.voters.len() / 2
     }

@@ -18,9 +18,8 @@ pub(crate) fn all(timeline: &Timeline) -> Vec<MemberView> {
     let world = timeline.world();
     let key = writes(timeline).find_map(|(_, _, key)| key);
     let awaited = world.awaited();
-    let awaited = awaited.map(|(machine, member)| {
-        absent(machine, member.id, (Standing::Awaited, member.is_learner))
-    });
+    let awaited = awaited
+        .map(|(machine, member)| absent(machine, member.id, Standing::Awaited, member.is_learner));
     let view = |machine| MemberView {
         held: key.and_then(|key| held(world, machine, key)),
         ..member(world, machine)
@@ -113,7 +112,7 @@ fn is_learner(world: &World, id: NodeId) -> bool {
 }
 
 /// Describes a member without a process.
-fn absent(id: MachineId, member: NodeId, (standing, learner): (Standing, bool)) -> MemberView {
+fn absent(id: MachineId, member: NodeId, standing: Standing, learner: bool) -> MemberView {
     MemberView { id, member, standing, learner, ..MemberView::default() }
 }
 
@@ -122,7 +121,7 @@ fn member(world: &World, machine: &Machine) -> MemberView {
     let learner = is_learner(world, member);
     let Some(server) = &machine.server else {
         let crash = machine.died.clone();
-        return MemberView { crash, ..absent(id, member, (standing, learner)) };
+        return MemberView { crash, ..absent(id, member, standing, learner) };
     };
     let raft = &server.raft().raft;
     let timeout = u64::from(raft.randomized_election_timeout);
@@ -192,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_learner_is_awaited_then_there_then_a_voter_and_at_last_gone() {
+    fn a_learner_is_shown_as_awaited_started_promoted_and_removed() {
         let mut timeline = Timeline::new(Scenario::new(3, 1));
         run(
             &mut timeline,
@@ -206,11 +205,11 @@ mod tests {
         run(&mut timeline, "start n4\nrun 3s");
         let view = of(&timeline, MachineId(4));
         assert_eq!((view.standing, view.learner, view.commit > 0), (Standing::Member, true, true));
-        let said = run(&mut timeline, "member promote <n4>\nrun 1s");
-        assert!(!of(&timeline, MachineId(4)).learner, "{said}");
+        let output = run(&mut timeline, "member promote <n4>\nrun 1s");
+        assert!(!of(&timeline, MachineId(4)).learner, "{output}");
         assert_eq!((frame(&timeline).ids(false).len(), frame(&timeline).next), (4, MachineId(5)));
-        let said = run(&mut timeline, "run 6s\nmember remove <n4>\nrun 5s");
-        assert_eq!(of(&timeline, MachineId(4)).standing, Standing::Removed, "{said}");
+        let output = run(&mut timeline, "run 6s\nmember remove <n4>\nrun 5s");
+        assert_eq!(of(&timeline, MachineId(4)).standing, Standing::Removed, "{output}");
         assert_eq!(frame(&timeline).seats().len(), 3, "it has stopped: it stands there no more");
         assert_eq!(frame(&timeline).links.len(), 3);
     }
@@ -241,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stopped_process_says_so_until_it_goes_on() {
+    fn a_paused_process_is_shown_as_paused_until_it_resumes() {
         let mut timeline = Timeline::new(Scenario::new(3, 1));
         run(&mut timeline, "run until leader\npause n2");
         let paused = |timeline: &Timeline| {

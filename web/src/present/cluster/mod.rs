@@ -156,7 +156,7 @@ fn client(world: &World, client: &Client) -> ClientView {
 
 /// Returns a request as the visitor would type it. If it belongs to a command that is still
 /// running, returns the command.
-fn asked(client: &Client, waiting: &Outstanding) -> String {
+fn request_line(client: &Client, waiting: &Outstanding) -> String {
     let command = waiting.command.map(|(command, _)| command);
     let running = client.commands().find(|(number, _)| Some(*number) == command);
     match running.and_then(|(_, running)| running.call()).filter(|call| call.task.is_some()) {

@@ -158,7 +158,7 @@ impl LanesView {
             ticks: ticks.iter().filter(|(of, _)| *of == peer).map(|(_, tick)| *tick).collect(),
         };
         let faults = spans.faults().found().iter();
-        let seen =
+        let is_in_window =
             |fault: &&Fault| fault.from <= window.to && fault.to.is_none_or(|to| to >= window.from);
         LanesView {
             window,
@@ -167,7 +167,7 @@ impl LanesView {
             end,
             lanes: clients.chain(members).map(lane).collect(),
             lines,
-            faults: faults.filter(seen).map(FaultSpan::new).collect(),
+            faults: faults.filter(is_in_window).map(FaultSpan::new).collect(),
             one_of: stride * thinned,
             heartbeats: asks.heartbeats,
             followed: Vec::new(),
@@ -423,20 +423,20 @@ fn bands(spans: &Spans, peer: Peer, window: Window, end: Time) -> Vec<Band> {
 fn requests(timeline: &Timeline, spans: &Spans, peer: Peer, window: Window) -> Vec<RequestSpan> {
     let Peer::Client(client) = peer else { return Vec::new() };
     let all = spans.requests();
-    let last = all.partition_point(|asked| asked.from <= window.to);
+    let last = all.partition_point(|request| request.from <= window.to);
     // look only at the latest requests, because earlier ones are long over
-    let near = all[..last].iter().rev().take(REQUESTS_MAX).filter(|asked| {
-        asked.client == client && asked.end.is_none_or(|end| end.at >= window.from)
+    let near = all[..last].iter().rev().take(REQUESTS_MAX).filter(|request| {
+        request.client == client && request.end.is_none_or(|end| end.at >= window.from)
     });
-    let span = |asked: &SentRequest| RequestSpan { asked: *asked, line: line_of(timeline, asked) };
+    let span = |sent: &SentRequest| RequestSpan { asked: *sent, line: line_of(timeline, sent) };
     let mut found: Vec<RequestSpan> = near.map(span).collect();
     found.reverse();
     found
 }
 
 /// The command of a request, without its client.
-fn line_of(timeline: &Timeline, asked: &SentRequest) -> String {
-    match timeline.acts().get(asked.act as usize).map(|act| &act.action) {
+fn line_of(timeline: &Timeline, sent: &SentRequest) -> String {
+    match timeline.acts().get(sent.act as usize).map(|act| &act.action) {
         Some(Action::Call { call, .. }) => print::call(call),
         Some(Action::Request { request, .. }) => print::call(&Call::new(request.clone())),
         _ => String::new(),

@@ -84,7 +84,7 @@ mod tests {
     const MS: fn(u64) -> Time = Time::from_ms;
 
     #[test]
-    fn what_is_under_the_pointer_stays_there() {
+    fn zooming_keeps_the_time_under_the_pointer() {
         let window = Window::new(MS(1000), MS(400));
         let near = window.zoomed(0.25, 0.5);
         assert_eq!(near, Window::new(MS(1050), MS(200)));
@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_lies_before_the_start() {
+    fn a_window_never_begins_before_time_zero() {
         let window = Window::new(MS(10), MS(400));
         assert_eq!(window.panned(-0.5), Window::new(MS(0), MS(400)));
         assert_eq!(Window::following(MS(50), MS(400), false), Window::new(MS(0), MS(400)));

@@ -108,10 +108,12 @@ impl Stopped {
 impl Contents {
     /// Reads a member at the time `now`. With `until`, the store is shown only up to that revision.
     pub fn read(
-        (world, now): (&World, Time),
+        world: &World,
+        now: Time,
         plan: &Plan,
         stopped: Option<&Stopped>,
-        (capacity, until): (Capacity, Option<i64>),
+        capacity: Capacity,
+        until: Option<i64>,
     ) -> Contents {
         let mut contents = Contents { peers: log::peers(world, plan), ..Contents::default() };
         let Some(machine) = world.machine(plan.member) else { return contents };

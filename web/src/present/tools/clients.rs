@@ -47,7 +47,7 @@ pub struct Job {
     /// The member whose answer the client waits for.
     pub asks: Option<MachineId>,
     /// The last lines that the command printed.
-    pub said: String,
+    pub output: String,
 }
 
 /// How many lines of a command's output are shown.
@@ -79,16 +79,16 @@ fn row(world: &World, client: &Client, members: &[MachineId]) -> ClientRow {
             (Some(call), _) => print::call(call),
             (None, load) => load.map_or(String::new(), |load| format!("load {load}")),
         };
-        let said = running.printed().map(|printed| printed.text()).unwrap_or_default();
-        let lines: Vec<&str> = said.lines().filter(|line| !line.is_empty()).collect();
-        let said = lines[lines.len().saturating_sub(LINES)..].join("\n");
+        let output = running.printed().map(|printed| printed.text()).unwrap_or_default();
+        let lines: Vec<&str> = output.lines().filter(|line| !line.is_empty()).collect();
+        let output = lines[lines.len().saturating_sub(LINES)..].join("\n");
         let waits = client.requests_of(number).filter(|it| !it.request.is_stream()).last();
         Job {
             number,
             line: short(&line, TEXT),
             sent: running.load().map(|load| load.progress()),
             asks: waits.map(|waits| waits.member).filter(|member| members.contains(member)),
-            said: short(&said, TEXT),
+            output: short(&output, TEXT),
         }
     });
     ClientRow {

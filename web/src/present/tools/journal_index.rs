@@ -12,6 +12,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
+use std::ops::Range;
 
 /// What is known about the journal that was shown last.
 #[derive(Clone, Default, Debug)]
@@ -19,8 +20,8 @@ pub struct JournalIndex {
     scenario: Scenario,
     acts: Vec<Act>,
     filter: Filter,
-    /// The range of moments that were read. The second one isn't included.
-    seen: (MomentId, MomentId),
+    /// The moments that were read.
+    read: Range<MomentId>,
     /// The moments in this range that have lines for the filter, ascending.
     found: Vec<MomentId>,
 }
@@ -29,7 +30,7 @@ impl JournalIndex {
     /// Reads what is new, and a part of what was before. Returns the first moment that was read.
     pub fn update(&mut self, timeline: &Timeline, filter: &Filter, upto: MomentId) -> MomentId {
         self.forget(timeline, filter);
-        let (mut from, mut end) = self.seen;
+        let (mut from, mut end) = (self.read.start, self.read.end);
         let wanted = upto + 1;
         // if the wanted moment is too far away, start over from there
         if wanted < from || wanted.saturating_sub(end) > LOOK || from == end {
@@ -52,7 +53,7 @@ impl JournalIndex {
             self.found.splice(0..0, before);
             from = start;
         }
-        self.seen = (from, end);
+        self.read = from..end;
         from
     }
 
@@ -83,7 +84,7 @@ impl JournalIndex {
         let differ = [acts.get(same), self.acts.get(same)].into_iter().flatten();
         let first = differ.map(|act| act.moment).min().unwrap_or(MomentId::MAX);
         let end = first.min(timeline.head() + 1);
-        self.seen = (self.seen.0.min(end), self.seen.1.min(end));
+        self.read = self.read.start.min(end)..self.read.end.min(end);
         self.found.truncate(self.found.partition_point(|id| *id < end));
         self.acts.truncate(same);
         self.acts.extend_from_slice(&acts[same..]);
@@ -111,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_remembered_is_what_is_there_also_after_the_past_was_changed() {
+    fn the_index_stays_correct_after_the_past_is_changed() {
         let mut timeline = Timeline::new(Scenario::new(3, 7));
         let mut index = JournalIndex::default();
         let warnings = Filter { level: Level::Warn, ..Filter::default() };
@@ -148,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn one_picture_of_a_long_history_looks_at_a_part_of_it() {
+    fn one_update_reads_only_a_part_of_a_long_history() {
         let mut timeline = Timeline::new(Scenario::new(3, 7));
         run_line(&mut timeline, "run 700s");
         let (mut index, head) = (JournalIndex::default(), timeline.head());

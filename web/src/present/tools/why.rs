@@ -243,11 +243,11 @@ pub fn around(
 /// telling, or else the last event's. Ticks and heartbeats don't answer "why did this happen?".
 pub fn explained(timeline: &Timeline, event: Option<MomentId>) -> MomentId {
     let here = timeline.cursor();
-    let says_something = timeline.moment(here).is_some_and(|moment| {
+    let has_explanation = timeline.moment(here).is_some_and(|moment| {
         matches!(moment.event, Event::Act { .. })
             || weightiest(&moment.traces).is_some_and(is_a_story)
     });
-    if says_something { here } else { event.unwrap_or(here) }
+    if has_explanation { here } else { event.unwrap_or(here) }
 }
 
 impl WhyView {
@@ -333,7 +333,7 @@ fn given_up(timeline: &Timeline, id: MomentId, member: MachineId, from: Index) -
     let mut rows = Vec::new();
     for gone in shown {
         rows.push(alone(Operand::DroppedHere, Value::Entry(gone.entry)));
-        let told = gone.client.map(|client| Value::Told(client, gone.told));
+        let told = gone.client.map(|client| Value::Outcome(client, gone.told));
         rows.extend(told.map(|told| alone(Operand::ToldOfIt, told)));
     }
     if more > 0 {

@@ -24,7 +24,7 @@ use crate::{
         workers::Workers,
     },
     files,
-    lab::{self, Lab},
+    lab::{self, Lab, runs::Kept},
     lanes::{Lanes, LanesLook, Scene},
     lesson::{self, LessonMsg},
     levels::{
@@ -407,7 +407,8 @@ impl App {
             false => lab.excused,
         };
         let is_current = |moment| moment > excused && moment <= timeline.cursor();
-        let seen = timeline.violations().iter().filter(|violation| seen(violation.moment));
+        let violations =
+            timeline.violations().iter().filter(|violation| is_current(violation.moment));
         View {
             words: look.words,
             look,
@@ -417,12 +418,12 @@ impl App {
             selection: lab.selection,
             playback: lab.playback.or_playing(look.inside.is_playing()),
             marks: lab.marks(),
-            violations: seen.cloned().collect(),
+            violations: violations.cloned().collect(),
             broken: lab.broken(),
             link: (look.dialog == Some(Dialog::Qr)).then(|| self.link(lab)).flatten(),
             width: Width::now(),
             offered: lab.runs.offered,
-            runs: lab.runs.list().map(|run| run.entry()).collect(),
+            runs: lab.runs.list().map(Kept::entry).collect(),
             full: timeline.is_full(),
             outdated: loaded::is_outdated().then(|| lab.is_fleeting()),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),

@@ -9,7 +9,7 @@ use crate::present::{
     scrollback::{Block, LineKind, Scrollback, TerminalId},
 };
 use engine::{
-    base::Text,
+    base::{Text, ToText},
     etcd::{
         etcdctl::Stream,
         server::{RangeRequest, Request, Response},

@@ -149,7 +149,7 @@ fn client(world: &World, client: &Client) -> ClientView {
         id: client.id,
         endpoint: endpoint.unwrap_or_default(),
         paused: client.is_paused(),
-        waits: waiting.map(|waiting| asked(client, waiting)),
+        waits: waiting.map(|waiting| request_line(client, waiting)),
         last: client.last().map(|(_, outcome)| answer(world, outcome)),
     }
 }

@@ -333,8 +333,8 @@ fn given_up(timeline: &Timeline, id: MomentId, member: MachineId, from: Index) -
     let mut rows = Vec::new();
     for gone in shown {
         rows.push(alone(Operand::DroppedHere, Value::Entry(gone.entry)));
-        let told = gone.client.map(|client| Value::Outcome(client, gone.told));
-        rows.extend(told.map(|told| alone(Operand::ToldOfIt, told)));
+        let outcome = gone.client.map(|client| Value::Outcome(client, gone.told));
+        rows.extend(outcome.map(|outcome| alone(Operand::ToldOfIt, outcome)));
     }
     if more > 0 {
         rows.push(alone(Operand::DroppedMore, Value::Plain(more.to_string())));

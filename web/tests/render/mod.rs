@@ -94,7 +94,7 @@ pub fn preview(name: &str, html: &str) {
          <script>document.documentElement.dataset.theme=location.hash.slice(1)</script>\
          <body style='display:block;overflow:auto;height:auto;background:var(--panel)'>\
          <div style='padding:14px'>{html}</div>",
-        ["tokens", "base", "terminal", "tools/panels", "tools/panels-events", "files"]
+        ["tokens", "base", "terminal", "tools/panels", "files"]
             .map(|name| css(&format!("{name}.css")))
             .concat(),
     );

@@ -72,6 +72,17 @@ impl Playback {
         }
     }
 
+    /// Returns a span of virtual time as text, and the real time that it takes if that differs.
+    pub fn countdown(&self, left: Time) -> (String, Option<String>) {
+        let text = |seconds: f64| match seconds {
+            long if long >= 100.0 => format!("{long:.0} s"),
+            short => format!("{short:.1} s"),
+        };
+        let (left, rate) = (left.us() as f64 / 1e6, self.rate());
+        let differs = self.playing && rate.is_finite() && (rate - 1.0).abs() > f64::EPSILON;
+        (text(left), differs.then(|| text(left / rate)))
+    }
+
     /// Forgets how the two times relate, after virtual time jumped or its speed changed.
     pub fn jump(&mut self) {
         self.anchor = None;
@@ -129,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_computer_makes_up_for_a_little_and_forgets_the_rest() {
+    fn a_slow_computer_catches_up_only_a_little() {
         let mut playback = Playback::new(true);
         let start = Time::from_ms(1000);
         playback.target(0.0, start);
@@ -140,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_speed_that_is_named_is_the_one_at_which_time_passes() {
+    fn the_shown_speed_is_the_actual_speed() {
         for (speed, named) in SPEEDS.into_iter().enumerate() {
             assert_eq!(Playback { speed, ..Playback::new(true) }.actual(), named);
         }
@@ -149,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_is_not_made_up_for() {
+    fn time_does_not_catch_up_after_a_long_gap() {
         let mut playback = Playback::new(true);
         let start = Time::from_ms(1000);
         playback.target(0.0, start);

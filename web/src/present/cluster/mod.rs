@@ -149,14 +149,14 @@ fn client(world: &World, client: &Client) -> ClientView {
         id: client.id,
         endpoint: endpoint.unwrap_or_default(),
         paused: client.is_paused(),
-        waits: waiting.map(|waiting| asked(client, waiting)),
+        waits: waiting.map(|waiting| request_line(client, waiting)),
         last: client.last().map(|(_, outcome)| answer(world, outcome)),
     }
 }
 
 /// Returns a request as the visitor would type it. If it belongs to a command that is still
 /// running, returns the command.
-fn asked(client: &Client, waiting: &Outstanding) -> String {
+fn request_line(client: &Client, waiting: &Outstanding) -> String {
     let command = waiting.command.map(|(command, _)| command);
     let running = client.commands().find(|(number, _)| Some(*number) == command);
     match running.and_then(|(_, running)| running.call()).filter(|call| call.task.is_some()) {

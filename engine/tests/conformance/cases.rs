@@ -7,11 +7,11 @@
 
 mod alike;
 mod bash;
+mod directions;
 mod look;
 mod player;
 mod shell;
 mod tails;
-mod told;
 mod typing;
 
 use crate::{Outcome, help::outline};
@@ -25,14 +25,14 @@ pub fn run(folder: &Path, name: &str, text: &str) -> Outcome {
     }
     let ours = crate::recorded().join("cases");
     let copy = fs::read_to_string(ours.join(name)).unwrap_or_default();
-    let is_same = told::session(&copy).eq(told::session(text))
+    let is_same = directions::session(&copy).eq(directions::session(text))
         || (!typed(text).is_empty() && typed(&copy) == typed(text));
     let is_ours = is_same && !copy.is_empty();
     let (folder, text) = if is_ours { (&*ours, &*copy) } else { (folder, text) };
     if text.contains(tails::BEGIN) {
         return tails::run(&folder.join(name.replace(".txt", ".base.wal.gz")), text);
     }
-    if !told::plays(text) {
+    if !directions::plays(text) {
         return Outcome::OutOfScope("words without lines: stories in tests/goldens");
     }
     Player::play_file(folder, text).1
@@ -40,11 +40,11 @@ pub fn run(folder: &Path, name: &str, text: &str) -> Outcome {
 
 /// Returns the typed lines with their results. Our copies only have the outlines of help texts.
 fn typed(text: &str) -> Vec<(String, i32, [String; 2])> {
-    let typed = told::parts(text).into_iter().filter_map(|part| match part {
-        told::Part::Typed(it) => {
+    let typed = directions::parts(text).into_iter().filter_map(|part| match part {
+        directions::Part::Typed(it) => {
             Some((it.line, it.exit, [outline(&it.stdout), outline(&it.stderr)]))
         }
-        told::Part::Told(..) => None,
+        directions::Part::Told(..) => None,
     });
     typed.collect()
 }

@@ -7,35 +7,21 @@
 //! name.
 
 mod aside;
-mod calls;
 mod cases;
-mod cluster;
-mod confchange;
-mod datadriven;
 mod disks;
-mod election;
-mod env;
 mod etcdctl;
 mod etcdctl_lines;
 mod fixtures;
-mod gateway;
 mod help;
 mod histories;
-mod http;
-mod interaction;
-mod members;
 mod message_json;
-mod notation;
 mod orders;
 mod outcome;
 mod printed_like;
-mod quorum;
+mod raft;
 mod release_lines;
-mod requests;
 mod runbooks;
 mod session;
-mod streams;
-mod transcript;
 mod trouble;
 mod upgrade;
 mod wal_matrix;
@@ -43,6 +29,8 @@ mod wal_matrix;
 use aside::Ledger;
 use engine::base::{V3_5_16, V3_5_36, V3_6_17, V3_7_4};
 pub use outcome::Outcome;
+use raft::{confchange, interaction, quorum};
+use session::{cluster, requests};
 use std::{
     collections::BTreeSet,
     fs,

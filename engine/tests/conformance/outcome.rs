@@ -1,7 +1,7 @@
 //! The result of one file, and the comparison of a transcript. The output must be equal byte for byte, and each directive with
 //! other output gets a unified diff.
 
-use super::datadriven::{self, Case};
+use super::raft::datadriven::{self, Case};
 
 /// The result of one file.
 #[allow(

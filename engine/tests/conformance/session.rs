@@ -2,14 +2,19 @@
 //! order, through its network, log and disk. It must return the same answers and errors, and send the same messages on each watch
 //! stream until the stream is quiet. The recorder doesn't retry as clientv3 does, so the first answer counts.
 
-use crate::{
-    Outcome,
-    aside::shown,
-    calls::number_after,
-    election::{Candidate, waits_to_be_elected},
-    http,
-    transcript::{error_json, response_json},
-};
+mod calls;
+pub mod cluster;
+mod election;
+mod gateway;
+mod http;
+mod members;
+pub mod requests;
+mod streams;
+mod transcript;
+
+use crate::{Outcome, aside::shown};
+use calls::number_after;
+use election::{Candidate, waits_to_be_elected};
 use engine::{
     base::{MachineId, NodeId, Release, Time},
     etcd::{
@@ -21,6 +26,7 @@ use engine::{
 };
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use transcript::{error_json, response_json};
 
 /// Reads a file with one JSON object in each line.
 pub fn lines(text: &str) -> Vec<Value> {

@@ -2,7 +2,7 @@
 //! if they're refused.
 
 use super::corpus::Whole;
-use crate::started;
+use crate::support::started;
 use engine::{
     base::{Time, encoding::base64},
     etcd::{

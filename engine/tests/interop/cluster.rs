@@ -1,7 +1,7 @@
 //! A simulated cluster whose disks are worth exporting. It has writes of every kind, and a leader that was isolated and accepted
 //! more of them.
 
-use super::{gateway, random};
+use super::{gateway, requests::random};
 use engine::{
     base::{Index, MachineId, NOWHERE, NodeId, Rng, Sink, Time},
     etcd::{

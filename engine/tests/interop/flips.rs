@@ -2,7 +2,7 @@
 //! they serve the same keys, with or without a repair, or they refuse to start, with the same message if the log is damaged.
 //!
 //! `INTEROP_FLIPS` is the number of bits, 25 by default, of which every fifth is in the database. `INTEROP_SEED` selects them.
-//! `tests/data_dir.rs` checks that our code survives a flip of every bit in a log. One case is left out: a log in which another
+//! `tests/etcd/data_dir.rs` checks that our code survives a flip of every bit in a log. One case is left out: a log in which another
 //! record has become a change of several members at once. We apply it, because the lab can propose such a change, but etcd's
 //! server doesn't know this kind of entry.
 
@@ -12,7 +12,7 @@ use super::{
     etcd::{self, Etcd, Folder},
     gateway, number,
 };
-use crate::started;
+use crate::support::started;
 use engine::{
     base::Rng,
     etcd::{

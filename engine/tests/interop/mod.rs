@@ -19,16 +19,10 @@ mod logs;
 mod members;
 mod moments;
 mod older;
-mod random;
 mod releases;
+mod requests;
 mod saved;
-mod session;
-mod shrink;
 mod snapshots;
-mod store;
-mod store_random;
-mod ties;
-mod users;
 mod wal_file;
 
 /// Reads a whole number from the environment.

@@ -10,7 +10,7 @@ use super::{
     etcd::{self, Etcd, Folder},
     gateway, number,
 };
-use crate::started;
+use crate::support::started;
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::{

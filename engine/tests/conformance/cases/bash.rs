@@ -1,7 +1,7 @@
 //! Runs a whole line in a real bash in which `etcdctl` is a small script. The script sends its arguments to us through a pipe and
 //! prints our answer. So pipes, variables and programs that `lock` starts work as in any shell.
 
-use super::{shell, told::Typed, typing};
+use super::{directions::Typed, shell, typing};
 use engine::{
     base::Release,
     etcd::etcdctl::{Call, Invocation, Task},

@@ -2,9 +2,9 @@
 
 use super::{
     alike::Ids,
-    bash, look, shell,
-    told::{Head, Part, Typed, parts},
-    typing,
+    bash,
+    directions::{Head, Part, Typed, parts},
+    look, shell, typing,
 };
 use crate::{Outcome, aside::shown};
 use engine::{

@@ -1,6 +1,6 @@
 //! The parts of bash and `timeout` that cases need around a command.
 
-use super::told::Typed;
+use super::directions::Typed;
 use engine::{etcd::etcdctl::Printed, sim::World};
 
 /// The exit code of a process that a signal has ended.

@@ -1,7 +1,7 @@
 //! The case about the end of a log. One file is changed in many ways, and a member starts from each version. Each change is
 //! described by a sentence, which the test reads, so that other sentences of the same kind work too.
 
-use super::told::{Part, Typed, parts};
+use super::directions::{Part, Typed, parts};
 use crate::Outcome;
 use engine::{
     etcd::{

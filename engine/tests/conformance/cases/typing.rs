@@ -1,6 +1,6 @@
 //! Commands that keep running in our terminal while others are typed, and their output at the end.
 
-use super::{shell, told::Typed};
+use super::{directions::Typed, shell};
 use engine::{
     etcd::etcdctl::Printed,
     lab::script::{Command, Output, Started, TERMINAL, parse_in, run, run_line, start},

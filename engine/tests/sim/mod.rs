@@ -1,0 +1,11 @@
+//! The world around etcd: its faults, its timeline, and the checks that watch it.
+
+mod branches;
+mod failpoints;
+mod faults;
+mod linearizable;
+mod links;
+mod slow_disks;
+mod spans;
+mod timeline;
+mod timeline_checks;

@@ -1,0 +1,298 @@
+//! A headline and “13 rules hold” are claims about the engine. They're checked over random runs with faults.
+
+mod oracle;
+
+use engine::{
+    base::{MachineId, Release, Rng},
+    lab::script::Command,
+    sim::{Nemesis, Scenario, check::Property, timeline::Timeline},
+};
+use oracle::{elections, judge};
+use std::collections::BTreeMap;
+use web::{
+    lab::Lab,
+    present::{
+        cluster::headline::{Claim, Headline, Sent, Writes},
+        scrollback::FIRST,
+        tools::why::{Because, Principle},
+    },
+    text::Words,
+};
+
+/// The number of random runs.
+pub const RUNS: u64 = 500;
+
+/// Returns a line that a visitor might type.
+fn visitors_line(rng: &mut Rng, lab: &Lab) -> String {
+    let members = lab.timeline().world().members();
+    let (member, other) = (1 + rng.below(members), 1 + rng.below(members));
+    let (key, number) = (["color", "size", "/pods/web"][rng.below(3) as usize], rng.below(100_000));
+    match rng.below(32) {
+        0..4 => format!("put {key} v{number}"),
+        4 | 5 => format!("put {key} v{number} --endpoints=n{member}"),
+        6 => format!("del {key}"),
+        7 | 8 => format!("get {key}"),
+        9 | 10 => format!("get {key} --consistency=s --endpoints=n{member}"),
+        11 => format!("watch {key} --rev={}", number % 6),
+        12 => "watch /pods/ --prefix".into(),
+        13 => "lock job".into(),
+        14 => format!("lease grant {}", 2 + number % 9),
+        15 => format!("compaction {}", 1 + number % 6),
+        16 => "crash leader".into(),
+        17 => format!("crash n{member}"),
+        18 => format!("isolate leader; put {key} v{number} --endpoints=n{member}"),
+        19 => format!("partition n{member} n{other}"),
+        20 => format!("isolate n{member}"),
+        21 => format!("pause n{member}"),
+        22 => "cut leader -> n1; cut leader -> n2".into(),
+        23..26 => (1..=members).map(|id| format!("restart n{id}; resume n{id}; ")).collect(),
+        26 | 27 => "run 2s".into(),
+        _ => "heal".into(),
+    }
+}
+
+/// Plays the random run with this number, and calls `look` at each of its sampled moments. The playhead is at the last moment
+/// then. A visitor types requests, watches, locks and faults. In every other run, the engine's nemesis adds its own.
+pub fn at_moments_of_run(number: u64, mut look: impl FnMut(&Lab)) {
+    let (mut rng, mut nemesis) = (Rng::stream(number, "claims", 0), Nemesis::new(number));
+    let members = [3, 5, 3, 5, 4, 3, 2, 5, 7, 3, 1][number as usize % 11];
+    let release = Release::ALL[(number / 2) as usize % Release::ALL.len()];
+    let mut scenario = Scenario { release, ..Scenario::new(members, number) };
+    if number.is_multiple_of(3) {
+        (scenario.segment_bytes, scenario.snapshot_count, scenario.catch_up_entries) =
+            (1024, 20, 2);
+    }
+    scenario.rules.pre_vote = !number.is_multiple_of(7);
+    scenario.rules.check_quorum = !number.is_multiple_of(13);
+    let mut lab = Lab::new(Words::EN, scenario);
+    look(&lab);
+    lab.run_to_end("run until leader");
+    for _ in 0..24 {
+        look(&lab);
+        if number % 2 == 1 && members > 1 && rng.chance(500) {
+            lab.run(Command::Act(nemesis.next(lab.timeline().world())));
+        } else {
+            lab.type_line(FIRST, &visitors_line(&mut rng, &lab));
+        }
+        lab.run_to_end(&format!("run {}ms", rng.below(60)));
+        look(&lab);
+        lab.run_to_end(&format!("run {}ms", rng.below(700)));
+    }
+}
+
+fn claim(lab: &Lab) -> Claim {
+    lab.claim(&lab.frame(), 0)
+}
+
+/// Names the sentence that a headline becomes.
+fn kind(headline: &Headline) -> String {
+    let name = format!("{headline:?}");
+    let name = name.split([' ', '(']).next().expect("a name");
+    match headline {
+        Headline::NoLeader { is_first: flag }
+        | Headline::Elected { is_first: flag, .. }
+        | Headline::Stranded { is_paused: flag, .. } => format!("{name} {flag}"),
+        Headline::Dropped { yours, .. } => format!("{name} {}", yours.is_some()),
+        Headline::Sent { what, .. } => format!("{name} {what:?}"),
+        Headline::Split { writes, .. } => format!("{name} {writes:?}"),
+        _ => name.into(),
+    }
+}
+
+/// Checks that every rule that the engine found broken is shown so, and no other.
+fn check_rules(lab: &Lab) {
+    let (timeline, broken) = (lab.timeline(), lab.broken());
+    for rule in Property::ALL {
+        let is_broken = timeline
+            .violations()
+            .iter()
+            .any(|it| it.property == rule && it.moment <= timeline.cursor());
+        assert_eq!(broken.iter().filter(|it| it.property == rule).count(), usize::from(is_broken));
+    }
+}
+
+/// Returns the kinds of the headlines of a run, and a sentence for each false one.
+fn check_run(number: u64) -> (Vec<String>, Vec<String>) {
+    let (mut kinds, mut wrong, mut last) = (Vec::new(), Vec::new(), None);
+    at_moments_of_run(number, |lab| {
+        let (timeline, claim) = (lab.timeline(), claim(lab));
+        check_rules(lab);
+        // branching is slow, so a sentence is judged again only after something was done
+        let seen = Some((claim.clone(), timeline.acts().len()));
+        if std::mem::replace(&mut last, seen.clone()) == seen {
+            return;
+        }
+        kinds.push(kind(&claim.headline));
+        if let Err(why) = judge(timeline, &claim) {
+            wrong.push(format!("run {number}, moment {}: {claim:?}: {why}", timeline.cursor()));
+        }
+    });
+    (kinds, wrong)
+}
+
+#[test]
+fn no_headline_is_false_in_500_random_runs_with_faults() {
+    let halves = std::thread::scope(|scope| {
+        let half = |first| {
+            scope.spawn(move || (first..first + RUNS / 2).map(check_run).collect::<Vec<_>>())
+        };
+        [half(0), half(RUNS / 2)].map(|half| half.join().expect("no run panics"))
+    });
+    let (kinds, wrong): (Vec<_>, Vec<_>) = halves.into_iter().flatten().unzip();
+    let mut counts = BTreeMap::new();
+    kinds.into_iter().flatten().for_each(|kind| *counts.entry(kind).or_insert(0) += 1);
+    println!("{counts:?}");
+    assert!(wrong.concat().is_empty(), "{}", wrong.concat().join("\n"));
+    // the others have a test of their own
+    let expected = "AsksForVotes, Down, Dropped false, Dropped true, Elected false, Elected true, Joint, Leads, NoLeader false, \
+        NoLeader true, NoMajority, Sent Other, Sent Read, Sent Write, Split AfterElection, Split Now, Split Perhaps, Stale, \
+        Stranded false, Stranded true, TooFew, Violated, Written";
+    let missing: Vec<_> = expected.split(", ").filter(|kind| !counts.contains_key(*kind)).collect();
+    assert_eq!(missing, [""; 0], "{counts:?}");
+}
+
+/// Five members after these commands. n4 is their first leader.
+fn after(lines: &str) -> Lab {
+    let mut lab = Lab::new(Words::EN, Scenario::new(5, 7));
+    lab.run_to_end("run until leader; run 1s");
+    lab.run_to_end(lines);
+    lab
+}
+
+/// Returns the headline, which must be true.
+#[track_caller]
+fn true_headline(lab: &Lab) -> Headline {
+    let claim = claim(lab);
+    assert_eq!(judge(lab.timeline(), &claim), Ok(()), "{claim:?}");
+    claim.headline
+}
+
+fn ids(all: &[u64]) -> Vec<MachineId> {
+    all.iter().copied().map(MachineId).collect()
+}
+
+#[test]
+fn three_planted_false_headlines_are_caught() {
+    let caught = |lab: &Lab, headline| {
+        judge(lab.timeline(), &Claim { headline, voters: 5 }).expect_err("it's false")
+    };
+
+    // the majority has a leader, but n1 can't write because it doesn't hear that leader
+    let lab = after("partition n1 n2 n4 | n3 n5; cut n4 -> n1");
+    let (most, rest) = (ids(&[1, 2, 4]), ids(&[3, 5]));
+    assert!(
+        caught(&lab, Headline::Split { sides: 2, most, rest, writes: Writes::Now })
+            .contains("writers")
+    );
+
+    // a watch is still running, but the write has its answer
+    let lab = after("watch color; put color red");
+    assert!(matches!(true_headline(&lab), Headline::Written { .. }));
+    assert!(
+        caught(&lab, Headline::Sent { what: Sent::Write, is_late: false })
+            .contains("request.is_some()")
+    );
+
+    // n1 was cut off before the write
+    let lab = after("isolate n1; put color red --endpoints=n4; run 100ms");
+    let Headline::Written { index, by } = true_headline(&lab) else { panic!("it was written") };
+    assert_eq!(by, ids(&[2, 3, 4, 5]));
+    assert!(
+        caught(&lab, Headline::Written { index, by: ids(&[1, 2, 3, 4, 5]) }).contains("log.entry")
+    );
+}
+
+#[test]
+fn a_majority_can_write_only_once_it_has_a_leader() {
+    let mut lab = after("partition n3 n4 | n1 n2 n5");
+    let split =
+        |writes| Headline::Split { sides: 2, most: ids(&[1, 2, 5]), rest: ids(&[3, 4]), writes };
+    assert_eq!(true_headline(&lab), split(Writes::AfterElection));
+    // this write is forwarded to the old leader, and lost
+    lab.run_to_end("request c1 put color green --endpoints=n1; run 3s");
+    assert_eq!(true_headline(&lab), Headline::Sent { what: Sent::Write, is_late: true });
+    lab.run_to_end("run 9s");
+    assert_eq!(true_headline(&lab), split(Writes::Now));
+}
+
+#[test]
+fn a_dropped_entry_that_was_yours_is_named() {
+    let lab = after("isolate n4; put color red --endpoints=n4; heal; run until conflict-found");
+    let Headline::Dropped { yours: Some(line), .. } = true_headline(&lab) else {
+        panic!("{:?}", claim(&lab))
+    };
+    assert!(line.starts_with("put color red"), "{line}");
+}
+
+#[test]
+fn a_read_is_old_only_if_there_was_a_newer_revision_when_you_asked() {
+    let read = "get a --consistency=s --endpoints=n1";
+    let lab = after(&format!("isolate n1; put a 1 --endpoints=n4; {read}"));
+    assert_eq!(
+        true_headline(&lab),
+        Headline::Stale { member: MachineId(1), revision: 1, newest: 2 }
+    );
+    let lab = after(&format!("{read}; c2: put a 1"));
+    assert_eq!(true_headline(&lab), Headline::Leads { leader: MachineId(4) });
+}
+
+#[test]
+fn the_past_a_full_recording_and_an_alarm_have_their_headlines() {
+    let mut lab = after("put a 1");
+    lab.back();
+    assert_eq!(true_headline(&lab), Headline::Past { later: 1 });
+
+    lab.put(Timeline::new(Scenario::new(3, 7)).with_room(300));
+    lab.run_to_end("run 60s");
+    assert_eq!(true_headline(&lab), Headline::Full { moments: 300 });
+
+    let big = format!("put a {}; run 200ms; ", "x".repeat(20_000)).repeat(9);
+    lab.run_to_end(&format!(
+        "cluster 3 --quota-backend-bytes=100000; run until leader; {big} run 1s"
+    ));
+    assert!(matches!(true_headline(&lab), Headline::Alarm(_)), "{:?}", claim(&lab));
+}
+
+#[test]
+fn a_rule_that_a_lesson_breaks_on_purpose_does_not_hold() {
+    let text = include_str!("../../../static/lessons/en/21-goraft.md");
+    let (_, text) = text.split_once("## The same restart").expect("the step");
+    let line = |name| text.lines().find_map(|line| line.strip_prefix(name)).expect(name);
+    let mut lab = after(&format!("{}; {}", line("lab: "), line("then: ")));
+    lab.run_to_end("run 1s");
+    let elections = elections(lab.timeline());
+    assert!(
+        elections.windows(2).any(|pair| pair[0].1 == pair[1].1),
+        "two lead one term: {elections:?}"
+    );
+    assert!(lab.broken().iter().any(|it| it.property == Property::ElectionSafety));
+    check_rules(&lab);
+    lab.seek(1);
+    assert_eq!(lab.broken(), []);
+}
+
+#[test]
+fn why_answers_its_own_sentence_with_a_rule() {
+    for (lines, rule, decision) in [
+        ("", None, Some("BecameLeader")),
+        ("put a 1; run 1s", Some(Principle::Write), Some("CommitAdvanced")),
+        ("crash n1", Some(Principle::Majority), Some("CrashLost")),
+        ("partition n3 n4 | n1 n2 n5", Some(Principle::Majority), None),
+        (
+            "isolate n4; put a 1 --endpoints=n4; heal; run until conflict-found",
+            None,
+            Some("ConflictFound"),
+        ),
+    ] {
+        let lab = after(lines);
+        let because =
+            Because::new(lab.timeline(), &lab.marks(), String::new(), &true_headline(&lab));
+        let first = because.event.as_ref().map(|view| view.decisions[0].rule);
+        assert_eq!(
+            (because.rule, first),
+            (rule, decision.map(web::explain::rule::Rule::Of)),
+            "{lines}"
+        );
+        assert_eq!(because.asked.is_some(), decision.is_none(), "{lines}");
+    }
+}

@@ -1,0 +1,362 @@
+//! The close-ups: their pictures are whole, and what you choose in them is shown.
+
+mod answers;
+mod raft;
+
+use crate::{
+    member::random_line,
+    render::{led, run, run_to_end},
+};
+use answers::check_answers;
+use engine::{
+    base::{MachineId, Rng},
+    lab::script::commands::dump::dump,
+    sim::{Scenario, timeline::Timeline},
+};
+use web::{
+    lab::Lab,
+    levels::{
+        Part,
+        closeup::{
+            Detail, Source,
+            sheet::{LEAST, Sheet},
+        },
+        member::{canvas::Form, geometry::Rect},
+    },
+    present::{
+        closeup::{
+            pages::{CrashState, Database, MetaState},
+            wal::{FieldValue, RecordKind, Segment, SegmentView},
+            wal_index::WalIndex,
+        },
+        tools::inspect::Choice,
+    },
+    text::Words,
+};
+
+/// The least room, a phone, the hall, and two laptops.
+const SIZES: [(i32, i32); 5] = [LEAST, (374, 420), (784, 340), (672, 580), (790, 560)];
+
+fn source<'a>(timeline: &'a Timeline, member: MachineId, choice: &'a Choice) -> Source<'a> {
+    let machine = timeline.world().machine(member).expect("a member");
+    Source { words: Words::EN, timeline, machine, choice }
+}
+
+pub fn sheet(timeline: &Timeline, member: MachineId, part: Part, choice: &Choice) -> Sheet {
+    source(timeline, member, choice).draw(part, SIZES[4], &mut WalIndex::default())
+}
+
+fn newest(timeline: &Timeline, member: MachineId, part: Part) -> Sheet {
+    sheet(timeline, member, part, &Choice::default())
+}
+
+fn texts(sheet: &Sheet) -> Vec<&str> {
+    let texts = sheet
+        .shapes
+        .iter()
+        .map(|it| if let Form::Text(text, _) = &it.form { text.as_str() } else { "" });
+    texts.filter(|text| !text.is_empty()).collect()
+}
+
+fn count(sheet: &Sheet, class: &str) -> usize {
+    sheet.shapes.iter().filter(|shape| shape.class == class).count()
+}
+
+/// Returns a second view as text, with a line for each row.
+pub fn printed(details: &[Detail]) -> String {
+    let lines = details.iter().map(|detail| match detail {
+        Detail::Title(text) | Detail::Line(text) | Detail::Printed(text) => format!("{text}\n"),
+        Detail::Table(_, rows) => rows.iter().map(|row| row.join(" | ") + "\n").collect(),
+    });
+    lines.collect()
+}
+
+fn details(timeline: &Timeline, member: MachineId, part: Part) -> String {
+    printed(&source(timeline, member, &Choice::default()).details(part, &mut WalIndex::default()))
+}
+
+#[track_caller]
+fn shows(sheet: &Sheet, wanted: &[&str]) {
+    let all = texts(sheet);
+    assert!(wanted.iter().all(|text| all.contains(text)), "{wanted:?} in {all:?}");
+}
+
+/// Returns the texts that overlap, and the shapes that leave the sheet.
+fn faults(sheet: &Sheet) -> Vec<String> {
+    let whole = Rect { left: 0, top: 0, right: sheet.width, bottom: sheet.height };
+    let outside = sheet.shapes.iter().filter(|shape| whole.join(shape.rect) != whole);
+    let mut faults: Vec<String> =
+        outside.map(|shape| format!("{shape:?} leaves the sheet")).collect();
+    let texts: Vec<_> =
+        sheet.shapes.iter().filter(|it| matches!(it.form, Form::Text(..))).collect();
+    for (n, one) in texts.iter().enumerate() {
+        let others = texts[..n].iter().filter(|other| one.rect.meets(other.rect));
+        faults.extend(others.map(|other| format!("{:?} on {:?}", one.form, other.form)));
+    }
+    faults
+}
+
+#[test]
+fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
+    let chinese = Words::parse("zh", &web::text::chinese()).expect("it's complete");
+    let mut found = std::collections::BTreeSet::new();
+    for seed in 0..18 {
+        let (mut rng, members) = (Rng::stream(seed, "close-up", 0), 1 + seed % 9);
+        let usual = Scenario::new(members, seed);
+        let tiny = Scenario {
+            segment_bytes: 1024,
+            snapshot_count: 30,
+            catch_up_entries: 2,
+            ..usual.clone()
+        };
+        let mut lab =
+            Lab::paused(Words::EN, Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
+        lab.run_to_end(
+            "run until leader; run 300ms; c20: watch a z; c21: watch / --prefix; c22: watch b c",
+        );
+        for _ in 0..40 {
+            lab.run_to_end(&random_line(&mut rng, members));
+            lab.run_to_end(&format!("run {}ms", 1 + rng.below(250)));
+            let member = MachineId(1 + rng.below(members));
+            let machine = lab.timeline().world().machine(member).expect("a member");
+            check_answers(lab.timeline(), machine, rng.below(60) as i64);
+            for part in Part::ALL {
+                let (size, mut choice) = (SIZES[rng.below(5) as usize], Choice::default());
+                // what's newest, and then what a click chooses
+                for words in [Words::EN, chinese] {
+                    let source = Source { words, ..source(lab.timeline(), member, &choice) };
+                    let sheet = source.draw(*part, size, &mut WalIndex::default());
+                    assert!(
+                        !sheet.answer.is_empty()
+                            && !source.details(*part, &mut WalIndex::default()).is_empty()
+                    );
+                    found.extend(
+                        faults(&sheet).iter().take(1).map(|it| format!("{part:?} {size:?}: {it}")),
+                    );
+                    let hit = sheet.hits.get(rng.below(sheet.hits.len().max(1) as u64) as usize);
+                    choice = hit.map_or(Choice::default(), |hit| hit.to.clone());
+                }
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}: {:#?}", found.len(), found.iter().take(40).collect::<Vec<_>>());
+}
+
+#[test]
+fn the_key_index_reads_the_past_and_follows_a_compaction() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    run_to_end(
+        &mut timeline,
+        "put color blue; put size 7; put color red; del color; put color gold; run 200ms",
+    );
+    let at = |timeline: &Timeline, at| {
+        sheet(timeline, leader, Part::KeyIndex, &Choice { at: Some(at), ..Choice::default() })
+    };
+    let then = at(&timeline, 3);
+    assert_eq!(then.answer, "At revision 3, color was blue.");
+    assert_eq!(then.command.as_deref(), Some("get color --rev=3"));
+    assert_eq!(then.facts.iter().map(|it| it.2.as_str()).collect::<Vec<_>>(), ["2", "2", "1"]);
+    shows(&then, &["v1", "v2", "generation from 2 to 5", "generation since 6", "red", "gold"]);
+    assert_eq!(count(&then, "capsule"), 2);
+    assert_eq!(at(&timeline, 5).answer, "At revision 5, color didn’t exist.");
+    run_to_end(&mut timeline, "compaction 6; run 300ms");
+    assert_eq!(at(&timeline, 3).answer, "Revision 3 can’t be read any more.");
+    assert_eq!(count(&at(&timeline, 6), "capsule"), 1);
+}
+
+#[test]
+fn an_empty_value_is_named() {
+    let (mut timeline, leader) = led(Scenario::new(1, 7));
+    run_to_end(&mut timeline, "put color ''; run 200ms");
+    assert_eq!(
+        newest(&timeline, leader, Part::KeyIndex).answer,
+        "At revision 2, color had an empty value."
+    );
+}
+
+#[test]
+fn every_key_of_a_large_tree_can_be_reached_by_clicks() {
+    let (mut timeline, leader) = led(Scenario::new(1, 7));
+    let puts: String = (0..100).map(|n| format!("put k{n:03} v\\n")).collect();
+    run_to_end(
+        &mut timeline,
+        &format!("txn <<<$'\\n{puts}\\n\\n'; txn <<<$'\\n{}\\n\\n'", puts.replace('k', "m")),
+    );
+    let (mut seen, mut next) = (std::collections::BTreeSet::new(), vec![Choice::default()]);
+    while let Some(choice) = next.pop() {
+        let sheet = sheet(&timeline, leader, Part::KeyIndex, &choice);
+        assert_eq!(faults(&sheet), [""; 0]);
+        next.extend(
+            sheet.hits.into_iter().map(|hit| hit.to).filter(|to| seen.insert(to.key.clone())),
+        );
+    }
+    assert_eq!(seen.len(), 200);
+}
+
+#[test]
+fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    let other = MachineId(leader.0 % 3 + 1);
+    run(
+        &mut timeline,
+        &format!("isolate {leader}\nput lost 1 --endpoints={leader}\nrun 4s\ncrash {leader}"),
+    );
+    let sheet = newest(&timeline, other, Part::Log);
+    assert_eq!(sheet.answer, "The logs differ from index 9 on.");
+    shows(&sheet, &["lost", "no-op", "down", "t2", "t3"]);
+    assert!(
+        details(&timeline, other, Part::Log)
+            .contains(&format!("9 | {leader} | 2 | stored | put lost 1"))
+    );
+}
+
+#[test]
+fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
+    let lesson = engine::lab::lesson::read::read(
+        "24",
+        include_str!("../../../static/lessons/en/24-the-last-copy.md"),
+    )
+    .expect("a lesson");
+    let mut timeline = engine::lab::lesson::play::at(&lesson, 1);
+    lesson.steps[1]
+        .predict
+        .iter()
+        .flat_map(|bet| &bet.then)
+        .for_each(|line| engine::lab::lesson::play::run(&mut timeline, line));
+    let sheet = newest(&timeline, MachineId(3), Part::Log);
+    assert_eq!(sheet.answer, "The logs differ from index 11 on.");
+    shows(&sheet, &["red", "member"]);
+}
+
+#[test]
+fn a_ready_of_a_follower_writes_before_it_sends() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    run_to_end(&mut timeline, "put color blue; run 200ms");
+    for (member, order) in [
+        (leader, ["Send", "Write, fsync"]),
+        (MachineId(leader.0 % 3 + 1), ["Write, fsync", "Send"]),
+    ] {
+        let sheet = newest(&timeline, member, Part::Raft);
+        let jobs: Vec<&str> = texts(&sheet).into_iter().filter(|it| order.contains(it)).collect();
+        assert_eq!(jobs, order);
+        shows(&sheet, &["entry 9", "match 9, next 10", "Replicate"]);
+    }
+}
+
+#[test]
+fn the_wal_has_every_byte_and_each_entry_its_requests_id() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    run_to_end(&mut timeline, "put a 1; put a 2; put b 1; del a; put color yellow; run 200ms");
+    let (machine, names) =
+        (timeline.world().machine(leader).expect("it leads"), timeline.world().names());
+    let (all, mut index, mut seen) = (SegmentView::all(machine), WalIndex::default(), [0, 0]);
+    let segment = Segment::read(machine, &all, None, &mut index).expect("a segment");
+    let last = segment.record(segment.total - 1, &names).expect("a record");
+    assert_eq!((last.offset + last.len, last.kind()), (segment.view.written, RecordKind::State));
+    for open in (0..segment.total).map(|n| segment.open(n, &names).expect("a record")) {
+        let covered = |at: usize| open.fields.iter().any(|field| field.bytes.contains(&at));
+        assert!((0..open.bytes.len()).all(covered), "the fields cover the record: {open:?}");
+        let of = |name| open.fields.iter().find(|field| field.name == name);
+        let (Some(field), older) = (of("header.ID").or(of("ID")), of("ID").is_some()) else {
+            continue;
+        };
+        let FieldValue::Plain(id) = &field.value else { panic!("{field:?}") };
+        let bytes = &open.bytes[field.bytes.clone()];
+        let decoded =
+            bytes[1..].iter().rev().fold(0_u64, |sum, byte| sum << 7 | u64::from(byte & 0x7f));
+        assert_eq!((bytes[0], decoded.to_string()), (8, id.clone()));
+        assert_eq!(
+            dump(machine).contains(&format!("header:<ID:{id} >")),
+            !older,
+            "the older form is dumped without its ID"
+        );
+        seen[usize::from(older)] += 1;
+    }
+    assert!(seen.iter().all(|seen| *seen > 3), "{seen:?}");
+    shows(
+        &newest(&timeline, leader, Part::Wal),
+        &["crc", "meta", "snap", "state", "entry 13", "length", "on disk"],
+    );
+    assert!(details(&timeline, leader, Part::Wal).contains(r#"put:<key:"color" value:"yellow" >"#));
+}
+
+#[test]
+fn the_wal_shows_a_damaged_record_and_says_when_an_entry_comes_back() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    run_to_end(&mut timeline, "put color blue; crash all; restart all; run 3s");
+    let told = details(&timeline, leader, Part::Wal);
+    assert!(
+        told.contains("applied as soon as a leader says") || told.contains("are applied again"),
+        "{told}"
+    );
+    run_to_end(&mut timeline, &format!("crash {leader}; flip {leader} wal 300"));
+    let sheet = newest(&timeline, leader, Part::Wal);
+    assert!(sheet.answer.ends_with("of segment 0 is damaged."), "{}", sheet.answer);
+    assert_eq!(count(&sheet, "alarm"), 1);
+    check_answers(&timeline, timeline.world().machine(leader).expect("it's there"), 1);
+}
+
+#[test]
+fn the_copied_pages_are_those_that_the_commit_writes() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    let start = timeline.head();
+    run_to_end(&mut timeline, "load 100/s put --for=1s --size=900; run 1s; compaction 60; run 1s");
+    let (mut commits, mut waits) = (0, 0);
+    for moment in start..=timeline.head() {
+        timeline.seek(moment);
+        let machine = timeline.world().machine(leader).expect("it leads");
+        let db = Database::read(machine, &Choice::default()).expect("a database");
+        assert_eq!(db.metas.iter().filter(|it| it.state == MetaState::Counts).count(), 1);
+        waits += usize::from(matches!(db.state, CrashState::Behind { .. }) && !db.batch.is_empty());
+        let backend =
+            machine.server.as_ref().map(|it| (it.commits().current(), it.store().backend()));
+        let Some((Some(commit), backend)) = backend else { continue };
+        if backend.file().is_some_and(|file| file.txid() == commit.written.txid) {
+            let pages = commit.written.pages.iter();
+            let pages =
+                pages.flat_map(|(at, bytes)| at / 4096..(at + bytes.len() as u64).div_ceil(4096));
+            assert_eq!(db.copied.iter().copied().collect::<Vec<_>>(), pages.collect::<Vec<_>>());
+            commits += 1;
+        }
+    }
+    assert!(commits > 10 && waits > 10, "{commits} and {waits}");
+    let leaves = newest(&timeline, leader, Part::Database)
+        .hits
+        .into_iter()
+        .filter(|hit| hit.to.at.is_some() && !hit.name.starts_with('+'));
+    for hit in leaves.take(3) {
+        shows(&sheet(&timeline, leader, Part::Database, &hit.to), &[&format!("page {}", hit.name)]);
+    }
+    run_to_end(&mut timeline, &format!("crash {leader}"));
+    assert!(details(&timeline, leader, Part::Database).contains("The process is down"));
+}
+
+#[test]
+fn a_watcher_from_the_past_catches_up_and_joins_the_interval_tree() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    let at = format!("--endpoints={leader}");
+    run_to_end(
+        &mut timeline,
+        &format!("put a 1; put a 2; put b 1; watch a {at}; c2: watch b d --rev=2 {at}"),
+    );
+    assert_eq!(newest(&timeline, leader, Part::Watchers).answer, "1 watcher is catching up.");
+    assert!(details(&timeline, leader, Part::Watchers).contains("[b, d) | unsynced | 2 |"));
+    run_to_end(&mut timeline, "run 300ms");
+    let sheet = newest(&timeline, leader, Part::Watchers);
+    assert_eq!(sheet.answer, "All 2 watchers are synced.");
+    shows(&sheet, &["a → c1", "[b, d)", "c2 · max d"]);
+    assert_eq!(count(&sheet, "you"), 1, "b changed last, and only the range has it");
+}
+
+#[test]
+fn only_the_leader_knows_how_long_a_lease_lives() {
+    let (mut timeline, leader) = led(Scenario::new(3, 7));
+    run_to_end(&mut timeline, "lease grant 30; lock job; run 200ms");
+    for id in MachineId::first(3) {
+        let sheet = newest(&timeline, id, Part::Leases);
+        assert_eq!(sheet.answer.contains("ends in"), id == leader, "{}", sheet.answer);
+        assert_eq!(count(&sheet, "you"), usize::from(id == leader), "the top of the heap");
+        assert_eq!(texts(&sheet).iter().filter(|it| it.starts_with("job/")).count(), 1);
+        shows(&sheet, &["TTL 30"]);
+    }
+}

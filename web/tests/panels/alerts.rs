@@ -1,0 +1,278 @@
+//! The Alerts tool on a real cluster, an alarm on the stage and in the headline, and the answers of all tools as claims.
+//! `PANELS_PREVIEW` works as in `mod.rs`.
+
+use crate::render::{has, header, inspector, led, preview};
+use engine::{
+    base::{MachineId, Rng, Time},
+    etcd::server::{AlarmType, Quota},
+    lab::{
+        insight::{
+            journal::{
+                Level, Setting,
+                read::{Filter, newest},
+            },
+            monitor::{Monitor, alarms},
+        },
+        script::run_line,
+    },
+    sim::{Machine, Scenario, timeline::Timeline},
+};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
+use web::{
+    inspect::{Panel, Seen, Tab},
+    lab::Lab,
+    levels::cluster::member::spoken,
+    present::{
+        cluster::{
+            frame,
+            headline::{Headline, headline},
+        },
+        tools::inspect::{Options, Read},
+    },
+    text::Words,
+};
+
+fn panel(timeline: &Timeline) -> String {
+    let (member, options) = (MachineId(1), Options::default());
+    let panel =
+        Panel::new(timeline, member, Tab::Alerts, &options, (None, None), &mut Read::default());
+    inspector(header(member), Tab::Alerts, panel.expect("n1 exists"), options)
+}
+
+#[test]
+fn the_suggested_commands_make_a_rule_fire() {
+    let (mut timeline, _) = led(Scenario::new(3, 7));
+    let lines = ["fsync n1 400ms 800ms", "load 20/s put --for=15s"];
+    let html = panel(&timeline);
+    has(&html, &["Slow WAL", "a second here counts as a minute", lines[0], lines[1]]);
+    preview("alerts-quiet", &html);
+    lines.iter().for_each(|line| _ = run_line(&mut timeline, line));
+    let html = panel(&timeline);
+    has(
+        &html,
+        &[
+            "On n1, an fsync of the WAL takes",
+            "firing since",
+            "class=\"firing",
+            "metrics n1 wal_fsync",
+        ],
+    );
+    assert!(!html.contains(lines[0]), "{html}");
+    preview("alerts-disk", &html);
+}
+
+#[test]
+fn an_alarm_is_in_the_panel_the_headline_and_the_picture() {
+    let mut scenario = Scenario::new(3, 7);
+    scenario.upkeep.quota = Quota(300_000);
+    let (mut timeline, _) = led(scenario);
+    let before = timeline.cursor();
+    run_line(&mut timeline, "load 20/s put --size=4000 --for=20s");
+    let html = panel(&timeline);
+    has(&html, &["NOSPACE", "The alarm is raised for n", "alarm disarm", "go to the moment"]);
+    preview("alerts-full", &html);
+    let full = frame(&timeline);
+    assert_eq!(
+        headline(&timeline, &full, (&[], &Default::default()), 0).headline,
+        Headline::Alarm(AlarmType::NoSpace)
+    );
+    assert!(full.members.iter().any(|view| spoken(Words::EN, view).ends_with("NOSPACE alarm")));
+    timeline.seek(before);
+    assert!(frame(&timeline).alarms.is_empty() && !panel(&timeline).contains("NOSPACE"));
+}
+
+fn random_line(rng: &mut Rng, members: u64) -> String {
+    let (n, client, value) = (1 + rng.below(members), 2 + rng.below(5), rng.below(1000));
+    match rng.below(20) {
+        0..3 => format!("request c1 put k {value} --endpoints=n{n}"),
+        3..6 => format!("request c1 get k --consistency=s --endpoints=n{n}"),
+        6 | 7 => format!("c{client}: lock job --ttl=3"),
+        8 => format!("c{client}: elect boss v{value}"),
+        9 => format!("crash n{n}"),
+        10 | 11 => format!("restart n{n}"),
+        12 => format!("isolate n{n}"),
+        13 => format!("fsync n{n} 200ms"),
+        14 => format!("pause c{client}"),
+        15 => format!("resume c{client}"),
+        16 => format!("request c{client} load 30/s put --keys=2 --for=1s"),
+        17 => format!("restart n{n} --version=3.6"),
+        18 => "run 6s".into(),
+        _ => "heal".into(),
+    }
+}
+
+/// Returns the key that was created first under a name, and how many there are, from the rows of the newest store.
+fn first_key(timeline: &Timeline, name: &str) -> Option<(String, usize)> {
+    let stores = timeline.world().machines().filter_map(|it| Some(it.server.as_ref()?.store()));
+    let rows = stores.max_by_key(|store| store.revision())?.rows();
+    let last: BTreeMap<_, _> = rows.map(|row| (row.kv.key.to_vec(), row)).collect();
+    let live =
+        || last.values().filter(|it| !it.tombstone && it.kv.key.starts_with(name.as_bytes()));
+    let first = live().min_by_key(|row| row.kv.create_revision)?;
+    Some((String::from_utf8_lossy(&first.kv.key).into(), live().count()))
+}
+
+fn numbers(text: &str) -> Vec<u64> {
+    text.split(|sign: char| !sign.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+}
+
+/// Each of these returns the kind of the answer, and whether it's true.
+fn clients_claim(timeline: &Timeline, says: &str) -> (&'static str, bool) {
+    let (world, numbers) = (timeline.world(), numbers(says));
+    let client = numbers.first().and_then(|id| world.client(*id));
+    let waits = |client: &engine::sim::Client, member: Option<&u64>| {
+        let mut asked = client.requests.values().filter(|it| !it.request.is_stream());
+        asked.any(|it| member.is_none_or(|member| it.member == MachineId(*member)))
+    };
+    let queue =
+        [("lock", "job/"), ("election", "boss/")].into_iter().find(|it| says.contains(it.0));
+    if let Some((kind, name)) = queue {
+        let Some((key, all)) = first_key(timeline, name) else { return (kind, false) };
+        // a client prints its key when it learns that it's first
+        let has_printed = |client: &&engine::sim::Client| {
+            client.commands().any(|(_, it)| it.printed().is_some_and(|it| it.text().contains(&key)))
+        };
+        let is_holder = world.clients().find(has_printed).is_none_or(|it| it.id == numbers[0]);
+        return (kind, is_holder && numbers.get(1).map_or(0, |it| *it as usize) == all - 1);
+    }
+    let is_free = first_key(timeline, "job/").or(first_key(timeline, "boss/")).is_none();
+    match client {
+        Some(client) if says.contains("paused") => ("paused", is_free && client.is_paused()),
+        Some(client) => ("waits", is_free && waits(client, numbers.get(1))),
+        None => ("nobody waits", is_free && !world.clients().any(|it| waits(it, None))),
+    }
+}
+
+fn history_claim(timeline: &mut Timeline, says: &str) -> (&'static str, bool) {
+    let (kind, printed) = match says {
+        _ if says.starts_with("not linearizable") => ("no order", "not linearizable"),
+        _ if says.ends_with("it’s linearizable") => ("an order", "linearizable;"),
+        _ if says.contains("too much") => ("too much", "too many"),
+        _ => ("no keys", "there are no operations"),
+    };
+    (
+        kind,
+        run_line(timeline, "history")
+            .to_string()
+            .trim_start_matches("Error: ")
+            .starts_with(printed),
+    )
+}
+
+fn journal_claim(timeline: &Timeline, machine: &Machine, says: &str) -> (&'static str, bool) {
+    let filter = Filter { member: Some(machine.id), level: Level::Warn, text: String::new() };
+    let (setting, all) = (Setting::new(timeline.world()), (usize::MAX, usize::MAX));
+    let mut lines = newest(timeline.moments(), timeline.cursor(), &setting, &filter, all).lines;
+    lines.retain(|line| timeline.now().since(line.at) <= Time::from_ms(10_000));
+    lines.retain(|line| line.moment > machine.started || line.said.level > Level::Warn);
+    let worst = lines.iter().map(|line| line.said.level).max();
+    let Some((_, quoted)) = says.split_once('“') else {
+        return (
+            "no warning",
+            worst.is_none() && machine.is_up() != says.contains("isn’t running"),
+        );
+    };
+    let quoted = quoted.trim_end_matches(['”', '…']);
+    (
+        "logged",
+        lines.iter().any(|it| Some(it.said.level) == worst && it.said.msg.starts_with(quoted)),
+    )
+}
+
+fn metrics_claim(timeline: &Timeline, machine: &Machine, says: &str) -> (&'static str, bool) {
+    let mut monitor = Monitor::new(timeline);
+    monitor.update(timeline);
+    let fires = monitor.alerts(timeline.now()).iter().any(|alert| alert.is_firing());
+    if fires || says.contains("firing") {
+        return ("firing", fires && says.contains("firing") && alarms(timeline.world()).is_empty());
+    }
+    if !machine.is_up() || says.contains("isn’t running") {
+        return ("down", !machine.is_up() && says.contains("isn’t running"));
+    }
+    // the last sample, and the one a second before it
+    let samples = timeline.samples();
+    let last = samples.partition_point(|it| it.at <= timeline.now()) - 1;
+    let [before, after] = [last.saturating_sub(5), last].map(|at| &samples[at]);
+    let [then, now] = [before, after].map(|it| *it.members.get(&machine.id).expect("measured"));
+    let Some(gauges) = now.gauges else { return ("restarted", says.contains("just started")) };
+    let (number, behind) = (
+        numbers(says).get(1).copied().unwrap_or(0),
+        gauges.committed.saturating_sub(gauges.applied),
+    );
+    let per = |sum: u64, count: u64| (sum + count / 2) / count.max(1);
+    let waited = now.counts.waited.since(then.counts.waited).us();
+    let ms = per(waited, 1000 * (now.counts.commits - then.counts.commits));
+    let rate =
+        per((now.counts.puts - then.counts.puts) * 1_000_000, after.at.since(before.at).us());
+    match says {
+        _ if says.contains("watcher") => ("watchers", gauges.slow_watchers as u64 == number),
+        _ if says.contains("applied") => ("behind", behind == number),
+        _ if says.contains("slow commits") => ("slow", ms == number),
+        _ => ("calm", gauges.slow_watchers == 0 && behind < 10 && ms < 150 && rate == number),
+    }
+}
+
+fn versions_claim(timeline: &Timeline, says: &str) -> (&'static str, bool) {
+    let world = timeline.world();
+    let all: BTreeSet<_> = world.machines().map(|it| it.release().version).collect();
+    if says.contains("doesn’t start") {
+        return (
+            "refused",
+            world.machine(MachineId(numbers(says)[0])).is_some_and(|it| !it.is_up()),
+        );
+    }
+    let is_named = all.iter().all(|it| says.contains(it));
+    if says.starts_with("all") {
+        ("one release", is_named && all.len() == 1)
+    } else {
+        ("mixed", is_named && all.len() > 1)
+    }
+}
+
+#[test]
+fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
+    let mut kinds = BTreeSet::new();
+    for seed in 0..24 {
+        let (mut rng, members) = (Rng::stream(seed, "tools", 0), 3 + seed % 2 * 2);
+        let mut lab = Lab::paused(Words::EN, Timeline::new(Scenario::new(members, seed)));
+        // as on the page, what was read for one answer is kept for the next
+        let read = &RefCell::default();
+        lab.run_to_end("run until leader; run 1s");
+        for _ in 0..24 {
+            lab.run_to_end(&random_line(&mut rng, members));
+            lab.run_to_end(&format!("run {}ms", 1 + rng.below(600)));
+            let (frame, timeline) = (lab.frame(), lab.timeline());
+            let member = &frame.members[rng.below(members) as usize];
+            let machine = timeline.world().machine(member.id).expect("it's a member");
+            let seen = Seen {
+                words: Words::EN,
+                timeline,
+                frame: &frame,
+                marks: &[],
+                read,
+                member,
+                machine,
+                study: None,
+            };
+            let says = [Tab::Clients, Tab::History, Tab::Journal, Tab::Metrics, Tab::Versions]
+                .map(|tab| seen.answer(tab).expect("a tool has an answer").text);
+            let claims = [
+                clients_claim(timeline, &says[0]),
+                history_claim(&mut timeline.clone(), &says[1]),
+                journal_claim(timeline, machine, &says[2]),
+                metrics_claim(timeline, machine, &says[3]),
+                versions_claim(timeline, &says[4]),
+            ];
+            for ((kind, is_true), says) in claims.into_iter().zip(&says) {
+                assert!(is_true, "“{says}” is false with seed {seed} at {:?}", timeline.now());
+                kinds.insert(kind);
+            }
+        }
+    }
+    let wanted = "lock,election,paused,waits,nobody waits,no order,an order,no keys,logged,no warning,firing,down,slow,calm,mixed";
+    let missing: Vec<_> = wanted.split(',').filter(|kind| !kinds.contains(kind)).collect();
+    assert_eq!(missing, [""; 0]);
+}

@@ -1,0 +1,205 @@
+//! The panels as HTML, rendered natively from values. With `PANELS_PREVIEW=<folder>`, each panel is also saved there as a page
+//! that can be opened in a browser.
+
+mod alerts;
+mod clients;
+mod journal;
+mod live;
+mod users;
+
+use crate::render::{self, has, preview, render};
+use engine::{
+    base::{MachineId, Name, Time},
+    etcd::{
+        etcdctl::Stream,
+        raft::message::MessageType,
+        server::{RangeRequest, Request},
+    },
+    lab::insight::{
+        journal::{Level, LogLine},
+        why::waiting::Wait,
+    },
+    sim::{Action, Event, PacketKind},
+};
+use std::rc::Rc;
+use web::{
+    explain::{
+        Decision,
+        compare::{Compared, Operand, Value},
+        rule::{Rule, sources},
+    },
+    inspect::{Panel, Tab},
+    present::{
+        cluster::{frame::Role, news::News},
+        scrollback::{FIRST, LineKind, Owed, Scrollback},
+        tools::{
+            inspect::{Header, Options},
+            why::{Cause, Happened, WhyView},
+        },
+    },
+    terminal::{Terminals, TerminalsProps},
+    text::Words,
+};
+use yew::Callback;
+
+#[test]
+fn why_shows_rule_values_log_line_and_causes() {
+    let html = inspector(Tab::Why, Panel::Why(Rc::new(why())), Options::default());
+    has(
+        &html,
+        &[
+            "Vote refused",
+            "last term here",
+            "none",
+            "etcd-io/raft raft.go · Step</a>",
+            "href=\"https://github.com/etcd-io/raft/blob/v3.7.0/raft.go#L",
+            "rel=\"noreferrer\"",
+            "n4 receives MsgVote from n2.",
+            "6.420311 s · moment 1284",
+            "Command: campaign n2",
+            "&gt;",
+        ],
+    );
+    preview("why", &html);
+}
+
+#[test]
+fn a_member_that_is_down_says_what_is_left_of_it() {
+    let html = inspector(Tab::Users, Panel::Down, Options::default());
+    assert!(html.contains("This member isn’t running"));
+}
+
+#[test]
+fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
+    let mut back = Scrollback::default();
+    let command = || LineKind::Command { mistake: None };
+    let put = back.push(command(), "put greeting hello", Some(41));
+    back.push(LineKind::Echo, "crash n1", Some(72));
+    back.push(LineKind::Note(News::Crashed { member: MachineId(1) }), "", Some(72));
+    back.answer(put, LineKind::Output, "OK", Some(60));
+    let typo = back.push(command(), "gte greeting", None);
+    back.mark(typo, 0..3);
+    back.answer(typo, LineKind::Error, "unknown command \"gte\"; did you mean get?", None);
+    let parts = [(Stream::Log, "{}\n"), (Stream::Out, "[]\n"), (Stream::Err, "Error: no\n")];
+    let parts = parts.map(|(stream, text)| (stream, text.into())).to_vec();
+    let listed = back.push(command(), "get x", Some(78));
+    let printed = LineKind::Printed { parts, exit: 4 };
+    back.answer(listed, printed, "[]\nError: no\n", Some(79));
+    let [slow, slower] = ["get greeting", "get b"].map(|text| back.push(command(), text, Some(80)));
+    let owed = |block, member| {
+        let left = Some(("4.2 s".to_string(), Some("84.0 s".to_string())));
+        let then = vec!["put c 3".to_string()];
+        Owed { block, member, left, load: None, keeps_running: false, has_turn: None, then }
+    };
+    let props = TerminalsProps {
+        suggestion: "put color blue".into(),
+        words: Words::EN,
+        open: vec![FIRST],
+        back,
+        pending: vec![owed(slow, Some(MachineId(2))), owed(slower, None)],
+        paused: true,
+        playhead: None,
+        complete: Callback::from(|_| Default::default()),
+        on: Callback::noop(),
+    };
+    let html = render::<Terminals>(props);
+    has(
+        &html,
+        &[
+            "line command",
+            "line echo",
+            "line error",
+            "<mark class=\"mistake\">gte</mark> greeting",
+            "<details class=\"client-log\"><summary translate=\"yes\">the client’s log",
+            "<div class=\"stdout\"><pre>[]</pre></div><div class=\"stderr\"><pre>Error: no</pre></div><div class=\"exit\">exit 4</div>",
+            "n1 crashed.",
+            "waiting for n2, but the clock",
+            "waiting for a connection, but the clock",
+            "gives up in 4.2 s (84.0 s at this speed)",
+            "run to the answer",
+            "cancel",
+        ],
+    );
+    preview("terminal", &html);
+}
+
+fn inspector(tab: Tab, panel: Panel, options: Options) -> String {
+    let (name, role, term) = (name(4), Role::Leader, 3);
+    let (id, member) = (name.machine.expect("it is on one"), name.id);
+    let header = Header { id, member, role, term };
+    render::inspector(header, tab, panel, options)
+}
+
+/// Returns the name of the member on this machine.
+fn name(machine: u64) -> Name {
+    Name { id: machine, machine: (machine > 0).then_some(MachineId(machine)) }
+}
+
+fn received(kind: MessageType, from: u64, to: u64) -> Happened {
+    let [from, to] = [from, to].map(|id| engine::sim::Peer::Member(MachineId(id)));
+    let event = Event::Deliver { packet: 1, from, to, kind: PacketKind::Raft(kind) };
+    Happened { event, action: None, peer: Name::default() }
+}
+
+fn cause(moment: u32, at: u64, happened: Happened, skipped: usize) -> Cause {
+    Cause { moment, at: Time(at), happened, decided: None, silence: None, skipped, origin: false }
+}
+
+fn why() -> WhyView {
+    let campaign = Happened {
+        event: Event::Act { action: 0, request: None },
+        action: Some(Action::Campaign { member: MachineId(2) }),
+        peer: Name::default(),
+    };
+    WhyView {
+        member: engine::base::NOWHERE,
+        names: Default::default(),
+        questions: Vec::new(),
+        asked: None,
+        moment: 1284,
+        at: Time(6_420_311),
+        happened: received(MessageType::Vote, 2, 4),
+        decisions: vec![Decision {
+            member: MachineId(4),
+            rule: Rule::Of("VoteRejected"),
+            again: engine::lab::script::Clause::NoLeader,
+            compared: vec![
+                Compared {
+                    name: Operand::LastTermHere,
+                    value: Value::Plain("3".into()),
+                    with: Some((">", Value::Plain("2".into()), Operand::LastTermCandidate)),
+                },
+                Compared { name: Operand::VotedFor, value: Value::Member(0), with: None },
+            ],
+            log: vec![LogLine {
+                level: Level::Info,
+                logger: Some("raft"),
+                caller: "etcdserver/zap_raft.go:77",
+                msg: "4 [logterm: 3, index: 27, vote: 0] rejected MsgVote from 2 \
+                      [logterm: 2, index: 24] at term 4"
+                    .into(),
+                fields: Vec::new(),
+            }],
+            cites: sources("VoteRejected", engine::base::Release::NEWEST),
+        }],
+        causes: vec![
+            cause(1201, 6_402_001, received(MessageType::PreVoteResp, 1, 2), 0),
+            Cause { origin: true, ..cause(1180, 6_384_500, campaign, 34) },
+        ],
+        before: Some(1250),
+        after: None,
+        waiting: Some(vec![
+            Wait::Fsync { member: MachineId(4), from: 29, to: 29 },
+            Wait::Client {
+                client: 1,
+                request: Request::Range(RangeRequest {
+                    key: b"color"[..].into(),
+                    ..RangeRequest::default()
+                }),
+                member: MachineId(2),
+                down: false,
+                left_ms: 4120,
+            },
+        ]),
+    }
+}

@@ -15,7 +15,7 @@ fn has(what: &str) -> String {
     format!("!!document.querySelector('{what}')")
 }
 
-fn says(what: &str, text: &str) -> String {
+fn has_text(what: &str, text: &str) -> String {
     format!(
         "[...document.querySelectorAll('{what}')].some(it => it.textContent.includes({}))",
         Value::from(text)
@@ -31,7 +31,7 @@ async fn opened(site: &Site, address: &str) -> Answer<Browser> {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_remote_gives_the_whole_class_and_shows_every_result() -> Answer {
+async fn a_remote_control_steps_through_the_class_and_shows_every_result() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.viewport(HALL.0).await?;
     browser.prefers(Scheme::Light, true).await?;
@@ -98,7 +98,7 @@ async fn homework_on_a_teachers_own_lesson_comes_back_with_its_ticks() -> Answer
         student
             .until(&format!(
                 "{} && {}",
-                says(".lesson header", "Homework"),
+                has_text(".lesson header", "Homework"),
                 has(".goal:not(.done)")
             ))
             .await?;
@@ -113,9 +113,9 @@ async fn homework_on_a_teachers_own_lesson_comes_back_with_its_ticks() -> Answer
         teacher.open("about:blank").await?;
         teacher.open(&format!("{}{answer}", site.url)).await?;
         teacher
-            .until(&format!("{} && {}", says(".lesson header", "Homework"), has(".goal.done")))
+            .until(&format!("{} && {}", has_text(".lesson header", "Homework"), has(".goal.done")))
             .await?;
-        assert_eq!(teacher.eval(&says(".goal", "Solved with “Show me”")).await?, is_shown);
+        assert_eq!(teacher.eval(&has_text(".goal", "Solved with “Show me”")).await?, is_shown);
         student.assert_quiet().await?;
     }
     teacher.assert_quiet().await
@@ -130,8 +130,8 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
     click(&browser, "Lessons").await?;
-    browser.until(&says(".way-on", "Chapter 2 · step 3 of 5")).await?;
-    browser.until(&says(".chapters details[open]", "Keys have a past")).await?;
+    browser.until(&has_text(".way-on", "Chapter 2 · step 3 of 5")).await?;
+    browser.until(&has_text(".chapters details[open]", "Keys have a past")).await?;
     browser.assert_no_barriers("the course").await?;
     click(&browser, "Continue").await?;
     browser.until("location.hash === '#lesson=04-deleted.3'").await?;
@@ -139,11 +139,11 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.until(&has(".seek")).await?;
     browser.eval("document.querySelector('.seek').focus()").await?;
     browser.driver.active_element().await?.send_keys("when is a WAL segment deleted").await?;
-    browser.until(&says(".catalogue li:first-child", "When a segment is deleted")).await?;
+    browser.until(&has_text(".catalogue li:first-child", "When a segment is deleted")).await?;
     browser.eval("document.querySelector('.catalogue button').click()").await?;
     browser.until("location.hash === '#lesson=25-segments.4'").await?;
     browser.eval("location.hash = '#lesson=16-leases.3'").await?;
-    browser.until(&says(".lesson h2", "Xline")).await?;
+    browser.until(&has_text(".lesson h2", "Xline")).await?;
     browser.assert_quiet().await
 }
 
@@ -153,12 +153,12 @@ async fn two_buttons_show_a_programs_mistake_in_your_own_cluster() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     show(&browser, "programs").await?;
     click(&browser, "1. Set it up").await?;
-    browser.until(&says(".beliefs", "web/a = c2, web/b = c2")).await?;
+    browser.until(&has_text(".beliefs", "web/a = c2, web/b = c2")).await?;
     browser.until("document.querySelectorAll('.programs .here').length === 2").await?;
-    assert_eq!(browser.eval(&says(".programs .here", "for range alive")).await?, true);
+    assert_eq!(browser.eval(&has_text(".programs .here", "for range alive")).await?, true);
     click(&browser, "2. Cut c2 off for 8 s").await?;
-    browser.until(&says(".say h1", "program A on c2 believes isn’t true")).await?;
-    browser.until(&says(".programs section:nth-child(2) .beliefs", "web/b = c2")).await?;
+    browser.until(&has_text(".say h1", "program A on c2 believes isn’t true")).await?;
+    browser.until(&has_text(".programs section:nth-child(2) .beliefs", "web/b = c2")).await?;
     browser.assert_no_barriers("programs").await?;
     browser.assert_quiet().await
 }

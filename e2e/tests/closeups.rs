@@ -8,7 +8,7 @@ use e2e::{
 };
 use serde_json::json;
 
-async fn says(browser: &Browser, selector: &str, text: &str) -> Answer {
+async fn until_text(browser: &Browser, selector: &str, text: &str) -> Answer {
     browser
         .until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')"))
         .await
@@ -20,11 +20,11 @@ fn revision(number: u32) -> String {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn read_at_is_dragged_and_moved_by_arrows_and_sends_no_request() -> Answer {
+async fn the_read_at_slider_moves_by_drag_and_arrows_and_sends_no_request() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; put color red; del color; put color gold; run 200ms").await?;
     show(&browser, "key-index").await?;
-    says(&browser, ".say h1", "At revision 5, color was gold.").await?;
+    until_text(&browser, ".say h1", "At revision 5, color was gold.").await?;
     let moment = browser.eval("window.lab.state().moment").await?;
     for (kind, at) in
         [("mousePressed", 5), ("mouseMoved", 4), ("mouseMoved", 3), ("mouseReleased", 3)]
@@ -36,13 +36,13 @@ async fn read_at_is_dragged_and_moved_by_arrows_and_sends_no_request() -> Answer
             json!({ "type": kind, "x": place[0], "y": place[1], "button": "left", "buttons": 1 });
         browser.cdp("Input.dispatchMouseEvent", event).await?;
     }
-    says(&browser, ".say h1", "At revision 3, color was red.").await?;
+    until_text(&browser, ".say h1", "At revision 3, color was red.").await?;
     browser
         .until("document.querySelector('.prompt input').placeholder.includes('get color --rev=3')")
         .await?;
     browser.eval(&format!("{}.focus()", revision(3))).await?;
     browser.press("ArrowRight").await?;
-    says(&browser, ".say h1", "At revision 4, color didn’t exist.").await?;
+    until_text(&browser, ".say h1", "At revision 4, color didn’t exist.").await?;
     assert_eq!(browser.eval("window.lab.state().moment").await?, moment);
     browser.assert_quiet().await
 }
@@ -92,19 +92,19 @@ async fn a_click_opens_an_entry_a_record_and_a_bucket() -> Answer {
 async fn a_leader_that_is_cut_off_asks_for_pre_votes() -> Answer {
     let (_site, browser) = led(5, 44).await?;
     show(&browser, "raft").await?;
-    says(&browser, ".say h1", "is the leader").await?;
+    until_text(&browser, ".say h1", "is the leader").await?;
     let leader =
         browser.eval("window.lab.state().members.find(m => m.role === 'leader').id").await?;
     browser.press(&leader.to_string()).await?;
     run(&browser, "isolate leader; run 6s").await?;
-    says(&browser, ".say h1", "asks whether it could win").await?;
-    says(&browser, ".part-picture", "1 granted, 3 needed").await?;
+    until_text(&browser, ".say h1", "asks whether it could win").await?;
+    until_text(&browser, ".part-picture", "1 granted, 3 needed").await?;
     browser.assert_quiet().await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_wal_is_there_as_etcd_dump_logs_prints_it() -> Answer {
+async fn the_wal_is_shown_as_etcd_dump_logs_prints_it() -> Answer {
     let (_site, browser) = led(1, 41).await?;
     run(&browser, "put greeting hello").await?;
     show(&browser, "wal").await?;
@@ -112,7 +112,7 @@ async fn the_wal_is_there_as_etcd_dump_logs_prints_it() -> Answer {
     let id =
         "[...document.querySelectorAll('.details td')].find(it => it.textContent === 'header.ID')";
     let id = browser.eval(&format!("{id}.parentElement.lastChild.textContent")).await?;
-    says(
+    until_text(
         &browser,
         ".details",
         &format!("header:<ID:{} > put:<key:", id.as_str().expect("a number")),

@@ -50,7 +50,7 @@ async fn leader(browser: &Browser) -> Answer<u64> {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_leader_appears_without_a_word_from_the_visitor() -> Answer {
+async fn a_leader_is_elected_without_any_input() -> Answer {
     let (site, browser) = page().await?;
     browser.until(LEADER).await?;
     browser.assert_quiet().await?;
@@ -73,7 +73,7 @@ async fn put_and_get_print_what_etcdctl_prints() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_is_typed_into_the_terminal_is_answered_there() -> Answer {
+async fn the_terminal_answers_typed_commands() -> Answer {
     let (_site, browser) = page().await?;
     browser.until(LEADER).await?;
     type_line(&browser, "put colour blue").await?;
@@ -85,7 +85,7 @@ async fn what_is_typed_into_the_terminal_is_answered_there() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_write_whose_leader_died_says_so_and_does_not_happen() -> Answer {
+async fn a_write_whose_leader_died_fails_and_is_not_applied() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     ok(&browser, "run 1s").await?;
     let old = leader(&browser).await?;
@@ -166,7 +166,7 @@ async fn going_back_and_forth_gives_the_same_digest() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_shared_link_brings_the_same_world_and_a_broken_one_says_where() -> Answer {
+async fn a_shared_link_restores_the_world_and_a_broken_one_names_the_error() -> Answer {
     let (site, browser) = led(3, 25).await?;
     ok(&browser, "put a 1").await?;
     ok(&browser, "run 500ms").await?;

@@ -24,7 +24,7 @@ async fn opened(language: &str) -> Answer<(Site, Browser)> {
 /// step.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_newcomer_finds_their_way() -> Answer {
+async fn a_newcomer_takes_a_lesson_uses_the_sandbox_and_shares_a_link() -> Answer {
     let (site, browser) = opened("en").await?;
     click(&browser, "Lessons").await?;
     browser.until("!!document.querySelector('.way-on button')").await?;
@@ -71,7 +71,7 @@ async fn a_newcomer_finds_their_way() -> Answer {
 /// A slide or a course page embeds a step, turns the pages, and is notified of the current step.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn another_page_shows_a_step() -> Answer {
+async fn a_step_can_be_embedded_in_another_page() -> Answer {
     let site = Site::plain(e2e::dist());
     for (width, height) in [(800, 580), (640, 360)] {
         let browser = Browser::start().await?;

@@ -23,9 +23,9 @@ async fn the_page_works_in_webkitgtk() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn in_chromium_the_same_digests() -> Answer {
+async fn scenarios_have_the_same_digests_in_chromium() -> Answer {
     let (_site, browser) = lab::led(5, 7).await?;
-    scenarios_end_where_the_list_says(&browser).await
+    check_scenario_digests(&browser).await
 }
 
 async fn works_in(engine: Engine, name: &str) -> Answer {
@@ -36,7 +36,7 @@ async fn works_in(engine: Engine, name: &str) -> Answer {
     browser.assert_quiet().await?;
     lab::lead(&browser, &site, 5, 7).await?;
     story::lost_write(&browser, name).await?;
-    scenarios_end_where_the_list_says(&browser).await?;
+    check_scenario_digests(&browser).await?;
     browser.assert_quiet().await?;
     browser.open(&e2e::single_file()).await?;
     browser.until(lab::READY).await?;
@@ -45,7 +45,7 @@ async fn works_in(engine: Engine, name: &str) -> Answer {
 }
 
 /// Runs the scripts whose digests `engine/tests/digests.rs` checks natively. The results must be the same.
-async fn scenarios_end_where_the_list_says(browser: &Browser) -> Answer {
+async fn check_scenario_digests(browser: &Browser) -> Answer {
     let mut seen = 0;
     for entry in fs::read_dir(e2e::root().join("engine/tests/scenarios"))? {
         let script = entry?.path();

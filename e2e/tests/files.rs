@@ -78,7 +78,7 @@ impl Etcd {
 
 #[tokio::test]
 #[ignore = "needs dist/, a browser and an etcd: cargo xtask test"]
-async fn a_real_etcd_goes_on_with_a_disk_from_here_and_the_page_opens_what_it_wrote() -> Answer {
+async fn a_real_etcd_starts_from_an_exported_disk_and_the_page_opens_the_result() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     for line in ["put color blue", "put shape round", "del shape", "put color red", "run 1s"] {
         run(&browser, line).await?;
@@ -142,7 +142,7 @@ async fn a_real_etcd_goes_on_with_a_disk_from_here_and_the_page_opens_what_it_wr
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_disk_from_here_is_looked_at_and_nonsense_is_refused() -> Answer {
+async fn an_exported_disk_can_be_inspected_and_invalid_files_are_refused() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let dropped = |name: &str, text: &str| {
         format!(

@@ -203,7 +203,7 @@ async fn the_cursor_is_in_the_field_of_a_question() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn why_begins_with_the_rule_and_neither_rewinds_nor_pauses() -> Answer {
+async fn the_why_panel_begins_with_the_rule_and_neither_rewinds_nor_pauses() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put a 1; run 1s").await?;
     browser.eval("window.lab.play()").await?;

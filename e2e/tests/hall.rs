@@ -30,7 +30,7 @@ async fn press(browser: &Browser, key: &str) -> Answer<(usize, String, u64, u64)
 }
 
 /// Returns true if an element is there, and all of it is in sight.
-async fn is_seen(browser: &Browser, selector: &str) -> Answer<bool> {
+async fn is_visible(browser: &Browser, selector: &str) -> Answer<bool> {
     let seen = format!(
         "(it => !!it && (({{ x, y, width, height }}) => [y + 4, y + height - 4].every(y =>
             it.contains(document.elementFromPoint(x + width / 2, y))))(it.getBoundingClientRect()))
@@ -41,7 +41,7 @@ async fn is_seen(browser: &Browser, selector: &str) -> Answer<bool> {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_remote_gives_a_whole_lesson_and_shows_every_result() -> Answer {
+async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Answer {
     let lesson = written("en").remove(0);
     let text =
         std::fs::read_to_string(e2e::root().join(format!("static/lessons/en/{}.md", lesson.name)))?;
@@ -58,10 +58,10 @@ async fn a_remote_gives_a_whole_lesson_and_shows_every_result() -> Answer {
             break;
         }
         assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
-        let has_result = is_seen(&browser, ".choice-row.true").await?;
-        bets.extend((!has_result && is_seen(&browser, ".predict").await?).then_some(step));
+        let has_result = is_visible(&browser, ".choice-row.true").await?;
+        bets.extend((!has_result && is_visible(&browser, ".predict").await?).then_some(step));
         results.extend(has_result.then_some(step));
-        solved.extend(is_seen(&browser, ".goal.done").await?.then_some(step));
+        solved.extend(is_visible(&browser, ".goal.done").await?.then_some(step));
         walked.extend((has_result && done > 0).then_some(done));
     }
     bets.dedup();
@@ -74,7 +74,7 @@ async fn a_remote_gives_a_whole_lesson_and_shows_every_result() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_remote_goes_through_three_stories_and_back() -> Answer {
+async fn a_remote_control_steps_through_three_stories_and_back() -> Answer {
     let (_site, browser) = opened("hall").await?;
     run(&browser, "run until leader").await?;
     browser.press("PageDown").await?;
@@ -94,23 +94,23 @@ async fn a_remote_goes_through_three_stories_and_back() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_remote_works_after_a_command_and_the_text_is_one_key_away() -> Answer {
+async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> Answer {
     let (_site, browser) = opened("lesson=01-three-machines.2").await?;
     browser.until("!!document.querySelector('.predict')").await?;
     choose(&browser, "Presentation mode").await?;
     browser.until("location.hash === '#lesson=01-three-machines.2&hall'").await?;
     for is_shown in [true, false] {
         press(&browser, "n").await?;
-        assert_eq!(is_seen(&browser, ".prose").await?, is_shown);
+        assert_eq!(is_visible(&browser, ".prose").await?, is_shown);
     }
     press(&browser, "/").await?;
     type_line(&browser, "get color").await?;
-    assert!(is_seen(&browser, ".prompt:focus-within").await?);
+    assert!(is_visible(&browser, ".prompt:focus-within").await?);
     browser.press("PageDown").await?;
     browser.until("!!document.querySelector('.choice-row.true')").await?;
     // back to the bet, and then to the step before
     assert_eq!(press(&browser, "PageUp").await?.0, 2);
-    assert!(is_seen(&browser, ".see").await?);
+    assert!(is_visible(&browser, ".see").await?);
     assert_eq!(press(&browser, "PageUp").await?.0, 1);
     choose(&browser, "Presentation mode").await?;
     let mode = "[location.hash, document.querySelector('.page').currentCSSZoom < 2]";

@@ -41,7 +41,7 @@ async fn a_write_is_followed_on_the_map_of_the_member() -> Answer {
 /// Opens a log with several segments, and lets the power fail at one of etcd's failpoints, chosen in the dialog.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn segments_are_looked_at_and_power_fails_before_a_sync() -> Answer {
+async fn segments_can_be_inspected_and_power_can_fail_before_a_sync() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "cluster 3 --seed=7 --segment-size-bytes=2000 --snapshot-count=20").await?;
     run(&browser, "run until leader").await?;
@@ -100,7 +100,7 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_lock_is_held_twice_and_a_fence_keeps_the_work() -> Answer {
+async fn fencing_protects_the_work_when_a_lock_is_held_twice() -> Answer {
     let (_site, browser) = led(3, 4).await?;
     let broken = "!document.querySelector('.checks').innerText.includes('rules hold')";
     for (fence, lost) in [(false, true), (true, false)] {

@@ -17,7 +17,7 @@ const LINES: &str = "[...document.querySelectorAll('.journal .entry')].map(e => 
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_journal_of_a_slow_disk_tells_what_happened_in_order() -> Answer {
+async fn the_journal_of_a_slow_disk_lists_its_events_in_order() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "run 2s").await?;
     let leader = browser.eval(LEADER).await?;

@@ -30,7 +30,7 @@ async fn reload(browser: &Browser, site: &Site) -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_hours_work_is_there_whatever_comes_after_it() -> Answer {
+async fn a_long_run_stays_stored_whatever_is_opened_next() -> Answer {
     let (site, browser) = led(3, 7).await?;
     for round in 0..5 {
         run(&browser, &format!("put work {round}")).await?;
@@ -63,7 +63,7 @@ async fn an_hours_work_is_there_whatever_comes_after_it() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn work_on_ones_own_files_asks_before_it_goes() -> Answer {
+async fn the_page_asks_before_it_discards_work_on_your_own_files() -> Answer {
     let (_site, browser) = led(1, 7).await?;
     run(&browser, "put a 1").await?;
     assert_eq!(browser.eval(MAY_LEAVE).await?, true, "what can be brought back needs no question");
@@ -214,7 +214,7 @@ async fn warns(browser: &Browser, says: &str) -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_browser_that_keeps_nothing_gets_a_warning_and_a_question() -> Answer {
+async fn a_browser_without_storage_gets_a_warning_and_a_question() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     let block = "for (const name of ['localStorage', 'sessionStorage'])
         Object.defineProperty(window, name, { get() { throw new DOMException('no', 'SecurityError') } })";

@@ -9,7 +9,7 @@ const TWO_FRAMES: &str =
     "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(() => f(true))))";
 
 /// Opens the page with its clock stopped, a cluster of this size and seed, a leader, and a put.
-async fn asked(members: u32, seed: u32) -> Answer<(Site, Browser)> {
+async fn paused_after_a_put(members: u32, seed: u32) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(READY).await?;
@@ -99,8 +99,8 @@ async fn playhead(browser: &Browser) -> Answer<(f64, f64)> {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_election_and_a_put_are_drawn_and_a_click_tells_of_a_message() -> Answer {
-    let (_site, browser) = asked(3, 41).await?;
+async fn an_election_and_a_put_are_drawn_and_a_click_describes_a_message() -> Answer {
+    let (_site, browser) = paused_after_a_put(3, 41).await?;
     for _ in 0..2 {
         click(&browser, ".lanes-tools [aria-label='Zoom out']").await?;
     }
@@ -132,7 +132,7 @@ async fn an_election_and_a_put_are_drawn_and_a_click_tells_of_a_message() -> Ans
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_playhead_is_dragged_and_the_wheel_zooms_at_the_pointer() -> Answer {
-    let (_site, browser) = asked(3, 42).await?;
+    let (_site, browser) = paused_after_a_put(3, 42).await?;
     let now = number(&browser, "window.lab.state().time_us").await?;
     let (x, y) = playhead(&browser).await?;
     mouse(&browser, "mousePressed", (x, y)).await?;
@@ -161,7 +161,7 @@ async fn the_playhead_is_dragged_and_the_wheel_zooms_at_the_pointer() -> Answer 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_keyboard_chooses_messages_goes_to_them_and_zooms() -> Answer {
-    let (_site, browser) = asked(3, 43).await?;
+    let (_site, browser) = paused_after_a_put(3, 43).await?;
     let head = number(&browser, "window.lab.state().moment").await?;
     browser.eval("document.querySelector('.chart').focus()").await?;
     key(&browser, "ArrowLeft").await?;
@@ -194,8 +194,8 @@ async fn the_keyboard_chooses_messages_goes_to_them_and_zooms() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_saved_file_is_an_svg_of_its_own() -> Answer {
-    let (_site, browser) = asked(5, 44).await?;
+async fn the_saved_file_is_a_standalone_svg() -> Answer {
+    let (_site, browser) = paused_after_a_put(5, 44).await?;
     run(&browser, "put '<b>&' x").await?;
     run(&browser, "partition n1 n2 | n3 n4 n5").await?;
     run(&browser, "run 100ms").await?;
@@ -239,7 +239,7 @@ async fn the_saved_file_is_an_svg_of_its_own() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn lanes_fit_every_size_and_follow_the_playhead() -> Answer {
-    let (_site, browser) = asked(5, 45).await?;
+    let (_site, browser) = paused_after_a_put(5, 45).await?;
     for line in [
         "partition n1 n2 | n3 n4 n5",
         "run 300ms",

@@ -71,7 +71,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
 /// After a bet, the cluster shows what happens. The answers are marked only after that.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_outcome_of_a_bet_is_seen_to_happen() -> Answer {
+async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     // a step that shows a close-up keeps it
     for (step, picture) in
@@ -97,7 +97,7 @@ async fn the_outcome_of_a_bet_is_seen_to_happen() -> Answer {
 /// The button to the next step stays in its place and visible in every window size, and so do the controls of the cluster.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_way_on_is_always_in_sight() -> Answer {
+async fn the_next_button_is_always_visible() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
@@ -187,7 +187,7 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
 /// Opening two lessons in a row doesn't replace the reader's saved work with the first lesson's cluster.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_a_reader_had_outlives_every_lesson() -> Answer {
+async fn the_readers_own_run_survives_opening_several_lessons() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put precious work").await?;
     for lesson in [0, 2] {
@@ -224,7 +224,7 @@ async fn what_a_reader_had_outlives_every_lesson() -> Answer {
 /// every language.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn whoever_looks_something_up_comes_back_to_their_work() -> Answer {
+async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&format!("{}#lesson=02-one-slow-disk.5&lang=en", site.url)).await?;
     browser.until("!!document.querySelector('.lesson .goal')").await?;
@@ -282,7 +282,7 @@ async fn a_goal_is_not_reached_any_more_when_its_history_is_gone() -> Answer {
 /// If readers go to the next page while another language is loading, they continue there in the new language.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_page_is_turned_while_another_language_is_on_its_way() -> Answer {
+async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&format!("{}#lesson=07-taken-back.2", site.url)).await?;
     browser.until("!!document.querySelector('.lesson')").await?;
@@ -300,7 +300,7 @@ async fn a_page_is_turned_while_another_language_is_on_its_way() -> Answer {
 /// If the lessons can't be loaded, the dialog says so. Its button tries again, and then the catalogue appears.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn lessons_that_do_not_arrive_are_asked_for_again() -> Answer {
+async fn lessons_that_fail_to_load_are_requested_again() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(READY).await?;
@@ -316,7 +316,7 @@ async fn lessons_that_do_not_arrive_are_asked_for_again() -> Answer {
 /// A link to a missing step opens the lesson's last step, and a link to a missing lesson opens the catalogue.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_link_to_what_is_not_there_leads_near_it() -> Answer {
+async fn a_link_to_a_missing_step_or_lesson_opens_the_nearest_page() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&format!("{}#lesson=07-taken-back.99", site.url)).await?;
     browser.until("!!document.querySelector('.lesson .dot:last-child[aria-current]')").await?;

@@ -160,7 +160,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_rule_that_is_off_is_named_and_what_it_breaks_is_proven() -> Answer {
+async fn a_rule_that_is_off_is_named_and_its_violation_is_shown() -> Answer {
     let (site, browser) = led(3, 54).await?;
     run(&browser, "run 1s").await?;
     menu(&browser, "Safety rules").await?;

@@ -25,7 +25,7 @@ async fn give(browser: &Browser, kind: &str, fill: &str) -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_archive_with_several_things_lets_one_choose() -> Answer {
+async fn an_archive_with_several_items_offers_a_choice() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let fill = format!("data.items.add(new File([new Uint8Array({})], 'class.zip'))", json!(CLASS));
     give(&browser, "drop", &fill).await?;
@@ -58,7 +58,7 @@ async fn a_folder_can_be_dropped() -> Answer {
 /// In an exercise about a broken promise, the banner would give the answer away.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_lesson_can_keep_a_broken_promise_to_itself() -> Answer {
+async fn a_quiet_lesson_hides_the_banner_of_a_broken_promise() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let lab = "run until leader; run 1s; rule check-quorum off; isolate leader; run 10s; run 1s";
     for (quiet, told) in [("", true), ("quiet: yes", false)] {

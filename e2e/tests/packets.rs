@@ -44,7 +44,7 @@ async fn no_animation_outlives_its_packet() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_stage_of_another_size_keeps_its_packets() -> Answer {
+async fn resizing_the_stage_keeps_its_packets() -> Answer {
     let (_site, browser) = flying().await?;
     browser.eval("window.lab.pause()").await?;
     two_frames(&browser).await?;

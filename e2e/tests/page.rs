@@ -8,7 +8,7 @@ const RUNS: &str =
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn starts_without_a_word_and_asks_nobody() -> Answer {
+async fn the_page_starts_with_an_empty_console_and_no_request_to_another_site() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(RUNS).await?;
@@ -21,7 +21,7 @@ async fn starts_without_a_word_and_asks_nobody() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn works_below_any_path() -> Answer {
+async fn the_page_works_below_any_path() -> Answer {
     let (site, browser) = (Site::below("/some/sub/path/"), Browser::start().await?);
     browser.open(&site.url).await?;
     browser.until(RUNS).await?;
@@ -52,7 +52,7 @@ async fn the_single_file_runs_from_the_disk_alone() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn no_serious_barrier_in_any_size_or_scheme() -> Answer {
+async fn the_page_has_no_serious_accessibility_barrier_in_any_size_or_scheme() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
         browser.viewport(viewport).await?;
@@ -94,7 +94,7 @@ async fn without_webassembly_the_page_says_what_it_needs() -> Answer {
 /// The build contains neither the paths of libraries' sources nor the path of this checkout.
 #[test]
 #[ignore = "needs dist/: cargo xtask test"]
-fn what_is_shipped_does_not_tell_where_it_was_built() {
+fn shipped_files_contain_no_build_paths() {
     let home = std::env::home_dir().expect("there is one").join(".cargo");
     let root = e2e::root().canonicalize().expect("it is there");
     let mut files = 0;

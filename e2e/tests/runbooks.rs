@@ -34,7 +34,7 @@ fn shows(text: &str) -> String {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_full_database_is_seen_everywhere_and_repaired_by_the_runbook() -> Answer {
+async fn a_full_database_is_shown_everywhere_and_the_runbook_repairs_it() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     let lines: Vec<&str> = NO_SPACE.lines().collect();
@@ -86,7 +86,7 @@ const WATCH_BLOCKS: &str = "(() => { let last = performance.now(); window.longes
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn long_lines_give_way_and_end_with_ctrl_c_or_are_refused() -> Answer {
+async fn long_lines_keep_the_page_responsive_and_end_with_ctrl_c_or_are_refused() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     browser.eval(WATCH_BLOCKS).await?;

@@ -57,7 +57,7 @@ const TROUBLE: &str = "(() => {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn nothing_lies_over_anything_in_any_window() -> Answer {
+async fn nothing_overlaps_in_any_window_size() -> Answer {
     let (_site, browser) = led(1, 7).await?;
     let windows = [(1920, 1080), (1280, 720), (800, 580), (640, 360), (390, 844), (320, 180)];
     let mut trouble = Vec::new();
@@ -191,7 +191,7 @@ async fn a_hostile_link_of_any_kind_leaves_the_page_usable() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_a_reload_or_a_link_took_away_comes_back() -> Answer {
+async fn a_run_can_be_restored_after_a_reload_or_a_link() -> Answer {
     let (site, browser) = led(3, 7).await?;
     run(&browser, "put precious work").await?;
     let mine = browser.eval("window.lab.text()").await?;
@@ -245,7 +245,7 @@ async fn the_focus_is_given_back_and_a_link_that_cannot_be_copied_is_shown() -> 
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn nothing_that_comes_up_moves_the_cluster() -> Answer {
+async fn notices_do_not_shift_the_cluster_on_the_screen() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put a 1").await?;
     let places = "[...document.querySelectorAll('.stage .member')].map(it => it.getAttribute('transform')).join()";

@@ -12,7 +12,7 @@ use thirtyfour::{By, Key};
 /// Write, crash the leader, write again. What happened to my write, and may I repeat it?
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_became_of_my_write_when_the_leader_was_gone() -> Answer {
+async fn the_page_explains_a_write_that_was_sent_after_the_leader_crashed() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
@@ -25,7 +25,7 @@ async fn what_became_of_my_write_when_the_leader_was_gone() -> Answer {
 /// The same story with the keyboard only.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_same_by_keyboard() -> Answer {
+async fn a_write_after_a_leader_crash_is_explained_by_keyboard() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put greeting hello").await?;
     let leader = browser
@@ -77,7 +77,7 @@ async fn two(browser: &Browser) -> Answer<(u64, u64)> {
 /// The second story with the keyboard. It ends at the card with the lost write and the answer that its client got.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_was_lost_by_keyboard() -> Answer {
+async fn a_lost_write_is_explained_by_keyboard() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let (leader, _) = two(&browser).await?;
     let others: Vec<String> =
@@ -102,7 +102,7 @@ async fn what_was_lost_by_keyboard() -> Answer {
 /// The third story with the keyboard. It ends at the proof.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn who_was_disturbed_by_keyboard() -> Answer {
+async fn a_disruption_without_pre_vote_is_explained_by_keyboard() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     let (leader, other) = two(&browser).await?;
     let isolate = format!("isolate n{other}");
@@ -117,7 +117,7 @@ async fn who_was_disturbed_by_keyboard() -> Answer {
 /// Split, write on both sides, heal. Which write was lost, and what answer did its client get?
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_was_lost_when_the_network_was_healed() -> Answer {
+async fn the_page_explains_a_write_that_was_lost_when_the_network_healed() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
@@ -158,7 +158,7 @@ async fn what_was_lost_when_the_network_was_healed() -> Answer {
 /// Turn PreVote off, isolate, heal. Which member was disturbed, and by which?
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn who_was_disturbed_when_one_came_back_without_asking_first() -> Answer {
+async fn the_page_explains_a_disruption_by_a_member_without_pre_vote() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
@@ -186,7 +186,7 @@ async fn who_was_disturbed_when_one_came_back_without_asking_first() -> Answer {
 /// A click does what its label says, and does it only once.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_click_leaves_the_keyboard_where_it_was_and_a_double_click_is_one() -> Answer {
+async fn a_click_keeps_the_focus_and_a_double_click_counts_once() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     let said = |line: &str| {
         format!(

@@ -72,7 +72,7 @@ async fn each_answer_stands_under_its_own_command() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_terminal_is_widened_and_its_keys_are_a_shells() -> Answer {
+async fn the_terminal_can_be_widened_and_has_the_keys_of_a_shell() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     let width = "document.querySelector('.terminal-place').clientWidth";
@@ -105,7 +105,7 @@ async fn the_terminal_is_widened_and_its_keys_are_a_shells() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_load_goes_on_while_others_type_and_ends_with_what_it_took() -> Answer {
+async fn a_load_runs_beside_other_commands_and_ends_with_its_summary() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     browser.eval("window.lab.run('run 1s')").await?;

@@ -13,7 +13,7 @@ use thirtyfour::By;
 const GO_ON: &str = "(document.querySelector('.tour .primary') ?? document.querySelector('.stage .follower .halo'))";
 
 /// Returns the tour's text as soon as the tour waits for the visitor again.
-async fn said(browser: &Browser) -> Answer<String> {
+async fn tour_text(browser: &Browser) -> Answer<String> {
     browser.until(&format!("{GO_ON} && {GO_ON}.innerText !== 'Skip ahead'")).await?;
     let text = browser.eval("document.querySelector('.tour .more').innerText").await?;
     Ok(text.as_str().unwrap_or_default().to_string())
@@ -43,14 +43,14 @@ async fn shows(browser: &Browser, element: &str, text: &str) -> Answer {
 async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Answer {
     let mut sentences = Vec::new();
     for (element, shown) in SEEN {
-        sentences.push(said(browser).await?);
+        sentences.push(tour_text(browser).await?);
         press(browser).await?;
         // passing time can be skipped; on a busy machine the result may be there already
         browser.eval("window.lab.pause()").await?;
         if browser.eval(&format!("{GO_ON}.innerText === 'Skip ahead'")).await? == true {
             press(browser).await?;
         }
-        sentences.push(said(browser).await?);
+        sentences.push(tour_text(browser).await?);
         shows(browser, element, shown).await?;
         press(browser).await?;
         // on a busy machine, the next stop isn't drawn at once
@@ -104,12 +104,12 @@ const OTHERWISE: [&str; 6] = [
 /// The tour notices if the visitor does something in another way, and never stays at a stop that's been reached.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_tour_goes_on_whatever_is_done_instead() -> Answer {
+async fn the_tour_continues_after_unexpected_actions() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "cluster 5 --seed=7").await?;
     browser.eval("document.querySelector('.door').click()").await?;
     for (lines, (element, _)) in OTHERWISE.into_iter().zip(SEEN) {
-        said(&browser).await?;
+        tour_text(&browser).await?;
         let leader = "window.lab.state().members.filter(m => m.role === 'leader').map(m => 'n' + m.id).at(-1) ?? ''";
         let leader = browser.eval(leader).await?;
         for line in lines.replace('*', leader.as_str().unwrap_or_default()).split("; ") {
@@ -149,7 +149,7 @@ async fn the_tour_can_be_taken_by_keyboard_alone() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn no_barrier_stands_in_the_way_of_a_newcomer() -> Answer {
+async fn the_tour_has_no_accessibility_barrier() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     for viewport in Viewport::ALL {
         browser.viewport(viewport).await?;
@@ -166,7 +166,7 @@ async fn no_barrier_stands_in_the_way_of_a_newcomer() -> Answer {
     choose(&browser, "Keys and help").await?;
     let begin = browser.driver.find(By::XPath("//dialog//button[.='Take the tour']")).await?;
     begin.click().await?;
-    said(&browser).await?;
+    tour_text(&browser).await?;
     for viewport in Viewport::ALL {
         browser.viewport(viewport).await?;
         browser.assert_no_barriers(&format!("tour at {viewport:?}")).await?;
@@ -176,7 +176,7 @@ async fn no_barrier_stands_in_the_way_of_a_newcomer() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn no_barrier_in_what_lies_over_the_page_or_stands_in_its_place() -> Answer {
+async fn dialogs_and_fallback_screens_have_no_accessibility_barrier() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put a 1").await?;
     run(&browser, "rule pre-vote off").await?;
@@ -207,7 +207,7 @@ async fn no_barrier_in_what_lies_over_the_page_or_stands_in_its_place() -> Answe
 /// Screen reader users hear what matters, at a pace that they can follow.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn what_is_read_aloud_is_calm() -> Answer {
+async fn screen_readers_get_few_announcements() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     browser
         .eval(

@@ -44,7 +44,7 @@ async fn go_back_until(browser: &Browser, what: &str) -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_click_opens_a_member_and_each_deed_is_a_command() -> Answer {
+async fn a_click_opens_a_member_and_each_action_is_a_command() -> Answer {
     let (_site, browser) = led(3, 31).await?;
     level::member(&browser, 2).await?;
     assert_eq!(text(&browser, ".crumbs [aria-current]").await?, "n2");
@@ -58,7 +58,7 @@ async fn a_click_opens_a_member_and_each_deed_is_a_command() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn why_names_rule_log_line_and_a_cause_that_the_visitor_knows() -> Answer {
+async fn the_why_panel_names_the_rule_the_log_line_and_a_known_cause() -> Answer {
     let (_site, browser) = led(3, 32).await?;
     // before that, its member knows no leader, and the put would have to wait for one
     run(&browser, "run 500ms").await?;
@@ -142,7 +142,7 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn no_serious_barrier_in_any_state() -> Answer {
+async fn no_state_has_a_serious_accessibility_barrier() -> Answer {
     let (_site, browser) = led(5, 39).await?;
     run(&browser, "put greeting hello").await?;
     barriers(&browser, "after a put").await?;

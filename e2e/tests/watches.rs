@@ -25,7 +25,7 @@ fn under(command: &str) -> String {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_watch_goes_on_while_others_are_typed_and_survives_its_member() -> Answer {
+async fn a_watch_runs_beside_other_commands_and_survives_its_member() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     type_line(&browser, "watch greeting --endpoints=n1,n2,n3").await?;

@@ -11,7 +11,7 @@ use serde_json::json;
 use std::time::Duration;
 
 /// Waits until an element has this text. Studies take a while on a busy machine.
-async fn says(browser: &Browser, selector: &str, text: &str) -> Answer {
+async fn until_text(browser: &Browser, selector: &str, text: &str) -> Answer {
     let found = format!(
         "!!document.querySelector({})?.textContent.includes({})",
         json!(selector),
@@ -32,7 +32,7 @@ const WRITE: &str = "request c2 put color red";
 async fn curve(browser: &Browser, flags: &str, story: &str, outcome: &str) -> Answer<Vec<u64>> {
     run(browser, &format!("cluster {flags} --seed=7 --client-latency=10ms..10ms; run until leader; run 1s; {story}")).await?;
     type_line(browser, &format!("decided {outcome}")).await?;
-    says(browser, ANSWER, "the odds jump from").await?;
+    until_text(browser, ANSWER, "the odds jump from").await?;
     let path = browser.eval("document.querySelector('.curve path').getAttribute('d')").await?;
     let heights = path
         .as_str()
@@ -54,12 +54,12 @@ async fn a_write_is_safe_once_a_follower_has_it_and_the_jump_shows_a_run_that_lo
     let (site, browser) = led(3, 7).await?;
     let story = format!("{WRITE} --endpoints=n1; run 27ms; isolate n1; run 4s; heal; run 2s");
     assert_one_jump(&curve(&browser, "3", &story, "key color = red").await?, 100);
-    says(&browser, ".study b", "n2: ").await?;
+    until_text(&browser, ".study b", "n2: ").await?;
     browser.assert_no_barriers("the odds").await?;
     browser.shots("odds").await?;
     press(&browser, ".curve .jump").await?;
-    says(&browser, ".difference", "only happens in your run").await?;
-    says(&browser, ".difference", "n2: ").await?;
+    until_text(&browser, ".difference", "only happens in your run").await?;
+    until_text(&browser, ".difference", "n2: ").await?;
     assert_eq!(browser.eval("document.querySelectorAll('.twin .member').length").await?, 3);
     let fits = "[...document.querySelectorAll('.canvas')].every(it => Math.abs(it.clientWidth - it.firstChild.clientWidth) < 3)";
     browser.until(fits).await?;
@@ -72,7 +72,7 @@ async fn a_write_is_safe_once_a_follower_has_it_and_the_jump_shows_a_run_that_lo
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn four_more_stories_turn_where_they_must() -> Answer {
+async fn the_odds_of_four_stories_jump_at_the_expected_moment() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let red = "key color = red";
     for (flags, story, outcome, end, turn) in [
@@ -94,7 +94,7 @@ async fn four_more_stories_turn_where_they_must() -> Answer {
         ),
     ] {
         assert_one_jump(&curve(&browser, flags, &story, outcome).await?, end);
-        says(&browser, ".study", turn).await?;
+        until_text(&browser, ".study", turn).await?;
     }
     browser.assert_quiet().await
 }
@@ -107,12 +107,12 @@ async fn acting_in_the_past_keeps_the_future_and_a_click_brings_it_back() -> Ans
     let digest = browser.eval("window.lab.digest()").await?;
     run(&browser, "seek 1700ms").await?;
     type_line(&browser, "crash n2").await?;
-    says(&browser, ".branch[aria-current]", "2 crash n2").await?;
+    until_text(&browser, ".branch[aria-current]", "2 crash n2").await?;
     run(&browser, "run 1s").await?;
     press(&browser, ".branches .compare").await?;
-    says(&browser, ".difference", "only happens in your run").await?;
+    until_text(&browser, ".difference", "only happens in your run").await?;
     press(&browser, ".branch").await?;
-    says(&browser, ".side.second", "2 crash n2").await?;
+    until_text(&browser, ".side.second", "2 crash n2").await?;
     assert_eq!(browser.eval("window.lab.digest()").await?, digest);
     click(&browser, "End the comparison").await?;
     browser.until("!document.querySelector('.twin')").await?;
@@ -124,15 +124,15 @@ async fn acting_in_the_past_keeps_the_future_and_a_click_brings_it_back() -> Ans
 async fn a_study_can_be_cancelled_and_a_bar_opens_one_of_its_runs() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     type_line(&browser, "odds 10000 --for=1h leader").await?;
-    says(&browser, ANSWER, "Trying other seeds").await?;
+    until_text(&browser, ANSWER, "Trying other seeds").await?;
     click(&browser, "Cancel").await?;
     type_line(&browser, "odds 40 --do=\"crash leader\" until leader").await?;
-    says(&browser, ANSWER, "Half of the runs take at most 1.").await?;
-    says(&browser, "#terminal", "median").await?;
+    until_text(&browser, ANSWER, "Half of the runs take at most 1.").await?;
+    until_text(&browser, "#terminal", "median").await?;
     browser.assert_no_barriers("a histogram").await?;
     browser.shots("histogram").await?;
     press(&browser, ".bars button").await?;
-    says(&browser, ".branch[aria-current]", "2 reseed").await?;
+    until_text(&browser, ".branch[aria-current]", "2 reseed").await?;
     run(&browser, "expect role n4 down; expect leader; expect term > 2").await?;
     browser.assert_quiet().await
 }
@@ -154,7 +154,7 @@ async fn the_single_file_has_workers_and_a_page_without_them_gets_the_same_answe
         browser.eval(&format!("window.lab.pause(); {workers}")).await?;
         run(&browser, "cluster 3 --seed=7; run until leader; crash n1").await?;
         type_line(&browser, "odds 30 --for=5s leader n2").await?;
-        says(&browser, ANSWER, "of the runs end that way").await?;
+        until_text(&browser, ANSWER, "of the runs end that way").await?;
         assert_eq!(browser.eval("window.answers").await?, answers);
         results.push(browser.eval("document.querySelector('.bars').textContent").await?);
     }
@@ -167,7 +167,7 @@ async fn the_single_file_has_workers_and_a_page_without_them_gets_the_same_answe
 async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     type_line(&browser, "soak --rule read-index=off").await?;
-    says(&browser, ANSWER, "of 200 random runs broke a rule").await?;
+    until_text(&browser, ANSWER, "of 200 random runs broke a rule").await?;
     press(&browser, "a.smallest").await?;
     browser.until("window.lab.state().violations[0]?.property === 'linearizable reads'").await?;
     run(
@@ -177,11 +177,11 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
     .await?;
     run(&browser, "get a --endpoints=n3 --consistency=s").await?;
     show(&browser, "history").await?;
-    says(&browser, ".verdict", "Not linearizable").await?;
+    until_text(&browser, ".verdict", "Not linearizable").await?;
     browser.assert_no_barriers("a history").await?;
     run(&browser, "cluster 3; run until leader; load 20/s mix --keys=1 --clients=3 --for=1s")
         .await?;
-    says(&browser, ".verdict b", "Linearizable").await?;
+    until_text(&browser, ".verdict b", "Linearizable").await?;
     assert_eq!(browser.eval("document.querySelectorAll('.history .instant').length").await?, 12);
     browser.shots("history").await?;
     browser.assert_quiet().await
@@ -189,7 +189,7 @@ async fn the_smallest_failure_opens_from_its_link_and_a_stale_read_has_no_order(
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn why_and_the_journal_set_breakpoints_that_stop_the_clock() -> Answer {
+async fn the_why_panel_and_the_journal_set_breakpoints_that_stop_the_clock() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "crash n1; run until became-leader").await?;
     why(&browser).await?;
@@ -205,7 +205,7 @@ async fn why_and_the_journal_set_breakpoints_that_stop_the_clock() -> Answer {
     run(&browser, "seek 2500ms").await?;
     for stop in ["logged became pre-candidate", "happened became-leader"] {
         browser.eval("window.lab.play()").await?;
-        says(&browser, "#terminal", &format!("stopped at the breakpoint {stop}")).await?;
+        until_text(&browser, "#terminal", &format!("stopped at the breakpoint {stop}")).await?;
         browser.until("!window.lab.state().playing").await?;
         run(&browser, "breakpoint off").await?;
         run(&browser, "breakpoint happened became-leader").await?;

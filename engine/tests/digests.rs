@@ -4,7 +4,7 @@
 use std::path::Path;
 
 #[test]
-fn five_scenarios_end_where_the_list_says() {
+fn five_scenarios_end_with_their_recorded_digests() {
     let differences = crate::scenarios::differences();
     if std::env::var_os("UPDATE").is_some() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios");

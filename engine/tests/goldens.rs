@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 #[test]
-fn goldens() {
+fn every_golden_prints_its_recorded_output() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/goldens");
     let mut files: Vec<PathBuf> =
         fs::read_dir(&folder).expect("the folder is there").map(|e| e.unwrap().path()).collect();

@@ -8,6 +8,6 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn five_scenarios_end_where_the_list_says() {
+fn five_scenarios_end_with_their_recorded_digests() {
     assert_eq!(scenarios::differences(), []);
 }

@@ -11,7 +11,7 @@ fn check(cases: &[(&str, &[&str])]) {
 }
 
 #[test]
-fn the_signs_of_the_lab_stay_words() {
+fn the_shell_passes_the_labs_operators_on_as_words() {
     check(&[
         ("a=n1; partition $a | n2 && cut $a -> n2", &["partition n1 | n2", "cut n1 -> n2"]),
         ("expect commit >= $((3 + 4)); export n1", &["expect commit >= 7", "export n1"]),

@@ -43,7 +43,7 @@ fn endless_and_huge_things_are_stopped() {
 const WORK_MAX: usize = 13;
 
 #[test]
-fn long_work_gives_way() {
+fn long_work_yields_between_slices() {
     for (text, stdout) in [
         ("seq 100000 | sort | wc -l", "100000\n"),
         ("seq 50000 | grep 7 | sed s/7/x/g | awk '{print $1}' | cut -c1 | uniq | tail -1", "4\n"),
@@ -58,7 +58,7 @@ fn long_work_gives_way() {
 }
 
 #[test]
-fn nothing_is_accepted_and_then_ignored() {
+fn unsupported_options_are_refused_instead_of_ignored() {
     let lines = "set -C ¦ set -o posix ¦ bash -n -c true ¦ exec > log ¦ echo a 3> f ¦ echo $! ¦ echo $SECONDS ¦ \
         echo $[1] ¦ echo $((--i)) ¦ echo $((08)) ¦ echo ${#a:-b} ¦ echo ${a/b/&} ¦ echo $'\\xff' ¦ echo > $none ¦ \
         break ¦ exit x ¦ unset -f a ¦ export A -n ¦ alias a ¦ read a ¦ [ a = a ¦ command -v ls ¦ sudo -b true ¦ \
@@ -81,7 +81,7 @@ fn nothing_is_accepted_and_then_ignored() {
 }
 
 #[test]
-fn nothing_runs_without_the_guard_that_was_asked_for() {
+fn nothing_runs_without_the_requested_guard() {
     assert!(run("set -eC\nput a 1").lines.is_empty());
     assert!(run("set -e\ntrap 'put b 1' EXIT\nput a 1").lines.is_empty());
 }

@@ -75,7 +75,7 @@ fn literal(code: &mut std::str::Chars) -> Option<String> {
 const A_SENTENCE: usize = 4;
 
 #[test]
-fn the_engine_speaks_chinese() {
+fn the_engines_messages_are_printed_in_chinese() {
     let words = Words::parse("zh-Hans", &web::text::chinese()).expect("the words are whole");
     let mut timeline = Timeline::new(Scenario::new(3, 7));
     let (mut english, mut said) = (Vec::new(), 0);

@@ -94,7 +94,7 @@ fn each_answer_stands_under_its_own_command() {
 }
 
 /// Returns the lines after the line `before`: commands and answers as text, hints and suggestions by kind.
-fn said_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
+fn lines_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
     let new = lab.scrollback.lines().iter().filter(|line| Some(line.id) > before);
     let shown = new.map(|line| match &line.kind {
         LineKind::Hint(hint) => format!("{hint:?}"),
@@ -105,7 +105,7 @@ fn said_after(lab: &Lab, before: Option<u64>) -> Vec<String> {
 }
 
 #[test]
-fn a_request_comes_after_what_was_typed_before_it_and_a_deed_does_not() {
+fn a_request_waits_for_earlier_commands_and_an_action_does_not() {
     let mut lab = led();
     let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.play();
@@ -117,7 +117,7 @@ fn a_request_comes_after_what_was_typed_before_it_and_a_deed_does_not() {
         ["put a 2", "put a 3", "get a"]
     );
     play_to_the_answers(&mut lab);
-    let said = said_after(&lab, before);
+    let said = lines_after(&lab, before);
     let commands: Vec<&str> =
         said.iter().map(String::as_str).filter(|line| !["OK", ""].contains(line)).collect();
     assert_eq!(commands, ["put a 1", "latency 10ms", "put a 2", "put a 3", "get a", "a\n3"]);
@@ -133,7 +133,7 @@ fn commands_typed_while_paused_run_in_the_order_typed() {
         lines.into_iter().for_each(|line| lab.type_line(FIRST, line));
         assert_eq!(lab.timeline().now(), began, "the clock is paused");
         lab.type_line(FIRST, "run 1ms");
-        let said = said_after(&lab, before);
+        let said = lines_after(&lab, before);
         let commands: Vec<_> = said.iter().filter(|line| lines.contains(&line.as_str())).collect();
         assert_eq!(commands, lines);
         assert!(
@@ -148,7 +148,7 @@ fn a_run_after_a_request_needs_no_running_clock() {
     let mut lab = led();
     let (began, before) = (lab.timeline().now(), lab.scrollback.lines().last().map(|it| it.id));
     lab.type_line(FIRST, "put color blue; run 200ms");
-    assert_eq!(said_after(&lab, before), ["put color blue", "OK", "run 200ms"]);
+    assert_eq!(lines_after(&lab, before), ["put color blue", "OK", "run 200ms"]);
     assert!(!lab.playback.playing && lab.timeline().now().since(began) > Time::from_ms(200));
 }
 
@@ -186,11 +186,11 @@ fn questions_and_unknown_words_are_looked_up_and_keep_their_error() {
 }
 
 #[test]
-fn help_me_is_help() {
+fn typing_help_me_prints_the_help() {
     let mut lab = led();
     let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "help me");
-    assert!(said_after(&lab, before)[1].contains("How to type commands"));
+    assert!(lines_after(&lab, before)[1].contains("How to type commands"));
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_crash_in_one_of_two_runs_is_a_difference_at_once() {
 }
 
 #[test]
-fn what_etcdctl_leaves_unsaid_stands_under_its_answer() {
+fn hints_follow_the_output_of_etcdctl() {
     for (line, expected) in [
         ("put name Anna Lee", &["put name Anna Lee", "OK", "Ignored(\"Lee\")"][..]),
         ("get nobody", &["get nobody", "NoKey"]),
@@ -216,7 +216,7 @@ fn what_etcdctl_leaves_unsaid_stands_under_its_answer() {
         let before = lab.scrollback.lines().last().map(|line| line.id);
         lab.type_line(FIRST, line);
         play_to_the_answers(&mut lab);
-        assert_eq!(said_after(&lab, before), expected);
+        assert_eq!(lines_after(&lab, before), expected);
     }
 }
 
@@ -225,13 +225,13 @@ fn a_mistake_offers_the_line_that_was_meant() {
     let mut lab = led();
     let before = lab.scrollback.lines().last().map(|line| line.id);
     lab.type_line(FIRST, "set color blue");
-    let said = said_after(&lab, before);
+    let said = lines_after(&lab, before);
     assert_eq!(said.last().map(String::as_str), Some("instead: put color blue"));
     assert!(!said.iter().any(|line| line.contains("did you mean")), "{said:?}: only once");
 }
 
 #[test]
-fn who_waits_for_a_lock_and_who_has_it_is_told_apart() {
+fn the_holder_of_a_lock_is_distinguished_from_its_waiters() {
     let mut lab = led();
     lab.type_line(FIRST, "lock job");
     lab.type_line(1, "lock job");
@@ -250,7 +250,7 @@ fn who_waits_for_a_lock_and_who_has_it_is_told_apart() {
 }
 
 #[test]
-fn running_to_an_answer_ends_as_it_began() {
+fn running_to_an_answer_restores_the_playback_state() {
     for playing in [false, true] {
         let mut lab = led();
         lab.type_line(FIRST, "crash n2");
@@ -276,7 +276,7 @@ fn running_to_an_answer_ends_as_it_began() {
 }
 
 #[test]
-fn a_watch_in_one_terminal_hears_what_another_writes_and_ends_with_its_terminal() {
+fn a_watch_gets_writes_from_another_terminal_and_ends_with_its_own() {
     let mut lab = led();
     lab.open_terminal();
     let beside = *lab.terminals.last().expect("there is the first at least");
@@ -303,7 +303,7 @@ fn a_watch_in_one_terminal_hears_what_another_writes_and_ends_with_its_terminal(
 
 /// The page sleeps until the next event is due. If the visitor stops time meanwhile, it stops at the right moment.
 #[test]
-fn time_stops_where_the_room_is() {
+fn pausing_during_a_sleep_stops_at_the_elapsed_time() {
     let mut lab = led();
     lab.play();
     let start = lab.timeline().now();
@@ -355,7 +355,7 @@ fn a_read_that_is_behind_says_so() {
 }
 
 #[test]
-fn time_stops_where_entries_are_dropped() {
+fn playback_can_pause_when_entries_are_dropped() {
     let mut lab = led();
     let leader = lab.frame().leader().expect("one leads").id;
     let others = lab.frame().ids(false).into_iter().filter(|id| *id != leader);
@@ -374,7 +374,7 @@ fn time_stops_where_entries_are_dropped() {
 }
 
 #[test]
-fn what_is_typed_finds_the_clock_as_it_was() {
+fn a_typed_cluster_command_keeps_the_clock_paused() {
     let mut lab = led();
     lab.type_line(FIRST, "cluster 5 --seed=3");
     assert!(!lab.playback.playing);

@@ -56,7 +56,7 @@ fn lost(view: &LanesView) -> impl Iterator<Item = (&Line, Loss)> {
 }
 
 #[test]
-fn an_election_is_bands_and_votes() {
+fn an_election_is_drawn_as_bands_and_votes() {
     let (timeline, leader) = led(Scenario::new(3, 7));
     let view = whole(&timeline);
     assert_eq!(view.lanes.len(), 4, "the terminal and three members");
@@ -106,7 +106,7 @@ fn a_request_lasts_from_its_command_to_its_answer() {
 }
 
 #[test]
-fn lost_messages_end_where_and_why_they_were_lost() {
+fn lost_messages_end_at_their_loss_and_show_its_reason() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     let others: Vec<MachineId> = MachineId::first(3).filter(|id| *id != leader).collect();
     let start = timeline.now();
@@ -142,7 +142,7 @@ fn lost_messages_end_where_and_why_they_were_lost() {
 }
 
 #[test]
-fn what_flies_ends_at_now_and_what_is_held_waits() {
+fn messages_in_flight_end_at_the_present_and_held_ones_wait() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     let other = MachineId::first(3).find(|id| *id != leader).unwrap();
     act(&mut timeline, &format!("hold {leader} {other}"));
@@ -190,7 +190,7 @@ fn a_partition_ends_with_its_last_cut_link() {
 }
 
 #[test]
-fn the_index_grows_as_if_it_were_made_anew_and_a_fork_takes_back() {
+fn an_updated_index_equals_a_rebuilt_one_even_after_a_fork() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     let mut grown = Spans::new(&timeline);
     let script = ["put a 1", "isolate n1", "put b 2", "crash n2", "heal", "restart n2", "put c 3"];
@@ -219,7 +219,7 @@ fn the_index_grows_as_if_it_were_made_anew_and_a_fork_takes_back() {
 }
 
 #[test]
-fn members_come_listen_vote_and_leave() {
+fn a_lane_shows_a_member_joining_as_a_learner_voting_and_leaving() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     let gone = MachineId::first(3).find(|id| *id != leader).unwrap();
     run(&mut timeline, 6000); // etcd wants a cluster that has been well for a while
@@ -248,7 +248,7 @@ fn members_come_listen_vote_and_leave() {
 }
 
 #[test]
-fn a_view_of_much_is_thinned_and_says_so() {
+fn a_crowded_view_is_thinned_and_says_so() {
     let mut timeline = Timeline::new(Scenario::new(9, 3));
     timeline.advance(MS(60_000));
     let all = whole(&timeline);
@@ -282,7 +282,7 @@ fn the_pointer_finds_the_line_below_it() {
 }
 
 #[test]
-fn a_message_in_full_names_cause_and_decisions() {
+fn the_details_of_a_message_name_its_cause_and_decisions() {
     let (mut timeline, _) = led(Scenario::new(3, 7));
     let start = timeline.now();
     act(&mut timeline, "put greeting hello");
@@ -435,7 +435,7 @@ fn nothing_is_drawn_outside_of_the_picture() {
 }
 
 #[test]
-fn the_panel_is_a_picture_or_tables_and_tells_of_the_chosen_message() {
+fn the_panel_shows_a_picture_or_tables_and_describes_the_chosen_message() {
     let timeline = eventful();
     let view = view(&timeline, timeline.now().since(MS(2000)), timeline.now());
     let detail = view.lines.first().map(|line| Detail::new(&timeline, line, WORDS));

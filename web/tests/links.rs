@@ -33,7 +33,7 @@ const CHANGES: [Change; 3] = [
 ];
 
 #[test]
-fn kept_runs_come_to_the_same() {
+fn kept_runs_of_earlier_releases_end_with_the_same_state() {
     let mut count = 0;
     let files =
         fs::read_dir("tests/kept").expect("it is there").map(|file| file.expect("a file").path());
@@ -87,7 +87,7 @@ fn keys_of(timeline: &Timeline) -> String {
 /// Prints runs of this version for a file of its own in `kept/`: `cargo test -p web new_runs -- --ignored --nocapture`.
 #[test]
 #[ignore = "makes new lines for kept/"]
-fn new_runs() {
+fn new_runs_are_printed_for_the_kept_folder() {
     use engine::base::encoding::json::Object;
     let runs = [
         ("colour", "run until leader; put color blue; crash n1; run until leader; get color"),

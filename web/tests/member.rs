@@ -186,7 +186,7 @@ fn every_step_has_a_rule_and_a_place_in_each_release() {
 }
 
 #[test]
-fn a_story_uses_your_key_and_one_after_the_other_your_cluster() {
+fn stories_use_your_key_and_run_one_after_another_in_your_cluster() {
     let mut lab = lab(newest(3, 4));
     lab.run_to_end("run until leader; put /shop/door open");
     for idea in ideas() {

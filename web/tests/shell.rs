@@ -144,7 +144,7 @@ fn runbooks_paste_with_prompts_and_invisible_characters() {
 }
 
 #[test]
-fn long_lines_give_way_and_keep_their_order() {
+fn long_lines_yield_and_keep_their_order() {
     for (line, end) in [
         ("seq 50000 | sort | wc -l", "50000"),
         ("for i in {1..99}; do heal; done", "heal"),

@@ -44,7 +44,7 @@ fn typed(text: &str) -> Vec<(String, i32, [String; 2])> {
         directions::Part::Typed(it) => {
             Some((it.line, it.exit, [outline(&it.stdout), outline(&it.stderr)]))
         }
-        directions::Part::Told(..) => None,
+        directions::Part::Direction(..) => None,
     });
     typed.collect()
 }

@@ -181,7 +181,7 @@ impl Session {
             "(switch endpoint)" => self.endpoint = self.machine(&line["to"]),
             "" => http::compare(self, line)?,
             "(loop)" => self.repeat(line)?,
-            "Watch.Watch" => self.say(line)?,
+            "Watch.Watch" => self.send_on_watch(line)?,
             "Lease.LeaseKeepAlive" if line.get("stream").is_some() => self.keep_alive(line)?,
             // a learner refuses these two services before they begin, as it refuses a list of leases
             _ if (api.starts_with("Lock.") || api.starts_with(ELECTION))

@@ -15,7 +15,7 @@ mod theirs;
 
 use crate::printed_like::Known;
 use ours::Ours;
-use side::{Player, Side, Told};
+use side::{LineResult, Player, Side};
 use std::collections::BTreeSet;
 use theirs::Theirs;
 
@@ -49,7 +49,7 @@ fn play(name: &str, text: &str) {
     let real = History::of(&mut Theirs::start(), &steps);
     let (seed, ours) = nearest(&real, &steps);
     println!("\n{name}, as with seed {seed}\n     real      ours");
-    for (step, (theirs, ours)) in steps.iter().zip(real.told.iter().zip(&ours.told)) {
+    for (step, (theirs, ours)) in steps.iter().zip(real.results.iter().zip(&ours.results)) {
         println!("{:>9} {:>9}  {step}", seconds(theirs), seconds(ours));
         if is_same(theirs, ours) {
             print!("{}", shown("", theirs));
@@ -87,14 +87,14 @@ const STREAMS: &str = "a peer has one connection here, and no streams and probes
 #[derive(Default)]
 struct History {
     /// The result of each step.
-    told: Vec<Told>,
+    results: Vec<LineResult>,
     /// The members' log lines at level warning or above.
     logged: BTreeSet<String>,
 }
 
 impl History {
     fn of(side: &mut impl Side, steps: &[&str]) -> History {
-        History { told: Player::play(side, steps), logged: side.logged() }
+        History { results: Player::play(side, steps), logged: side.logged() }
     }
 }
 
@@ -120,17 +120,17 @@ const SEEDS: u64 = 1000;
 
 /// Counts the steps with equal results.
 fn equal(real: &History, ours: &History) -> usize {
-    real.told.iter().zip(&ours.told).filter(|(theirs, ours)| is_same(theirs, ours)).count()
+    real.results.iter().zip(&ours.results).filter(|(theirs, ours)| is_same(theirs, ours)).count()
 }
 
-fn seconds(told: &Told) -> String {
-    match told.took.as_secs_f64() {
+fn seconds(result: &LineResult) -> String {
+    match result.took.as_secs_f64() {
         0.0 => String::new(),
         seconds => format!("{seconds:.3} s"),
     }
 }
 
-fn is_same(theirs: &Told, ours: &Told) -> bool {
+fn is_same(theirs: &LineResult, ours: &LineResult) -> bool {
     let known = Known::default();
     theirs.exit == ours.exit
         && known.is_like(&theirs.stdout, &ours.stdout, true)
@@ -147,10 +147,10 @@ fn late_once(stderr: &str) -> String {
 }
 
 /// Returns the new lines of a result, to print below its step.
-fn shown(whose: &str, told: &Told) -> String {
-    let exit = (told.exit != 0).then(|| format!("exit {}", told.exit));
+fn shown(whose: &str, result: &LineResult) -> String {
+    let exit = (result.exit != 0).then(|| format!("exit {}", result.exit));
     let lines: Vec<&str> =
-        told.stdout.lines().chain(told.stderr.lines()).chain(exit.as_deref()).collect();
+        result.stdout.lines().chain(result.stderr.lines()).chain(exit.as_deref()).collect();
     let mut out = String::new();
     for (at, line) in lines.iter().enumerate() {
         let error = line.split_once("\"attempt\":").map_or(*line, |(_, error)| error);

@@ -1,6 +1,6 @@
 //! The simulated cluster. The lines of a drill are commands of the lab.
 
-use super::side::{Process, Side, Told, logged};
+use super::side::{LineResult, Process, Side, logged};
 use crate::lines::real::with_endpoints;
 use engine::{
     base::{MachineId, Time},
@@ -39,9 +39,9 @@ impl Ours {
         with_endpoints(&line, "127.0.0.1:23791,127.0.0.1:23792,127.0.0.1:23793")
     }
 
-    fn told(output: &Output, took: Time) -> Told {
+    fn result(output: &Output, took: Time) -> LineResult {
         let printed = output.printed.clone().unwrap_or_default();
-        Told {
+        LineResult {
             exit: output.exit().into(),
             stdout: printed.stdout(),
             stderr: printed.stderr(),
@@ -51,10 +51,10 @@ impl Ours {
 }
 
 impl Side for Ours {
-    fn run(&mut self, line: &str) -> Told {
+    fn run(&mut self, line: &str) -> LineResult {
         let began = self.timeline.now();
         let output = run_line(&mut self.timeline, &Ours::typed(line));
-        Ours::told(&output, self.timeline.now() - began)
+        Ours::result(&output, self.timeline.now() - began)
     }
 
     fn beside(&mut self, line: &str) {
@@ -68,8 +68,8 @@ impl Side for Ours {
         }
     }
 
-    fn ends(&mut self) -> Vec<Told> {
-        let mut told = Vec::new();
+    fn ends(&mut self) -> Vec<LineResult> {
+        let mut results = Vec::new();
         for (began, waiting) in std::mem::take(&mut self.beside) {
             let output = loop {
                 match finish(&self.timeline, &waiting) {
@@ -79,9 +79,9 @@ impl Side for Ours {
                 assert!(self.timeline.now() < began + PATIENCE, "{waiting:?} does not end");
             };
             let end = self.timeline.moments().iter().find(|moment| waiting.ended_in(moment));
-            told.push(Ours::told(&output, end.expect("it has ended").at - began));
+            results.push(Ours::result(&output, end.expect("it has ended").at - began));
         }
-        told
+        results
     }
 
     fn action(&mut self, line: &str) {

@@ -8,11 +8,11 @@ use std::{collections::BTreeSet, time::Duration};
 /// A cluster of three with an etcdctl, and with room for a fourth member.
 pub trait Side {
     /// Runs a line of etcdctl to its end.
-    fn run(&mut self, line: &str) -> Told;
+    fn run(&mut self, line: &str) -> LineResult;
     /// Starts a line of etcdctl that runs while the drill continues.
     fn beside(&mut self, line: &str);
     /// Returns the results of those lines, in the order in which they started.
-    fn ends(&mut self) -> Vec<Told>;
+    fn ends(&mut self) -> Vec<LineResult>;
     /// Runs an action on the cluster, written in the command language.
     fn action(&mut self, line: &str);
     /// Returns the state of a machine's process.
@@ -44,7 +44,7 @@ pub enum Process {
 
 /// The result of a line.
 #[derive(Clone, Default)]
-pub struct Told {
+pub struct LineResult {
     pub exit: i32,
     pub stdout: String,
     pub stderr: String,
@@ -64,56 +64,56 @@ const ACTIONS: [&str; 7] = ["kill", "start", "pause", "resume", "wipe", "fsync",
 
 impl<S: Side> Player<'_, S> {
     /// Plays the lines of a drill and returns the result of each. Before the first line, n1 is the leader.
-    pub fn play(side: &mut S, lines: &[&str]) -> Vec<Told> {
+    pub fn play(side: &mut S, lines: &[&str]) -> Vec<LineResult> {
         let ids = Ids::of(&side.run("member list -w json --hex").stdout);
         let mut player = Player { side, ids, term: 0 };
         player.line("move-leader {1}");
         player.side.action("run 1s");
         let roles = player.roles();
         assert!(roles.starts_with("n1 leads"), "the leadership was not moved: {roles}");
-        let (mut told, mut open) = (Vec::new(), Vec::new());
+        let (mut results, mut open) = (Vec::new(), Vec::new());
         for (at, line) in lines.iter().enumerate() {
             if let Some(line) = line.strip_suffix(" &") {
                 let line = player.ids.typed(line);
                 player.side.beside(&line);
                 open.push(at);
-                told.push(Told::default());
+                results.push(LineResult::default());
                 continue;
             }
             let ended = player.line(line);
-            told.push(ended);
+            results.push(ended);
             if *line == "wait" {
                 for (at, ended) in open.drain(..).zip(player.side.ends()) {
-                    told[at] = player.masked(ended);
+                    results[at] = player.masked(ended);
                 }
             }
         }
         assert!(open.is_empty(), "what runs beside a drill is waited for");
-        told
+        results
     }
 
-    fn line(&mut self, line: &str) -> Told {
+    fn line(&mut self, line: &str) -> LineResult {
         let began = self.side.now();
         match line.split(' ').next().unwrap_or_default() {
-            "wait" => Told::default(),
-            "roles" => Told { stdout: self.roles(), ..Told::default() },
+            "wait" => LineResult::default(),
+            "roles" => LineResult { stdout: self.roles(), ..LineResult::default() },
             word if ACTIONS.contains(&word) => {
                 self.side.action(line);
-                Told { took: self.side.now() - began, ..Told::default() }
+                LineResult { took: self.side.now() - began, ..LineResult::default() }
             }
             _ => {
-                let told = self.side.run(&self.ids.typed(line));
+                let result = self.side.run(&self.ids.typed(line));
                 if let Some(name) = line.strip_prefix("member add n") {
-                    self.ids.learn(&name[..1], &told.stdout);
+                    self.ids.learn(&name[..1], &result.stdout);
                 }
-                self.masked(told)
+                self.masked(result)
             }
         }
     }
 
-    fn masked(&self, told: Told) -> Told {
-        let [stdout, stderr] = [&told.stdout, &told.stderr].map(|text| self.ids.masked(text));
-        Told { stdout, stderr, ..told }
+    fn masked(&self, result: LineResult) -> LineResult {
+        let [stdout, stderr] = [&result.stdout, &result.stderr].map(|text| self.ids.masked(text));
+        LineResult { stdout, stderr, ..result }
     }
 
     /// Returns the leader, whether the term has changed since the last call, and the state of the other members. It omits how
@@ -169,8 +169,8 @@ pub fn status(side: &mut impl Side, processes: &[Process]) -> Vec<Status> {
         return Vec::new();
     }
     let line = "endpoint status -w json --command-timeout=1s --endpoints=";
-    let told = side.run(&format!("{line}{}", endpoints.join(",")));
-    let rows: Value = serde_json::from_str(&told.stdout).unwrap_or_default();
+    let result = side.run(&format!("{line}{}", endpoints.join(",")));
+    let rows: Value = serde_json::from_str(&result.stdout).unwrap_or_default();
     let number = |value: &Value| value.as_u64().unwrap_or_default();
     let row = |row: &Value| {
         let status = &row["Status"];

@@ -1,6 +1,6 @@
 //! The real cluster, in which processes are killed and stopped, and disks are slowed down.
 
-use super::side::{Process, Side, Told, logged, status};
+use super::side::{LineResult, Process, Side, logged, status};
 use crate::lines::real::{Cluster, Ran, ran};
 use serde_json::Value;
 use std::{
@@ -19,7 +19,7 @@ pub struct Theirs {
     slow: BTreeMap<usize, Child>,
     /// The last `--initial-cluster` value that `member add` printed, for the next new member.
     joins: Option<String>,
-    beside: Vec<JoinHandle<Told>>,
+    beside: Vec<JoinHandle<LineResult>>,
 }
 
 impl Theirs {
@@ -105,13 +105,14 @@ impl Theirs {
 }
 
 impl Side for Theirs {
-    fn run(&mut self, line: &str) -> Told {
-        let told = timed(&mut self.cluster.shell(&self.cluster.typed(line)));
-        let list = told.stdout.lines().find_map(|line| line.strip_prefix("ETCD_INITIAL_CLUSTER="));
+    fn run(&mut self, line: &str) -> LineResult {
+        let result = timed(&mut self.cluster.shell(&self.cluster.typed(line)));
+        let list =
+            result.stdout.lines().find_map(|line| line.strip_prefix("ETCD_INITIAL_CLUSTER="));
         if let Some(list) = list {
             self.joins = Some(list.trim_matches('"').to_string());
         }
-        self.masked(told)
+        self.masked(result)
     }
 
     fn beside(&mut self, line: &str) {
@@ -119,7 +120,7 @@ impl Side for Theirs {
         self.beside.push(thread::spawn(move || timed(&mut shell)));
     }
 
-    fn ends(&mut self) -> Vec<Told> {
+    fn ends(&mut self) -> Vec<LineResult> {
         let beside = std::mem::take(&mut self.beside);
         beside.into_iter().map(|one| self.masked(one.join().expect("an end"))).collect()
     }
@@ -192,9 +193,10 @@ impl Side for Theirs {
 }
 
 impl Theirs {
-    fn masked(&self, told: Told) -> Told {
-        let [stdout, stderr] = [&told.stdout, &told.stderr].map(|text| self.cluster.masked(text));
-        Told { stdout, stderr, ..told }
+    fn masked(&self, result: LineResult) -> LineResult {
+        let [stdout, stderr] =
+            [&result.stdout, &result.stderr].map(|text| self.cluster.masked(text));
+        LineResult { stdout, stderr, ..result }
     }
 }
 
@@ -205,10 +207,10 @@ impl Drop for Theirs {
     }
 }
 
-fn timed(command: &mut Command) -> Told {
+fn timed(command: &mut Command) -> LineResult {
     let began = Instant::now();
     let Ran { exit, stdout, stderr } = ran(command);
-    Told { exit, stdout, stderr, took: began.elapsed() }
+    LineResult { exit, stdout, stderr, took: began.elapsed() }
 }
 
 /// Returns true if every thread of a process is traced.

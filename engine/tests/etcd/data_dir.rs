@@ -33,7 +33,7 @@ fn member() -> (Timeline, Files) {
 }
 
 #[test]
-fn a_report_says_what_the_member_knows() {
+fn a_report_agrees_with_the_running_member() {
     let (timeline, files) = member();
     let world = timeline.world();
     let server = world.machine(world.leader().expect("it leads")).and_then(|m| m.server.as_ref());
@@ -68,7 +68,7 @@ fn a_report_says_what_the_member_knows() {
 }
 
 #[test]
-fn damage_is_named_and_the_rest_is_read_all_the_same() {
+fn a_report_names_the_damage_and_still_reads_the_rest() {
     let (_, whole) = member();
     let segment = whole.keys().find(|path| path.ends_with(".wal")).expect("a log").clone();
 
@@ -113,7 +113,7 @@ fn a_database_grows_by_sixteen_mebibytes_more_than_it_needs() {
 }
 
 #[test]
-fn files_find_their_places() {
+fn dropped_files_are_sorted_into_members() {
     let (_, files) = member();
     let db = files[snap::DB].clone();
     let archive =
@@ -139,7 +139,7 @@ fn files_find_their_places() {
 
 /// Two members of one cluster with logs in other folders (`--wal-dir`), all in one archive.
 #[test]
-fn a_log_in_another_folder_finds_its_database() {
+fn a_log_in_another_folder_is_matched_with_its_database() {
     let mut timeline = Timeline::new(Scenario::new(3, 7));
     run_line(&mut timeline, "run until leader; run 1s; put a 1; run 1s");
     let data_dir = |id| {
@@ -182,7 +182,7 @@ fn two_snapshots_and_a_second_download_are_found() {
 }
 
 #[test]
-fn an_older_server_finds_the_same_member_and_another_version() {
+fn converting_a_disk_for_3_4_keeps_its_data_and_changes_its_version() {
     let (_, files) = member();
     let older = for_3_4(&files).expect("a whole disk");
     assert_eq!(older.keys().collect::<Vec<_>>(), files.keys().collect::<Vec<_>>());
@@ -211,7 +211,7 @@ fn an_older_server_finds_the_same_member_and_another_version() {
 }
 
 #[test]
-fn what_cannot_be_brought_down_is_named() {
+fn converting_a_damaged_disk_for_3_4_names_the_damaged_file() {
     let (_, whole) = member();
     for path in whole.keys().filter(|path| !path.ends_with(".tmp")) {
         let mut files = whole.clone();
@@ -235,7 +235,7 @@ fn survives(files: &Files) {
 }
 
 #[test]
-fn a_log_that_is_cut_anywhere_and_every_bit_of_a_small_one_is_reported_on() {
+fn a_log_gets_a_report_after_any_cut_or_flipped_bit() {
     let mut timeline = Timeline::new(Scenario::new(1, 3));
     run_line(&mut timeline, "run until leader; put a 1");
     let machine = timeline.world().machines().next().expect("there is one");
@@ -257,7 +257,7 @@ proptest! {
 
     /// Flips bits that etcd's own checksums don't cover, such as most of the database, so that the damage reaches all readers.
     #[test]
-    fn damaged_files_are_reported_on(
+    fn damaged_files_get_a_report(
         damage in prop::collection::vec((0usize..3, any::<u32>(), any::<u8>()), 1..6),
         cut in prop::option::weighted(0.2, (0usize..3, any::<u32>())),
     ) {
@@ -277,7 +277,7 @@ proptest! {
 
     /// Reads a valid database with rows that no etcd would write.
     #[test]
-    fn rows_may_say_anything(
+    fn a_database_with_arbitrary_rows_gets_a_report(
         rows in prop::collection::vec((number(), number(), 0u8..4, [number(), number(), number(), number()]), 0..12),
         others in prop::collection::vec((0usize..10, prop::collection::vec(any::<u8>(), 1..20),
             prop::collection::vec(any::<u8>(), 0..40)), 0..6),
@@ -297,7 +297,7 @@ proptest! {
     }
 
     #[test]
-    fn anything_can_be_dropped(bytes in prop::collection::vec(any::<u8>(), 0..3000)) {
+    fn a_file_of_arbitrary_bytes_gets_a_report(bytes in prop::collection::vec(any::<u8>(), 0..3000)) {
         for name in ["db", "0000000000000000-0000000000000000.wal", "0000000000000002-0000000000000005.snap"] {
             for files in gather([(name.to_string(), bytes.clone())]).members.values() {
                 survives(files);

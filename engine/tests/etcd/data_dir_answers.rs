@@ -75,14 +75,14 @@ fn writes_are_counted_even_after_a_compaction() {
 }
 
 #[test]
-fn a_full_database_gets_the_three_commands() {
+fn the_advice_for_a_full_database_has_three_commands() {
     let report =
         &reports("cluster 3 --quota-backend-bytes=1000; run until leader; run 1s; put a 1")[0];
     has(&report.advice(), &["etcdctl compact 1", "etcdctl defrag", "etcdctl alarm disarm"]);
 }
 
 #[test]
-fn a_member_that_is_behind_is_not_restored_from() {
+fn the_advice_never_restores_from_a_member_that_is_behind() {
     let comparison = compare(&reports("put a 1; crash n1; run 5s; put a 2 --endpoints=n2"));
     assert!(comparison.verdict.starts_with("Restore from n2."), "{}", comparison.verdict);
     assert!(comparison.rows.iter().all(|row| !row.differs));

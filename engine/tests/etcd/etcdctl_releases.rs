@@ -29,7 +29,7 @@ fn etcdctl_has_the_newest_release_of_the_members_unless_you_choose() {
 }
 
 #[test]
-fn a_line_of_a_link_runs_with_the_release_that_the_world_has_then() {
+fn a_command_in_a_link_uses_the_etcdctl_release_of_its_moment() {
     let text = "etcdscope 4\ncluster 3\n@1 1 get a --stream\n@2 1 etcdctl-version 3.6\n@3 1 get a --stream\nseek 3 1\nend 3";
     let mut timeline = started("3.7");
     let mut errors = Vec::new();

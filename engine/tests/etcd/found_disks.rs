@@ -30,7 +30,7 @@ fn files(timeline: &Timeline, member: u64) -> Files {
 }
 
 #[test]
-fn a_member_from_elsewhere_goes_on_alone_with_its_keys() {
+fn a_member_from_another_cluster_starts_alone_with_its_keys() {
     let mut old = before();
     let keys = run_line(&mut old, "get \"\" --prefix -w fields").text;
     for member in 1..=3 {
@@ -59,7 +59,7 @@ fn a_member_from_elsewhere_goes_on_alone_with_its_keys() {
 }
 
 #[test]
-fn a_log_of_several_segments_is_whole() {
+fn a_log_of_several_segments_is_read_completely() {
     // the values end with zeros, like the unused part of a segment
     for value in ["$'a\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00'", "abc"] {
         let mut old = Timeline::new(Scenario { segment_bytes: 4000, ..Scenario::new(1, 7) });
@@ -78,7 +78,7 @@ fn a_log_of_several_segments_is_whole() {
 }
 
 #[test]
-fn files_from_which_etcd_does_not_start_say_why() {
+fn a_start_from_unusable_files_fails_with_the_reason() {
     let mut files = files(&before(), 1);
     files.retain(|path, _| !path.ends_with("/db"));
     let found = FoundDisk { files: &files, alone: true };
@@ -90,7 +90,7 @@ fn files_from_which_etcd_does_not_start_say_why() {
 }
 
 #[test]
-fn a_log_that_nobody_can_have_written_ends_the_process_and_not_the_page() {
+fn an_impossible_log_ends_the_process_without_a_panic() {
     for (node_id, commit, why) in [(0, 0, "none as id"), (7, u64::MAX, "out of range")] {
         let (mut ops, mut disk) = (Vec::new(), Disk::default());
         let reasons = &mut Sink::<wal::Trace>::off();

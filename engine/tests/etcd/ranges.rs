@@ -6,7 +6,7 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 
-fn asks(line: &str) -> Request {
+fn request_of(line: &str) -> Request {
     match parse(line) {
         Ok(Some(Command::Call { call, .. })) => call.request,
         other => panic!("{line}: {other:?}"),
@@ -14,7 +14,7 @@ fn asks(line: &str) -> Request {
 }
 
 #[test]
-fn each_flag_of_get_asks_for_what_it_says() {
+fn each_flag_of_get_sets_its_field_of_the_request() {
     let a = || RangeRequest { key: "a".into(), ..RangeRequest::default() };
     for (line, asked) in [
         ("get a", a()),
@@ -46,12 +46,12 @@ fn each_flag_of_get_asks_for_what_it_says() {
             RangeRequest { sort_order: 2, sort_target: 0, ..a() },
         ),
     ] {
-        assert_eq!(asks(line), Request::Range(asked), "{line}");
+        assert_eq!(request_of(line), Request::Range(asked), "{line}");
     }
 }
 
 #[test]
-fn each_flag_of_put_and_del_asks_for_what_it_says() {
+fn each_flag_of_put_and_del_sets_its_field_of_the_request() {
     let put = || PutRequest { key: "a".into(), value: "1".into(), ..PutRequest::default() };
     let no_value = || PutRequest { value: "".into(), ..put() };
     for (line, asked) in [
@@ -61,7 +61,7 @@ fn each_flag_of_put_and_del_asks_for_what_it_says() {
         ("put a --ignore-value", PutRequest { ignore_value: true, ..no_value() }),
         ("put a 1 --lease=1f", PutRequest { lease: 0x1f, ..put() }),
     ] {
-        assert_eq!(asks(line), Request::Put(asked), "{line}");
+        assert_eq!(request_of(line), Request::Put(asked), "{line}");
     }
     let del = || DeleteRangeRequest { key: "a".into(), ..DeleteRangeRequest::default() };
     for (line, asked) in [
@@ -71,12 +71,12 @@ fn each_flag_of_put_and_del_asks_for_what_it_says() {
         ("del a --from-key", DeleteRangeRequest { range_end: [0].into(), ..del() }),
         ("del a --prev-kv", DeleteRangeRequest { prev_kv: true, ..del() }),
     ] {
-        assert_eq!(asks(line), Request::DeleteRange(asked), "{line}");
+        assert_eq!(request_of(line), Request::DeleteRange(asked), "{line}");
     }
 }
 
 #[test]
-fn what_contradicts_itself_is_refused() {
+fn conflicting_or_invalid_arguments_are_refused() {
     for line in [
         "get",
         "get a b --prefix",
@@ -110,7 +110,7 @@ fn filled() -> Timeline {
 }
 
 #[test]
-fn what_is_sorted_is_cut_before_or_after_as_etcd_cuts_it() {
+fn the_limit_applies_before_or_after_sorting_as_in_etcd() {
     // revisions: b 2; d 3, 7, 8; a 4, 6; c 5
     let mut timeline = filled();
     for (flags, keys) in [
@@ -155,7 +155,7 @@ fn what_is_sorted_is_cut_before_or_after_as_etcd_cuts_it() {
 }
 
 #[test]
-fn a_count_counts_all_and_more_says_that_some_are_not_shown() {
+fn count_ignores_the_limit_and_more_reports_omitted_keys() {
     let mut timeline = filled();
     for (flags, count, more) in [
         ("", 4, false),

@@ -76,7 +76,7 @@ fn a_read_waits_until_its_index_is_applied() {
 }
 
 #[test]
-fn every_way_to_read_sees_what_was_acknowledged() {
+fn every_read_mode_sees_acknowledged_writes() {
     for reads in [ReadMode::ReadIndex, ReadMode::Forward, ReadMode::Log, ReadMode::Lease] {
         let mut lab = Lab::led(&Scenario { reads, ..Scenario::new(3, 1) });
         let leader = lab.leader();

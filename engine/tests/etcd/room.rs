@@ -16,7 +16,7 @@ const GROWN: RangeInclusive<u64> = 2_445_312..=2_854_912;
 const PAGE: u64 = 4096;
 
 #[test]
-fn a_compaction_leaves_the_size_of_the_file_and_defrag_does_not() {
+fn defrag_shrinks_the_file_and_a_compaction_does_not() {
     let mut timeline = Timeline::new(Scenario::new(1, 1));
     let mut run = |line: &str| run_line(&mut timeline, line).text;
     let granted = run("run until leader; run 6s; lease grant 300");

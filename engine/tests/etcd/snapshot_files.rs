@@ -98,19 +98,19 @@ fn newest() -> String {
 }
 
 #[test]
-fn everything_there() {
+fn a_member_starts_from_complete_files() {
     assert_eq!(with(|_| {}), Ok((22, 26)), "the database goes on when a snapshot is taken");
 }
 
 #[test]
-fn without_a_database_a_snapshot_is_of_no_use() {
+fn a_member_does_not_start_from_a_snapshot_without_a_database() {
     let missing = "failed to recover v3 backend from snapshot: failed to find database snapshot \
                    file (snap: snapshot file doesn't exist)";
     assert_eq!(with(|files| drop(files.remove(snap::DB))), Err(missing.into()));
 }
 
 #[test]
-fn a_database_older_than_the_snapshot_is_none() {
+fn a_database_older_than_the_snapshot_counts_as_missing() {
     let old = with(|files| {
         let mut earlier = engine::etcd::backend::Backend::default();
         engine::etcd::backend::schema::set_consistent_index(&mut earlier, 20, 2);
@@ -142,7 +142,7 @@ fn next_segment() -> [DiskOp; 3] {
 }
 
 #[test]
-fn a_damaged_snap_file_is_put_aside_for_the_one_before() {
+fn a_damaged_snap_file_is_set_aside_and_the_previous_one_is_used() {
     let damages: [fn(&mut Vec<u8>); 3] = [
         |bytes| *bytes.last_mut().expect("bytes") ^= 1,
         |bytes| bytes.truncate(bytes.len() / 2),
@@ -172,7 +172,7 @@ fn one_meta_page_of_the_database_is_enough() {
 }
 
 #[test]
-fn what_was_half_written_is_deleted() {
+fn half_written_files_are_deleted() {
     let (mut files, mut ops) = (files(), Vec::new());
     let half = [format!("{}.tmp", snap::DB), format!("{}tmp7", snap::DIR)];
     half.iter().for_each(|path| drop(files.insert(path.clone(), vec![1])));

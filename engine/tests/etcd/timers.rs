@@ -71,7 +71,7 @@ fn timers(world: &World) -> usize {
 }
 
 #[test]
-fn a_read_without_an_answer_asks_every_half_second_until_its_time_is_up() {
+fn an_unanswered_read_is_retried_every_half_second_until_its_timeout() {
     let (mut world, follower, since) = unheard(read(), SHORT);
     assert_eq!(timers(&world), 3, "to ask again, to end the round, and the client's own time");
     // the client's timer ends the read, but its round continues; 5 s and two election timeouts are 7 s
@@ -84,7 +84,7 @@ fn a_read_without_an_answer_asks_every_half_second_until_its_time_is_up() {
 }
 
 #[test]
-fn a_write_without_an_answer_is_given_up_after_the_time_of_a_request() {
+fn an_unanswered_write_fails_after_the_request_timeout() {
     let (mut world, follower, since) = unheard(put(), FOREVER);
     assert_eq!(timers(&world), 1);
     assert_eq!(ends(&mut world, follower, since), [7_000]);
@@ -94,7 +94,7 @@ fn a_write_without_an_answer_is_given_up_after_the_time_of_a_request() {
 }
 
 #[test]
-fn what_is_answered_leaves_no_timer_and_no_moment() {
+fn an_answered_request_leaves_no_timer_and_causes_no_later_moment() {
     for request in [put(), read()] {
         let (mut world, leader, follower) = led();
         for member in [leader, follower] {
@@ -114,7 +114,7 @@ fn what_is_answered_leaves_no_timer_and_no_moment() {
 }
 
 #[test]
-fn a_process_that_ends_takes_its_timers_along() {
+fn timers_end_with_their_process() {
     let (mut world, follower, since) = unheard(read(), SHORT);
     // the client has given up and doesn't retry
     while world.advance(since + Time::from_ms(250)).is_some() {}
@@ -139,7 +139,7 @@ fn a_timer_runs_by_its_machines_clock() {
 }
 
 #[test]
-fn while_the_leader_saves_its_raft_does_not_tick_and_one_tick_is_left_over() {
+fn raft_does_not_tick_while_the_leader_saves_and_keeps_one_pending_tick() {
     let (mut world, leader, _) = led();
     let (min, max) = (Time::from_ms(750), Time::from_ms(750));
     act(&mut world, Action::Fsync { member: leader, min, max });

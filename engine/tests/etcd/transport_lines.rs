@@ -35,7 +35,7 @@ const PROBER: &str = "prober detected unhealthy status";
 const CLOSED: &str = "closed TCP streaming connection";
 
 #[test]
-fn the_prober_warns_at_its_next_look_and_then_every_five_seconds() {
+fn the_prober_warns_at_its_next_probe_and_then_every_five_seconds() {
     for fault in ["crash n3", "isolate n3", "pause n3"] {
         let timeline = after(&format!("{fault}; run 38s"));
         assert_eq!(seconds(&timeline, 1, PROBER), [35, 35, 40, 40, 45, 45], "{fault}");

@@ -31,54 +31,54 @@ fn memory_is_counted() {
 }
 
 #[test]
-fn segments() {
+fn damaged_wal_segments_are_read_safely() {
     let target = Target { name: "wal", read: targets::wal, mend: damage::mend_wal, cases: 5_000 };
     target.run(&corpus::segments());
 }
 
 #[test]
-fn snapshots() {
+fn damaged_snapshots_are_read_safely() {
     let (read, mend) = (targets::snapshot, damage::mend_snap);
     let target = Target { name: "snap", read, mend, cases: 3_000 };
     target.run(&corpus::files(|path| path.ends_with(".snap")));
 }
 
 #[test]
-fn databases() {
+fn damaged_databases_are_read_safely() {
     let target =
         Target { name: "db", read: targets::database, mend: damage::mend_db, cases: 3_000 };
     target.run(&corpus::databases());
 }
 
 #[test]
-fn scenarios() {
+fn damaged_scenarios_are_read_safely() {
     let target =
         Target { name: "scenario", read: targets::scenario, mend: <[u8]>::to_vec, cases: 2_000 };
     target.run(&corpus::scenarios());
 }
 
 #[test]
-fn share_texts() {
+fn damaged_share_texts_are_read_safely() {
     let (read, mend) = (targets::shared, damage::mend_text);
     let target = Target { name: "share text", read, mend, cases: 3_000 };
     target.run(&corpus::shared());
 }
 
 #[test]
-fn links() {
+fn damaged_links_are_read_safely() {
     let target = Target { name: "link", read: targets::link, mend: <[u8]>::to_vec, cases: 3_000 };
     target.run(&corpus::links());
 }
 
 #[test]
-fn lessons() {
+fn damaged_lessons_are_read_safely() {
     let (read, mend) = (targets::lesson, <[u8]>::to_vec);
     let target = Target { name: "lesson", read, mend, cases: 3_000 };
     target.run(&corpus::lessons());
 }
 
 #[test]
-fn logs() {
+fn damaged_logs_are_read_safely() {
     let target = Target { name: "log", read: targets::log, mend: <[u8]>::to_vec, cases: 2_000 };
     target.run(&corpus::logs());
 }

@@ -217,7 +217,7 @@ fn the_member_to_restore_from_has_the_last_write_and_takes_a_new_member() {
 
 #[test]
 #[ignore = "needs real servers: `cargo xtask releases` builds them"]
-fn three_commands_end_a_full_database() {
+fn three_commands_repair_a_full_database() {
     let _peers = await_peer_ports();
     let full = "cluster 1 --version=3.7 --quota-backend-bytes=400000; run 3s; put a 1; load 50/s put --keys=1 --size=20000 --for=1s; run 1s";
     let mut real = Real::from(full, 1, false);
@@ -240,7 +240,7 @@ fn three_commands_end_a_full_database() {
 /// The members start one after the other, as they do in real life, so their logs have the warnings of a start.
 #[test]
 #[ignore = "needs real servers: `cargo xtask releases` builds them"]
-fn the_logs_of_a_healthy_cluster_of_each_release_show_nothing() {
+fn the_logs_of_a_healthy_cluster_of_each_release_have_no_finding() {
     let _peers = await_peer_ports();
     let all: Vec<String> = MachineId::first(3).map(|id| format!("{id}={}", peer_url(id))).collect();
     for version in ["3.4", "3.5.16", "3.5.36", "3.6.17", "3.7.4"] {

@@ -16,7 +16,7 @@ use serde_json::Value;
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn real_etcds_go_on_with_the_members_of_a_changed_cluster() {
+fn real_servers_start_from_our_disks_after_membership_changes() {
     let scenario = Scenario::new(3, number("INTEROP_SEED", 1));
     serve("changed", &cluster::run_lines(scenario.clone(), CHANGES, LEFT));
     let few = Scenario { snapshot_count: 4, catch_up_entries: 1, segment_bytes: 1_500, ..scenario };

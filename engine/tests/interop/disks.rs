@@ -23,7 +23,7 @@ use std::{
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn a_real_etcd_goes_on_with_the_disk_of_one_member() {
+fn a_real_etcd_starts_from_the_disk_of_one_member() {
     let exports = cluster::run(number("INTEROP_SEED", 1));
     let _peers = await_peer_ports();
     for export in &exports.members {
@@ -50,7 +50,7 @@ fn a_real_etcd_goes_on_with_the_disk_of_one_member() {
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn real_etcds_go_on_with_the_disks_of_all_members_as_one_cluster() {
+fn real_servers_form_a_cluster_from_the_disks_of_all_members() {
     let exports = cluster::run(number("INTEROP_SEED", 1));
     let folders: Vec<Folder> =
         exports.members.iter().map(|e| Folder::new(&format!("together-{}", e.id))).collect();

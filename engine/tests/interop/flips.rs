@@ -51,7 +51,7 @@ impl End {
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn a_real_etcd_ends_as_ours_does_when_a_bit_has_turned_over() {
+fn a_real_etcd_and_ours_react_alike_to_a_flipped_bit() {
     let (seed, places) = (number("INTEROP_SEED", 1), number("INTEROP_FLIPS", 25));
     let (_peers, begun) = (await_peer_ports(), Instant::now());
     let whole = member(seed);

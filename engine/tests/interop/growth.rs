@@ -27,20 +27,20 @@ use std::{
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn the_database_becomes_as_long_as_a_real_one() {
+fn the_database_file_grows_like_a_real_one() {
     let folder = Folder::new("growth");
     let mut etcd = Etcd::fresh_3_5_with(folder.path(), &IN_ORDER);
     etcd.wait_until("first answer", gateway::serves);
     let mut timeline = Timeline::new(Scenario::new(1, number("INTEROP_SEED", 1)));
-    say(&mut timeline, "run until leader; run 1s");
+    run_ok(&mut timeline, "run until leader; run 1s");
     let db = folder.path().join("data").join(snap::DB);
     let mut lengths = Vec::new();
     for n in 0..WRITES {
         // every fourth value fits on a page
         let (key, len) = (format!("k{n}"), if n % 4 == 3 { 100 } else { 1_400_000 });
         let value = "v".repeat(len);
-        say(&mut timeline, &format!("put {key} {value}"));
-        say(&mut timeline, "run 300ms");
+        run_ok(&mut timeline, &format!("put {key} {value}"));
+        run_ok(&mut timeline, "run 300ms");
         let ours = our_sizes(&timeline);
         let (key, value) = (key.as_str().into(), value.as_str().into());
         let put = PutRequest { key, value, ..PutRequest::default() };
@@ -96,7 +96,7 @@ fn a_defragmented_database_has_the_pages_of_a_real_one() {
     );
 }
 
-fn say(timeline: &mut Timeline, line: &str) {
+fn run_ok(timeline: &mut Timeline, line: &str) {
     let output = run_line(timeline, line);
     assert!(output.ok, "{output}");
 }

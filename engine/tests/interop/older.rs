@@ -30,7 +30,7 @@ const ROUND: [&str; 7] = [
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn an_etcd_3_4_goes_on_with_a_disk_that_was_brought_down_for_it() {
+fn an_etcd_3_4_starts_from_a_disk_that_was_converted_for_it() {
     let seed = number("INTEROP_SEED", 1);
     let (small, all) = (Scenario::new(1, seed), Scenario::new(3, seed));
     let (small, all) = (
@@ -63,7 +63,7 @@ fn an_etcd_3_4_goes_on_with_a_disk_that_was_brought_down_for_it() {
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn an_etcd_3_4_goes_on_where_a_real_3_5_has_ended() {
+fn an_etcd_3_4_starts_from_the_converted_disk_of_a_real_3_5() {
     let folder = Folder::new("older-real");
     let mut etcd = Etcd::fresh_3_5_with(folder.path(), &["--snapshot-count", "10"]);
     etcd.wait_until("first answer", gateway::serves);

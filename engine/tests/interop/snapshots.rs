@@ -20,7 +20,7 @@ use std::{fs, thread, time::Duration};
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn a_real_etcd_goes_on_from_the_snapshot_of_one_member() {
+fn a_real_etcd_starts_from_the_snapshot_of_one_member() {
     let _peers = await_peer_ports();
     for export in members() {
         let folder = Folder::new(&format!("snapshot-{}", export.id));
@@ -48,7 +48,7 @@ fn a_real_etcd_goes_on_from_the_snapshot_of_one_member() {
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn real_etcds_go_on_from_the_snapshots_of_all_members() {
+fn real_servers_start_from_the_snapshots_of_all_members() {
     let members = members();
     let folders: Vec<Folder> =
         members.iter().map(|e| Folder::new(&format!("snapshots-{}", e.id))).collect();

@@ -131,7 +131,7 @@ fn a_member_must_be_down_for_ten_seconds() {
 }
 
 #[test]
-fn a_removed_member_is_not_missed() {
+fn a_removed_member_does_not_count_as_down() {
     let mut timeline = after("crash n2; run 6s");
     let id = timeline.world().id_at(N2);
     assert!(run_line(&mut timeline, &format!("member remove {id:x}")).ok);

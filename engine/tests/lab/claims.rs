@@ -41,7 +41,7 @@ fn wild(seed: u64, actions: usize, mut each: impl FnMut(&Timeline)) -> Timeline 
 /// If the page says "it will never be written", no member ever applies the write. If it says "it is committed", the write stays
 /// as the same entry.
 #[test]
-fn what_has_become_of_a_write_stays_so() {
+fn the_reported_fate_of_a_write_never_changes() {
     let (mut lost, mut committed) = (0, 0);
     for seed in 1..=RUNS {
         // a client may repeat some requests, so each claim is about the entry at that moment
@@ -110,7 +110,7 @@ fn held_up(moment: &Moment, member: MachineId) -> bool {
 /// Forecasts such as "it steps down in … ms" and "its timer runs out then" come true, unless something is done or a message
 /// reaches the member meanwhile.
 #[test]
-fn who_loses_patience_does_so_when_it_was_said() {
+fn step_downs_and_election_timeouts_happen_at_the_forecast_time() {
     let stepped =
         |trace: &raft::Trace| matches!(trace, raft::Trace::Role(Role::SteppedDown { .. }));
     let ran_out = |trace: &raft::Trace| {

@@ -61,7 +61,7 @@ fn share(bets: &[&Predict], score: impl Fn(&Choice) -> i64) -> usize {
 }
 
 #[test]
-fn the_length_and_the_form_of_answers_win_few_bets() {
+fn few_bets_can_be_guessed_from_the_length_or_form_of_the_answers() {
     for language in LANGUAGES {
         let all = written(language);
         let bets: Vec<&Predict> =

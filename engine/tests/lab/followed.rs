@@ -44,7 +44,7 @@ fn path(timeline: &Timeline, id: MomentId) -> Path {
 }
 
 #[test]
-fn whatever_is_asked_has_a_path_to_its_answer() {
+fn every_request_has_a_path_to_its_answer() {
     let lines = [
         "get a --consistency=s",
         "member list",
@@ -92,7 +92,7 @@ fn time_can_pass_by_the_steps_of_one_request() {
 }
 
 #[test]
-fn what_is_dropped_has_an_owner_who_was_never_told_that_it_was_done() {
+fn dropped_work_belongs_to_a_request_that_was_never_acknowledged() {
     let (mut timeline, leader) = led(5);
     let others: Vec<String> =
         MachineId::first(5).filter(|id| *id != leader).map(|id| id.to_string()).collect();
@@ -123,7 +123,7 @@ fn what_is_dropped_has_an_owner_who_was_never_told_that_it_was_done() {
 }
 
 #[test]
-fn an_entry_is_not_its_revision() {
+fn only_an_entry_that_changes_keys_has_a_revision() {
     let (mut timeline, _) = led(3);
     run(&mut timeline, "put a 1\ndel none\nput a 2\nrun 1s");
     let last = timeline.world().machines().filter_map(|machine| machine.server.as_ref());
@@ -138,7 +138,7 @@ fn an_entry_is_not_its_revision() {
 }
 
 #[test]
-fn the_world_of_any_moment_can_be_looked_at() {
+fn world_at_returns_the_same_world_as_seeking() {
     let (mut timeline, _) = led(3);
     run(&mut timeline, "put a 1\ncrash n1\nrun 3s");
     let head = timeline.head();

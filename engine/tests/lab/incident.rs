@@ -80,7 +80,7 @@ fn a_member_with_a_damaged_log_is_named() {
 }
 
 #[test]
-fn a_transfer_is_no_failure() {
+fn a_leadership_transfer_is_not_reported_as_a_failure() {
     let (mut timeline, [leader, follower]) = run(1, "run 1s");
     let id = read(&logs(&mut timeline)).members.into_iter().find(|it| it.name == follower);
     let line = format!("move-leader {} --endpoints={leader}; run 3s", id.expect("its log").id);
@@ -91,7 +91,7 @@ fn a_transfer_is_no_failure() {
 }
 
 #[test]
-fn a_lost_follower_is_not_a_lost_leader() {
+fn a_lost_follower_is_not_reported_as_a_lost_leader() {
     names_the_cause("crash {follower}; run 8s", Cause::ProcessEnded, 1);
     names_the_cause("crash {follower}; run 3s; restart {follower}; run 3s", Cause::ProcessEnded, 1);
     names_the_cause("isolate {follower}; run 12s", Cause::Unreachable, 1);

@@ -114,7 +114,7 @@ fn a_damaged_log_gets_no_all_clear_and_no_other_cause() {
 }
 
 #[test]
-fn a_healthy_cluster_of_each_release_gets_nothing_found() {
+fn a_healthy_cluster_of_each_release_has_no_finding() {
     for release in Release::ALL {
         let text =
             log(release, "load 20/s mix --for=2s; compact 3; defrag; run 20s", "--json").join("\n");
@@ -125,7 +125,7 @@ fn a_healthy_cluster_of_each_release_gets_nothing_found() {
 }
 
 #[test]
-fn a_leader_whose_followers_died_was_not_cut_off() {
+fn a_leader_whose_followers_died_is_not_reported_as_cut_off() {
     let commands =
         "move-leader bdae9bbc11dd390d --endpoints=n1,n2,n3; run 2s; crash n2; crash n3; run 5s";
     let incident = read(&log(Release::NEWEST, commands, "--json").join("\n")).expect("a log");
@@ -135,7 +135,7 @@ fn a_leader_whose_followers_died_was_not_cut_off() {
 const SLOW: &str = r#"{"level":"warn","ts":"2025-01-01T00:00:01.5Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2s"}"#;
 
 #[test]
-fn every_form_gives_the_same_line() {
+fn every_log_format_parses_to_the_same_line() {
     let console =
         "2025-01-01T08:00:01.500+0800\twarn\twal/wal.go:805\tslow fdatasync\t{\"took\": \"2s\"}";
     let older = "2025-01-01 00:00:01.500000 W | wal: sync duration of 2s, expected less than 1s";
@@ -183,7 +183,7 @@ fn every_form_gives_the_same_line() {
 }
 
 #[test]
-fn what_is_not_understood_is_no_all_clear() {
+fn an_unrecognised_log_gets_no_all_clear() {
     let calm = SLOW.replace("warn", "info").replace("slow fdatasync", "purged");
     for (more, outcome, words) in [
         (String::new(), Outcome::NothingFound, "Nothing found"),

@@ -53,13 +53,13 @@ fn first(timeline: &Timeline, is_it: impl Fn(&Question) -> bool) -> Answer {
 }
 
 #[test]
-fn nothing_is_asked_of_a_cluster_at_rest() {
+fn a_cluster_at_rest_has_no_open_questions() {
     let (timeline, _) = led("put a 1\nget a\nrun 300ms");
     assert_eq!(questions(timeline.world()), []);
 }
 
 #[test]
-fn an_entry_of_a_leader_that_is_cut_off_lacks_those_beyond_the_cut() {
+fn an_entry_of_an_isolated_leader_waits_for_the_unreachable_members() {
     let (timeline, leader) = led("isolate LEADER\nput a 1 --endpoints=LEADER");
     let answer = first(&timeline, |asked| matches!(asked, Question::Entry { .. }));
     assert_eq!((answer.halves.as_slice(), answer.short()), (&[Half { have: 1, of: 3 }][..], 1));
@@ -71,7 +71,7 @@ fn an_entry_of_a_leader_that_is_cut_off_lacks_those_beyond_the_cut() {
 }
 
 #[test]
-fn a_read_there_waits_for_the_answers_to_a_heartbeat() {
+fn a_read_at_an_isolated_leader_waits_for_heartbeat_responses() {
     let (timeline, leader) = led("isolate LEADER\nget a --endpoints=LEADER");
     let answer = first(&timeline, |asked| matches!(asked, Question::Read { .. }));
     let round =
@@ -82,7 +82,7 @@ fn a_read_there_waits_for_the_answers_to_a_heartbeat() {
 }
 
 #[test]
-fn of_three_members_one_alone_elects_nobody() {
+fn one_member_of_three_cannot_elect_a_leader() {
     let (timeline, _) = led("crash n1\ncrash n2");
     let timeline = &mut timeline.clone();
     timeline.advance(timeline.now() + Time::from_ms(4000));
@@ -93,7 +93,7 @@ fn of_three_members_one_alone_elects_nobody() {
 }
 
 #[test]
-fn a_leader_that_is_cut_off_is_asked_about_by_name() {
+fn an_isolated_leader_raises_a_question_about_its_quorum() {
     let (timeline, leader) = led("isolate LEADER");
     assert!(!questions(timeline.world()).contains(&Question::Leader));
     let answer = first(&timeline, |asked| *asked == Question::Quorum { leader });
@@ -130,7 +130,7 @@ fn an_entry_of_an_older_term_waits_for_one_of_this_term() {
 }
 
 #[test]
-fn parted_in_three_nobody_reaches_a_quorum() {
+fn no_side_of_a_three_way_partition_has_a_quorum() {
     let (mut timeline, _) = led("partition n1 | n2 | n3");
     timeline.advance(timeline.now() + Time::from_ms(4000));
     let answer = first(&timeline, |asked| *asked == Question::Leader);
@@ -190,7 +190,7 @@ fn leader_of_five(seed: u64) -> MachineId {
 }
 
 #[test]
-fn a_read_at_a_follower_goes_by_the_leader_and_its_quorum() {
+fn a_read_at_a_follower_passes_through_the_leader_and_its_quorum() {
     let follower = leader_of_five(3).next_of(5);
     let lines = format!("run until leader\nrun 1s\nput a 1\nget a --endpoints={follower}");
     let path = path(&lines);
@@ -208,7 +208,7 @@ fn a_read_at_a_follower_goes_by_the_leader_and_its_quorum() {
 }
 
 #[test]
-fn the_other_ways_have_their_own_steps() {
+fn each_read_mode_has_its_own_steps() {
     let follower = leader_of_five(3).next_of(5);
     let way = |mode: &str| {
         let get = format!("get a --endpoints={follower}");
@@ -250,7 +250,7 @@ fn a_read_through_the_log_is_not_taken_for_another_request_that_waits_beside_it(
 }
 
 #[test]
-fn its_messages_are_found_on_the_stage() {
+fn the_path_of_a_read_finds_its_packets() {
     let follower = leader_of_five(3).next_of(5);
     let mut timeline = Timeline::new(Scenario::new(5, 3));
     let lines = format!("run until leader\nrun 1s\nget a --endpoints={follower}");
@@ -264,7 +264,7 @@ fn its_messages_are_found_on_the_stage() {
 }
 
 #[test]
-fn a_read_at_a_leader_that_is_cut_off_stays_without_its_quorum() {
+fn a_read_at_an_isolated_leader_never_gets_its_quorum() {
     let leader = leader_of_five(3);
     let lines = format!("run until leader\nrun 1s\nisolate {leader}");
     let mut timeline = Timeline::new(Scenario::new(5, 3));
@@ -281,7 +281,7 @@ fn a_read_at_a_leader_that_is_cut_off_stays_without_its_quorum() {
 }
 
 #[test]
-fn one_member_is_something_for_an_onlooker() {
+fn the_standing_of_a_member_follows_its_state() {
     let (mut timeline, leader) = led("");
     let of = |timeline: &Timeline, id| standing(timeline.world(), id);
     let other = leader.next_of(3);
@@ -333,7 +333,7 @@ fn first_cause(timeline: &Timeline, is_it: fn(&Role) -> bool) -> Option<Action> 
 }
 
 #[test]
-fn an_election_comes_of_what_silenced_the_leader_before() {
+fn an_election_is_traced_to_the_action_that_silenced_the_old_leader() {
     let elected = |role: &Role| matches!(role, Role::BecameLeader { .. });
     for action in
         ["crash LEADER", "isolate LEADER", "pause LEADER", "clock LEADER 0%", "cut LEADER"]
@@ -353,7 +353,7 @@ fn an_election_comes_of_what_silenced_the_leader_before() {
 }
 
 #[test]
-fn a_leader_steps_down_since_it_was_cut_off() {
+fn a_step_down_is_traced_to_the_isolation_of_the_leader() {
     let (mut timeline, leader) = led("isolate LEADER");
     timeline.advance(timeline.now() + Time::from_ms(4000));
     let stepped_down = |role: &Role| matches!(role, Role::SteppedDown { .. });
@@ -362,7 +362,7 @@ fn a_leader_steps_down_since_it_was_cut_off() {
 }
 
 #[test]
-fn a_client_gives_up_since_its_write_was_lost_with_the_leader() {
+fn a_client_timeout_is_traced_to_the_loss_of_the_leader() {
     let (mut timeline, leader) = led("put a 1");
     let other = MachineId::first(3).find(|id| *id != leader).expect("there are three");
     run(&mut timeline, &format!("crash {leader}\nput a 2 --endpoints={other}"));
@@ -390,7 +390,7 @@ fn a_write_that_was_answered_has_no_fate_however_long_ago_that_was() {
 }
 
 #[test]
-fn messages_with_another_entry_of_the_same_index_are_not_its_own() {
+fn a_path_ignores_messages_with_another_entry_at_the_same_index() {
     let mut timeline = Timeline::new(Scenario::new(3, 1));
     played(&mut timeline, "run until leader\nrun 1s\nput door shut\nrun 1s\nisolate n3");
     played(&mut timeline, "request c2 put door open --endpoints=n3\nrun 3s");

@@ -28,7 +28,7 @@ pub fn lessons() -> BTreeMap<(String, String), Lesson> {
 
 /// If a change of the engine makes a sentence of a lesson untrue, this test names it.
 #[test]
-fn what_lessons_say_is_true() {
+fn every_statement_in_the_lessons_is_true() {
     let all = lessons();
     assert!(all.len() >= 28, "there are {} lessons", all.len());
     let wrong = all.iter().flat_map(|(name, lesson)| {
@@ -76,7 +76,7 @@ fn bones(step: &Step) -> String {
 }
 
 #[test]
-fn every_language_tells_the_same() {
+fn lessons_are_the_same_in_every_language() {
     let all = lessons();
     for ((language, name), lesson) in &all {
         let other = all.get(&("en".to_string(), name.clone())).expect("English has it too");
@@ -109,7 +109,7 @@ fn every_term_is_explained() {
 
 /// If the right answer were often at the same place, readers would learn the place instead of the subject.
 #[test]
-fn the_right_answer_has_no_favourite_place() {
+fn right_answers_are_spread_over_all_positions() {
     let lessons = lessons();
     let steps = lessons.values().flat_map(|lesson| &lesson.steps);
     let (mut places, mut with_three) = (BTreeMap::new(), 0);
@@ -124,7 +124,7 @@ fn the_right_answer_has_no_favourite_place() {
 }
 
 #[test]
-fn a_rule_that_an_earlier_scene_broke_is_over() {
+fn a_violation_from_an_earlier_scene_is_not_reported_again() {
     let lessons = lessons();
     let (_, lesson) = lessons.iter().find(|((_, name), _)| name.starts_with("08-")).unwrap();
     let is_news = |step| {

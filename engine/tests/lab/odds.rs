@@ -60,7 +60,7 @@ fn the_odds_of_a_write_jump_once_when_a_follower_gets_it_or_no_longer_can() {
 }
 
 #[test]
-fn a_run_that_is_opened_ends_as_the_study_said() {
+fn an_opened_run_has_the_outcome_that_the_study_reported() {
     let lossy = story(
         "3",
         "loss 30%; request c2 put color red --endpoints=n2; run 100ms; crash leader; run 2s; heal; run 1s",
@@ -141,7 +141,7 @@ fn a_histogram_counts_every_run_once_and_knows_the_election_timeout() {
 }
 
 #[test]
-fn in_lesson_24_red_is_lost_when_the_switch_burns() {
+fn in_lesson_24_the_odds_of_the_write_drop_when_the_switch_fails() {
     let lesson = engine::lab::lesson::read::read(
         "24",
         include_str!("../../../static/lessons/en/24-the-last-copy.md"),

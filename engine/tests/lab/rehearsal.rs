@@ -66,7 +66,7 @@ fn the_advice_leads_to_the_newest_release_without_a_mistake() {
 }
 
 #[test]
-fn the_founder_is_marked_before_it_fails_and_only_in_a_cluster_from_kubeadm() {
+fn the_advice_warns_about_the_founder_only_in_a_kubeadm_cluster() {
     let blocked = |setup| {
         let given = follow(&mut begin(setup, ""));
         given
@@ -106,7 +106,7 @@ fn plan(setup: Setup, lines: &str) -> String {
 }
 
 #[test]
-fn the_files_tell_in_which_order_to_upgrade() {
+fn the_data_directories_give_the_order_of_the_upgrade() {
     let roll =
         |order: [&str; 3]| order.map(|it| format!("restart {it} --version=3.5; run 1s")).join("; ");
     assert!(plan(Setup::Kubeadm, "").ends_with("both times: n1, n2, n3."));

@@ -49,7 +49,7 @@ fn a_shared_world_comes_back_at_the_same_moment() {
 }
 
 #[test]
-fn what_was_typed_is_shared() {
+fn a_share_text_includes_typed_commands() {
     let mut timeline = Timeline::new(Scenario::default());
     for line in [
         "cluster 3 --seed=5 --pre-vote=false",
@@ -71,7 +71,7 @@ fn what_was_typed_is_shared() {
 }
 
 #[test]
-fn opening_goes_in_pieces() {
+fn a_shared_run_is_replayed_in_slices() {
     let timeline = eventful(7, Time::from_ms(10_000));
     let mut opening = Opening::parse(&text_of(&timeline)).expect("it was just written");
     let mut rounds = 0;
@@ -94,7 +94,7 @@ fn opened(text: &str, change: impl Fn(&mut Scenario)) -> (Timeline, Drift) {
 }
 
 #[test]
-fn a_run_outlives_a_change_of_the_engine() {
+fn a_shared_run_still_opens_after_a_change_of_the_engine() {
     let mut timeline = Timeline::new(Scenario::new(5, 7));
     let lines =
         "run until leader; put a 1; run 1s; put b 2; crash n2; run 2s; del a; put c 3; run 1s";
@@ -167,7 +167,7 @@ fn a_hostile_text_is_refused_before_it_is_replayed() {
 }
 
 #[test]
-fn a_second_action_at_time_zero_swallows_no_moment() {
+fn a_second_action_at_time_zero_loses_no_moment() {
     let mut timeline = Timeline::new(Scenario::new(5, 1));
     for line in ["load 20/s put --for=1s", "crash n1", "run 2s"] {
         assert!(run_line(&mut timeline, line).ok, "{line}");

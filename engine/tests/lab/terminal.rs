@@ -51,7 +51,7 @@ fn play(timeline: &mut Timeline, waiting: &Waiting) -> String {
 }
 
 #[test]
-fn a_command_is_one_action_and_is_shared_as_itself() {
+fn a_command_is_recorded_and_shared_as_one_action() {
     for (line, requests, lines) in
         [("endpoint status", 3, 3), ("endpoint health --cluster", 7, 3), ("get a", 1, 0)]
     {
@@ -70,7 +70,7 @@ fn a_command_is_one_action_and_is_shared_as_itself() {
 }
 
 #[test]
-fn what_a_command_does_and_how_long_it_takes_depend_on_nobody_who_looks() {
+fn the_result_and_duration_of_a_command_do_not_depend_on_polling() {
     let texts = |frame: u64| {
         let mut timeline = led();
         let line = "endpoint health";
@@ -92,7 +92,7 @@ fn what_a_command_does_and_how_long_it_takes_depend_on_nobody_who_looks() {
 }
 
 #[test]
-fn the_past_and_what_branches_off_there_know_only_what_was_begun_by_then() {
+fn the_past_and_its_branches_have_only_the_requests_begun_by_then() {
     let mut timeline = led();
     let start = timeline.cursor();
     let waiting = begin(&mut timeline, "endpoint status");

@@ -20,7 +20,7 @@ impl Cluster {
     }
 
     /// Stores the `--initial-cluster` value that `member add` printed.
-    pub fn told(&mut self, printed: &str) {
+    pub fn store_initial_cluster(&mut self, printed: &str) {
         let initial = printed.split_once("ETCD_INITIAL_CLUSTER=\"").map(|(_, rest)| rest);
         if let Some((initial, _)) = initial.and_then(|rest| rest.split_once('"')) {
             self.added = initial.to_string();

@@ -31,32 +31,32 @@ const TIES_MAX: usize = 1;
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
-fn what_is_typed_prints_what_a_real_etcdctl_prints() {
+fn typed_lines_print_the_same_as_a_real_etcdctl() {
     let other = std::env::var("LINES").map(|path| std::fs::read_to_string(&path).expect(&path));
     type_all(other.as_deref().unwrap_or(include_str!("lines.txt")));
 }
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
-fn the_same_while_members_join_and_die() {
+fn output_matches_etcdctl_while_members_join_and_die() {
     type_all(include_str!("faults.txt"));
 }
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
-fn the_same_with_one_member_and_with_two() {
+fn output_matches_etcdctl_with_one_member_and_with_two() {
     type_all(include_str!("few.txt"));
 }
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
-fn the_same_of_transactions_compactions_and_leases() {
+fn output_matches_etcdctl_for_transactions_compactions_and_leases() {
     type_all(include_str!("store.txt"));
 }
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
-fn the_same_of_commands_that_go_on_while_members_die() {
+fn output_matches_etcdctl_for_streams_while_members_die() {
     type_all(include_str!("streams.txt"));
 }
 
@@ -97,7 +97,7 @@ fn type_all(lines: &str) {
         if line.contains("member add") {
             theirs.learn(&theirs.next(), &real.stdout);
         }
-        cluster.told(&real.stdout);
+        cluster.store_initial_cluster(&real.stdout);
         let theirs_stand = Standing::all(&real.stdout, &theirs);
         let real = Ran {
             stdout: theirs.masked(&cluster.masked(&real.stdout)),

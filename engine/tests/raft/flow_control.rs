@@ -61,7 +61,7 @@ fn an_acknowledgement_makes_room_for_one_append() {
 }
 
 #[test]
-fn an_acknowledgement_answers_for_every_append_before_it() {
+fn an_acknowledgement_covers_every_earlier_append() {
     let mut leader = full();
     leader.acknowledged(2, 4);
     assert_eq!((leader.progress(2).inflight, leader.progress(2).is_paused), (1, false));
@@ -69,7 +69,7 @@ fn an_acknowledgement_answers_for_every_append_before_it() {
 }
 
 #[test]
-fn an_acknowledgement_that_was_overtaken_moves_nothing() {
+fn a_late_acknowledgement_changes_nothing() {
     let mut leader = full();
     leader.acknowledged(2, 4);
     leader.propose("x");
@@ -83,12 +83,12 @@ fn an_acknowledgement_that_was_overtaken_moves_nothing() {
 }
 
 #[test]
-fn a_heartbeat_answered_lets_one_empty_append_through_a_full_window() {
+fn a_heartbeat_response_lets_one_empty_append_through_a_full_window() {
     let mut leader = full();
     leader.propose("x");
     leader.work();
     for round in 0..5 {
-        leader.hear(from(MessageType::HeartbeatResp, 2));
+        leader.receive(from(MessageType::HeartbeatResp, 2));
         assert_eq!(sent(&mut leader), [0], "round {round}");
         // And the window closes again.
         leader.propose("x");
@@ -98,24 +98,24 @@ fn a_heartbeat_answered_lets_one_empty_append_through_a_full_window() {
 }
 
 #[test]
-fn a_refusal_of_that_empty_append_empties_a_window_that_was_lost() {
+fn a_rejected_empty_append_clears_a_window_of_lost_appends() {
     let mut leader = full();
-    leader.hear(from(MessageType::HeartbeatResp, 2));
+    leader.receive(from(MessageType::HeartbeatResp, 2));
     let empty = leader.work_for(2).remove(0);
     assert_eq!((empty.index, empty.entries.len()), (5, 0));
     // The follower has none of the entries that were sent ahead.
     let answer = Message { index: 5, reject: true, reject_hint: 1, log_term: 1, ..empty };
-    leader.hear(Message { from: 2, to: 1, msg_type: MessageType::AppResp, ..answer });
+    leader.receive(Message { from: 2, to: 1, msg_type: MessageType::AppResp, ..answer });
     assert_eq!(leader.progress(2).state, ProgressState::Probe);
     assert_eq!(sent(&mut leader), [4], "all of it again, in one append");
 }
 
 #[test]
-fn a_follower_that_lacks_nothing_gets_no_append_for_its_heartbeat() {
+fn a_caught_up_follower_gets_no_append_after_a_heartbeat_response() {
     let mut leader = full();
     leader.acknowledged(2, 5);
     leader.work();
-    leader.hear(from(MessageType::HeartbeatResp, 2));
+    leader.receive(from(MessageType::HeartbeatResp, 2));
     assert_eq!(sent(&mut leader), [0; 0]);
 }
 
@@ -137,10 +137,10 @@ fn a_window_may_be_counted_in_bytes() {
 }
 
 #[test]
-fn an_append_holds_as_many_bytes_as_it_may_and_one_entry_in_any_case() {
+fn an_append_respects_the_size_limit_but_has_at_least_one_entry() {
     for (size, expected) in [(0, vec![1; 3]), (1, vec![1; 3]), (u64::MAX, vec![3])] {
         let mut leader = leader(|config| config.max_size_per_msg = size);
-        leader.hear(from(MessageType::HeartbeatResp, 2));
+        leader.receive(from(MessageType::HeartbeatResp, 2));
         leader.work();
         let data = ["a", "b", "c"].map(Into::into).to_vec();
         leader.node.propose_batch(data).unwrap();
@@ -159,16 +159,16 @@ fn a_probed_follower_gets_one_append_until_it_answers() {
         leader.propose("x");
         assert_eq!(sent(&mut leader), [0; 0], "the leader's first entry is unanswered");
     }
-    leader.hear(from(MessageType::HeartbeatResp, 2));
+    leader.receive(from(MessageType::HeartbeatResp, 2));
     assert_eq!(sent(&mut leader), [4], "a heartbeat answered lets it try again");
-    leader.hear(Message { index: 2, reject: true, ..from(MessageType::AppResp, 2) });
+    leader.receive(Message { index: 2, reject: true, ..from(MessageType::AppResp, 2) });
     assert_eq!(sent(&mut leader), [6], "and so does a refusal, from further back");
     leader.acknowledged(2, 6);
     assert_eq!(leader.progress(2).state, ProgressState::Replicate);
 }
 
 #[test]
-fn an_unreachable_follower_is_probed_from_what_it_is_known_to_have() {
+fn an_unreachable_follower_is_probed_from_its_match_index() {
     let mut leader = full();
     leader.node.report_unreachable(2).unwrap();
     let progress = leader.progress(2);
@@ -179,12 +179,12 @@ fn an_unreachable_follower_is_probed_from_what_it_is_known_to_have() {
 }
 
 #[test]
-fn a_refusal_of_what_is_known_to_agree_is_old_news() {
+fn a_rejection_of_an_already_matched_index_is_ignored() {
     let mut leader = full();
     leader.acknowledged(2, 3);
     leader.work();
     let before = leader.progress(2);
-    leader.hear(Message {
+    leader.receive(Message {
         index: 3,
         reject: true,
         reject_hint: 1,

@@ -55,14 +55,14 @@ fn all(log: &RaftLog) -> Vec<(Index, Term)> {
 // the unstable tail
 
 #[test]
-fn an_empty_tail_knows_nothing() {
+fn an_empty_tail_has_no_index_and_no_term() {
     let empty = Unstable::new(5);
     assert_eq!((empty.first_index(), empty.last_index(), empty.term(4)), (None, None, None));
     assert_eq!((empty.term(5), empty.next_entries(), empty.next_snapshot()), (None, &[][..], None));
 }
 
 #[test]
-fn a_tail_knows_its_entries_and_its_snapshot() {
+fn a_tail_reports_its_entries_and_its_snapshot() {
     let entries_only = tail(&[1, 2, 2], 5);
     assert_eq!((entries_only.first_index(), entries_only.last_index()), (None, Some(7)));
     let of = |tail: &Unstable| [3, 4, 5, 6, 7, 8].map(|at| tail.term(at));
@@ -77,7 +77,7 @@ fn a_tail_knows_its_entries_and_its_snapshot() {
 }
 
 #[test]
-fn what_is_being_written_is_not_handed_out_again() {
+fn entries_in_progress_are_not_handed_out_again() {
     let mut written = Unstable { snapshot: Some(snapshot(4, 1)), ..tail(&[1, 2], 5) };
     assert_eq!(terms(written.next_entries()), [(5, 1), (6, 2)]);
     assert!(written.next_snapshot().is_some());
@@ -93,7 +93,7 @@ fn what_is_being_written_is_not_handed_out_again() {
 }
 
 #[test]
-fn what_is_stable_leaves_the_tail() {
+fn stable_entries_leave_the_tail() {
     // stable up to this index, in progress before; the remaining terms, their first index, in progress afterwards
     let cases: [(Index, Index, &[Term], Index, Index); 5] = [
         (5, 8, &[2, 2], 6, 8),
@@ -113,7 +113,7 @@ fn what_is_stable_leaves_the_tail() {
 }
 
 #[test]
-fn what_was_stable_of_another_log_changes_nothing() {
+fn stable_to_ignores_an_entry_that_is_not_in_the_tail() {
     let was = Unstable { snapshot: Some(snapshot(4, 1)), ..tail(&[2, 2], 7) };
     let of_another_term = id(1, 6);
     let beyond_the_end = id(2, 9);
@@ -127,7 +127,7 @@ fn what_was_stable_of_another_log_changes_nothing() {
 }
 
 #[test]
-fn a_saved_snapshot_leaves_the_tail_if_it_is_still_the_one() {
+fn a_saved_snapshot_leaves_the_tail_unless_it_was_replaced() {
     let mut tail = Unstable { snapshot: Some(snapshot(4, 1)), ..Unstable::new(5) };
     tail.accept_in_progress();
     for other in [3, 5] {
@@ -148,7 +148,7 @@ fn a_leaders_snapshot_replaces_the_tail_even_while_another_is_written() {
 }
 
 #[test]
-fn new_entries_follow_or_replace_and_what_replaces_is_written_again() {
+fn new_entries_extend_or_replace_the_tail_and_replacements_are_written_again() {
     // in progress before, first new index, new terms; the resulting tail, its first index, in progress afterwards
     type Case = (Index, Index, &'static [Term], &'static [Term], Index, Index);
     let cases: [Case; 9] = [
@@ -212,7 +212,7 @@ fn a_follower_commits_no_further_than_the_leaders_entries_reach() {
 }
 
 #[test]
-fn an_append_that_does_not_fit_changes_nothing() {
+fn an_append_that_does_not_match_the_log_changes_nothing() {
     for prev in [id(2, 2), id(1, 4)] {
         let mut log = stable(&[1, 1, 1]);
         let new = entries(prev.index + 1, &[2]);
@@ -240,7 +240,7 @@ fn an_append_replaces_from_the_first_difference_on() {
 }
 
 #[test]
-fn what_is_committed_is_never_replaced() {
+fn committed_entries_are_never_replaced() {
     let mut log = stable(&[1, 1, 1]);
     log.commit_to(2).unwrap();
     let conflict = log.maybe_append(id(1, 1), &entries(2, &[2]), 0, &mut quiet());
@@ -255,7 +255,7 @@ fn what_is_committed_is_never_replaced() {
 }
 
 #[test]
-fn the_commit_mark_goes_forward_and_not_beyond_the_end() {
+fn the_commit_index_only_grows_and_stays_within_the_log() {
     let mut log = stable(&[1, 1, 1]);
     for (to, then) in [(2, 2), (1, 2), (2, 2), (3, 3), (0, 3)] {
         log.commit_to(to).unwrap();
@@ -267,7 +267,7 @@ fn the_commit_mark_goes_forward_and_not_beyond_the_end() {
 }
 
 #[test]
-fn what_is_applied_was_committed_and_is_applied_once() {
+fn only_committed_entries_are_applied_and_each_only_once() {
     let mut log = stable(&[1, 1, 1]);
     log.commit_to(2).unwrap();
     let out_of_range = |index, applied| {
@@ -281,7 +281,7 @@ fn what_is_applied_was_committed_and_is_applied_once() {
 }
 
 #[test]
-fn committed_entries_are_handed_out_once_and_not_more_than_there_is_room_for() {
+fn committed_entries_are_handed_out_once_and_within_the_size_limit() {
     let size = entry_size(&entries(1, &[1])[0]);
     let mut storage = MemoryStorage::new();
     storage.append(&entries(1, &[1; 4])).unwrap();
@@ -308,7 +308,7 @@ fn committed_entries_are_handed_out_once_and_not_more_than_there_is_room_for() {
 }
 
 #[test]
-fn a_log_knows_terms_on_both_sides_of_its_tail() {
+fn a_log_finds_the_terms_of_stable_and_unstable_entries() {
     let mut storage = MemoryStorage::from_snapshot(snapshot(2, 1).as_ref().clone());
     storage.append(&entries(3, &[1, 2])).unwrap();
     let mut log = RaftLog::new(storage, u64::MAX);
@@ -338,7 +338,7 @@ fn a_better_log_has_the_later_last_term_or_is_longer() {
 }
 
 #[test]
-fn logs_may_agree_at_the_last_entry_whose_term_is_not_above() {
+fn find_conflict_by_term_returns_the_last_entry_with_no_higher_term() {
     let mut storage = MemoryStorage::from_snapshot(snapshot(2, 1).as_ref().clone());
     storage.append(&entries(3, &[2, 2, 4])).unwrap();
     let log = RaftLog::new(storage, u64::MAX);
@@ -356,7 +356,7 @@ fn logs_may_agree_at_the_last_entry_whose_term_is_not_above() {
 }
 
 #[test]
-fn a_slice_crosses_into_the_tail_and_ends_where_the_bytes_do() {
+fn a_slice_continues_into_the_tail_and_stops_at_the_size_limit() {
     let size = entry_size(&entries(1, &[1])[0]);
     let mut log = stable(&[1, 1]);
     log.append(&entries(3, &[1, 1]), &mut quiet()).unwrap();

@@ -27,22 +27,22 @@ fn in_each_role() -> [Lone; 3] {
 // 5.1
 
 #[test]
-fn whoever_hears_of_a_higher_term_follows_in_it() {
+fn a_member_that_sees_a_higher_term_becomes_a_follower() {
     for mut member in in_each_role() {
         let was = member.node.raft.role;
         let term = member.node.raft.term + 2;
-        member.hear(Message { term, ..append((1, 1), &[], 0) });
+        member.receive(Message { term, ..append((1, 1), &[], 0) });
         let raft = &member.node.raft;
         assert_eq!((raft.term, raft.role, raft.lead), (term, Role::Follower, 2), "{was:?}");
     }
 }
 
 #[test]
-fn a_higher_term_takes_the_vote_of_the_old_one_with_it() {
+fn a_higher_term_resets_the_vote() {
     let mut member = Lone::new(3, &[1], plain);
-    member.hear(Message { term: 4, log_term: 1, index: 1, ..from(MessageType::Vote, 2) });
+    member.receive(Message { term: 4, log_term: 1, index: 1, ..from(MessageType::Vote, 2) });
     assert_eq!(member.state(), (4, 2, 0));
-    member.hear(Message { term: 5, ..from(MessageType::VoteResp, 3) });
+    member.receive(Message { term: 5, ..from(MessageType::VoteResp, 3) });
     assert_eq!(member.state(), (5, 0, 0));
 }
 
@@ -54,7 +54,7 @@ fn a_message_of_an_older_term_changes_nothing() {
         let before = Digest::fingerprint(&member.node);
         let kinds = [MessageType::App, MessageType::Heartbeat, MessageType::Vote];
         for kind in kinds.into_iter().chain([MessageType::VoteResp, MessageType::AppResp]) {
-            member.hear(Message { term: 2, index: 9, ..from(kind, 2) });
+            member.receive(Message { term: 2, index: 9, ..from(kind, 2) });
             assert_eq!(Digest::fingerprint(&member.node), before, "{was:?}, {kind}");
         }
         assert!(member.work().is_empty(), "{was:?}");
@@ -62,12 +62,12 @@ fn a_message_of_an_older_term_changes_nothing() {
 }
 
 #[test]
-fn a_leader_of_the_past_is_told_so_where_its_term_could_keep_somebody_out() {
+fn a_stale_leader_gets_the_new_term_with_pre_vote_or_check_quorum() {
     for (pre_vote, check_quorum) in [(false, false), (true, false), (false, true)] {
         let mut member = Lone::new(3, &[1, 3], |config| {
             (config.pre_vote, config.check_quorum) = (pre_vote, check_quorum);
         });
-        member.hear(Message { term: 2, ..from(MessageType::Heartbeat, 2) });
+        member.receive(Message { term: 2, ..from(MessageType::Heartbeat, 2) });
         let told: Vec<_> = member.work().iter().map(|m| (m.msg_type, m.to, m.term)).collect();
         let expected = [(MessageType::AppResp, 2, 3)];
         assert_eq!(told, if pre_vote || check_quorum { &expected[..] } else { &[] });
@@ -86,7 +86,7 @@ fn a_member_starts_as_a_follower_whatever_is_on_its_disk() {
 }
 
 #[test]
-fn a_leader_beats_at_every_heartbeat_interval() {
+fn a_leader_sends_heartbeats_at_every_interval() {
     let mut leader = Lone::new(3, &[], |config| config.heartbeat_tick = 2).elected();
     let mut beats = Vec::new();
     for _ in 0..6 {
@@ -99,7 +99,7 @@ fn a_leader_beats_at_every_heartbeat_interval() {
 }
 
 #[test]
-fn who_hears_from_no_leader_asks_everybody_for_votes_in_a_new_term() {
+fn a_member_without_a_leader_campaigns_in_a_new_term() {
     let mut candidate = Lone::new(3, &[1], plain);
     candidate.node.campaign().unwrap();
     candidate.work();
@@ -118,12 +118,12 @@ fn who_hears_from_no_leader_asks_everybody_for_votes_in_a_new_term() {
 }
 
 #[test]
-fn a_sign_of_the_leader_puts_the_timeout_off() {
+fn a_message_from_the_leader_resets_the_election_timer() {
     for kind in [MessageType::App, MessageType::Heartbeat] {
         let mut member = Lone::new(3, &[1], plain);
         for _ in 0..10 {
             member.tick(9);
-            member.hear(Message { log_term: 1, index: 1, ..from(kind, 2) });
+            member.receive(Message { log_term: 1, index: 1, ..from(kind, 2) });
             member.work();
         }
         assert_eq!((member.node.raft.role, member.node.raft.term), (Role::Follower, 1), "{kind}");
@@ -131,7 +131,7 @@ fn a_sign_of_the_leader_puts_the_timeout_off() {
 }
 
 #[test]
-fn one_round_of_votes_decides() {
+fn one_round_of_votes_decides_an_election() {
     // The number of voters, of others that grant their vote and of others that refuse it, and the resulting role.
     let cases = [
         (1, 0, 0, Role::Leader),
@@ -153,7 +153,7 @@ fn one_round_of_votes_decides() {
         member.work();
         for id in 2..2 + agree + refuse {
             let reject = id >= 2 + agree;
-            member.hear(Message { reject, ..from(MessageType::VoteResp, id) });
+            member.receive(Message { reject, ..from(MessageType::VoteResp, id) });
         }
         let case = format!("{agree} for and {refuse} against of {members}");
         assert_eq!((member.node.raft.role, member.node.raft.term), (role, 1), "{case}");
@@ -165,10 +165,10 @@ fn a_vote_counts_once_however_often_it_comes() {
     let mut member = Lone::new(5, &[], plain);
     member.node.campaign().unwrap();
     member.work();
-    (0..5).for_each(|_| member.hear(from(MessageType::VoteResp, 2)));
+    (0..5).for_each(|_| member.receive(from(MessageType::VoteResp, 2)));
     assert_eq!(member.node.raft.role, Role::Candidate);
-    member.hear(Message { reject: true, ..from(MessageType::VoteResp, 2) });
-    member.hear(from(MessageType::VoteResp, 3));
+    member.receive(Message { reject: true, ..from(MessageType::VoteResp, 2) });
+    member.receive(from(MessageType::VoteResp, 3));
     assert_eq!(member.node.raft.role, Role::Leader, "and nobody changes their mind");
 }
 
@@ -180,7 +180,7 @@ fn a_candidate_gives_way_to_a_leader_of_its_term_or_a_later_one() {
             member.node.campaign().unwrap();
             member.work();
             let term = member.node.raft.term + later;
-            member.hear(Message { term, ..from(kind, 3) });
+            member.receive(Message { term, ..from(kind, 3) });
             let raft = &member.node.raft;
             assert_eq!((raft.role, raft.lead, raft.term), (Role::Follower, 3, term), "{kind}");
         }
@@ -196,7 +196,7 @@ fn the_timeout_is_drawn_anew_between_one_and_two_intervals() {
             if candidate {
                 member.node.campaign().unwrap();
             } else {
-                member.hear(Message { term, ..from(MessageType::Heartbeat, 2) });
+                member.receive(Message { term, ..from(MessageType::Heartbeat, 2) });
             }
             member.work();
             drawn.insert(member.node.raft.randomized_election_timeout);
@@ -212,7 +212,7 @@ fn members_seldom_time_out_together() {
         .map(|number| {
             let mut member = Lone::new(5, &[], plain);
             // Each member has random numbers of its own.
-            let draw = |at: u64| member.hear(Message { term: at, ..from(MessageType::App, 2) });
+            let draw = |at: u64| member.receive(Message { term: at, ..from(MessageType::App, 2) });
             (1..=number * 1000).for_each(draw);
             member
         })
@@ -222,7 +222,7 @@ fn members_seldom_time_out_together() {
         let mut timeouts = BTreeMap::new();
         for member in &mut members {
             let term = 6000 + round;
-            member.hear(Message { term, ..from(MessageType::Heartbeat, 2) });
+            member.receive(Message { term, ..from(MessageType::Heartbeat, 2) });
             let timeout = member.node.raft.randomized_election_timeout;
             *timeouts.entry(timeout).or_insert(0) += 1;
         }
@@ -268,7 +268,7 @@ fn an_entry_is_committed_when_a_majority_has_it() {
 }
 
 #[test]
-fn a_follower_is_told_what_is_committed_with_the_next_append() {
+fn a_follower_learns_the_commit_index_from_the_next_append() {
     let mut leader = Lone::new(3, &[], plain).elected();
     leader.acknowledged(2, 1);
     leader.work();
@@ -296,10 +296,10 @@ fn a_commit_commits_everything_before_it() {
 }
 
 #[test]
-fn a_follower_applies_what_is_committed_in_its_order_and_no_more_than_it_has() {
+fn a_follower_applies_the_committed_entries_that_it_has_in_order() {
     for (commit, applied) in [(0, 0), (1, 1), (2, 2), (3, 2), (9, 2)] {
         let mut follower = Lone::new(3, &[], plain);
-        follower.hear(append((0, 0), &[1, 1], commit));
+        follower.receive(append((0, 0), &[1, 1], commit));
         follower.work();
         let indices: Vec<u64> = follower.applied.iter().map(|entry| entry.index).collect();
         assert_eq!(indices, (1..=applied).collect::<Vec<_>>(), "commit {commit}");
@@ -307,7 +307,7 @@ fn a_follower_applies_what_is_committed_in_its_order_and_no_more_than_it_has() {
 }
 
 #[test]
-fn a_follower_accepts_only_what_follows_an_entry_that_it_has() {
+fn a_follower_accepts_an_append_only_if_it_has_the_previous_entry() {
     // The follower's log has terms 1, 2. Each case has the entry before the new ones, and whether the log contains it.
     let cases = [
         ((0, 0), true),
@@ -319,7 +319,7 @@ fn a_follower_accepts_only_what_follows_an_entry_that_it_has() {
     ];
     for (prev, accepted) in cases {
         let mut follower = Lone::new(3, &[1, 2], plain);
-        follower.hear(Message { term: 2, ..append(prev, &[], 0) });
+        follower.receive(Message { term: 2, ..append(prev, &[], 0) });
         let [answer] = &follower.work()[..] else { panic!("one answer") };
         assert_eq!((answer.msg_type, answer.reject), (MessageType::AppResp, !accepted), "{prev:?}");
         assert_eq!(answer.index, prev.1);
@@ -337,7 +337,7 @@ fn a_refusal_hints_where_the_logs_may_agree() {
     ];
     for (terms, prev, (log_term, index)) in cases {
         let mut follower = Lone::new(3, terms, plain);
-        follower.hear(Message { term: 9, ..append(prev, &[], 0) });
+        follower.receive(Message { term: 9, ..append(prev, &[], 0) });
         let answer = follower.work().remove(0);
         assert!(answer.reject);
         assert_eq!((answer.log_term, answer.reject_hint), (log_term, index), "{terms:?} {prev:?}");
@@ -345,7 +345,7 @@ fn a_refusal_hints_where_the_logs_may_agree() {
 }
 
 #[test]
-fn a_follower_replaces_what_conflicts_and_keeps_what_does_not() {
+fn a_follower_replaces_only_conflicting_entries() {
     // Appends to a log of terms 1, 2.
     let cases: [Append; 4] = [
         ((2, 2), &[3], &[1, 2, 3], Some(3)),
@@ -355,7 +355,7 @@ fn a_follower_replaces_what_conflicts_and_keeps_what_does_not() {
     ];
     for (prev, new, terms, written) in cases {
         let mut follower = Lone::new(3, &[1, 2], plain);
-        follower.hear(Message { term: 4, ..append(prev, new, 0) });
+        follower.receive(Message { term: 4, ..append(prev, new, 0) });
         assert_eq!(follower.terms(), terms, "{prev:?} {new:?}");
         let unwritten = follower.node.raft.raft_log.unstable.next_entries().first();
         assert_eq!(unwritten.map(|entry| entry.index), written, "{prev:?} {new:?}");
@@ -366,19 +366,19 @@ fn a_follower_replaces_what_conflicts_and_keeps_what_does_not() {
 fn an_append_that_comes_twice_changes_nothing_the_second_time() {
     let mut follower = Lone::new(3, &[1], plain);
     let message = append((1, 1), &[2, 2], 1);
-    follower.hear(message.clone());
+    follower.receive(message.clone());
     let first = follower.work();
     let before = Digest::fingerprint(&follower.node.raft.raft_log);
-    follower.hear(message);
+    follower.receive(message);
     assert_eq!(follower.work(), first, "the same answer");
     assert_eq!(Digest::fingerprint(&follower.node.raft.raft_log), before);
 }
 
 #[test]
-fn an_older_append_does_not_cut_off_what_came_after() {
+fn an_older_append_does_not_truncate_later_entries() {
     let mut follower = Lone::new(3, &[1], plain);
-    follower.hear(append((1, 1), &[2, 2, 2], 0));
-    follower.hear(append((1, 1), &[2], 0));
+    follower.receive(append((1, 1), &[2, 2, 2], 0));
+    follower.receive(append((1, 1), &[2], 0));
     assert_eq!(follower.terms(), [1, 2, 2, 2]);
 }
 
@@ -398,7 +398,7 @@ fn a_leader_brings_every_log_of_figure_7_in_line_with_its_own() {
         // The follower answers as member 2 of the leader's group, and the leader's messages come from member 2 of the follower's.
         let mut leader = Lone::new(3, &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6], plain);
         // The leader has heard of term 8, so it leads a term that no log has.
-        leader.hear(Message { term: 8, ..from(MessageType::VoteResp, 3) });
+        leader.receive(Message { term: 8, ..from(MessageType::VoteResp, 3) });
         let mut leader = leader.elected();
         let mut follower = Lone::new(3, terms, plain);
         leader.propose("x");
@@ -408,10 +408,10 @@ fn a_leader_brings_every_log_of_figure_7_in_line_with_its_own() {
             rounds += 1;
             assert!(rounds < 20, "{terms:?}: {:?}", follower.terms());
             for message in leader.work_for(2) {
-                follower.hear(Message { from: 2, to: 1, ..message });
+                follower.receive(Message { from: 2, to: 1, ..message });
             }
             for message in follower.work() {
-                leader.hear(Message { from: 2, to: 1, ..message });
+                leader.receive(Message { from: 2, to: 1, ..message });
             }
             leader.tick(1);
         }
@@ -437,7 +437,7 @@ fn a_request_for_a_vote_names_the_last_entry() {
 }
 
 #[test]
-fn a_later_last_term_is_a_better_log_and_then_the_longer_one() {
+fn a_vote_compares_logs_by_last_term_and_then_by_length() {
     // The voter's terms, the candidate's last entry, and whether it gets the vote.
     let cases: [(&[Term], Name, bool); 9] = [
         (&[1], (1, 1), true),
@@ -452,7 +452,7 @@ fn a_later_last_term_is_a_better_log_and_then_the_longer_one() {
     ];
     for (terms, (log_term, index), granted) in cases {
         let mut voter = Lone::new(3, terms, plain);
-        voter.hear(Message { term: 7, log_term, index, ..from(MessageType::Vote, 2) });
+        voter.receive(Message { term: 7, log_term, index, ..from(MessageType::Vote, 2) });
         let [answer] = &voter.work()[..] else { panic!("one answer") };
         assert_eq!((answer.msg_type, answer.term), (MessageType::VoteResp, 7));
         assert_eq!(answer.reject, !granted, "{terms:?} and {log_term}/{index}");
@@ -465,13 +465,13 @@ fn a_member_that_restarts_does_not_vote_again_in_its_term() {
     storage.set_hard_state(HardState { term: 4, vote: 2, commit: 0 });
     let mut member = Lone::started(storage, plain);
     for (candidate, granted) in [(3, false), (2, true)] {
-        member.hear(Message { term: 4, ..from(MessageType::Vote, candidate) });
+        member.receive(Message { term: 4, ..from(MessageType::Vote, candidate) });
         assert_eq!(member.work()[0].reject, !granted, "candidate {candidate}");
     }
 }
 
 #[test]
-fn counting_replicas_commits_only_what_is_of_the_leaders_own_term() {
+fn counting_replicas_commits_only_entries_of_the_leaders_term() {
     // The log has terms 1, 2, and the leader's own entry of term 3 at index 3.
     for (acknowledged, commit) in [(1, 0), (2, 0), (3, 3)] {
         let mut leader = Lone::new(3, &[1, 2], plain).elected();
@@ -483,7 +483,7 @@ fn counting_replicas_commits_only_what_is_of_the_leaders_own_term() {
 // 8
 
 #[test]
-fn a_new_leader_begins_with_an_empty_entry_that_makes_known_what_is_committed() {
+fn a_new_leader_appends_an_empty_entry_to_learn_the_commit_index() {
     let mut leader = Lone::new(3, &[1, 1], plain).elected();
     let entry = leader.node.raft.raft_log.entry(3).unwrap().clone();
     assert_eq!((entry.term, entry.data.is_empty()), (2, true));

@@ -243,7 +243,7 @@ fn nothing_is_added_to_a_full_window() {
 }
 
 #[test]
-fn halves_may_have_nobody_in_common_and_still_decide_together() {
+fn disjoint_halves_of_a_joint_configuration_decide_together() {
     let mut tracker = founded(1);
     let change = |change_type| move |node_id| ConfChangeSingle { change_type, node_id };
     let (add, remove) = (change(ConfChangeType::AddNode), change(ConfChangeType::RemoveNode));

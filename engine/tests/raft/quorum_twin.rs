@@ -31,7 +31,7 @@ fn majority() -> impl Strategy<Value = Vec<u64>> {
 
 proptest! {
     #[test]
-    fn quorums_agree_with_a_naive_twin(
+    fn quorums_agree_with_a_naive_implementation(
         (incoming, outgoing) in (majority(), majority()),
         acked in proptest::collection::vec(proptest::option::of(0..20u64), 12),
         votes in proptest::collection::vec(proptest::option::of(any::<bool>()), 12),
@@ -59,7 +59,7 @@ proptest! {
     }
 
     #[test]
-    fn halves_are_alike_and_an_empty_one_does_not_count(
+    fn joint_halves_are_symmetric_and_an_empty_one_does_not_count(
         (one, other) in (majority(), majority()),
         acked in proptest::collection::vec(proptest::option::of(0..20u64), 12),
         votes in proptest::collection::vec(proptest::option::of(any::<bool>()), 12),

@@ -24,7 +24,7 @@ fn write(member: &mut Lone) -> Ready {
     ready
 }
 
-fn vote_asked(by: u64, term: u64, last: (u64, u64)) -> Message {
+fn vote_request(by: u64, term: u64, last: (u64, u64)) -> Message {
     Message { term, log_term: last.0, index: last.1, ..from(MessageType::Vote, by) }
 }
 
@@ -34,14 +34,14 @@ fn vote_asked(by: u64, term: u64, last: (u64, u64)) -> Message {
 fn a_vote_alone_is_synced() {
     let mut member = Lone::new(3, &[1, 2], plain);
     // a candidate with an older log raises the term and doesn't get the vote
-    member.hear(vote_asked(2, 5, (1, 1)));
+    member.receive(vote_request(2, 5, (1, 1)));
     let refused = write(&mut member);
     assert_eq!(refused.hard_state.map(|state| (state.term, state.vote)), Some((5, 0)));
     assert!(refused.must_sync, "a term that is forgotten could be voted in twice");
     assert!(refused.messages.iter().all(|message| message.reject));
     member.node.advance().unwrap();
     // a candidate with a good log gets the vote in the same term
-    member.hear(vote_asked(3, 5, (2, 2)));
+    member.receive(vote_request(3, 5, (2, 2)));
     let granted = write(&mut member);
     assert_eq!(granted.hard_state.map(|state| (state.term, state.vote)), Some((5, 3)));
     assert!(granted.must_sync, "a vote that is forgotten is given twice");
@@ -51,19 +51,19 @@ fn a_vote_alone_is_synced() {
 #[test]
 fn entries_are_synced_and_a_commit_index_need_not_be() {
     let mut member = Lone::new(3, &[1], plain);
-    member.hear(append((1, 1), &[1], 0));
+    member.receive(append((1, 1), &[1], 0));
     member.work();
     let term = member.node.raft.term;
-    member.hear(Message { term, commit: 2, ..from(MessageType::Heartbeat, 2) });
+    member.receive(Message { term, commit: 2, ..from(MessageType::Heartbeat, 2) });
     let committed = write(&mut member);
     assert_eq!(committed.hard_state.map(|state| state.commit), Some(2));
     assert!(!committed.must_sync, "the leader knows it");
     member.node.advance().unwrap();
-    member.hear(append((1, 2), &[1], 2));
+    member.receive(append((1, 2), &[1], 2));
     let appended = write(&mut member);
     assert!(appended.must_sync && appended.hard_state.is_none());
     member.node.advance().unwrap();
-    member.hear(Message { commit: 2, ..from(MessageType::Heartbeat, 2) });
+    member.receive(Message { commit: 2, ..from(MessageType::Heartbeat, 2) });
     let answered = write(&mut member);
     assert!(!answered.must_sync && answered.hard_state.is_none(), "nothing is new");
 }
@@ -71,17 +71,17 @@ fn entries_are_synced_and_a_commit_index_need_not_be() {
 #[test]
 fn a_term_alone_is_synced() {
     let mut member = Lone::new(3, &[1], plain);
-    member.hear(Message { term: 4, ..from(MessageType::Heartbeat, 2) });
+    member.receive(Message { term: 4, ..from(MessageType::Heartbeat, 2) });
     let ready = write(&mut member);
     assert_eq!(ready.hard_state.map(|state| (state.term, state.vote)), Some((4, 0)));
     assert!(ready.must_sync);
 }
 
 #[test]
-fn a_member_wants_nothing_done_when_nothing_is_new() {
+fn a_member_has_no_ready_when_nothing_changed() {
     let mut member = Lone::new(3, &[1], plain);
     assert!(!member.node.has_ready());
-    member.hear(append((1, 1), &[1], 2));
+    member.receive(append((1, 1), &[1], 2));
     let mut times = 0;
     while member.node.has_ready() && times < 10 {
         write(&mut member);
@@ -116,10 +116,10 @@ fn a_member_wants_nothing_done_when_nothing_is_new() {
 #[test]
 fn entries_replaced_during_their_write_reach_the_disk() {
     let mut member = Lone::new(3, &[1], plain);
-    member.hear(append((1, 1), &[1, 1, 1], 0));
+    member.receive(append((1, 1), &[1, 1, 1], 0));
     assert_eq!(write(&mut member).entries.len(), 3);
     // while the disk is writing, another leader replaces the last two entries
-    member.hear(append((1, 2), &[2, 2, 2], 0));
+    member.receive(append((1, 2), &[2, 2, 2], 0));
     member.node.advance().unwrap();
     let again: Vec<(u64, u64)> =
         write(&mut member).entries.iter().map(|entry| (entry.index, entry.term)).collect();
@@ -147,10 +147,10 @@ fn a_leader_counts_its_own_entry_only_when_it_is_on_its_disk() {
 #[test]
 fn committed_entries_are_handed_out_once() {
     let mut member = Lone::new(3, &[1, 1, 1], plain);
-    member.hear(Message { commit: 2, term: 1, ..from(MessageType::Heartbeat, 2) });
+    member.receive(Message { commit: 2, term: 1, ..from(MessageType::Heartbeat, 2) });
     let first = write(&mut member);
     assert_eq!(first.committed_entries.len(), 2);
-    member.hear(Message { commit: 3, ..from(MessageType::Heartbeat, 2) });
+    member.receive(Message { commit: 3, ..from(MessageType::Heartbeat, 2) });
     member.node.advance().unwrap();
     assert_eq!(member.node.raft.raft_log.applied, 2);
     let second: Vec<u64> = write(&mut member).committed_entries.iter().map(|e| e.index).collect();
@@ -272,7 +272,7 @@ fn an_answer_counts_for_the_reads_before_it_and_for_no_later_one() {
 }
 
 #[test]
-fn an_older_answer_that_comes_late_takes_no_newer_one_back() {
+fn a_late_answer_does_not_undo_a_newer_one() {
     let mut leader = reader(5, None, plain);
     let first = ask(&mut leader, "first");
     let second = ask(&mut leader, "second");
@@ -290,7 +290,7 @@ fn an_answer_without_a_number_confirms_nothing() {
 }
 
 #[test]
-fn a_read_sees_what_was_committed_when_it_came() {
+fn a_read_gets_the_commit_index_of_its_arrival() {
     let mut leader = reader(3, None, plain);
     let came = leader.node.raft.raft_log.committed;
     leader
@@ -310,7 +310,7 @@ fn a_read_sees_what_was_committed_when_it_came() {
     leader.acknowledged(2, came + 1);
     leader.work();
     assert_eq!(leader.node.raft.raft_log.committed, came + 1);
-    leader.hear(Message { context, ..from(MessageType::HeartbeatResp, 3) });
+    leader.receive(Message { context, ..from(MessageType::HeartbeatResp, 3) });
     let told = leader.work_for(2);
     let told: Vec<&Message> =
         told.iter().filter(|m| m.msg_type == MessageType::ReadIndexResp).collect();
@@ -319,7 +319,7 @@ fn a_read_sees_what_was_committed_when_it_came() {
 }
 
 #[test]
-fn a_leader_alone_or_with_a_lease_asks_nobody() {
+fn a_leader_alone_or_with_a_lease_reads_without_heartbeats() {
     let mut alone = reader(1, None, plain);
     alone.node.read_index("r".into()).unwrap();
     assert_eq!(confirmed(&mut alone), ["r"]);
@@ -338,7 +338,7 @@ fn a_leader_alone_or_with_a_lease_asks_nobody() {
 fn a_deposed_leader_forgets_the_reads_that_waited() {
     let mut leader = reader(3, None, plain);
     let round = ask(&mut leader, "r");
-    leader.hear(Message { term: leader.node.raft.term + 1, ..from(MessageType::Heartbeat, 2) });
+    leader.receive(Message { term: leader.node.raft.term + 1, ..from(MessageType::Heartbeat, 2) });
     assert_eq!(leader.node.raft.role, Role::Follower);
     assert!(answer(&mut leader, 2, &round).is_empty());
     assert!(answer(&mut leader, 3, &round).is_empty());
@@ -352,7 +352,7 @@ fn a_deposed_leader_forgets_the_reads_that_waited() {
 }
 
 #[test]
-fn a_member_that_starts_again_wants_its_disk_to_know_nothing_new() {
+fn a_restarted_member_has_nothing_to_write() {
     let mut storage = MemoryStorage::from_snapshot(group(3, 0, 0));
     storage.append(&lone::log(1, &[1, 1])).unwrap();
     storage.set_hard_state(engine::etcd::raft::HardState { term: 2, vote: 3, commit: 1 });

@@ -112,7 +112,7 @@ impl Group {
         self.node(id).raft.raft_log.committed
     }
 
-    fn said(&mut self, id: u64, wanted: impl Fn(&Trace) -> bool) -> bool {
+    fn has_trace(&mut self, id: u64, wanted: impl Fn(&Trace) -> bool) -> bool {
         self.node(id).raft.tracer.list.iter().any(wanted)
     }
 }
@@ -191,15 +191,15 @@ fn with_pre_vote_an_isolated_member_keeps_its_term() {
 }
 
 #[test]
-fn a_leader_without_a_quorum_steps_down_if_it_checks() {
+fn with_check_quorum_a_leader_without_a_quorum_steps_down() {
     for check_quorum in [true, false] {
         let mut group = Group::led(3, |config| config.check_quorum = check_quorum);
         group.cut = vec![1];
         group.tick(&[1], 20);
         let leads = group.node(1).raft.role == Role::Leader;
         assert_eq!(leads, !check_quorum);
-        let stepped_down =
-            group.said(1, |trace| matches!(trace, Trace::Role(trace::Role::SteppedDown { .. })));
+        let stepped_down = group
+            .has_trace(1, |trace| matches!(trace, Trace::Role(trace::Role::SteppedDown { .. })));
         assert_eq!(stepped_down, check_quorum);
     }
 }
@@ -210,14 +210,15 @@ fn a_voter_with_a_live_leader_ignores_candidates() {
         let mut group = Group::led(3, |config| config.rules.vote_lease = vote_lease);
         group.node(2).step(request(MessageType::Vote, 3, 2, 9, (9, 9))).unwrap();
         assert_eq!(group.node(2).raft.term == 2, vote_lease);
-        let ignored = group
-            .said(2, |trace| matches!(trace, Trace::Election(trace::Election::VoteIgnored { .. })));
+        let ignored = group.has_trace(2, |trace| {
+            matches!(trace, Trace::Election(trace::Election::VoteIgnored { .. }))
+        });
         assert_eq!(ignored, vote_lease);
     }
 }
 
 #[test]
-fn the_lease_does_not_hold_against_a_transfer() {
+fn a_transfer_overrides_the_leader_lease() {
     let mut group = Group::led(3, |_| {});
     group.node(1).transfer_leader(3).unwrap();
     group.settle();
@@ -238,7 +239,7 @@ fn an_entry_of_an_older_term_is_not_committed_by_counting() {
         group.node(1).campaign().unwrap();
         group.settle_but_new_entries();
         assert_eq!(group.node(1).raft.role, Role::Leader);
-        let held = group.said(1, |trace| {
+        let held = group.has_trace(1, |trace| {
             matches!(trace, Trace::Log(trace::Log::CommitHeldOldTerm { index: 5, .. }))
         });
         assert_eq!(held, rule);
@@ -286,12 +287,10 @@ fn a_conflicting_tail_is_replaced() {
     };
     assert_eq!(log(&mut group, 1), log(&mut group, leader));
     assert!(log(&mut group, 1).iter().all(|entry| &*entry.data != b"lost"));
-    assert!(
-        group.said(1, |trace| matches!(
-            trace,
-            Trace::Log(trace::Log::ConflictFound { index: 5, .. })
-        ))
-    );
+    assert!(group.has_trace(1, |trace| matches!(
+        trace,
+        Trace::Log(trace::Log::ConflictFound { index: 5, .. })
+    )));
 }
 
 #[test]
@@ -306,7 +305,7 @@ fn a_follower_passes_proposals_on_and_drops_them_without_a_leader() {
 }
 
 #[test]
-fn a_heartbeat_does_not_tell_of_a_commit_that_the_follower_lacks() {
+fn a_heartbeat_carries_no_commit_index_beyond_the_followers_log() {
     let mut group = Group::led(3, |_| {});
     group.cut = vec![3];
     group.propose(1, "a").unwrap();
@@ -347,16 +346,14 @@ fn a_probe_sends_one_append_and_waits() {
         (progress.state, progress.next, progress.is_paused),
         (ProgressState::Probe, 5, true)
     );
-    assert!(
-        group.said(1, |trace| matches!(
-            trace,
-            Trace::Append(trace::Append::SendPaused { to: 3, .. })
-        ))
-    );
+    assert!(group.has_trace(1, |trace| matches!(
+        trace,
+        Trace::Append(trace::Append::SendPaused { to: 3, .. })
+    )));
 }
 
 #[test]
-fn a_probe_that_confirms_what_was_known_starts_the_stream() {
+fn a_probe_that_confirms_the_match_index_starts_replication() {
     let mut group = Group::led(3, |_| {});
     group.node(1).report_unreachable(3).unwrap();
     assert_eq!(group.node(1).raft.tracker.get(3).unwrap().state, ProgressState::Probe);
@@ -395,7 +392,7 @@ fn a_follower_reads_through_the_leader() {
     let mut group = Group::led(3, |_| {});
     group.node(3).read_index("r".into()).unwrap();
     assert_eq!(group.settle(), [(3, 4)]);
-    let confirmed = group.said(
+    let confirmed = group.has_trace(
         1,
         |trace| matches!(trace, Trace::Read(trace::Read::ReadConfirmed { index: 4, acks, .. }) if acks.len() >= 2),
     );
@@ -403,7 +400,10 @@ fn a_follower_reads_through_the_leader() {
     let mut group = Group::new(3, |_| {});
     group.node(3).read_index("r".into()).unwrap();
     assert!(
-        group.said(3, |trace| matches!(trace, Trace::Read(trace::Read::ReadWithoutLeader { .. })))
+        group.has_trace(3, |trace| matches!(
+            trace,
+            Trace::Read(trace::Read::ReadWithoutLeader { .. })
+        ))
     );
 }
 
@@ -425,7 +425,7 @@ fn a_new_leader_holds_reads_until_its_first_commit() {
         }
     }
     group.node(1).read_index("r".into()).unwrap();
-    assert!(group.said(1, |trace| matches!(
+    assert!(group.has_trace(1, |trace| matches!(
         trace,
         Trace::Read(trace::Read::ReadHeld { term: 1, current: 2, .. })
     )));
@@ -445,7 +445,7 @@ fn a_member_that_restarts_remembers_term_vote_and_log() {
 }
 
 #[test]
-fn a_commit_beyond_the_log_is_a_fault_and_no_panic() {
+fn a_commit_beyond_the_log_is_an_error_instead_of_a_panic() {
     let mut group = Group::led(3, |_| {});
     let mut message = request(MessageType::Heartbeat, 1, 2, 2, (0, 0));
     message.commit = 99;
@@ -469,7 +469,7 @@ fn local_messages_and_answers_of_strangers_are_refused() {
 }
 
 #[test]
-fn the_trace_changes_nothing() {
+fn tracing_does_not_change_behaviour() {
     let run = |tracing: bool| {
         let mut group = Group::new(3, |_| {});
         group.nodes.iter_mut().for_each(|node| node.set_tracing(tracing));

@@ -21,7 +21,7 @@ fn sending() -> (Lone, Vec<Message>) {
 
 /// Refuses an append for member 2, which has no entries at all.
 fn refuse(leader: &mut Lone, index: u64) {
-    leader.hear(Message { index, reject: true, ..from(MessageType::AppResp, 2) });
+    leader.receive(Message { index, reject: true, ..from(MessageType::AppResp, 2) });
 }
 
 /// Returns a leader with entries up to 19, compacted up to 15, with a snapshot of that state.
@@ -40,7 +40,7 @@ fn compacted() -> Lone {
 }
 
 #[test]
-fn who_needs_what_is_gone_is_sent_the_snapshot() {
+fn a_follower_that_needs_compacted_entries_gets_the_snapshot() {
     let (leader, sent) = sending();
     let [message] = &sent[..] else { panic!("one message: {sent:?}") };
     assert_eq!(message.msg_type, MessageType::Snap);
@@ -57,14 +57,14 @@ fn nothing_is_sent_while_a_snapshot_is_on_its_way() {
     let (mut leader, _) = sending();
     for _ in 0..3 {
         leader.propose("x");
-        leader.hear(from(MessageType::HeartbeatResp, 2));
+        leader.receive(from(MessageType::HeartbeatResp, 2));
         assert!(leader.work_for(2).is_empty());
     }
     assert!(leader.progress(2).is_paused);
 }
 
 #[test]
-fn heartbeats_go_on_meanwhile() {
+fn heartbeats_continue_while_a_snapshot_is_on_its_way() {
     let (mut leader, _) = sending();
     leader.tick(1);
     let kinds: Vec<MessageType> = leader.work_for(2).iter().map(|m| m.msg_type).collect();
@@ -79,7 +79,7 @@ fn a_silent_follower_is_sent_no_snapshot() {
     (progress.next, progress.msg_app_flow_paused) = (5, false);
     leader.propose("x");
     assert!(leader.work_for(2).iter().all(|message| message.msg_type != MessageType::Snap));
-    assert!(leader.said(|trace| matches!(
+    assert!(leader.has_trace(|trace| matches!(
         trace,
         Trace::Snapshot(trace::Snapshot::SnapshotToInactive { to: 2 })
     )));
@@ -87,13 +87,13 @@ fn a_silent_follower_is_sent_no_snapshot() {
 }
 
 #[test]
-fn after_a_failed_snapshot_the_leader_probes_from_what_it_knew() {
+fn after_a_failed_snapshot_the_leader_probes_from_the_match_index() {
     let (mut leader, _) = sending();
     leader.node.report_snapshot(2, true).unwrap();
     let progress = leader.progress(2);
     assert_eq!((progress.state, progress.pending_snapshot), (ProgressState::Probe, 0));
     assert_eq!((progress.next, progress.is_paused), (1, true), "it waits for a heartbeat");
-    leader.hear(from(MessageType::HeartbeatResp, 2));
+    leader.receive(from(MessageType::HeartbeatResp, 2));
     let kinds: Vec<MessageType> = leader.work_for(2).iter().map(|m| m.msg_type).collect();
     assert_eq!(kinds, [MessageType::Snap], "and then tries again");
 }
@@ -112,7 +112,7 @@ fn after_a_delivered_snapshot_the_leader_probes_from_its_end() {
 }
 
 #[test]
-fn a_report_about_no_snapshot_means_nothing() {
+fn a_snapshot_report_is_ignored_if_none_was_sent() {
     for failed in [true, false] {
         let mut leader = leader();
         leader.acknowledged(2, 12);
@@ -124,7 +124,7 @@ fn a_report_about_no_snapshot_means_nothing() {
 }
 
 #[test]
-fn an_answer_beyond_the_snapshot_ends_it() {
+fn an_acknowledgement_beyond_the_snapshot_ends_the_snapshot_state() {
     let (mut leader, _) = sending();
     leader.acknowledged(2, 11);
     let sent = leader.work_for(2);
@@ -135,7 +135,7 @@ fn an_answer_beyond_the_snapshot_ends_it() {
 }
 
 #[test]
-fn an_answer_below_the_snapshot_ends_it_too_if_the_log_reaches_back_so_far() {
+fn an_acknowledgement_within_the_log_ends_the_snapshot_state() {
     let mut leader = compacted();
     refuse(&mut leader, 11);
     leader.work();
@@ -152,7 +152,7 @@ fn an_answer_below_the_snapshot_ends_it_too_if_the_log_reaches_back_so_far() {
 }
 
 #[test]
-fn an_answer_from_before_the_log_leaves_the_snapshot_on_its_way() {
+fn an_acknowledgement_of_a_compacted_entry_keeps_the_snapshot_state() {
     let mut leader = compacted();
     refuse(&mut leader, 11);
     leader.work();
@@ -166,7 +166,7 @@ fn an_answer_from_before_the_log_leaves_the_snapshot_on_its_way() {
 }
 
 #[test]
-fn an_unreachable_follower_keeps_its_snapshot() {
+fn an_unreachable_follower_stays_in_the_snapshot_state() {
     let (mut leader, _) = sending();
     leader.node.report_unreachable(2).unwrap();
     assert_eq!(leader.progress(2).state, ProgressState::Snapshot);
@@ -182,7 +182,7 @@ fn a_snapshot_replaces_log_and_configuration() {
     let mut follower = Lone::new(3, &[1, 1, 1], |_| {});
     let mut sent = group(2, 11, 11);
     sent.metadata.conf_state.learners = vec![7];
-    follower.hear(snapshot(sent));
+    follower.receive(snapshot(sent));
     let raft = &follower.node.raft;
     assert_eq!((raft.raft_log.first_index(), raft.raft_log.last_index()), (12, 11));
     assert_eq!((raft.raft_log.committed, raft.raft_log.term(11)), (11, Ok(11)));
@@ -193,20 +193,20 @@ fn a_snapshot_replaces_log_and_configuration() {
 }
 
 #[test]
-fn a_follower_goes_on_after_a_snapshot_with_the_entries_that_follow() {
+fn a_follower_accepts_the_entries_after_its_snapshot() {
     let mut follower = Lone::new(3, &[1], |_| {});
-    follower.hear(snapshot(group(3, 11, 11)));
-    follower.hear(append((11, 11), &[12, 12], 12));
+    follower.receive(snapshot(group(3, 11, 11)));
+    follower.receive(append((11, 11), &[12, 12], 12));
     let answers: Vec<u64> = follower.work().iter().map(|message| message.index).collect();
     assert_eq!(answers, [11, 13]);
     assert_eq!(follower.terms(), [12, 12]);
 }
 
 #[test]
-fn a_snapshot_of_what_is_committed_is_passed_over() {
+fn a_snapshot_of_committed_entries_is_ignored() {
     let mut follower = Lone::after(group(3, 11, 11), &[11], |_| {});
     for index in [5, 11] {
-        follower.hear(snapshot(group(3, index, 5)));
+        follower.receive(snapshot(group(3, index, 5)));
         let answer = follower.work().remove(0);
         assert_eq!((answer.msg_type, answer.index), (MessageType::AppResp, 11), "index {index}");
         assert_eq!(follower.terms(), [11]);
@@ -214,25 +214,25 @@ fn a_snapshot_of_what_is_committed_is_passed_over() {
 }
 
 #[test]
-fn a_snapshot_at_an_entry_that_is_there_commits_it_and_keeps_the_log() {
+fn a_snapshot_at_a_matching_entry_commits_it_and_keeps_the_log() {
     let mut follower = Lone::new(3, &[1, 1, 2, 2], |_| {});
-    follower.hear(snapshot(group(3, 3, 2)));
+    follower.receive(snapshot(group(3, 3, 2)));
     assert_eq!((follower.terms(), follower.state().2), (vec![1, 1, 2, 2], 3));
-    assert!(
-        follower
-            .said(|trace| matches!(trace, Trace::Snapshot(trace::Snapshot::FastForwarded { .. })))
-    );
+    assert!(follower.has_trace(|trace| matches!(
+        trace,
+        Trace::Snapshot(trace::Snapshot::FastForwarded { .. })
+    )));
     assert_eq!(follower.work()[0].index, 3);
 }
 
 #[test]
-fn a_snapshot_that_does_not_know_its_receiver_is_refused() {
+fn a_snapshot_whose_configuration_lacks_the_receiver_is_refused() {
     let mut follower = Lone::new(3, &[1], |_| {});
     let known = |conf_state| Snapshot {
         metadata: SnapshotMetadata { conf_state, index: 11, term: 11 },
         ..Snapshot::default()
     };
-    follower.hear(snapshot(known(ConfState { voters: vec![2, 3], ..ConfState::default() })));
+    follower.receive(snapshot(known(ConfState { voters: vec![2, 3], ..ConfState::default() })));
     assert_eq!(follower.work()[0].index, 0);
     assert_eq!(follower.terms(), [1]);
     // A learner and a leaving voter are members too.
@@ -242,20 +242,22 @@ fn a_snapshot_that_does_not_know_its_receiver_is_refused() {
         ConfState { voters: two.clone(), voters_outgoing: one, ..ConfState::default() },
     ] {
         let mut follower = Lone::new(3, &[1], |_| {});
-        follower.hear(snapshot(known(conf_state)));
+        follower.receive(snapshot(known(conf_state)));
         assert_eq!(follower.work()[0].index, 11);
     }
 }
 
 #[test]
-fn who_still_has_to_save_a_snapshot_does_not_campaign() {
+fn a_member_with_an_unsaved_snapshot_does_not_campaign() {
     let mut follower = Lone::new(3, &[1], |_| {});
-    follower.hear(snapshot(group(3, 11, 11)));
+    follower.receive(snapshot(group(3, 11, 11)));
     follower.node.campaign().unwrap();
     assert_eq!(follower.node.raft.role, Role::Follower);
     assert!(
-        follower
-            .said(|trace| matches!(trace, Trace::Election(trace::Election::Unpromotable { .. })))
+        follower.has_trace(|trace| matches!(
+            trace,
+            Trace::Election(trace::Election::Unpromotable { .. })
+        ))
     );
     follower.work();
     follower.node.campaign().unwrap();
@@ -273,6 +275,6 @@ fn a_snapshot_of_a_joint_configuration_brings_both_halves() {
         ..ConfState::default()
     };
     let metadata = SnapshotMetadata { conf_state: conf_state.clone(), index: 11, term: 11 };
-    follower.hear(snapshot(Snapshot { metadata, ..Snapshot::default() }));
+    follower.receive(snapshot(Snapshot { metadata, ..Snapshot::default() }));
     assert_eq!(follower.node.raft.tracker.conf_state(), conf_state);
 }

@@ -54,17 +54,17 @@ fn rewritten(text: &str, mut answers: Answers) -> String {
 }
 
 #[test]
-fn groups_do_what_they_print() {
+fn interaction_transcripts_print_their_recorded_output() {
     holds("interaction", || Box::new(interaction::answers()));
 }
 
 #[test]
-fn configurations_change_as_they_print() {
+fn confchange_transcripts_print_their_recorded_output() {
     holds("confchange", || Box::new(confchange::answers()));
 }
 
 #[test]
-fn majorities_count_as_they_print() {
+fn quorum_transcripts_print_their_recorded_output() {
     holds("quorum", || Box::new(quorum::answers()));
 }
 
@@ -103,7 +103,7 @@ fn input_and_output_end_where_upstream_ends_them() {
 }
 
 #[test]
-fn subtests_only_group() {
+fn subtests_only_group_directives() {
     let text = "subtest a\n\nsubtest a/b\n\none\n----\nok\n\nsubtest end a/b\n\nsubtest end\n";
     let cases = datadriven::parse(text).unwrap();
     assert_eq!(cases.iter().map(|case| case.command.as_str()).collect::<Vec<_>>(), ["one"]);

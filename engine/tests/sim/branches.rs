@@ -79,7 +79,7 @@ fn a_share_text_has_every_branch() {
 }
 
 #[test]
-fn branches_outlive_a_change_of_the_engine() {
+fn shared_branches_still_open_after_a_change_of_the_engine() {
     for seed in 0..12 {
         let ours = bushy(seed);
         let mut tree = share::SharedTree::from_text(&open::write(&ours).expect("it has no files"))
@@ -187,7 +187,7 @@ fn branches_are_named_after_their_first_action_and_hang_where_they_fork() {
 }
 
 #[test]
-fn a_promise_that_broke_on_another_branch_is_no_news() {
+fn a_violation_on_another_branch_is_not_reported_again() {
     let mut timeline = after("rule check-quorum off; isolate n1").with_room(2_000);
     assert!(!run_line(&mut timeline, "run 5s").ok);
     run_line(&mut timeline, "run 5s; seek 10; put a 1");
@@ -259,7 +259,7 @@ fn breakpoints_stop_time_at_a_state_a_decision_a_line_and_a_key() {
 }
 
 #[test]
-fn these_commands_print_as_they_are_typed() {
+fn branch_and_breakpoint_commands_print_as_they_are_typed() {
     for line in [
         "branch 2",
         "compare off",

@@ -20,7 +20,7 @@ const RUNS: u64 = 300;
 const EXCUSED: [u64; 4] = [0; 4];
 
 #[test]
-fn members_agree_after_any_faults_and_nothing_promised_is_broken() {
+fn members_agree_after_random_faults_and_no_rule_is_violated() {
     let number = |name: &str, default: u64| {
         std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
     };

@@ -88,7 +88,7 @@ fn lost_as(event: Option<Event>) -> Option<Loss> {
 }
 
 #[test]
-fn every_kind_of_packet_heeds_its_link_and_no_other() {
+fn every_kind_of_packet_is_affected_only_by_its_own_link() {
     let worlds = on_their_way();
     for (kind, (lab, packet)) in &worlds {
         let Packet { id, from, to, .. } = *packet;
@@ -153,7 +153,7 @@ fn every_kind_of_packet_heeds_its_link_and_no_other() {
 }
 
 #[test]
-fn a_partition_parts_members_and_no_clients() {
+fn a_partition_separates_members_but_not_clients() {
     for (kind, (lab, packet)) in on_their_way() {
         let Packet { id, from, to, .. } = packet;
         let after = |action: Action| {
@@ -214,7 +214,7 @@ fn a_cut_from_client_to_member_lets_nothing_in() {
 }
 
 #[test]
-fn packets_to_a_process_that_is_down_are_lost_and_its_clients_hear_of_it() {
+fn packets_to_a_process_that_is_down_are_lost_and_its_clients_get_an_error() {
     let mut lab = Lab::led(&Scenario::new(3, 1));
     let [down, other] = lab.followers();
     lab.get(1, down, "a");
@@ -230,7 +230,7 @@ fn packets_to_a_process_that_is_down_are_lost_and_its_clients_hear_of_it() {
 }
 
 #[test]
-fn all_is_lost_where_chance_takes_all_and_clients_are_spared() {
+fn total_loss_drops_every_packet_between_members_and_none_of_clients() {
     let mut lab = Lab::led(&Scenario::new(3, 1));
     let [follower, _] = lab.followers();
     lab.act(Action::Loss { per_mille: 1000 });
@@ -255,7 +255,7 @@ fn all_is_lost_where_chance_takes_all_and_clients_are_spared() {
 }
 
 #[test]
-fn a_proposal_that_is_copied_on_its_way_is_carried_out_twice_and_nothing_else_is() {
+fn only_a_duplicated_proposal_is_applied_twice() {
     let mut lab = Lab::led(&Scenario::new(3, 1));
     lab.act(Action::Duplicate { per_mille: 1000 });
     let [follower, _] = lab.followers();
@@ -270,7 +270,7 @@ fn a_proposal_that_is_copied_on_its_way_is_carried_out_twice_and_nothing_else_is
 }
 
 #[test]
-fn a_sender_hears_of_its_snapshot_only_if_the_way_back_is_open() {
+fn a_snapshot_is_confirmed_only_if_the_link_back_is_open() {
     let (lab, packet) = on_their_way().remove("Raft(Snap) member -> member").expect("it is sent");
     let Packet { id, from, to, .. } = packet;
     let hears = |cut: Option<(Peer, Peer)>| {
@@ -296,7 +296,7 @@ fn a_sender_hears_of_its_snapshot_only_if_the_way_back_is_open() {
 }
 
 #[test]
-fn a_name_that_was_not_heard_is_proposed_again_when_the_wait_is_over() {
+fn a_new_member_publishes_its_name_again_after_a_timeout() {
     let mut lab = Lab::led(&Scenario::new(3, 1));
     // etcd adds no member until all members have been connected for a while
     lab.run(6_000);

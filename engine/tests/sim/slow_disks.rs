@@ -12,7 +12,7 @@ use engine::{
 const BEGINNINGS: u64 = 20;
 
 #[test]
-fn five_who_write_at_once_depose_nobody() {
+fn five_concurrent_writers_on_slow_disks_cause_no_election() {
     for seed in 1..=4 {
         for beginning in 0..BEGINNINGS {
             let mut scenario = Scenario::new(3, seed);

@@ -47,7 +47,7 @@ fn state(machine: &Machine) -> MemberState {
 }
 
 #[test]
-fn at_every_moment_each_member_is_what_its_process_is() {
+fn member_spans_match_the_processes_at_every_moment() {
     let mut seen = std::collections::BTreeSet::new();
     for seed in 1..=4 {
         let mut spans = Spans::new(&Timeline::new(Scenario::new(5, seed)));
@@ -74,7 +74,7 @@ fn at_every_moment_each_member_is_what_its_process_is() {
 }
 
 #[test]
-fn every_request_is_told_with_its_number_its_deed_and_its_end() {
+fn every_request_span_has_its_number_its_action_and_its_end() {
     let timeline = wild(5, 30, |_| {});
     let spans = Spans::new(&timeline);
     let mut ended = 0;
@@ -107,7 +107,7 @@ fn every_request_is_told_with_its_number_its_deed_and_its_end() {
 }
 
 #[test]
-fn a_packet_is_slow_if_it_was_longer_on_its_way_than_most() {
+fn a_packet_is_slow_if_it_took_longer_than_most() {
     let timeline = wild(6, 30, |_| {});
     let spans = Spans::new(&timeline);
     assert!(spans.slow().len() > 2, "{:?}", spans.slow());
@@ -122,7 +122,7 @@ fn a_packet_is_slow_if_it_was_longer_on_its_way_than_most() {
 }
 
 #[test]
-fn what_grew_with_the_run_is_what_is_read_afterwards_also_after_a_fork() {
+fn updated_spans_equal_rebuilt_ones_even_after_a_fork() {
     let mut spans = Spans::new(&Timeline::new(Scenario::new(5, 8)));
     let mut steps = 0u64;
     let mut forks = 0;

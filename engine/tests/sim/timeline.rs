@@ -59,7 +59,7 @@ fn two_worlds_of_one_scenario_are_the_same_at_every_moment() {
 }
 
 #[test]
-fn acting_in_the_past_drops_what_came_later_and_nothing_else() {
+fn acting_in_the_past_drops_only_the_later_moments() {
     let mut timeline = Timeline::new(Scenario::new(3, 1));
     timeline.advance(Time::from_ms(4000));
     timeline.act(put("first")).expect("a put is always possible");
@@ -88,7 +88,7 @@ fn a_refused_action_in_the_past_drops_nothing() {
 }
 
 #[test]
-fn causes_lead_back_to_the_deed() {
+fn causes_lead_back_to_the_action() {
     let mut timeline = Timeline::new(Scenario::new(3, 1));
     timeline.advance(Time::from_ms(4000));
     let action = timeline.act(put("x")).expect("a put is always possible");
@@ -108,7 +108,7 @@ fn causes_lead_back_to_the_deed() {
 }
 
 #[test]
-fn what_was_measured_does_not_depend_on_a_detour() {
+fn samples_do_not_depend_on_a_dropped_future() {
     let run = |detour: &str| {
         let mut timeline = Timeline::new(Scenario::new(3, 7));
         timeline.advance(Time::from_ms(4000));
@@ -130,7 +130,7 @@ fn what_was_measured_does_not_depend_on_a_detour() {
 
 /// Every way to let time pass stops at the end of a full record with a message. Going back and continuing from there still works.
 #[test]
-fn a_full_record_is_no_end() {
+fn a_full_record_stops_time_but_can_continue_from_the_past() {
     let mut timeline = Timeline::new(Scenario::new(3, 7)).with_room(2_000);
     let full = "the recording is full, with 2000 moments";
     let lines = ["run 1h", "run 1h", "step 5", "put a 1", "crash n1", "run until became-leader"];

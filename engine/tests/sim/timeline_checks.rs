@@ -82,7 +82,7 @@ fn ways() -> [Way; 4] {
 }
 
 #[test]
-fn what_was_known_before_a_keyframe_is_known_after_going_back_and_forth() {
+fn checks_remember_events_before_a_keyframe_after_seeking() {
     for (way, go) in ways() {
         for back_to in [0, 1, 300, 2500] {
             let mut timeline = cut_off();
@@ -97,7 +97,7 @@ fn what_was_known_before_a_keyframe_is_known_after_going_back_and_forth() {
 }
 
 #[test]
-fn what_is_replayed_after_a_keyframe_is_observed() {
+fn checks_observe_the_moments_replayed_after_a_keyframe() {
     for (way, go) in ways() {
         let mut timeline = cut_off();
         long(&mut timeline);
@@ -154,7 +154,7 @@ fn violations_of_a_dropped_future_are_gone_and_earlier_ones_stay() {
 }
 
 #[test]
-fn what_was_only_told_in_a_dropped_future_is_no_floor() {
+fn a_write_in_a_dropped_future_makes_no_read_stale() {
     let mut timeline = cut_off();
     let before = timeline.head();
     play(&mut timeline, &[NEWS]);
@@ -209,7 +209,7 @@ fn a_fork_keeps_no_state_of_the_future_that_it_dropped() {
 }
 
 #[test]
-fn seeking_ends_where_it_was_asked_to() {
+fn seeking_ends_at_the_requested_moment() {
     let mut timeline = cut_off();
     let head = timeline.head();
     let at = |timeline: &Timeline, id: MomentId| timeline.moments()[id as usize].at;

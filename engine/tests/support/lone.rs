@@ -53,7 +53,7 @@ impl Lone {
         for id in voters.ids().iter().copied().filter(|id| *id != 1) {
             if self.node.raft.role == Role::Candidate {
                 let term = self.node.raft.term;
-                self.hear(Message { term, ..from(MessageType::VoteResp, id) });
+                self.receive(Message { term, ..from(MessageType::VoteResp, id) });
             }
         }
         assert_eq!(self.node.raft.role, Role::Leader);
@@ -62,14 +62,14 @@ impl Lone {
     }
 
     /// Delivers a message. It has the member's own term unless it names another.
-    pub fn hear(&mut self, message: Message) {
+    pub fn receive(&mut self, message: Message) {
         let term = if message.term == 0 { self.node.raft.term } else { message.term };
         self.node.step(Message { term, ..message }).unwrap();
     }
 
     /// Acknowledges all entries up to `index` for a follower.
     pub fn acknowledged(&mut self, by: NodeId, index: Index) {
-        self.hear(Message { index, ..from(MessageType::AppResp, by) });
+        self.receive(Message { index, ..from(MessageType::AppResp, by) });
     }
 
     /// Handles everything that the member has ready, and returns its messages.
@@ -136,7 +136,7 @@ impl Lone {
     }
 
     /// Returns true if the member has recorded such a trace.
-    pub fn said(&self, wanted: impl Fn(&Trace) -> bool) -> bool {
+    pub fn has_trace(&self, wanted: impl Fn(&Trace) -> bool) -> bool {
         self.node.raft.tracer.list.iter().any(wanted)
     }
 }

@@ -272,7 +272,7 @@ fn a_rule_that_a_lesson_breaks_on_purpose_does_not_hold() {
 }
 
 #[test]
-fn why_answers_its_own_sentence_with_a_rule() {
+fn the_why_panel_explains_each_headline_with_a_rule() {
     for (lines, rule, decision) in [
         ("", None, Some("BecameLeader")),
         ("put a 1; run 1s", Some(Principle::Write), Some("CommitAdvanced")),

@@ -262,7 +262,7 @@ fn a_hand_over_says_what_it_waits_for() {
 }
 
 #[test]
-fn a_snapshot_that_is_being_saved_is_told() {
+fn a_snapshot_that_is_being_saved_is_shown() {
     let mut group = Group::new(2, voters(&[1, 2]), |_| {});
     let metadata = SnapshotMetadata { conf_state: voters(&[1, 2]), index: 30, term: 2 };
     let snapshot = Some(Rc::new(Snapshot { metadata, data: Bytes::new() }));

@@ -68,7 +68,7 @@ const SLOW: &str = "slow fdatasync";
 const LATE: &str = "leader failed to send out heartbeat on time";
 
 #[test]
-fn the_journal_of_all_members_tells_of_a_slow_disk_in_order() {
+fn the_journal_of_all_members_lists_a_slow_disks_events_in_order() {
     let everybody = JournalOptions { everybody: true, level: Level::Warn, ..Default::default() };
     let html = show(&slow_disk(), everybody, "journal");
     in_order(&html, &["<b>n2 </b>", ASKED_AGAIN, ASKED_AGAIN, "<b>n1 </b>", SLOW, LATE]);
@@ -81,7 +81,7 @@ fn the_journal_of_all_members_tells_of_a_slow_disk_in_order() {
 }
 
 #[test]
-fn a_journal_is_of_one_member_at_one_level() {
+fn the_journal_can_be_filtered_by_member_and_level() {
     let timeline = slow_disk();
     let html = show(&timeline, JournalOptions::default(), "journal-of-one");
     in_order(&html, &["starting local member", "became leader at term 2", SLOW, LATE]);
@@ -92,7 +92,7 @@ fn a_journal_is_of_one_member_at_one_level() {
 }
 
 #[test]
-fn a_text_is_looked_for_and_each_line_is_a_button() {
+fn the_journal_can_be_searched_and_each_line_is_a_button() {
     let timeline = slow_disk();
     let search =
         JournalOptions { text: "FDATASYNC".into(), form: Form::Json, ..Default::default() };
@@ -135,7 +135,7 @@ fn older_lines_are_one_step_away() {
 }
 
 #[test]
-fn why_shows_the_servers_lines_with_their_level_and_quotes_what_was_refused() {
+fn the_why_panel_shows_log_lines_with_their_level_and_quotes_refusals() {
     let mut timeline = slow_disk();
     let shown = |timeline: &Timeline| {
         let options = Options::default();

@@ -99,7 +99,7 @@ fn every_decision_of_an_eventful_run_has_a_rule_and_a_source() {
 }
 
 #[test]
-fn a_chain_of_causes_ends_at_a_deed_or_at_the_start() {
+fn a_chain_of_causes_ends_at_an_action_or_at_the_start() {
     let (timeline, leader) = eventful();
     let (mut actions, mut starts) = (0, 0);
     for id in 0..=timeline.head() {

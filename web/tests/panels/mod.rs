@@ -43,7 +43,7 @@ use web::{
 use yew::Callback;
 
 #[test]
-fn why_shows_rule_values_log_line_and_causes() {
+fn the_why_panel_shows_the_rule_its_values_the_log_line_and_causes() {
     let html = inspector(Tab::Why, Panel::Why(Rc::new(why())), Options::default());
     has(
         &html,
@@ -64,7 +64,7 @@ fn why_shows_rule_values_log_line_and_causes() {
 }
 
 #[test]
-fn a_member_that_is_down_says_what_is_left_of_it() {
+fn the_panel_of_a_member_that_is_down_shows_what_is_left_of_it() {
     let html = inspector(Tab::Users, Panel::Down, Options::default());
     assert!(html.contains("This member isn’t running"));
 }

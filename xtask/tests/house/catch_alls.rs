@@ -244,7 +244,7 @@ fn the_finder_sees_a_planted_catch_all() {
 }
 
 #[test]
-fn the_finder_leaves_what_is_no_table_of_ours() {
+fn the_finder_ignores_matches_that_are_not_decision_tables() {
     assert!(found("match t { T::A => 1, T::B(_) => 2, T::C { .. } => 3 }").is_empty());
     assert!(found("match s { \"a\" => 1, _ => 0 }").is_empty());
     assert!(found("match n { 0 => 1, u64::MAX => 2, n => n }").is_empty());

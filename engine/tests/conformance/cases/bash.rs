@@ -128,7 +128,7 @@ pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
     // the client that holds a lock while bash runs a command
     let mut holder = None;
     while lab.read("ask").trim() != "end" {
-        asked(timeline, &lab, &mut holder);
+        run_call(timeline, &lab, &mut holder);
         lab.put("answer", "\n");
     }
     bash.wait().expect("it has said that it ends");
@@ -137,7 +137,7 @@ pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
 }
 
 /// Runs one call of etcdctl.
-fn asked(timeline: &mut Timeline, lab: &Lab, holder: &mut Option<ClientId>) {
+fn run_call(timeline: &mut Timeline, lab: &Lab, holder: &mut Option<ClientId>) {
     let words = fs::read(lab.0.join("words")).expect("its words");
     let words: Vec<Vec<u8>> = words.split(|byte| *byte == 0).map(<[u8]>::to_vec).collect();
     let words = &words[..words.len() - 1];

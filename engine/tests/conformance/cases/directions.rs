@@ -23,7 +23,7 @@
 #[derive(Debug)]
 pub enum Part {
     /// The name of a direction, and the text after it.
-    Told(&'static str, String),
+    Direction(&'static str, String),
     Typed(Typed),
 }
 
@@ -107,7 +107,7 @@ pub fn session(text: &str) -> impl Iterator<Item = &str> {
 pub fn plays(text: &str) -> bool {
     parts(text).iter().any(|part| match part {
         Part::Typed(_) => true,
-        Part::Told(name, _) => *name == "look",
+        Part::Direction(name, _) => *name == "look",
     })
 }
 
@@ -141,16 +141,16 @@ fn last_typed(parts: &mut [Part]) -> Option<&mut Part> {
 
 fn direction(words: &str) -> Option<Part> {
     if words.starts_with("not here") {
-        return Some(Part::Told("not here", String::new()));
+        return Some(Part::Direction("not here", String::new()));
     }
     if let Some((time, _)) = words.split_once(" s later")
         && time.parse::<f64>().is_ok()
     {
-        return Some(Part::Told("later", time.to_string()));
+        return Some(Part::Direction("later", time.to_string()));
     }
     let (name, rest) = words.split_once(": ")?;
     let name = ACTS.iter().find(|act| **act == name)?;
-    Some(Part::Told(name, rest.to_string()))
+    Some(Part::Direction(name, rest.to_string()))
 }
 
 impl Typed {

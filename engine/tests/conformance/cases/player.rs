@@ -68,11 +68,11 @@ impl<'a> Player<'a> {
         for part in parts(text) {
             self.remember();
             let is_compared = match &part {
-                Part::Told(name, _) => *name == "look" || *name == "ended",
+                Part::Direction(name, _) => *name == "look" || *name == "ended",
                 Part::Typed(_) => true,
             };
             let outcome = match &part {
-                Part::Told(name, rest) => self.told(name, rest),
+                Part::Direction(name, rest) => self.follow(name, rest),
                 Part::Typed(typed) if mem::take(&mut self.skips) => {
                     aside.push(shown("the case says `not here`", &typed.line));
                     continue;
@@ -101,7 +101,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    fn told(&mut self, name: &str, rest: &str) -> Result<(), String> {
+    fn follow(&mut self, name: &str, rest: &str) -> Result<(), String> {
         match name {
             "page" => self.page(rest),
             "other page" => {
@@ -203,11 +203,11 @@ impl<'a> Player<'a> {
             let id = of.or(self.background.last()).map(|(_, id)| *id);
             typing::interrupted(&mut self.timeline, line, TERMINAL, id)
         } else if let Some((steps, command)) = shell::steps(&typed.line) {
-            typing::told_on_its_input(&mut self.timeline, &steps, command)
+            typing::with_piped_input(&mut self.timeline, &steps, command)
         } else {
             let line = self.with_ours(&typed.line);
             let names = ["--endpoints", "ETCDCTL_ENDPOINTS"].iter().any(|sign| line.contains(sign));
-            let asked = if names { String::new() } else { self.asked(typed) };
+            let asked = if names { String::new() } else { self.endpoints_of(typed) };
             let ours = match shell::is_plain(&line) {
                 true if names => typing::typed(&mut self.timeline, &line),
                 true => {
@@ -234,7 +234,7 @@ impl<'a> Player<'a> {
     }
 
     /// Returns the endpoints that a line uses. If the client's log is recorded, it names the first one.
-    fn asked(&self, typed: &Typed) -> String {
+    fn endpoints_of(&self, typed: &Typed) -> String {
         let logged = typed.stderr.split_once("etcd-endpoints://0x*/").map(|(_, rest)| rest);
         match (logged.and_then(|rest| rest.split('"').next()), &self.endpoints) {
             (Some(host), _) if !typed.line.contains("--cluster") => host.to_string(),

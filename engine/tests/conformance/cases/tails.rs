@@ -51,7 +51,7 @@ pub fn run(base: &Path, text: &str) -> Outcome {
                 last = changed.is_some().then(|| started(&now, "5s"));
                 last.as_mut().map_or(Err("a change that is not known".into()), |t| like(t, typed))
             }
-            Part::Told(name, file) if *name == "files" => {
+            Part::Direction(name, file) if *name == "files" => {
                 compared += 1;
                 let machine = last.as_ref().and_then(|timeline| timeline.world().machines().next());
                 let is_it = |path: &str| path.ends_with(file.as_str());
@@ -60,7 +60,7 @@ pub fn run(base: &Path, text: &str) -> Outcome {
                     false => Err(format!("there is no {file}")),
                 }
             }
-            Part::Told(..) => continue,
+            Part::Direction(..) => continue,
         };
         match found {
             Ok(()) => equal += 1,

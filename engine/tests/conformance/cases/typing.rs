@@ -49,7 +49,7 @@ pub fn keeps_running(timeline: &Timeline) -> Option<RequestId> {
 }
 
 /// Runs a command whose standard input comes from a group of other commands, and then ends.
-pub fn told_on_its_input(timeline: &mut Timeline, steps: &[String], command: &str) -> Typed {
+pub fn with_piped_input(timeline: &mut Timeline, steps: &[String], command: &str) -> Typed {
     run_line(timeline, command);
     let job = keeps_running(timeline);
     let id = job.unwrap_or_default();

@@ -5,7 +5,7 @@
 
 use super::{
     Session, alike,
-    transcript::{comparable, say},
+    transcript::{comparable, watch_message},
 };
 use engine::{
     base::Time,
@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 impl Session {
     /// Sends a request on a watch stream, and opens the stream first if necessary.
-    pub fn say(&mut self, line: &Value) -> Result<(), String> {
+    pub fn send_on_watch(&mut self, line: &Value) -> Result<(), String> {
         let name = line["stream"].as_str().unwrap_or_default();
         let client = self.streams.get(name).copied().unwrap_or_else(|| self.new_client());
         self.streams.insert(name.into(), client);
@@ -85,7 +85,7 @@ impl Session {
 
 fn watch_request(line: &Value) -> Result<Request, String> {
     let send = &line["send"];
-    let says = if *send == json!({}) { Vec::new() } else { vec![say(send)?] };
+    let says = if *send == json!({}) { Vec::new() } else { vec![watch_message(send)?] };
     Ok(Request::Watch(WatchRequest {
         says,
         require_leader: line["metadata"]["hasleader"] == "true",

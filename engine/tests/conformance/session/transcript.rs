@@ -37,7 +37,7 @@ pub fn response_json(response: &Response) -> Value {
 }
 
 /// Reads a client's request on a watch stream.
-pub fn say(send: &Value) -> Result<WatchSay, String> {
+pub fn watch_message(send: &Value) -> Result<WatchSay, String> {
     let said = send.as_object().and_then(|fields| fields.iter().next());
     let (name, value) = said.ok_or_else(|| format!("nothing is said: {send}"))?;
     match name.as_str() {

@@ -150,7 +150,7 @@ impl Session {
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn every_answer_is_that_of_a_real_etcd() {
+fn random_requests_get_the_same_answers_as_from_a_real_etcd() {
     let (seed, requests) = (number("INTEROP_SEED", 1), number("INTEROP_REQUESTS", 4000));
     let folder = Folder::new("session");
     let mut session = Session::new(&folder, seed);

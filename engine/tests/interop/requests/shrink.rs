@@ -22,7 +22,7 @@ pub fn shrunk<T: Clone>(all: &[T], tries: usize, mut differs: impl FnMut(&[T]) -
 }
 
 #[test]
-fn only_what_is_needed_is_left() {
+fn shrinking_keeps_only_the_requests_that_cause_the_difference() {
     let all: Vec<u32> = (0..1000).collect();
     let needs = |some: &[u32]| [17, 500, 999].iter().all(|one| some.contains(one));
     assert_eq!(shrunk(&all, 1000, needs), [17, 500, 999]);

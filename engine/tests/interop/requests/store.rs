@@ -139,7 +139,7 @@ fn short(value: &impl std::fmt::Debug) -> String {
 
 #[test]
 #[ignore = "needs a real etcd 3.5: `cargo xtask test` fetches one"]
-fn every_answer_of_a_store_is_that_of_a_real_etcd() {
+fn random_store_operations_get_the_same_answers_as_from_a_real_etcd() {
     let (first, sessions) = (number("INTEROP_SEED", 1), number("INTEROP_SESSIONS", 40));
     let folder = Folder::new("store");
     let (mut etcd, mut ours) = (Etcd::fresh_3_5(folder.path()), Ours::new(&Scenario::new(1, 1)));

@@ -80,7 +80,7 @@ fn recorded() -> BTreeMap<(&'static str, &'static str), Shape<'static>> {
 }
 
 #[test]
-fn every_line_has_the_level_the_text_and_the_fields_of_a_real_one() {
+fn journal_lines_have_the_level_text_and_fields_of_real_ones() {
     let (recorded, timeline) = (recorded(), play(STORY));
     let (mut seen, mut others) = (BTreeSet::new(), BTreeSet::new());
     for line in all(&timeline).iter().filter(|line| line.said.logger.is_none()) {
@@ -154,7 +154,7 @@ fn a_start_that_fails_is_in_the_log_of_its_own_member() {
 }
 
 #[test]
-fn the_newest_lines_are_the_end_of_all_lines() {
+fn the_newest_lines_match_the_end_of_the_whole_journal() {
     let timeline = play(STORY);
     let setting = Setting::new(timeline.world());
     let all = all(&timeline);

@@ -1,6 +1,6 @@
 //! Situations of a whole group: elections, votes, leader transfers, membership changes.
 
-use super::{Said, expect, follower, leader, plain};
+use super::{Situation, expect, follower, leader, plain};
 use crate::support::lone::{Lone, append, from};
 use engine::{
     base::{Bytes, encoding::message::encode},
@@ -10,11 +10,11 @@ use engine::{
     },
 };
 
-pub fn situations() -> Vec<Said> {
+pub fn situations() -> Vec<Situation> {
     [elections(), transfers(), memberships()].into_iter().flatten().collect()
 }
 
-fn elections() -> Vec<Said> {
+fn elections() -> Vec<Situation> {
     let mut all = Vec::new();
     let mut member = Lone::new(3, &[1], |config| config.pre_vote = true);
     all.push(expect(&mut member, &[
@@ -34,10 +34,10 @@ fn elections() -> Vec<Said> {
             "INFO 1 has received 1 MsgPreVoteResp votes and 0 vote rejections",
         ],
     ));
-    member.hear(Message { term: 2, ..from(MessageType::PreVoteResp, 2) });
-    member.hear(Message { term: 2, reject: true, ..from(MessageType::VoteResp, 3) });
+    member.receive(Message { term: 2, ..from(MessageType::PreVoteResp, 2) });
+    member.receive(Message { term: 2, reject: true, ..from(MessageType::VoteResp, 3) });
     member.work();
-    member.hear(Message { term: 2, ..from(MessageType::VoteResp, 2) });
+    member.receive(Message { term: 2, ..from(MessageType::VoteResp, 2) });
     member.node.campaign().unwrap();
     all.push(expect(
         &mut member,
@@ -60,7 +60,7 @@ fn elections() -> Vec<Said> {
 }
 
 /// Members that may not campaign.
-fn campaigns() -> Vec<Said> {
+fn campaigns() -> Vec<Situation> {
     let mut learner = Lone::new(3, &[1], plain);
     learner.node.apply_conf_change(&change(ConfChangeType::RemoveNode, 1)).unwrap();
     learner.node.campaign().unwrap();
@@ -69,14 +69,14 @@ fn campaigns() -> Vec<Said> {
     removed.node.campaign().unwrap();
     removed.node.apply_conf_change(&change(ConfChangeType::RemoveNode, 1)).unwrap();
     [2, 3].into_iter().for_each(|id| {
-        removed.hear(Message { term: 2, ..from(MessageType::PreVoteResp, id) });
+        removed.receive(Message { term: 2, ..from(MessageType::PreVoteResp, id) });
     });
     let too_late =
         expect(&mut removed, &["WARN 1 is unpromotable; campaign() should have been called"]);
     let mut unapplied = follower(&[1], plain);
     let data = Bytes::from(encode(&ConfChange { node_id: 4, ..ConfChange::default() }));
     let entry = Entry { term: 1, index: 2, entry_type: EntryType::ConfChange, data };
-    unapplied.hear(Message { entries: vec![entry], ..append((1, 1), &[], 2) });
+    unapplied.receive(Message { entries: vec![entry], ..append((1, 1), &[], 2) });
     unapplied.node.campaign().unwrap();
     let held = expect(
         &mut unapplied,
@@ -88,20 +88,20 @@ fn campaigns() -> Vec<Said> {
     vec![unpromotable, too_late, held]
 }
 
-fn votes() -> Vec<Said> {
+fn votes() -> Vec<Situation> {
     let ask =
         |kind, id, term, (log_term, index)| Message { term, log_term, index, ..from(kind, id) };
     let mut voter = follower(&[1], |config| {
         (config.check_quorum, config.pre_vote) = (true, true);
     });
-    voter.hear(ask(MessageType::Vote, 2, 2, (1, 1)));
-    voter.hear(ask(MessageType::Vote, 3, 2, (1, 1)));
-    voter.hear(ask(MessageType::PreVote, 3, 1, (1, 1)));
-    voter.hear(Message { term: 1, ..from(MessageType::Heartbeat, 3) });
-    voter.hear(Message { term: 1, ..from(MessageType::AppResp, 3) });
-    voter.hear(from(MessageType::Heartbeat, 2));
+    voter.receive(ask(MessageType::Vote, 2, 2, (1, 1)));
+    voter.receive(ask(MessageType::Vote, 3, 2, (1, 1)));
+    voter.receive(ask(MessageType::PreVote, 3, 1, (1, 1)));
+    voter.receive(Message { term: 1, ..from(MessageType::Heartbeat, 3) });
+    voter.receive(Message { term: 1, ..from(MessageType::AppResp, 3) });
+    voter.receive(from(MessageType::Heartbeat, 2));
     voter.tick(3);
-    voter.hear(ask(MessageType::Vote, 3, 9, (1, 1)));
+    voter.receive(ask(MessageType::Vote, 3, 9, (1, 1)));
     voter.node.forget_leader().unwrap();
     let votes = expect(
         &mut voter,
@@ -121,20 +121,20 @@ fn votes() -> Vec<Said> {
     let mut trusting = follower(&[1], |config| {
         (config.check_quorum, config.read_only_option) = (true, ReadOnlyOption::LeaseBased);
     });
-    trusting.hear(from(MessageType::Heartbeat, 2));
+    trusting.receive(from(MessageType::Heartbeat, 2));
     trusting.node.forget_leader().unwrap();
     let ignored =
         expect(&mut trusting, &["ERROR ignoring MsgForgetLeader due to ReadOnlyLeaseBased"]);
     vec![votes, ignored]
 }
 
-fn transfers() -> Vec<Said> {
+fn transfers() -> Vec<Situation> {
     let mut all = Vec::new();
     let mut alone = follower(&[1], plain);
     alone.node.transfer_leader(2).unwrap();
-    alone.hear(from(MessageType::Heartbeat, 2));
-    alone.hear(from(MessageType::TimeoutNow, 2));
-    alone.hear(from(MessageType::TimeoutNow, 2));
+    alone.receive(from(MessageType::Heartbeat, 2));
+    alone.receive(from(MessageType::TimeoutNow, 2));
+    alone.receive(from(MessageType::TimeoutNow, 2));
     all.push(expect(&mut alone, &[
         "INFO 1 no leader at term 1; dropping leader transfer msg",
         "INFO 1 [term 1] received MsgTimeoutNow from 2 and starts an election to get leadership.",
@@ -167,7 +167,7 @@ fn transfers() -> Vec<Said> {
     all
 }
 
-fn memberships() -> Vec<Said> {
+fn memberships() -> Vec<Situation> {
     let mut all = Vec::new();
     let mut leader = leader(plain);
     let two = [(ConfChangeType::AddNode, 4), (ConfChangeType::RemoveNode, 3)];

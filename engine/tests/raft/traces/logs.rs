@@ -1,17 +1,17 @@
 //! Situations of a log: replication, writes that are replaced before they finish, reads, snapshots.
 
-use super::{Said, expect, follower, leader, plain, said};
+use super::{Situation, expect, follower, leader, plain, take_traces};
 use crate::support::lone::{Lone, append, from, group};
 use engine::etcd::raft::{
     ConfState, Entry, Message, MessageType, ReadOnlyOption, Snapshot, SnapshotMetadata,
 };
 use std::rc::Rc;
 
-pub fn situations() -> Vec<Said> {
+pub fn situations() -> Vec<Situation> {
     [replication(), logs(), reads(), snapshots()].into_iter().flatten().collect()
 }
 
-fn replication() -> Vec<Said> {
+fn replication() -> Vec<Situation> {
     let mut all = Vec::new();
     let mut alone = follower(&[1], plain);
     let _ = alone.node.propose("x".into());
@@ -26,7 +26,7 @@ fn replication() -> Vec<Said> {
     ));
     for disable in [true, false] {
         let mut member = follower(&[1], |config| config.disable_proposal_forwarding = disable);
-        member.hear(from(MessageType::Heartbeat, 2));
+        member.receive(from(MessageType::Heartbeat, 2));
         let _ = member.node.propose("x".into());
         let line = "INFO 1 not forwarding to leader 2 at term 1; dropping proposal";
         all.push(expect(&mut member, &[line][usize::from(!disable)..]));
@@ -38,8 +38,8 @@ fn replication() -> Vec<Said> {
     full.node.report_unreachable(2).unwrap();
     full.propose("");
     full.propose("");
-    full.hear(Message { index: 1, reject: true, ..from(MessageType::AppResp, 3) });
-    full.hear(Message { index: 3, reject: true, log_term: 1, ..from(MessageType::AppResp, 3) });
+    full.receive(Message { index: 1, reject: true, ..from(MessageType::AppResp, 3) });
+    full.receive(Message { index: 3, reject: true, log_term: 1, ..from(MessageType::AppResp, 3) });
     all.push(expect(&mut full, &[
         "WARN 1 appending new entries to log would exceed uncommitted entry size limit; dropping \
          proposal",
@@ -51,13 +51,13 @@ fn replication() -> Vec<Said> {
     let mut stale = Lone::new(3, &[1, 1], plain).elected();
     stale.acknowledged(2, 2);
     stale.acknowledged(2, 3);
-    stale.hear(Message { term: 3, ..from(MessageType::Heartbeat, 2) });
-    stale.hear(append((2, 3), &[], 2));
-    stale.hear(append((1, 1), &[], 0));
-    stale.hear(Message { commit: 3, ..from(MessageType::Heartbeat, 2) });
+    stale.receive(Message { term: 3, ..from(MessageType::Heartbeat, 2) });
+    stale.receive(append((2, 3), &[], 2));
+    stale.receive(append((1, 1), &[], 0));
+    stale.receive(Message { commit: 3, ..from(MessageType::Heartbeat, 2) });
     all.push(expect(&mut stale, &[]));
     let mut behind = follower(&[1, 1], plain);
-    behind.hear(Message { term: 2, log_term: 2, index: 2, ..from(MessageType::App, 2) });
+    behind.receive(Message { term: 2, log_term: 2, index: 2, ..from(MessageType::App, 2) });
     all.push(expect(
         &mut behind,
         &["DEBUG 1 [logterm: 1, index: 2] rejected MsgApp [logterm: 2, index: 2] from 2"],
@@ -66,10 +66,10 @@ fn replication() -> Vec<Said> {
 }
 
 /// A log that changes while it's being written.
-fn logs() -> Vec<Said> {
+fn logs() -> Vec<Situation> {
     let mut member = follower(&[1, 1], plain);
-    member.hear(append((1, 1), &[2, 2], 0));
-    member.hear(append((2, 2), &[3], 0));
+    member.receive(append((1, 1), &[2, 2], 0));
+    member.receive(append((2, 2), &[3], 0));
     let conflict = expect(
         &mut member,
         &[
@@ -97,23 +97,26 @@ fn logs() -> Vec<Said> {
     let mut all = vec![conflict];
     for (message, line) in cases {
         let mut member = follower(&[1], plain);
-        member.hear(Message { term: 2, ..append((1, 1), &[1], 0) });
+        member.receive(Message { term: 2, ..append((1, 1), &[1], 0) });
         let ready = member.node.ready();
         member.node.storage_mut().append(&ready.entries).unwrap();
-        member.hear(message);
+        member.receive(message);
         member.node.advance().unwrap();
         all.push(expect(&mut member, &[line]));
     }
     all
 }
 
-fn reads() -> Vec<Said> {
+fn reads() -> Vec<Situation> {
     let mut all = Vec::new();
     let mut alone = follower(&[1], plain);
     alone.node.read_index("r".into()).unwrap();
-    alone.hear(from(MessageType::Heartbeat, 2));
-    alone.hear(from(MessageType::ReadIndexResp, 2));
-    alone.hear(Message { entries: vec![Entry::default()], ..from(MessageType::ReadIndexResp, 2) });
+    alone.receive(from(MessageType::Heartbeat, 2));
+    alone.receive(from(MessageType::ReadIndexResp, 2));
+    alone.receive(Message {
+        entries: vec![Entry::default()],
+        ..from(MessageType::ReadIndexResp, 2)
+    });
     all.push(expect(
         &mut alone,
         &[
@@ -134,7 +137,7 @@ fn reads() -> Vec<Said> {
         all.push(expect(&mut early, &[line][usize::from(rule)..]));
         early.acknowledged(2, 2);
         early.work().into_iter().filter(|m| !m.context.is_empty() && m.to == 2).for_each(|m| {
-            early.hear(Message { context: m.context, ..from(MessageType::HeartbeatResp, 2) });
+            early.receive(Message { context: m.context, ..from(MessageType::HeartbeatResp, 2) });
         });
         all.push(expect(&mut early, &[]));
     }
@@ -154,7 +157,7 @@ fn refused(index: u64) -> Message {
     Message { index, reject: true, ..from(MessageType::AppResp, 2) }
 }
 
-fn snapshots() -> Vec<Said> {
+fn snapshots() -> Vec<Situation> {
     let mut all = Vec::new();
     let mut none = leader(plain);
     none.propose("x");
@@ -162,7 +165,7 @@ fn snapshots() -> Vec<Said> {
     none.acknowledged(3, 2);
     none.work();
     none.node.storage_mut().compact(2).unwrap();
-    none.hear(refused(2));
+    none.receive(refused(2));
     all.push(expect(
         &mut none,
         &["DEBUG 1 failed to send snapshot to 2 because snapshot is temporarily unavailable"],
@@ -171,13 +174,13 @@ fn snapshots() -> Vec<Said> {
     let progress = leader.node.raft.tracker.get_mut(3).unwrap();
     (progress.next, progress.msg_app_flow_paused) = (5, false);
     leader.propose("x");
-    said(&mut leader);
-    leader.hear(Message { ..refused(11) });
+    take_traces(&mut leader);
+    leader.receive(Message { ..refused(11) });
     leader.node.report_snapshot(2, true).unwrap();
-    leader.hear(from(MessageType::HeartbeatResp, 2));
+    leader.receive(from(MessageType::HeartbeatResp, 2));
     leader.node.report_snapshot(2, false).unwrap();
-    leader.hear(from(MessageType::HeartbeatResp, 2));
-    leader.hear(refused(11));
+    leader.receive(from(MessageType::HeartbeatResp, 2));
+    leader.receive(refused(11));
     leader.acknowledged(2, 11);
     leader.propose("x");
     all.push(expect(
@@ -207,9 +210,9 @@ fn snapshots() -> Vec<Said> {
     all
 }
 
-fn received_snapshots() -> Vec<Said> {
+fn received_snapshots() -> Vec<Situation> {
     let mut follower = follower(&[1, 1, 2], plain);
-    follower.hear(snapshot(group(3, 2, 1)));
+    follower.receive(snapshot(group(3, 2, 1)));
     let metadata = SnapshotMetadata {
         conf_state: ConfState {
             voters: vec![2, 3],
@@ -221,8 +224,8 @@ fn received_snapshots() -> Vec<Said> {
         index: 11,
         term: 2,
     };
-    follower.hear(snapshot(Snapshot { metadata, ..Snapshot::default() }));
-    follower.hear(snapshot(group(3, 11, 2)));
+    follower.receive(snapshot(Snapshot { metadata, ..Snapshot::default() }));
+    follower.receive(snapshot(group(3, 11, 2)));
     vec![expect(
         &mut follower,
         &[

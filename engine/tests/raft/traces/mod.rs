@@ -10,7 +10,7 @@ use engine::etcd::raft::{Config, Trace};
 use std::collections::BTreeSet;
 
 /// The traces of a situation, and lines of etcd that must be among them, in this order.
-struct Said {
+struct Situation {
     traces: Vec<Trace>,
     lines: Vec<&'static str>,
 }
@@ -18,13 +18,13 @@ struct Said {
 fn plain(_: &mut Config) {}
 
 /// Returns the traces since the last call.
-fn said(member: &mut Lone) -> Vec<Trace> {
+fn take_traces(member: &mut Lone) -> Vec<Trace> {
     member.node.take_traces()
 }
 
 /// Returns the traces of this situation with the lines that must be among them.
-fn expect(member: &mut Lone, lines: &[&'static str]) -> Said {
-    Said { traces: said(member), lines: lines.to_vec() }
+fn expect(member: &mut Lone, lines: &[&'static str]) -> Situation {
+    Situation { traces: take_traces(member), lines: lines.to_vec() }
 }
 
 /// Returns a leader of three in term 1 whose first entry all members have acknowledged. Its traces so far are discarded.
@@ -32,35 +32,35 @@ fn leader(adjust: impl FnOnce(&mut Config)) -> Lone {
     let mut leader = Lone::new(3, &[], adjust).elected();
     [2, 3].into_iter().for_each(|id| leader.acknowledged(id, 1));
     leader.work();
-    said(&mut leader);
+    take_traces(&mut leader);
     leader
 }
 
 fn follower(terms: &[u64], adjust: impl FnOnce(&mut Config)) -> Lone {
     let mut follower = Lone::new(3, terms, adjust);
-    said(&mut follower);
+    take_traces(&mut follower);
     follower
 }
 
-fn situations() -> Vec<Said> {
+fn situations() -> Vec<Situation> {
     groups::situations().into_iter().chain(logs::situations()).collect()
 }
 
 #[test]
-fn where_etcd_logs_its_words_and_level_are_said() {
-    for Said { traces, lines } in situations() {
+fn traces_have_the_text_and_level_of_etcds_log_lines() {
+    for Situation { traces, lines } in situations() {
         let upstream: Vec<String> =
             traces.iter().filter_map(|trace| Some(format!("{} {trace}", trace.level()?))).collect();
         let mut rest = upstream.iter();
         for line in lines {
-            assert!(rest.any(|said| said == line), "missing: {line}\nin: {upstream:#?}");
+            assert!(rest.any(|logged| logged == line), "missing: {line}\nin: {upstream:#?}");
         }
     }
 }
 
 #[test]
-fn every_reason_has_its_situation_and_its_words() {
-    let all: Vec<Trace> = situations().into_iter().flat_map(|said| said.traces).collect();
+fn every_trace_is_caused_by_a_situation_and_has_a_text() {
+    let all: Vec<Trace> = situations().into_iter().flat_map(|situation| situation.traces).collect();
     for trace in &all {
         assert_ne!(trace.to_string(), format!("{trace:?}"), "it has no words");
     }

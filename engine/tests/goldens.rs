@@ -4,6 +4,7 @@
 //! comments, and `<n4>` stands for the ID of the member at n4. If a command prints nothing, the output is `ok`. Output with empty
 //! lines is enclosed in two `----` lines. `UPDATE=1 cargo test` writes the current output into the files.
 
+use crate::diff::unified;
 use engine::{
     lab::script::{Command, parse, run_line, with_ids},
     sim::{Scenario, timeline::Timeline},
@@ -33,7 +34,8 @@ fn every_golden_prints_its_recorded_output() {
             fs::write(path, now).expect("a golden can be written");
             println!("{name}: updated");
         } else {
-            println!("{name}: {}", first_difference(&text, &now));
+            let diff = unified(&text, &now, (1, 1));
+            println!("{name}:\n{}", if diff.is_empty() { "only line ends differ" } else { &diff });
             differing.push(name);
         }
     }
@@ -91,23 +93,4 @@ fn command(timeline: &mut Timeline, line: &str) -> String {
     }
     let said = output.to_string();
     if said.is_empty() { "ok".into() } else { said }
-}
-
-fn first_difference(old: &str, new: &str) -> String {
-    let (mut old_lines, mut new_lines) = (old.lines(), new.lines());
-    for number in 1.. {
-        match (old_lines.next(), new_lines.next()) {
-            (None, None) => break,
-            (old, new) if old != new => {
-                let show = |line: Option<&str>| line.unwrap_or("(the end)").to_string();
-                return format!(
-                    "line {number}\n  written: {}\n  printed: {}",
-                    show(old),
-                    show(new)
-                );
-            }
-            _ => {}
-        }
-    }
-    "only line ends differ".into()
 }

@@ -4,6 +4,8 @@
 //! answers of real servers have a program of their own, `conformance`.
 
 // used by several modules
+#[path = "conformance/diff.rs"]
+mod diff;
 #[path = "conformance/help.rs"]
 mod help;
 #[path = "conformance/message_json.rs"]

@@ -8,6 +8,7 @@
 
 mod aside;
 mod cases;
+mod diff;
 mod disks;
 mod etcdctl;
 mod etcdctl_lines;

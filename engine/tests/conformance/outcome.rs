@@ -2,6 +2,7 @@
 //! other output gets a unified diff.
 
 use super::raft::datadriven::{self, Case};
+use crate::diff::unified;
 
 /// The result of one file.
 #[allow(
@@ -66,94 +67,3 @@ pub fn transcript(text: &str, mut answer: impl FnMut(&Case) -> String) -> Outcom
     }
     Outcome::Compared { equal, compared, aside: Vec::new(), differences }
 }
-
-/// Returns a unified diff with a few hunks. `begin` has the number of the first line on each side.
-pub fn unified(expected: &str, actual: &str, begin: (usize, usize)) -> String {
-    let steps = steps(&expected.lines().collect::<Vec<_>>(), &actual.lines().collect::<Vec<_>>());
-    let changed: Vec<usize> =
-        (0..steps.len()).filter(|at| !matches!(steps[*at], Step::Both(_))).collect();
-    let mut text = String::new();
-    let (mut hunks, mut at) = (0, 0);
-    while let Some(first) = changed.iter().copied().find(|change| *change >= at) {
-        let from = first.saturating_sub(CONTEXT).max(at);
-        // Changes with touching contexts are one hunk.
-        let near =
-            |last: usize| changed.iter().copied().find(|c| *c > last && *c - last <= 2 * CONTEXT);
-        let last = std::iter::successors(Some(first), |last| near(*last)).last().unwrap_or(first);
-        at = (last + CONTEXT + 1).min(steps.len());
-        hunks += 1;
-        if hunks <= HUNKS {
-            text += &hunk(&steps, from..at, begin);
-        }
-    }
-    if hunks > HUNKS {
-        text += &format!("  ({} more hunks)\n", hunks - HUNKS);
-    }
-    text
-}
-
-/// A line of a diff.
-enum Step<'a> {
-    Both(&'a str),
-    Expected(&'a str),
-    Actual(&'a str),
-}
-
-fn hunk(steps: &[Step], range: std::ops::Range<usize>, begin: (usize, usize)) -> String {
-    let count = |steps: &[Step]| {
-        let expected = steps.iter().filter(|step| !matches!(step, Step::Actual(_))).count();
-        let actual = steps.iter().filter(|step| !matches!(step, Step::Expected(_))).count();
-        (expected, actual)
-    };
-    let (before, inside) = (count(&steps[..range.start]), count(&steps[range.clone()]));
-    let mut text = format!(
-        "  @@ -{},{} +{},{} @@ expected, actual\n",
-        begin.0 + before.0,
-        inside.0,
-        begin.1 + before.1,
-        inside.1
-    );
-    for step in &steps[range] {
-        text += &match step {
-            Step::Both(line) => format!("   {line}\n"),
-            Step::Expected(line) => format!("  -{line}\n"),
-            Step::Actual(line) => format!("  +{line}\n"),
-        };
-    }
-    text
-}
-
-/// Returns the shortest edit from one text to the other, by the longest common subsequence of their lines.
-fn steps<'a>(expected: &[&'a str], actual: &[&'a str]) -> Vec<Step<'a>> {
-    let (n, m) = (expected.len(), actual.len());
-    // length[i][j] is the number of lines that expected[i..] and actual[j..] have in common.
-    let mut length = vec![vec![0u32; m + 1]; n + 1];
-    for i in (0..n).rev() {
-        for j in (0..m).rev() {
-            length[i][j] = if expected[i] == actual[j] {
-                length[i + 1][j + 1] + 1
-            } else {
-                length[i + 1][j].max(length[i][j + 1])
-            };
-        }
-    }
-    let (mut steps, mut i, mut j) = (Vec::new(), 0, 0);
-    while i < n || j < m {
-        if i < n && j < m && expected[i] == actual[j] {
-            steps.push(Step::Both(expected[i]));
-            (i, j) = (i + 1, j + 1);
-        } else if j == m || (i < n && length[i + 1][j] >= length[i][j + 1]) {
-            steps.push(Step::Expected(expected[i]));
-            i += 1;
-        } else {
-            steps.push(Step::Actual(actual[j]));
-            j += 1;
-        }
-    }
-    steps
-}
-
-/// The number of equal lines around a change.
-const CONTEXT: usize = 3;
-/// The most hunks to print for one directive.
-const HUNKS: usize = 4;

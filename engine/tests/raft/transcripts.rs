@@ -6,7 +6,8 @@ mod outcome;
 #[path = "../conformance/raft/mod.rs"]
 mod raft;
 
-use outcome::{Outcome, transcript, unified};
+use crate::diff::unified;
+use outcome::{Outcome, transcript};
 use raft::{
     confchange,
     datadriven::{self, Case},

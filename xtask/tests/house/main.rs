@@ -1,8 +1,11 @@
-//! The house rules, checked on the syntax of the sources: which folder imports which, how long a file and a function may be, that
-//! every file has a description, that no table of decisions has a catch-all arm, and that every file of tests is declared.
+//! The house rules, checked on the syntax of the sources: which folder imports which, how large a function, a file, a type and a
+//! folder may be, that every file has a description, that no table of decisions has a catch-all arm, that nothing uses the engine's
+//! old paths, and that every file of tests is declared.
 
 mod catch_alls;
+mod forwarders;
 mod imports;
 mod lengths;
 mod programs;
+mod sizes;
 mod source;

@@ -1,29 +1,33 @@
-//! Each crate has one test program, and a file of tests that it doesn't declare would never run.
+//! Each crate has one test program, and a file of tests that isn't declared as one of its modules would never run.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use crate::source::sources;
+use std::collections::BTreeMap;
 
-/// Test programs other than `main.rs`.
-const OWN: [&str; 2] = ["conformance", "wasm"];
+/// The names of files that are test programs themselves.
+const PROGRAMS: [&str; 2] = ["main", "wasm"];
 
 #[test]
 fn every_file_of_tests_is_declared() {
-    for (krate, more_than) in [("engine", 10), ("shell", 2), ("web", 10), ("e2e", 10)] {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(krate).join("tests");
-        let program = fs::read_to_string(folder.join("main.rs")).expect("it has a test program");
-        let declared: BTreeSet<String> = program
-            .lines()
-            .filter_map(|line| Some(line.strip_prefix("mod ")?.strip_suffix(';')?.to_string()))
+    let mut wrong = vec![];
+    for (krate, more_than) in [("engine", 10), ("shell", 2), ("web", 10), ("e2e", 10), ("xtask", 2)]
+    {
+        let files: BTreeMap<&str, &str> = sources(&format!("{krate}/tests/"))
+            .iter()
+            .map(|facts| (facts.source.name.as_str(), facts.source.text.as_str()))
             .collect();
-        let files = fs::read_dir(&folder).expect("it has tests").flatten().map(|file| file.path());
-        let modules: BTreeSet<String> = files
-            .filter(|file| {
-                file.extension().is_some_and(|end| end == "rs") || file.join("mod.rs").is_file()
-            })
-            .filter_map(|file| Some(file.file_stem()?.to_string_lossy().into_owned()))
-            .filter(|name| name != "main" && !OWN.contains(&name.as_str()))
-            .collect();
-        let forgotten: Vec<_> = modules.difference(&declared).collect();
-        assert!(forgotten.is_empty(), "{krate}/tests/main.rs doesn't declare {forgotten:?}");
-        assert!(modules.len() > more_than, "{krate}: {modules:?}");
+        for file in files.keys() {
+            let module = file.trim_end_matches(".rs").trim_end_matches("/mod");
+            let (folder, name) = module.rsplit_once('/').expect("it is below tests/");
+            let parents = ["/main.rs", "/mod.rs", ".rs"].map(|end| format!("{folder}{end}"));
+            let parents = parents.iter().filter_map(|parent| files.get(parent.as_str()));
+            let mut lines = parents.flat_map(|text| text.lines());
+            let declaration = format!("mod {name};");
+            let is_declared = lines.any(|line| line.trim_start_matches("pub ") == declaration);
+            if !is_declared && !PROGRAMS.contains(&name) {
+                wrong.push(format!("{file}: `{declaration}` is missing in {folder}"));
+            }
+        }
+        assert!(files.len() > more_than, "{krate}: {:?}", files.keys());
     }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

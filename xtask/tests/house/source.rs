@@ -2,12 +2,14 @@
 
 use crate::{
     catch_alls::CatchAlls,
+    forwarders::Allowances,
     imports::Paths,
     lengths::{Function, Functions},
+    sizes::Methods,
 };
 use proc_macro2::{LineColumn, TokenStream};
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fs,
     path::{Path, PathBuf},
     sync::LazyLock,
@@ -25,9 +27,15 @@ pub struct Source {
 pub struct Facts {
     pub source: Source,
     pub paths: BTreeSet<String>,
+    /// The paths in its modules of tests, which `paths` leaves out.
+    pub test_paths: BTreeSet<String>,
     pub functions: Vec<Function>,
     /// Lines with a catch-all arm for an enum.
     pub catch_alls: Vec<usize>,
+    /// The number of inherent methods of each type.
+    pub methods: BTreeMap<String, usize>,
+    /// Lines with an attribute that allows deprecated items.
+    pub allowances: Vec<usize>,
 }
 
 impl Facts {
@@ -40,9 +48,23 @@ impl Facts {
             paths: Paths::of(&source, &syntax),
             functions: Functions::of(&syntax),
             catch_alls: CatchAlls::of(&syntax),
+            methods: Methods::of(&syntax),
+            allowances: Allowances::of(&syntax),
+            test_paths: Paths::of(&source, &only_tests(syntax)),
             source,
         }
     }
+}
+
+/// Returns a file's modules of tests as ordinary modules.
+fn only_tests(mut syntax: syn::File) -> syn::File {
+    syntax.items.retain(|item| is_test(attributes(item)));
+    for item in &mut syntax.items {
+        if let syn::Item::Mod(module) = item {
+            module.attrs.clear();
+        }
+    }
+    syntax
 }
 
 /// Every source of the workspace.
@@ -82,7 +104,7 @@ impl Source {
     }
 }
 
-fn root() -> PathBuf {
+pub fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 

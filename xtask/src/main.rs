@@ -49,8 +49,8 @@ usage: cargo xtask <task> [flags]
           run the Go programs of the course against a real etcd: the wrong ones must fail. Needs Go
   sources find every function that the page cites in the source of each release, and rewrite the links. Needs Go
   mutants plant small bugs in the engine, one at a time, and list the ones that no test finds. All of them take
-          a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, or `--in-diff HEAD~1` for
-          the code that has changed since a commit
+          a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, `--in etcd/` for a folder
+          of engine/src, or `--in-diff HEAD~1` for the code that has changed since a commit
   bench   measure the figures of docs/performance.md; add a word to pick figures by name
   lesson  play lessons and list what isn't true, with advice: `cargo xtask lesson check static/lessons/en/*.md`
   picture record docs/put.gif, the README's animation, from the page. Needs the typeface Inter

@@ -20,17 +20,25 @@ struct Flags {
     seed: u64,
     /// Plant bugs only in lines that differ from this commit.
     in_diff: Option<String>,
+    /// Plant bugs only in this folder or file of `engine/src`.
+    within: Option<String>,
 }
+
+/// Git's tree without any file. Every line differs from it.
+const EMPTY_TREE: &str = "4b825dc642cb6eb9a060e54bf8d69288fbee4904";
 
 /// Plants the bugs and prints the result. Bugs that survive are reported, but they aren't a failure.
 pub fn run(flags: &[String]) -> Outcome {
     let flags = parse(flags)?;
+    let sources = sources(flags.within.as_deref())?;
     let tool = setup::mutants()?;
     let folder = target_dir().join("mutants");
     fs::create_dir_all(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
     let mut only = Vec::new();
-    if let Some(revision) = &flags.in_diff {
-        only = vec!["--in-diff".to_string(), diff(&folder, revision)?];
+    // A folder is selected with a diff too, because cargo-mutants respects that for every kind of bug: see `selectable`.
+    if flags.in_diff.is_some() || flags.within.is_some() {
+        let revision = flags.in_diff.as_deref().unwrap_or(EMPTY_TREE);
+        only = vec!["--in-diff".to_string(), diff(&folder, revision, &sources)?];
     }
     let mut names = list(&tool, &only)?;
     let all = names.len();
@@ -61,7 +69,7 @@ pub fn run(flags: &[String]) -> Outcome {
 }
 
 fn parse(flags: &[String]) -> Outcome<Flags> {
-    let mut parsed = Flags { sample: None, seed: 0, in_diff: None };
+    let mut parsed = Flags { sample: None, seed: 0, in_diff: None, within: None };
     let mut flags = flags.iter();
     while let Some(flag) = flags.next() {
         let value = flags.next().ok_or(format!("{flag} needs a value"))?;
@@ -71,14 +79,27 @@ fn parse(flags: &[String]) -> Outcome<Flags> {
             "--sample" => parsed.sample = Some(number()? as usize),
             "--seed" => parsed.seed = number()?,
             "--in-diff" => parsed.in_diff = Some(value.clone()),
+            "--in" => parsed.within = Some(value.clone()),
             _ => {
                 return Err(format!(
-                    "mutants takes --sample, --seed and --in-diff, but not {flag}"
+                    "mutants takes --sample, --seed, --in and --in-diff, but not {flag}"
                 ));
             }
         }
     }
     Ok(parsed)
+}
+
+/// Returns the path from the workspace's root of the sources that get bugs.
+fn sources(within: Option<&str>) -> Outcome<String> {
+    let within = within.unwrap_or_default();
+    let path = format!("engine/src/{}", within.trim_start_matches("engine/src/"));
+    if within.contains("..") || !root().join(&path).exists() {
+        return Err(format!(
+            "--in needs a folder or a file of engine/src, such as etcd/ or etcd/raft/, not {within}"
+        ));
+    }
+    Ok(path)
 }
 
 /// Lists the names of all bugs that can be planted.
@@ -92,10 +113,10 @@ fn list(tool: &Path, only: &[String]) -> Outcome<Vec<String>> {
     Ok(String::from_utf8_lossy(&out.stdout).lines().map(String::from).collect())
 }
 
-/// Writes the difference from a commit to a file and returns its path.
-fn diff(folder: &Path, revision: &str) -> Outcome<String> {
+/// Writes the difference of these sources from a commit to a file and returns its path.
+fn diff(folder: &Path, revision: &str, sources: &str) -> Outcome<String> {
     let mut git = Command::new("git");
-    git.args(["diff", "--no-color", revision, "--", "engine/src"]).current_dir(root());
+    git.args(["diff", "--no-color", revision, "--", sources]).current_dir(root());
     let out = git.output().map_err(|e| format!("git: {e}"))?;
     if !out.status.success() {
         return Err(format!("git diff: {}", String::from_utf8_lossy(&out.stderr)));
@@ -260,11 +281,36 @@ mod tests {
     }
 
     #[test]
+    fn bugs_can_be_limited_to_a_folder_of_the_engine() {
+        assert_eq!(sources(None), Ok("engine/src/".into()));
+        for within in ["etcd/", "engine/src/etcd/"] {
+            assert_eq!(sources(Some(within)), Ok("engine/src/etcd/".into()));
+        }
+        for wrong in ["raft/", "../tests"] {
+            assert!(sources(Some(wrong)).is_err_and(|why| why.ends_with(wrong)));
+        }
+    }
+
+    #[test]
+    fn the_configuration_names_only_files_that_exist() {
+        let text = include_str!("../../.cargo/mutants.toml");
+        for path in text.split('"').filter(|part| part.starts_with("engine/src/")) {
+            let before_glob = path.split('*').next().unwrap_or(path);
+            assert!(root().join(before_glob).exists(), "{path} isn't there");
+        }
+    }
+
+    #[test]
     fn flags_are_read() {
         let flags =
             |text: &str| parse(&text.split_whitespace().map(String::from).collect::<Vec<_>>());
-        let expected = Flags { sample: Some(60), seed: 4, in_diff: Some("HEAD~1".into()) };
-        assert_eq!(flags("--sample 60 --seed 4 --in-diff HEAD~1"), Ok(expected));
+        let expected = Flags {
+            sample: Some(60),
+            seed: 4,
+            in_diff: Some("HEAD~1".into()),
+            within: Some("etcd/".into()),
+        };
+        assert_eq!(flags("--sample 60 --seed 4 --in-diff HEAD~1 --in etcd/"), Ok(expected));
         assert!(flags("--sample").is_err());
         assert!(flags("--sample many").is_err());
         assert!(flags("--shard 1").is_err());

@@ -3,6 +3,7 @@
 //! old paths, and that every file of tests is declared.
 
 mod catch_alls;
+mod docs;
 mod forwarders;
 mod imports;
 mod lengths;

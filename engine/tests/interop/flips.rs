@@ -2,7 +2,7 @@
 //! they serve the same keys, with or without a repair, or they refuse to start, with the same message if the log is damaged.
 //!
 //! `INTEROP_FLIPS` is the number of bits, 25 by default, of which every fifth is in the database. `INTEROP_SEED` selects them.
-//! `tests/data_dir.rs` checks that our code survives a flip of every bit in a log. One case is left out: a log in which another
+//! `tests/etcd/data_dir.rs` checks that our code survives a flip of every bit in a log. One case is left out: a log in which another
 //! record has become a change of several members at once. We apply it, because the lab can propose such a change, but etcd's
 //! server doesn't know this kind of entry.
 
@@ -12,7 +12,7 @@ use super::{
     etcd::{self, Etcd, Folder},
     gateway, number,
 };
-use crate::started;
+use crate::support::started;
 use engine::{
     base::Rng,
     etcd::{
@@ -51,7 +51,7 @@ impl End {
 
 #[test]
 #[ignore = "needs a real etcd: `cargo xtask test` fetches one"]
-fn a_real_etcd_ends_as_ours_does_when_a_bit_has_turned_over() {
+fn a_real_etcd_and_ours_react_alike_to_a_flipped_bit() {
     let (seed, places) = (number("INTEROP_SEED", 1), number("INTEROP_FLIPS", 25));
     let (_peers, begun) = (await_peer_ports(), Instant::now());
     let whole = member(seed);

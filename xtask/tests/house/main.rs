@@ -2,6 +2,7 @@
 //! every file has a description, that no table of decisions has a catch-all arm, and that every file of tests is declared.
 
 mod catch_alls;
+mod docs;
 mod imports;
 mod lengths;
 mod programs;

@@ -4,22 +4,7 @@ use crate::step::{Outcome, root};
 use std::{fs, io::Write, path::Path};
 
 /// The most that program, glue and style may weigh together, in bytes after brotli. A second language and the texts of lessons
-/// don't count because the page loads them on demand.
-///
-/// The budget was 900 KB at first. Transactions, compaction, watches, leases, locks and elections, with panels for watchers,
-/// leases, clients and metrics, took 216 KB. Reading and reporting on data directories, with tar and gzip, took 75 KB; databases
-/// written page by page, and their view, 40 KB; segments, failpoints and disk faults, with their words, 17 KB; restoring,
-/// starting from files, and disks for etcd 3.4, 35 KB. The explanation of a request's outcome takes a few kilobytes of words; the
-/// tour, the legend and the paths of all requests 13 KB; lessons and the language of their clauses 23 KB, without their texts;
-/// support for a second language 15 KB, without its texts; search, small clusters within a text, short links, QR codes, frames
-/// and saved pictures 47 KB together. Users, the quota, alarms, the gateway, alerts, and the readers of
-/// real logs and directories took 115 KB; three more releases with their etcdctl and log lines, and the rehearsal of an upgrade,
-/// 65 KB; branches, comparisons, odds and histories 60 KB; a member's map, its stories and the links into etcd's source 70 KB. The shell for runbooks is a module of its own, loaded on demand.
-///
-/// Some changes made the page smaller. Removing the names of functions, `opt-level = "s"` for the engine, and the browser's own
-/// gzip saved 260 KB. Loading the panels' words with the first panel saved 25 KB, and sorted lists in place of maps with few
-/// entries (`engine::base::collections::small`) 73 KB. Repacking the program (`repack.rs`), the browser's own sine and power, and shared
-/// callbacks saved 44 KB together.
+/// don't count because the page loads them on demand. Nor do the shell for runbooks and the words of the panels.
 const BUDGET: usize = 1_300_000;
 
 /// One file of the page.

@@ -3,8 +3,8 @@
 //! Its inputs are ticks, messages, finished disk writes and requests ([`Input`]). Its outputs are effects that the world carries
 //! out ([`Effect`]). An input leaves no hidden work behind, except requests that are waiting for their answer.
 //!
-//! The path of a write: [`api::validate`] (is it allowed?) → [`propose`] (into raft) → [`raft_loop`] (WAL, peers) → commit → [`apply`]
-//! (into the store) → reply. A linearizable read asks for the commit index instead ([`read`]) and waits until that index is
+//! A write goes through the log ([`propose`], [`raft_loop`], [`apply`]). A linearizable read asks for the commit index instead
+//! ([`read`]) and waits until that index is
 //! applied; [`read_mode`] has three other ways. Membership changes go through the log too: [`membership`] checks them, and
 //! [`membership::cluster`] applies them.
 //!

@@ -112,7 +112,7 @@ mod tests {
     use crate::sim::timeline::Timeline;
 
     #[test]
-    fn what_is_typed_before_anybody_answers_is_asked_for_later() {
+    fn a_line_typed_before_a_member_answers_is_sent_later() {
         let mut timeline = Timeline::new(Scenario::new(3, 1));
         let mut run = |line: &str| run_line(&mut timeline, line).text;
         run("run until leader; run 3s; crash n1; crash n2; crash n3");
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_load_came_to_can_be_looked_up_afterwards() {
+    fn the_result_of_a_load_can_be_looked_up_afterwards() {
         let mut timeline = Timeline::new(Scenario::new(3, 1));
         let mut run = |line: &str| run_line(&mut timeline, line).text;
         run("run until leader; run 3s; request c2 load 50/s put --for=1s; run 500ms");

@@ -14,7 +14,7 @@ use super::{
     logs::Logs,
 };
 use crate::{
-    base::{Index, MachineId, NodeId, Text, collections::small::SmallMap},
+    base::{Index, MachineId, NodeId, collections::small::SmallMap},
     sim::{ClientId, Event, Moment, PacketKind, Peer, RequestId, World},
 };
 
@@ -23,13 +23,13 @@ use crate::{
 pub struct Durable {
     disks: SmallMap<MachineId, Kept>,
     /// The last outcome of each client that was looked at.
-    told: SmallMap<ClientId, RequestId>,
+    last_outcomes: SmallMap<ClientId, RequestId>,
     /// The highest revision that clients were told.
     promised_revision: i64,
     /// The entry that made this revision.
     promised: Index,
     /// The client that was told, and by which request.
-    teller: Text,
+    promised_to: (ClientId, RequestId),
     broken: bool,
     /// True if the entry would still be safe had no disk been wiped.
     pub blames_a_wipe: bool,
@@ -98,10 +98,11 @@ impl Durable {
             }
         };
         let disks = clauses(all.ids().iter().map(of).collect());
+        let (client, request) = self.promised_to;
         broken(found, Property::AcknowledgedMeansDurable, || {
             text!(
                 "{} got an answer with revision {}, which is entry {} of term {}; among the voters, {}",
-                self.teller,
+                text!("request {} of c{}", request, client),
                 self.promised_revision,
                 index,
                 term,
@@ -116,7 +117,7 @@ impl Durable {
         let Some((id, outcome)) = world.client(client).and_then(|client| client.last()) else {
             return;
         };
-        if self.told.insert(client, *id) == Some(*id) {
+        if self.last_outcomes.insert(client, *id) == Some(*id) {
             return;
         }
         let Ok(response) = outcome else { return };
@@ -131,7 +132,7 @@ impl Durable {
         if let Some(index) = made {
             self.promised_revision = header.revision;
             self.promised = index;
-            self.teller = text!("request {} of c{}", id, client);
+            self.promised_to = (client, *id);
         }
     }
 }

@@ -14,12 +14,13 @@ use crate::{
     },
     sim::{ClientId, Event, Moment, Outstanding, Peer, RequestId, World},
 };
-use std::ops::Bound;
+use std::{ops::Bound, rc::Rc};
 
 /// What clients asked for, and what they were told.
 #[derive(Clone, Debug, Default)]
 pub struct Reads {
-    open: SmallMap<(ClientId, RequestId), Open>,
+    /// Behind pointers, so that little has to move when one of a thousand requests ends.
+    open: SmallMap<(ClientId, RequestId), Rc<Open>>,
     /// What clients know about each key.
     floor: CowTree<Bytes, Floor>,
     /// The highest revision of the store that any client was told.
@@ -101,7 +102,7 @@ impl Reads {
             revision = self.revision.clone();
         }
         let (request, since) = (waiting.request.clone(), waiting.since);
-        self.open.insert((client, waiting.id), Open { request, since, floor, revision });
+        self.open.insert((client, waiting.id), Rc::new(Open { request, since, floor, revision }));
     }
 
     fn end(&mut self, world: &World, client: ClientId, at: Time, found: &mut Found) {

@@ -64,7 +64,7 @@ impl Meter {
             if let raft::Trace::Proposal(Proposal::EntriesAppended { first, last, .. }) = raft {
                 let waiting = self.appended.get_or_default(trace.member);
                 // entries that another leader has overwritten since
-                waiting.retain(|(_, until, _)| until < first);
+                while waiting.pop_back_if(|(_, until, _)| *until >= *first).is_some() {}
                 waiting.push_back((*first, *last, moment.at));
             }
             if let raft::Trace::Log(Log::CommitAdvanced { from, to, .. }) = raft {

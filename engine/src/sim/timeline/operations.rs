@@ -23,6 +23,7 @@ use crate::{
         trace::Client,
     },
 };
+use std::rc::Rc;
 
 /// An operation of a request that has ended.
 #[derive(Clone, Debug)]
@@ -44,9 +45,16 @@ enum Scope {
     Revoked(LeaseId),
 }
 
-/// The requests that haven't ended, each with the moment at which it began.
+/// The requests that haven't ended.
 #[derive(Clone, Default, Debug)]
-pub(super) struct OpenRequests(SmallMap<(ClientId, RequestId), (MomentId, Request)>);
+pub(super) struct OpenRequests(SmallMap<(ClientId, RequestId), Rc<Open>>);
+
+/// A request, and the moment at which it began. It's behind a pointer, so that little has to move when one of a thousand ends.
+#[derive(Debug)]
+struct Open {
+    begun: MomentId,
+    request: Request,
+}
 
 impl OpenRequests {
     /// Looks at a moment, and returns the operations that end in it.
@@ -57,7 +65,8 @@ impl OpenRequests {
                 && let Some(waiting) = world.client(client).and_then(|it| it.requests.get(&request))
                 && !waiting.request.is_stream()
             {
-                self.0.insert((client, request), (id, waiting.request.clone()));
+                let open = Open { begun: id, request: waiting.request.clone() };
+                self.0.insert((client, request), Rc::new(open));
             }
             if let What::Server(server::Trace::Lease(Revoked { id: lease, .. })) = trace.what {
                 let (key, begin) = (Bytes::new(), 2 * u64::from(id));
@@ -141,7 +150,7 @@ type Effect = (Bytes, Scope, Kind);
 
 fn operations(
     client: ClientId,
-    (begun, request): &(MomentId, Request),
+    Open { begun, request }: &Open,
     moment: MomentId,
     outcome: Option<&Outcome>,
 ) -> Vec<Ended> {

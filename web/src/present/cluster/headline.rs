@@ -1,5 +1,5 @@
 //! The sentence above the cluster: what just happened, or how the cluster is doing. Each is a claim about the engine, and
-//! `tests/claims.rs` checks it. Where the page can't be sure, it chooses a sentence that says less.
+//! `tests/claims/mod.rs` checks it. Where the page can't be sure, it chooses a sentence that says less.
 
 use super::{frame::Frame, news::News};
 use crate::timeline::Mark;

@@ -1,7 +1,7 @@
 //! Fault runs. A small cluster goes through everything that can happen to it, with every check at every moment. Then
 //! all faults are repaired, and the members must agree.
 //!
-//! A run depends only on its seed, so a single number identifies it. `tests/faults.rs` and `cargo xtask soak` run the
+//! A run depends only on its seed, so a single number identifies it. `tests/sim/faults.rs` and `cargo xtask soak` run the
 //! same runs. If a run fails, you can open its text in the page.
 //!
 //! Two violations don't fail a run, because a real etcd has them too. Both are counted. 3.5.16 sends a watch events from before a

@@ -64,7 +64,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("etcd::etcdctl", &["etcd::server", BELOW_SERVER]),
-    ("etcd::transport", &["etcd::server", BELOW_SERVER]),
+    ("etcd::transport", &["etcd::etcdctl::Via", "etcd::server", BELOW_SERVER]),
     ("etcd::clientv3", &["etcd::etcdctl", "etcd::transport", "etcd::server", BELOW_SERVER]),
     ("sim", &["etcd::clientv3", "etcd::transport", "etcd::etcdctl", "etcd::server", BELOW_SERVER]),
     ("sim::check", &["sim", "etcd::etcdctl", "etcd::server", BELOW_SERVER]),
@@ -80,6 +80,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
         "lab::script",
         &[
             "etcd::data_dir",
+            "etcd::clientv3",
             "sim::history",
             "lab::insight",
             "sim::timeline",

@@ -167,8 +167,7 @@ impl EtcdServer {
                 cx.trace(|| trace::Membership::RejectedRemoved { from, kind });
                 cx.effect(Effect::Gone(from));
             }
-            // Raft itself rejects messages that it mustn't process, such as responses from unknown peers and local messages from
-            // outside.
+            // Raft itself rejects what it mustn't process, such as responses from unknown peers and local messages from outside.
             Input::Receive { message, .. } => fault(self.node.step(*message))?,
             Input::ReceiveSnapshot { message, db } => {
                 self.snapshots.transfers.receive(cx, message, db)

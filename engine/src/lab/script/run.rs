@@ -19,7 +19,7 @@ use crate::{
     base::{MachineId, NOWHERE, Text, Time, ToText},
     etcd::etcdctl::{Printed, Stream},
     sim::{
-        Action, ClientId, Moment, RequestId, Trace, What,
+        Action, ClientId, Moment, MomentId, RequestId, Trace, What,
         timeline::{Acted, PromiseWatch, Timeline},
         trace,
     },
@@ -169,14 +169,7 @@ pub fn start_in(session: &mut Session, timeline: &mut Timeline, command: &Comman
         Command::Step(moments) => {
             watched(session, timeline, |timeline, watch| step(timeline, watch, *moments))
         }
-        Command::SeekMoment(id) if *id > timeline.head() => {
-            let head = timeline.head();
-            Output::failed(text!("there's no moment {} yet: the last one is {}", id, head))
-        }
-        Command::SeekMoment(id) => {
-            timeline.seek(*id);
-            Output::ok(place(timeline))
-        }
+        Command::SeekMoment(id) => seek_moment(timeline, *id),
         Command::SeekTime(at) => seek_time(timeline, *at),
         Command::Status => Output::ok(state_output::status(timeline.world())),
         Command::Log(member) => on_machine(timeline, *member, state_output::log),
@@ -199,6 +192,15 @@ pub fn start_in(session: &mut Session, timeline: &mut Timeline, command: &Comman
         Command::Usage(words) => output::usage(release, words),
         Command::About(command) => output::about(release, command),
     })
+}
+
+fn seek_moment(timeline: &mut Timeline, id: MomentId) -> Output {
+    let head = timeline.head();
+    if id > head {
+        return Output::failed(text!("there's no moment {} yet: the last one is {}", id, head));
+    }
+    timeline.seek(id);
+    Output::ok(place(timeline))
 }
 
 fn seek_time(timeline: &mut Timeline, at: Time) -> Output {

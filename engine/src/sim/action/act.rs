@@ -64,8 +64,7 @@ impl World {
 
 /// Carries out the action. For a request or a command, returns the client and the request's ID.
 fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)> {
-    let free = world.network.act(&action, world.members());
-    release(world, free);
+    change_links(world, &action);
     set_clocks(world, &action);
     if let Action::Certificate { peer, certificate } = action {
         certificate::changed(world, peer, certificate);
@@ -78,19 +77,14 @@ fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)>
             return Some((client, clients::begin_command(world, client, &call)));
         }
         Action::Load { client, load } => {
-            let all: Vec<MachineId> = world.serving().collect();
-            return Some((
-                client,
-                world.with_client(client, |it, cx| it.begin_load(cx, load, &all)),
-            ));
+            return Some((client, clients::begin_load(world, client, load)));
         }
         Action::Cancel { client, command } => {
             world.with_client(client, |it, cx| it.cancel(cx, command))
         }
         Action::Type { client, command, line } => {
-            world.with_client(client, |it, cx| {
-                it.notify_program(cx, command, ProgramEvent::Typed(line.as_str().into()))
-            });
+            let typed = ProgramEvent::Typed(line.as_str().into());
+            world.with_client(client, |it, cx| it.notify_program(cx, command, typed));
         }
         Action::Etcdctl { release } => world.etcdctl = release,
         Action::Reseed { seed } => reseed::reseed(world, seed),
@@ -115,12 +109,7 @@ fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)>
             let change = check::conf_change(world, &changes, transition);
             world.input(member, Input::ProposeConfChange(change));
         }
-        Action::Drop { packet } => {
-            if let Some(packet) = take_packet(world, packet) {
-                trace_dropped(world, &packet);
-                world.lost(packet, Loss::Dropped);
-            }
-        }
+        Action::Drop { packet } => drop_packet(world, packet),
         Action::Delay { packet, by } => delay(world, packet, by),
         Action::Fsync { member, min, max } => world.machine_mut(member).fsync = Some((min, max)),
         Action::FsyncFails { member } => world.machine_mut(member).fsync = None,
@@ -180,19 +169,22 @@ fn everywhere(world: &mut World, input: impl Fn() -> Input) {
     up.into_iter().for_each(|id| world.input(id, input()));
 }
 
-fn trace_dropped(world: &mut World, packet: &Packet) {
-    let Packet { id, from, to, cause, .. } = *packet;
-    let kind = packet.kind();
-    world.trace(NOWHERE, trace::Network::PacketDropped { packet: id, from, to, kind, sent: cause });
-}
-
-/// Lets packets that were held back arrive now, in their original order.
-fn release(world: &mut World, packets: Vec<Packet>) {
-    for mut packet in packets {
+/// Changes the links. Packets that are no longer held back arrive now, in their original order.
+fn change_links(world: &mut World, action: &Action) {
+    for mut packet in world.network.act(action, world.members()) {
         packet.due = world.now;
         let cause = packet.cause;
         world.queue.push(world.now, cause, Due::Packet(Box::new(packet)));
     }
+}
+
+fn drop_packet(world: &mut World, id: PacketId) {
+    let Some(packet) = take_packet(world, id) else { return };
+    let (Packet { from, to, cause, .. }, kind) = (&packet, packet.kind());
+    let dropped =
+        trace::Network::PacketDropped { packet: id, from: *from, to: *to, kind, sent: *cause };
+    world.trace(NOWHERE, dropped);
+    world.lost(packet, Loss::Dropped);
 }
 
 fn take_packet(world: &mut World, id: PacketId) -> Option<Packet> {

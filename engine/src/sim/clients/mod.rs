@@ -4,7 +4,8 @@ pub(super) mod sockets;
 pub(super) mod streams;
 
 use super::{
-    ClientId, Due, Event, Machine, Network, Peer, RequestId, Trace, World, disk::foreign_files,
+    ClientId, Due, Event, Load, Machine, Network, Peer, RequestId, Trace, World,
+    disk::foreign_files,
 };
 use crate::{
     base::{MachineId, NOWHERE, Release, Time},
@@ -114,6 +115,12 @@ pub(super) fn submit(
 ) -> RequestId {
     let endpoints = if endpoints.is_empty() { world.serving().collect() } else { endpoints };
     world.with_client(client, |it, cx| it.submit(cx, request, endpoints, timeout))
+}
+
+/// Starts a load, which sends to all members.
+pub(super) fn begin_load(world: &mut World, client: ClientId, load: Load) -> RequestId {
+    let all: Vec<MachineId> = world.serving().collect();
+    world.with_client(client, |it, cx| it.begin_load(cx, load, &all))
 }
 
 /// Starts an etcdctl command. `snapshot restore` writes to a member's disk, so the world does it for the client.

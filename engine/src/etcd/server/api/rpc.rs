@@ -1,4 +1,4 @@
-//! All requests that etcd accepts. Each has one row: its messages, its [`Service`], [`Who`] may send it, its names, whether
+//! All requests that etcd accepts. Each has one row: its messages, its `Service`, `Who` may send it, its names, whether
 //! clients repeat it, and its field in a log entry.
 //!
 //! To add a request, write its messages in [`messages`](super::messages), and add a row here. Requests that go through the log

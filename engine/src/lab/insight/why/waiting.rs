@@ -1,6 +1,6 @@
 //! Lists everything else that's pending: clients that wait for members, disks that write, members that are behind. The most
 //! common questions (why there's no leader, why an entry isn't committed, why a read waits) have answers of their own: see
-//! [`super::answer()`].
+//! [`super::answer`].
 
 use super::between::ms_until;
 use crate::{

@@ -261,7 +261,7 @@ mod tests {
         listener.act(cut(CLIENT, Peer::Member(MachineId(2))));
         listener.act(Action::Crash { member: MachineId(1) });
         listener.run(1_000);
-        assert_eq!(listener.waits(), Some((2, 2)), "it goes on at the next endpoint");
+        assert_eq!(listener.waits(), Some((2, 2)), "it continues at the next endpoint");
         // after its restart, n1 knows nothing about the stream
         listener.act(Action::Restart { member: MachineId(1) });
         listener.push([9]);
@@ -304,7 +304,7 @@ mod tests {
         listener.push([3]);
         let to_n1 =
             |packet: &&Packet| packet.to == N1 && matches!(packet.body, Body::Cancel { .. });
-        assert_eq!(listener.world.packets().filter(to_n1).count(), 1, "the member is told so");
+        assert_eq!(listener.world.packets().filter(to_n1).count(), 1, "the client cancels it");
         listener.run(1_000);
         assert_eq!(listener.received, [2]);
     }

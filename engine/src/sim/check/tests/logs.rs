@@ -115,5 +115,5 @@ fn an_acknowledged_put_counts_as_kept_only_where_its_very_entry_is() {
     assert_eq!(broken(&world, &mut checks), [], "two of three disks");
     world.machines_mut()[follower.place()].disk = crate::sim::Disk::default();
     assert_eq!(broken(&world, &mut checks), [Property::AcknowledgedMeansDurable]);
-    assert_eq!(broken(&world, &mut checks), [], "it is told once");
+    assert_eq!(broken(&world, &mut checks), [], "it is reported once");
 }

@@ -214,7 +214,7 @@ fn a_cut_off_leader_that_stays_one_leads_nobody() {
         }
         let found: Vec<Property> = found.iter().map(|violation| violation.property).collect();
         let broken: &[Property] = if check_quorum { &[] } else { &[Property::LeaderOfNobody] };
-        assert_eq!(found, broken, "it is told once, and never of a leader that looks");
+        assert_eq!(found, broken, "it is reported once, and never of a leader that looks");
     }
 }
 

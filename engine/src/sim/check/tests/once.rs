@@ -77,7 +77,7 @@ fn an_entry_that_makes_two_revisions_is_seen() {
     let store = server(&mut world, follower).store_mut();
     store.write(&mut unheard).put(&"a".into(), &"1".into(), 0);
     assert_eq!(broken(&world, &mut checks), TWICE);
-    assert_eq!(broken(&world, &mut checks), [], "it is told once");
+    assert_eq!(broken(&world, &mut checks), [], "it is reported once");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! Also checks single lessons.
 
 use crate::{
+    page,
     setup::target_dir,
     step::{Outcome, cargo, cargo_for_all, root, run},
 };
@@ -62,7 +63,9 @@ pub type Text = (String, &'static str, String);
 
 /// Compiles one of the page's examples and returns the command that runs it. It prints texts for the page, or pages for paper.
 pub fn example(name: &str) -> Outcome<Command> {
-    run(&format!("compile `{name}`"), cargo_for_all("build").args(["--example", name]))?;
+    let mut build = cargo_for_all("build");
+    // with the build's ID, the page would be compiled again instead of being shared with the tests
+    run(&format!("compile `{name}`"), build.args(["--example", name]).env_remove(page::BUILD_ID))?;
     Ok(Command::new(target_dir().join("debug/examples").join(name)))
 }
 

@@ -17,6 +17,9 @@ use std::{
     time::Duration,
 };
 
+/// The variable from which the page takes its version and commit.
+pub const BUILD_ID: &str = "ETCDSCOPE_BUILD";
+
 /// Runs `trunk serve`, and prints the address once the page is ready.
 pub fn serve(tools: &Tools, fixed: &[&str], flags: &[String]) -> Outcome {
     let host = flag(flags, &["--address", "-a"]).unwrap_or("127.0.0.1").to_string();
@@ -30,8 +33,12 @@ pub fn serve(tools: &Tools, fixed: &[&str], flags: &[String]) -> Outcome {
             "{host}:{port} can't be used ({e}); try `cargo xtask serve --port {other}`"
         ));
     }
-    // this thread ends with the program
+    // these threads end with the program
     thread::spawn(move || announce(&host, port));
+    if fixed.contains(&"--release") {
+        // The page compiles on one core for minutes, and the hook needs this afterwards. The hook also reports a failure.
+        thread::spawn(|| lessons::example("words"));
+    }
     run("trunk serve (Ctrl-C ends it)", tools.trunk().arg("serve").args(fixed).args(flags))
 }
 
@@ -46,7 +53,7 @@ pub fn dist(tools: &Tools, flags: &[String]) -> Outcome {
     trunk
         .args(["build", "--release"])
         .args(flags)
-        .envs(build_id().map(|id| ("ETCDSCOPE_BUILD", id)));
+        .envs(build_id().map(|id| (BUILD_ID, id)));
     run("build the page", &mut trunk)?;
     let dist = root().join("dist");
     run("draw the lessons for paper", lessons::example("print")?.arg(dist.join("lessons")))?;

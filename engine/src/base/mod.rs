@@ -47,6 +47,7 @@ pub mod verdict;
 
 pub use collections::cow_tree::CowTree;
 pub use collections::shared_vec::SharedVec;
+pub use collections::small::{SmallMap, SmallSet};
 pub use date::{timestamp, utc};
 pub(crate) use decisions::decisions;
 pub use digest::Digest;

@@ -1,6 +1,6 @@
 //! Units and the shared byte string.
 
-use crate::base::{collections::small::SmallMap, order::gather};
+use crate::base::{SmallMap, order::gather};
 use std::{
     borrow::Borrow,
     fmt,

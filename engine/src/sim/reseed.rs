@@ -4,7 +4,7 @@
 //! still running are drawn again too, from the values that are still possible.
 
 use super::{ids::Peer, network::packet::Body, queue::Due, world::World};
-use crate::base::{Rng, Time, collections::small::SmallMap};
+use crate::base::{Rng, SmallMap, Time};
 
 pub(crate) fn reseed(world: &mut World, seed: u64) {
     // mixing in the old seed gives new numbers even if the two are the same

@@ -27,7 +27,7 @@ use crate::sim::process::boot;
 use crate::sim::process::pause;
 use crate::sim::process::replace;
 use crate::{
-    base::{Digest, MachineId, Sink, Time, collections::small::SmallMap},
+    base::{Digest, MachineId, Sink, SmallMap, Time},
     etcd::{
         clientv3::{self, Client},
         server::{Member, Output, ReadMode, Request, Rules, cluster_id},

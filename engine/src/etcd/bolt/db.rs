@@ -11,7 +11,7 @@ use super::{
     space::Space,
     tree::Tree,
 };
-use crate::base::{Bytes, CowTree, collections::small::SmallMap, order::gather};
+use crate::base::{Bytes, CowTree, SmallMap, order::gather};
 use std::{
     collections::BTreeMap,
     hash::{Hash, Hasher},

@@ -3,7 +3,7 @@
 //! A page that a transaction has replaced is *pending*. It must not be overwritten while a reader may still look at the tree that
 //! it belongs to. After that the page is free, and the next write can use it.
 
-use crate::base::collections::small::SmallMap;
+use crate::base::SmallMap;
 use std::collections::BTreeMap;
 
 /// Free and pending pages.

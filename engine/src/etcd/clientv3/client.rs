@@ -6,7 +6,7 @@
 
 use super::{Slot, Timer, channel::Channel, command::Running, stream::Stream};
 use crate::{
-    base::{Bytes, ClientId, MachineId, NOWHERE, RequestId, Time, collections::small::SmallMap},
+    base::{Bytes, ClientId, MachineId, NOWHERE, RequestId, SmallMap, Time},
     etcd::{
         etcdctl::{Printed, Task, Via},
         server::{Code, Request, Response, RpcError, Token},

@@ -15,7 +15,7 @@ use super::{
     trace,
 };
 use crate::{
-    base::{MachineId, NOWHERE, RequestId, Time, collections::small::SmallMap},
+    base::{MachineId, NOWHERE, RequestId, SmallMap, Time},
     etcd::{
         etcdctl::{Ask, Call, FileTask, Printed, Program, Session, Via, etcdutl::file, settings},
         server::{MAX_MESSAGE_BYTES, Request, Response, RpcError, SnapshotResponse},

@@ -7,7 +7,7 @@
 
 use super::{Client, Cx, Timer, command::Work, trace};
 use crate::{
-    base::{Bytes, MachineId, RequestId, Rng, Text, Time, ToText, collections::small::SmallMap},
+    base::{Bytes, MachineId, RequestId, Rng, SmallMap, Text, Time, ToText},
     etcd::{
         etcdctl::{Printed, Stream, Via, parse::value::go_duration},
         server::{PutRequest, RangeRequest, Request},

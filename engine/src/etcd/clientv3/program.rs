@@ -8,7 +8,7 @@ use super::{
     trace,
 };
 use crate::{
-    base::{MachineId, NOWHERE, RequestId, collections::small::SmallMap},
+    base::{MachineId, NOWHERE, RequestId, SmallMap},
     etcd::{
         etcdctl::{
             Call, ClientEffect, Printed, Program, ProgramEvent, Via, program::Tag, settings,

@@ -2,8 +2,7 @@
 
 use crate::{
     base::{
-        Bytes, Index, Json, Term, Text, Time, ToText,
-        collections::small::SmallMap,
+        Bytes, Index, Json, SmallMap, Term, Text, Time, ToText,
         encoding::wire::Fields,
         hash::sum::crc32c,
         order::{gather, sort_by_key},

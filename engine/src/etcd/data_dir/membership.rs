@@ -3,7 +3,7 @@
 
 use super::{Database, Report};
 use crate::{
-    base::{Index, NodeId, Text, collections::small::SmallMap},
+    base::{Index, NodeId, SmallMap, Text},
     etcd::{
         raft::{
             ConfChangeType,

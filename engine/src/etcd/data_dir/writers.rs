@@ -2,7 +2,7 @@
 
 use super::database::{LINES_MAX, prefix_len};
 use crate::{
-    base::{Bytes, collections::small::SmallMap, order::sort_by_key},
+    base::{Bytes, SmallMap, order::sort_by_key},
     etcd::{
         raft::message::Entry,
         server::{EntryData, Request, RequestOp},

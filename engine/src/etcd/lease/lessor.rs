@@ -4,8 +4,7 @@
 use super::{Trace, primary::Primary};
 use crate::{
     base::{
-        Bytes, CowTree, Sink, Time,
-        collections::small::SmallSet,
+        Bytes, CowTree, Sink, SmallSet, Time,
         encoding::wire::{Fields, Value, put_uint_nonzero},
         order::sort_by_key,
     },

@@ -69,7 +69,9 @@ impl Store {
 
     /// Computes the hash of every row up to an existing revision, even if a hash of it is remembered.
     pub fn hash_of_rows(&self, up_to: i64) -> KeyHash {
-        let mut hasher = RowHasher::new(self.compact_revision, up_to, self.index.keep(up_to));
+        // without a compaction, every row counts
+        let kept = if self.compact_revision > 0 { self.index.keep(up_to) } else { BTreeSet::new() };
+        let mut hasher = RowHasher::new(self.compact_revision, up_to, kept);
         for (key, row) in self.backend.rows(Bucket::Key) {
             let Some((at, tombstone)) = Revision::of_row_key(key) else { continue };
             hasher.add(at, tombstone, key, row);

@@ -27,7 +27,10 @@ messages! {
 impl KeyValue {
     /// Returns the bytes of a row, as etcd writes them into the `key` bucket.
     pub fn encode(&self) -> Bytes {
-        message::encode(self).into()
+        // every member does this for every put, so a guess of the size saves a pass over the fields
+        let mut row = Vec::with_capacity(self.key.len() + self.value.len() + 32);
+        message::put(&mut row, self);
+        row.into()
     }
 
     /// Reads the bytes of a row.

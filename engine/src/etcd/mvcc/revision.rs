@@ -58,6 +58,8 @@ impl Revisions {
             self.chunks.push(Rc::new(*chunk));
             self.tail.clear();
         }
+        // most keys have a single revision, and `push` would make room for four
+        self.tail.reserve_exact(usize::from(self.tail.is_empty()));
         self.tail.push(revision);
     }
 

@@ -15,13 +15,18 @@ pub struct TreeIndex {
 impl TreeIndex {
     /// Adds a revision of `key`.
     pub fn put(&mut self, key: &Bytes, revision: Revision) -> KeyVersion {
+        self.change(key, |key_index| key_index.put(revision))
+    }
+
+    /// Changes the generations of `key`. A new key starts without any.
+    pub(super) fn change<T>(&mut self, key: &Bytes, change: impl FnOnce(&mut KeyIndex) -> T) -> T {
         if let Some(key_index) = self.tree.get_mut(&**key) {
-            return Rc::make_mut(key_index).put(revision);
+            return change(Rc::make_mut(key_index));
         }
         let mut key_index = KeyIndex::default();
-        let found = key_index.put(revision);
+        let result = change(&mut key_index);
         self.tree.insert(key.clone(), Rc::new(key_index));
-        found
+        result
     }
 
     /// Deletes `key`. Returns false if the key doesn't exist.

@@ -10,11 +10,7 @@ use super::{
     Event, Ids, Store, WatchStream, Watched, Watcher, WatcherGroup, WatcherId, WatcherResponse,
     watcher::{FirstRevision, StreamId, WatchError, WatchStreams},
 };
-use crate::base::{
-    CowTree, Release,
-    collections::small::{SmallMap, SmallSet},
-    order::gather,
-};
+use crate::base::{CowTree, Release, SmallMap, SmallSet, order::gather};
 use std::rc::Rc;
 
 /// All watchers at one member.

@@ -1,7 +1,7 @@
 //! One watcher, the stream that it shares with others, and all streams of a member, after `mvcc/watcher.go`.
 
 use super::{Event, event::EventKind, interval_tree::End};
-use crate::base::{Bytes, collections::small::SmallMap};
+use crate::base::{Bytes, SmallMap};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 

@@ -26,7 +26,10 @@ impl<'a> WriteTxn<'a> {
     /// Writes one key, and returns the store's new revision.
     pub fn put(&mut self, key: &Bytes, value: &Bytes, lease: i64) -> i64 {
         let revision = self.next();
-        let found = self.store.index.put(key, revision);
+        let (found, generation) = self
+            .store
+            .index
+            .change(key, |known| (known.put(revision), known.generation_count() as u64));
         let kv = KeyValue {
             key: key.clone(),
             create_revision: found.created.main,
@@ -36,13 +39,12 @@ impl<'a> WriteTxn<'a> {
             lease,
         };
         self.store.backend.put(Bucket::Key, revision.row_key(false), kv.encode());
-        let index = &self.store.index;
         self.trace.push(|| Trace::KeyPut {
             key: key.clone(),
             revision,
             version: kv.version,
             create_revision: kv.create_revision,
-            generation: index.key_index(key).map_or(0, |known| known.generation_count() as u64),
+            generation,
         });
         self.changes.push(Event { kind: EventKind::Put, kv, prev_kv: None });
         revision.main

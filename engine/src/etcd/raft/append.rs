@@ -88,7 +88,7 @@ impl Raft {
         // window or sends the leader back to probing.
         let room = state != ProgressState::Replicate || !pr.inflights.is_full();
         if room && next <= last {
-            entries.reserve_exact((last + 1 - next).min(64) as usize);
+            entries = Vec::with_capacity((last + 1 - next).min(64) as usize);
             let limit = self.config.max_size_per_msg;
             if self.raft_log.entries_from(next, limit, &mut entries).is_err() {
                 return self.maybe_send_snapshot(at);

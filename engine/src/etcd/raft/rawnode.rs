@@ -206,10 +206,10 @@ impl RawNode {
     pub fn has_ready(&self) -> bool {
         let raft = &self.raft;
         let hard_state = raft.hard_state();
-        raft.soft_state() != self.prev_soft_state
-            || (hard_state != HardState::default() && hard_state != self.prev_hard_state)
-            || !raft.msgs.is_empty()
+        !raft.msgs.is_empty()
             || !raft.msgs_after_append.is_empty()
+            || raft.soft_state() != self.prev_soft_state
+            || (hard_state != self.prev_hard_state && hard_state != HardState::default())
             || !raft.read_states.is_empty()
             || !raft.raft_log.unstable.next_entries().is_empty()
             || raft.raft_log.has_next_committed()
@@ -231,9 +231,6 @@ impl RawNode {
             messages: Vec::new(),
             must_sync: false,
         };
-        // The next `Ready` will probably have as many messages.
-        let room = Vec::with_capacity(raft.msgs.len());
-        ready.messages = std::mem::replace(&mut raft.msgs, room);
         let prev = self.prev_hard_state;
         // Entries, term and vote are promises to others. A commit index that a crash loses can be
         // learned again, so it isn't worth a sync.
@@ -253,7 +250,9 @@ impl RawNode {
         let raft = &mut self.raft;
         let accepted = &mut self.accepted;
         accepted.ready = true;
-        ready.messages.reserve(raft.msgs_after_append.len());
+        let to_others = raft.msgs_after_append.iter().filter(|it| it.to != raft.id).count();
+        ready.messages = Vec::with_capacity(raft.msgs.len() + to_others);
+        ready.messages.append(&mut raft.msgs);
         for message in raft.msgs_after_append.drain(..) {
             let own = message.to == raft.id;
             if own { &mut accepted.messages } else { &mut ready.messages }.push(message);
@@ -275,21 +274,21 @@ impl RawNode {
     /// Reports that the last `Ready` is done: its entries are on disk and in the storage, and its committed
     /// entries are applied.
     pub fn advance(&mut self) -> Result<(), RaftError> {
-        let mut accepted = std::mem::take(&mut self.accepted);
-        for message in accepted.messages.drain(..) {
+        let Accepted { ready, messages, stable, snapshot, applying } = &mut self.accepted;
+        let (stable, snapshot, applying) = (stable.take(), snapshot.take(), applying.take());
+        *ready = false;
+        for message in messages.drain(..) {
             if let Err(RaftError::Fault(fault)) = self.raft.step(message) {
                 return Err(fault.into());
             }
         }
-        // Keep the allocation.
-        self.accepted.messages = accepted.messages;
-        if let Some((term, id)) = accepted.stable {
+        if let Some((term, id)) = stable {
             self.raft.stable_to(term, id);
         }
-        if let Some(snapshot) = accepted.snapshot {
+        if let Some(snapshot) = snapshot {
             self.raft.applied_snapshot(&snapshot)?;
         }
-        if let Some(Applying { last, size, data_size }) = accepted.applying {
+        if let Some(Applying { last, size, data_size }) = applying {
             self.raft.applied_to(last, size)?;
             self.raft.uncommitted_size = self.raft.uncommitted_size.saturating_sub(data_size);
         }

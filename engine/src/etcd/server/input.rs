@@ -6,8 +6,8 @@ use super::{
 };
 use crate::{
     base::{
-        Bytes, DiskOp, NodeId, Peer, Release, RequestId, Sink, Text, Time, ToText,
-        collections::small::{SmallMap, SmallSet},
+        Bytes, DiskOp, NodeId, Peer, Release, RequestId, Sink, SmallMap, SmallSet, Text, Time,
+        ToText,
     },
     etcd::{
         mvcc::Revision,

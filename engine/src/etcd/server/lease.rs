@@ -6,7 +6,7 @@
 
 use super::{Applied, Cx, ReplyTo, Response, RpcError, Timer, TimerToken, api::messages::*};
 use crate::{
-    base::{Peer, RequestId, Sink, Time, collections::small::SmallMap},
+    base::{Peer, RequestId, Sink, SmallMap, Time},
     etcd::lease::{self, Checkpoint, LeaseId, Lessor, primary::REVOKE_RATE},
 };
 

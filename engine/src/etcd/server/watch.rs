@@ -10,10 +10,7 @@ use super::{
     WatchCreateRequest, WatchRequest, WatchResponse, WatchSay, trace,
 };
 use crate::{
-    base::{
-        Peer, RequestId, Sink, Time,
-        collections::small::{SmallMap, SmallSet},
-    },
+    base::{Peer, RequestId, Sink, SmallMap, SmallSet, Time},
     etcd::mvcc::{
         Event, KeyRange, KeyValue, RangeOptions, Store, Watchable, Watched, Wish,
         watchable::ALL,

@@ -1,7 +1,7 @@
 //! Finds each time that the cluster lost its leader, and looks for the cause in the lines around it.
 
 use super::{Cause, Finding, Incident, Kind, Line, shifted};
-use crate::base::{Term, Time, collections::small::SmallSet, order::sort};
+use crate::base::{SmallSet, Term, Time, order::sort};
 use std::ops::Range;
 
 /// The end of one leadership. Lines are given by their indexes.

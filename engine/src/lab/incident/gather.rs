@@ -7,7 +7,7 @@ use super::{
     known::Known,
     mend,
 };
-use crate::base::{Time, collections::small::SmallMap, order::sort_by_key};
+use crate::base::{SmallMap, Time, order::sort_by_key};
 
 /// The lines of a file that have the same machine or container in their prefix.
 #[derive(Default)]

@@ -1,7 +1,7 @@
 //! Undoes what terminals, pagers and syslog do to a log: colours, escaped tabs, other line ends, and lines that are broken in two.
 
 use super::{form, object::Open, time::leading};
-use crate::base::collections::small::SmallMap;
+use crate::base::SmallMap;
 
 /// Returns the lines of a text. Lines that were wrapped, and JSON that's indented, are joined.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = String> {

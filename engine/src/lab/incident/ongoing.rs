@@ -3,7 +3,7 @@
 
 use super::{Cause, Finding, Incident, Kind, Line};
 use crate::{
-    base::{collections::small::SmallMap, order::sort_by_key},
+    base::{SmallMap, order::sort_by_key},
     lab::insight::journal::Level,
 };
 use std::cmp::Reverse;

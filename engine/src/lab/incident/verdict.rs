@@ -2,7 +2,7 @@
 
 use super::{Finding, Incident, Kind, ongoing::worrying};
 use crate::{
-    base::{Outcome, Text, Verdict, collections::small::SmallMap},
+    base::{Outcome, SmallMap, Text, Verdict},
     lab::insight::journal::Level,
 };
 

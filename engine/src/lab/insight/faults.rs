@@ -6,11 +6,7 @@
 
 pub use crate::sim::Reach;
 use crate::{
-    base::{
-        MachineId, Time,
-        collections::small::{SmallMap, SmallSet},
-        order::gather,
-    },
+    base::{MachineId, SmallMap, SmallSet, Time, order::gather},
     sim::{Action, MomentId, Network, Peer, RIGHT_CLOCK, Scenario, clock_after, timeline::Act},
 };
 

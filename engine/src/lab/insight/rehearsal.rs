@@ -4,7 +4,7 @@
 
 use super::upgrade::{MemberRelease, Upgrade};
 use crate::{
-    base::{MachineId, Release, V3_5_16, collections::small::SmallSet},
+    base::{MachineId, Release, SmallSet, V3_5_16},
     etcd::{
         etcdctl::send_to::SendTo,
         raft::{self, trace::Role},

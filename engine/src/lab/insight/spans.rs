@@ -5,11 +5,7 @@
 
 use super::faults::Faults;
 use crate::{
-    base::{
-        MachineId, Term, Time,
-        collections::small::{SmallMap, SmallSet},
-        order::gather,
-    },
+    base::{MachineId, SmallMap, SmallSet, Term, Time, order::gather},
     etcd::{
         raft::{
             self,

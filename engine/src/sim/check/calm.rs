@@ -29,7 +29,7 @@ use super::{
     group::{Group, is_quorum, names},
 };
 use crate::{
-    base::{MachineId, NONE, NodeId, Term, Time, collections::small::SmallMap},
+    base::{MachineId, NONE, NodeId, SmallMap, Term, Time},
     etcd::{
         raft::{Role, message::MessageType, tracker::quorum::Joint},
         server::{DiskToken, EtcdServer},

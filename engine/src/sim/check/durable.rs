@@ -14,7 +14,7 @@ use super::{
     logs::Logs,
 };
 use crate::{
-    base::{Index, MachineId, NodeId, collections::small::SmallMap},
+    base::{Index, MachineId, NodeId, SmallMap},
     sim::{ClientId, Event, Moment, PacketKind, Peer, RequestId, World},
 };
 

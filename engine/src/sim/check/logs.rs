@@ -2,10 +2,7 @@
 
 use super::{Found, Property, broken, states::States};
 use crate::{
-    base::{
-        Digest, Index, MachineId, NodeId, SharedVec, Term,
-        collections::small::{SmallMap, SmallSet},
-    },
+    base::{Digest, Index, MachineId, NodeId, SharedVec, SmallMap, SmallSet, Term},
     etcd::{raft::message::Entry, server::EtcdServer},
     sim::Machine,
 };

@@ -12,7 +12,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{CowTree, Index, MachineId, collections::small::SmallMap},
+    base::{CowTree, Index, MachineId, SmallMap},
     etcd::{
         raft::message::Entry,
         server::{EtcdServer, api::codec::written_id},

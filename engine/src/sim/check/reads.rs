@@ -7,20 +7,20 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{Bytes, CowTree, Name, Text, Time, collections::small::SmallMap, order::gather},
+    base::{Bytes, CowTree, Name, Text, Time, order::gather},
     etcd::{
         mvcc::KeyValue,
         server::{RangeRequest, Request, Response},
     },
     sim::{ClientId, Event, Moment, Outstanding, Peer, RequestId, World},
 };
-use std::{ops::Bound, rc::Rc};
+use std::{collections::BTreeMap, ops::Bound, rc::Rc};
 
 /// What clients asked for, and what they were told.
 #[derive(Clone, Debug, Default)]
 pub struct Reads {
-    /// Behind pointers, so that little has to move when one of a thousand requests ends.
-    open: SmallMap<(ClientId, RequestId), Rc<Open>>,
+    /// Behind pointers, so that keyframes share them.
+    open: BTreeMap<(ClientId, RequestId), Rc<Open>>,
     /// What clients know about each key.
     floor: CowTree<Bytes, Floor>,
     /// The highest revision of the store that any client was told.
@@ -87,9 +87,11 @@ impl Reads {
     /// Notes the requests that a client has just sent, if there are any.
     fn note_requests(&mut self, world: &World, client: ClientId) {
         let Some(state) = world.client(client) else { return };
-        let new = |waiting: &&Outstanding| !self.open.contains_key(&(client, waiting.id));
-        let new: Vec<&Outstanding> = state.requests.values().filter(new).collect();
-        new.into_iter().for_each(|waiting| self.begin_one(client, waiting));
+        for waiting in state.requests.values() {
+            if !self.open.contains_key(&(client, waiting.id)) {
+                self.begin_one(client, waiting);
+            }
+        }
     }
 
     fn begin_one(&mut self, client: ClientId, waiting: &Outstanding) {

@@ -6,7 +6,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{Digest, Index, MachineId, collections::small::SmallMap, order},
+    base::{Digest, Index, MachineId, SmallMap, order},
     etcd::server::EtcdServer,
     sim::Machine,
 };

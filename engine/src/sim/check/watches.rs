@@ -9,7 +9,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{Bytes, CowTree, Text, collections::small::SmallMap},
+    base::{Bytes, CowTree, SmallMap, Text},
     etcd::{
         etcdctl::watching,
         mvcc::{Event, EventKind, watchable::ALL},

@@ -3,7 +3,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::collections::small::SmallMap,
+    base::SmallMap,
     etcd::etcdctl::{Program, Written},
     sim::{ClientId, World},
 };

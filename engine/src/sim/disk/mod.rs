@@ -13,7 +13,7 @@ pub(crate) mod foreign_files;
 pub mod storage;
 
 use crate::{
-    base::{Bytes, DiskOp, Rng, collections::small::SmallMap, order},
+    base::{Bytes, DiskOp, Rng, SmallMap, order},
     etcd::snap,
 };
 pub use content::CHUNK;

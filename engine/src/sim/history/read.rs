@@ -2,7 +2,7 @@
 //! lines, and Jepsen's log.
 
 use super::{Kind, Operation, Value};
-use crate::base::{Bytes, Json, Text, collections::small::SmallMap};
+use crate::base::{Bytes, Json, SmallMap, Text};
 
 /// Reads a history.
 ///

@@ -4,11 +4,7 @@
 //! exist between members, so the connections are derived from which processes run and which links are cut. A process that ends
 //! breaks its connections at once. A cut is noticed after nothing has come for [`READ_TIMEOUT`].
 
-use crate::base::{
-    MachineId, Time,
-    collections::small::{SmallMap, SmallSet},
-    order::gather,
-};
+use crate::base::{MachineId, SmallMap, SmallSet, Time, order::gather};
 use std::hash::{Hash, Hasher};
 
 /// All connections, by their two ends, with the smaller ID first.

@@ -18,10 +18,7 @@ use super::{
     scenario::Scenario,
 };
 use crate::{
-    base::{
-        MachineId, Rng, Time,
-        collections::small::{SmallMap, SmallSet},
-    },
+    base::{MachineId, Rng, SmallMap, SmallSet, Time},
     etcd::server::snapshot_time,
 };
 use certificate::Certificate;

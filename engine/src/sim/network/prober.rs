@@ -4,7 +4,7 @@
 //! It only writes log lines, so it isn't part of a world's state.
 
 use crate::{
-    base::{MachineId, NodeId, Time, collections::small::SmallMap},
+    base::{MachineId, NodeId, SmallMap, Time},
     sim::{
         trace::{Network, Trace},
         world::World,

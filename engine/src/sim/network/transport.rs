@@ -2,7 +2,7 @@
 //! that can't be reached. They only explain what happens, so nothing here is part of a world's state.
 
 use crate::{
-    base::{MachineId, Time, collections::small::SmallMap},
+    base::{MachineId, SmallMap, Time},
     etcd::raft::MessageType,
     sim::{trace::Network, world::World},
 };

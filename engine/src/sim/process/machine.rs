@@ -2,7 +2,7 @@
 
 use super::replace::Replacement;
 use crate::{
-    base::{MachineId, NONE, NodeId, Release, Rng, Time, collections::small::SmallMap},
+    base::{MachineId, NONE, NodeId, Release, Rng, SmallMap, Time},
     etcd::{
         clientv3::channel::ChannelId,
         server::{
@@ -19,6 +19,7 @@ use crate::{
         scenario::Scenario,
     },
 };
+use std::collections::BTreeMap;
 
 /// One computer that runs one etcd.
 #[derive(Clone, Hash, Debug)]
@@ -54,7 +55,7 @@ pub struct Machine {
     /// The point at which the machine's power will fail.
     pub failpoint: Option<Failpoint>,
     /// The queue slots of the timers that the process has set.
-    pub(crate) timers: SmallMap<TimerToken, Slot>,
+    pub(crate) timers: BTreeMap<TimerToken, Slot>,
     /// Events that came due while the process is paused; `None` if it's running or down.
     pub(crate) owed: Option<Vec<Due>>,
     /// The streams from clients, with messages that arrived early.
@@ -114,7 +115,7 @@ impl Machine {
             fsync: Some(scenario.timings.fsync),
             full: false,
             failpoint: None,
-            timers: SmallMap::new(),
+            timers: BTreeMap::new(),
             owed: None,
             inboxes: SmallMap::new(),
             backlog: Vec::new(),

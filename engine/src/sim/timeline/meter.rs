@@ -2,7 +2,7 @@
 //! since the start. A Prometheus scrape collects much the same, less often.
 
 use crate::{
-    base::{Index, MachineId, Time, collections::small::SmallMap, order::gather},
+    base::{Index, MachineId, SmallMap, Time, order::gather},
     etcd::{
         mvcc,
         raft::{

@@ -285,7 +285,9 @@ impl Timeline {
         self.ended.extend(self.state.open.observe(&self.state.world, id, &moment));
         self.moments.push(moment);
         self.state.cursor = id;
-        self.keyframes.offer(id, self.state.world.queue().len(), &self.state);
+        // a client that changes after a keyframe is copied, which costs at least as much as four events
+        let parts = self.state.world.queue().len() + 4 * self.state.world.clients.len();
+        self.keyframes.offer(id, parts, &self.state);
     }
 
     fn replay_next(&mut self) {

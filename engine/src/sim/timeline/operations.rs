@@ -7,7 +7,6 @@ use super::Timeline;
 use crate::{
     base::{
         Bytes,
-        collections::small::SmallMap,
         order::{gather, sort, sort_by_key},
     },
     etcd::{
@@ -23,7 +22,7 @@ use crate::{
         trace::Client,
     },
 };
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 
 /// An operation of a request that has ended.
 #[derive(Clone, Debug)]
@@ -47,9 +46,9 @@ enum Scope {
 
 /// The requests that haven't ended.
 #[derive(Clone, Default, Debug)]
-pub(super) struct OpenRequests(SmallMap<(ClientId, RequestId), Rc<Open>>);
+pub(super) struct OpenRequests(BTreeMap<(ClientId, RequestId), Rc<Open>>);
 
-/// A request, and the moment at which it began. It's behind a pointer, so that little has to move when one of a thousand ends.
+/// A request, and the moment at which it began. It's behind a pointer, so that keyframes share it.
 #[derive(Debug)]
 struct Open {
     begun: MomentId,

@@ -3,8 +3,7 @@
 
 use crate::{
     base::{
-        DiskOp, NONE, Release, Time,
-        collections::small::{SmallMap, SmallSet},
+        DiskOp, NONE, Release, SmallMap, SmallSet, Time,
         encoding::json::{quote, quote_all},
         order::{gather, sort_by_key},
         quote::{go, lossy},

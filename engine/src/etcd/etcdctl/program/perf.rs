@@ -4,8 +4,7 @@
 use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, step};
 use crate::{
     base::{
-        Bytes, Time,
-        collections::small::SmallMap,
+        Bytes, SmallMap, Time,
         quote::{go, lossy},
     },
     etcd::{

@@ -7,7 +7,7 @@ use super::{
     rpc::{Request, logged, served},
 };
 use crate::{
-    base::{Bytes, Release, collections::small::SmallSet, encoding::message},
+    base::{Bytes, Release, SmallSet, encoding::message},
     etcd::server::{RequestOp, TxnRequest},
 };
 use std::hash::{Hash, Hasher};

@@ -2,7 +2,7 @@
 //! it, as in `kDfXyTqwLmNbVcZa.17`. Every member that applies the entry knows the token until it restarts, or until the token
 //! hasn't been used there for five minutes.
 
-use crate::base::{Index, Time, collections::small::SmallMap, hash::sum::crc32c};
+use crate::base::{Index, SmallMap, Time, hash::sum::crc32c};
 
 /// A token as a request carries it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -4,8 +4,7 @@
 
 use crate::{
     base::{
-        Bytes, DiskOp, NodeId, Release, Sink,
-        collections::small::SmallSet,
+        Bytes, DiskOp, NodeId, Release, Sink, SmallSet,
         encoding::message::{decode, encode},
         order::gather,
     },

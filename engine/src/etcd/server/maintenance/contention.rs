@@ -2,7 +2,7 @@
 //! Late heartbeats are a sign of a slow disk, because the loop that sends them also writes to the disk.
 
 use crate::{
-    base::{NodeId, Time, collections::small::SmallMap},
+    base::{NodeId, SmallMap, Time},
     etcd::{
         raft::{Message, MessageType},
         server::{Cx, trace},

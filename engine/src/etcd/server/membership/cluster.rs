@@ -6,11 +6,7 @@
 
 use super::{member::Member, version::ClusterVersion};
 use crate::{
-    base::{
-        NodeId,
-        collections::small::{SmallMap, SmallSet},
-        order::gather,
-    },
+    base::{NodeId, SmallMap, SmallSet, order::gather},
     etcd::{
         raft::{ConfChange, ConfChangeType, ConfState},
         server::RpcError,

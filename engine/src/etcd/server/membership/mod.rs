@@ -21,11 +21,7 @@ use super::{
     trace::{self, MemberRequest},
 };
 use crate::{
-    base::{
-        Bytes, Index, NONE, NodeId, Release, Time,
-        collections::small::{SmallMap, SmallSet},
-        url::addresses,
-    },
+    base::{Bytes, Index, NONE, NodeId, Release, SmallMap, SmallSet, Time, url::addresses},
     etcd::raft::{ConfChange, ConfChangeType, ConfChangeV2, Fault, RaftError, RawNode},
 };
 use cluster::{Cluster, MemberChange, Started};

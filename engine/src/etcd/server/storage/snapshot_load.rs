@@ -4,7 +4,7 @@
 
 use super::snapshot_transfer::no_database;
 use crate::{
-    base::{Bytes, DiskOp, Index, Release, collections::small::SmallMap},
+    base::{Bytes, DiskOp, Index, Release, SmallMap},
     etcd::{
         backend::{Backend, schema},
         raft::{Snapshot, SnapshotMetadata},

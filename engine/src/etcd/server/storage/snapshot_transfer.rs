@@ -17,7 +17,7 @@
 
 use super::snapshot::{put_file, record_of};
 use crate::{
-    base::{Bytes, DiskOp, Index, NodeId, Sink, Time, collections::small::SmallMap},
+    base::{Bytes, DiskOp, Index, NodeId, Sink, SmallMap, Time},
     etcd::{
         backend::{Backend, Db},
         raft::{Message, MessageType, Snapshot, SnapshotMetadata},

@@ -28,10 +28,7 @@ mod store;
 mod version;
 
 use crate::{
-    base::{
-        MachineId, NONE, NodeId, Release, Time, V3_5_16, collections::small::SmallMap,
-        order::gather,
-    },
+    base::{MachineId, NONE, NodeId, Release, SmallMap, Time, V3_5_16, order::gather},
     etcd::{
         etcdctl::{humanize_bytes, parse::value::go_duration},
         raft::trace::Level as RaftLevel,

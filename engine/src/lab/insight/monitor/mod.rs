@@ -14,7 +14,7 @@ pub use rule::{AlertRule, method_is_stream};
 pub use series::{Counters, Histogram, Series};
 
 use crate::{
-    base::{MachineId, NOWHERE, Name, Time, collections::small::SmallMap, order},
+    base::{MachineId, NOWHERE, Name, SmallMap, Time, order},
     etcd::{
         raft::{self, trace::Membership},
         server::{self, AlarmType, EtcdServer, trace::Alarm},

@@ -7,7 +7,7 @@ use super::{
     target::{LONGEST_WINDOW, Target},
 };
 use crate::{
-    base::{MachineId, NOWHERE, Release, Time, collections::small::SmallMap},
+    base::{MachineId, NOWHERE, Release, SmallMap, Time},
     etcd::server::Code,
 };
 

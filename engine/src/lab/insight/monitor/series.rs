@@ -1,7 +1,7 @@
 //! The counters and histograms of a member, with the bucket bounds of etcd 3.5.16, and Prometheus' `histogram_quantile`.
 
 use crate::{
-    base::{MachineId, Time, collections::small::SmallMap},
+    base::{MachineId, SmallMap, Time},
     etcd::server::Method,
     sim::MomentId,
 };

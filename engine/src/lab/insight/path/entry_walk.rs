@@ -10,7 +10,7 @@ use super::{
     trail::{Sender, Trail, store_steps},
 };
 use crate::{
-    base::{Index, MachineId, collections::small::SmallSet},
+    base::{Index, MachineId, SmallSet},
     etcd::{
         lease,
         raft::{

@@ -9,7 +9,7 @@ use super::{
     trail::{Trail, store_steps},
 };
 use crate::{
-    base::{MachineId, collections::small::SmallSet},
+    base::{MachineId, SmallSet},
     etcd::{
         raft::{self, trace::Log},
         server::{self, trace as of},

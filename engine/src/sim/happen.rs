@@ -1,29 +1,18 @@
 //! Handles events that are due, such as ticks, packets and timers, and carries out what servers want done.
 
 use super::{
+    Body, Disk, Due, Event, Loss, Machine, Packet, PacketKind, Peer, Torn, Trace, What, World,
     clients::{sockets, streams},
-    disk::{Disk, Torn},
-    ids::Peer,
-    moment::{Event, Loss, PacketKind},
-    network::{
-        packet::{Body, Packet},
-        peers,
-    },
-    process::machine::Machine,
-    queue::Due,
-    trace::{self, Trace, What},
-    world::World,
+    disk::storage,
+    network::{peers, prober, transport},
+    process::replace,
+    trace,
 };
-use crate::etcd::server::Failpoint;
-use crate::sim::disk::storage;
-use crate::sim::network::prober;
-use crate::sim::network::transport;
-use crate::sim::process::replace;
 use crate::{
     base::{MachineId, NodeId, Time},
     etcd::{
         clientv3::stream::FOREVER,
-        server::{Effect, EtcdServer, Fatal, Input, ReplyTo, Request, TimerToken},
+        server::{Effect, EtcdServer, Failpoint, Fatal, Input, ReplyTo, Request, TimerToken},
     },
 };
 

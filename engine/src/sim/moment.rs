@@ -1,9 +1,6 @@
 //! One step of the world: what happened, when, what made it possible, and which decisions were taken.
 
-use super::{
-    ids::{ClientId, MomentId, PacketId, Peer, RequestId},
-    trace::Trace,
-};
+use super::{ClientId, MomentId, PacketId, Peer, RequestId, Trace};
 use crate::{
     base::{MachineId, NodeId, Time, decisions::decisions},
     etcd::raft::message::MessageType,

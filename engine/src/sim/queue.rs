@@ -1,15 +1,10 @@
 //! The queue of due events, in the order in which they happen.
 
-use super::{
-    disk::SyncPoint,
-    ids::{ClientId, MomentId, PacketId, Peer, RequestId},
-    moment::Event,
-    network::packet::{Body, Packet},
-};
-use crate::etcd::clientv3::channel::ChannelId;
+use super::{Body, ClientId, Event, MomentId, Packet, PacketId, Peer, RequestId, SyncPoint};
 use crate::{
     base::{MachineId, NodeId, Time},
     etcd::{
+        clientv3::channel::ChannelId,
         etcdctl::program::Tag,
         server::{DiskError, DiskToken, TimerToken},
     },

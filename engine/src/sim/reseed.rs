@@ -3,7 +3,7 @@
 //! The engine draws a timeout or a latency when it begins, but no one inside the cluster knows it before it ends. So those that are
 //! still running are drawn again too, from the values that are still possible.
 
-use super::{ids::Peer, network::packet::Body, queue::Due, world::World};
+use super::{Body, Due, Peer, World};
 use crate::base::{Rng, SmallMap, Time};
 
 pub(crate) fn reseed(world: &mut World, seed: u64) {

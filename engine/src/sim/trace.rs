@@ -1,10 +1,7 @@
 //! A trace is one decision: the typed reason behind a change. `Display` gives a log line, which for raft is exactly etcd's. The
 //! decisions of servers are in `server::trace`. Those of the network and of machines are here.
 
-use super::{
-    ids::{MomentId, PacketId, Peer},
-    moment::PacketKind,
-};
+use super::{MomentId, PacketId, PacketKind, Peer};
 pub use crate::etcd::clientv3::trace::Client;
 use crate::{
     base::{MachineId, NodeId, Text, Time, ToText, decisions},

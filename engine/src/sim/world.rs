@@ -4,28 +4,14 @@
 //! action. Both return one [`Moment`]. Neither reads a clock, so the same scenario and actions give the same world, bit for bit,
 //! natively and in a browser.
 
-use super::trace::What;
 use super::{
+    Body, ClientId, Due, Event, Machine, Moment, MomentId, Network, Packet, PacketId, Peer, Queue,
+    Scenario, Trace, What,
     clients::{self, Members},
-    ids::{ClientId, MomentId, PacketId, Peer},
-    moment::{Event, Moment},
-    network::{
-        Network,
-        connections::Connections,
-        packet::{Body, Packet},
-        prober::Prober,
-        transport::Pipelines,
-    },
-    process::machine::Machine,
-    queue::{Due, Queue},
-    scenario::Scenario,
-    trace::Trace,
+    disk::storage,
+    network::{connections::Connections, peers, prober::Prober, transport::Pipelines},
+    process::{boot, pause, replace},
 };
-use crate::sim::disk::storage;
-use crate::sim::network::peers;
-use crate::sim::process::boot;
-use crate::sim::process::pause;
-use crate::sim::process::replace;
 use crate::{
     base::{Digest, MachineId, Sink, SmallMap, Time},
     etcd::{
@@ -33,8 +19,10 @@ use crate::{
         server::{Member, Output, ReadMode, Request, Rules, cluster_id},
     },
 };
-use std::hash::{Hash, Hasher};
-use std::rc::Rc;
+use std::{
+    hash::{Hash, Hasher},
+    rc::Rc,
+};
 
 /// The complete state of a simulation.
 #[derive(Clone, Debug)]

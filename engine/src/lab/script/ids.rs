@@ -1,7 +1,6 @@
 //! Fills in member IDs in lines that were written before the members existed, as in stories and tests.
 
-use crate::base::MachineId;
-use crate::sim::World;
+use crate::{base::MachineId, sim::World};
 
 /// Replaces `<n4>` in a line with the ID of the member at n4, in hexadecimal.
 pub fn with_ids(world: &World, line: &str) -> String {

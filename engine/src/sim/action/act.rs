@@ -1,32 +1,19 @@
 //! Applies an outsider's actions to a world.
 
-use super::{Action, actions, error::ActionError};
-use crate::base::NOWHERE;
-use crate::sim::action::check;
-use crate::sim::disk::foreign_files;
-use crate::sim::disk::storage;
-use crate::sim::network::certificate;
-use crate::sim::network::peers;
-use crate::sim::process::boot;
-use crate::sim::process::pause;
-use crate::sim::process::replace;
-use crate::sim::reseed;
+use super::{actions, check};
 use crate::{
-    base::{MachineId, Time},
+    base::{MachineId, NOWHERE, Time},
     etcd::{
         etcdctl::ProgramEvent,
         server::{ClusterState, Input},
     },
     sim::{
-        clients,
-        disk::Torn,
-        ids::{ClientId, PacketId, Peer, RequestId},
-        moment::{Event, Loss, Moment},
-        network::packet::Packet,
-        process::machine::clock_after,
-        queue::Due,
-        trace,
-        world::World,
+        Action, ActionError, ClientId, Due, Event, Loss, Moment, Packet, PacketId, Peer, RequestId,
+        Torn, World, clients, clock_after,
+        disk::{foreign_files, storage},
+        network::{certificate, peers},
+        process::{boot, pause, replace},
+        reseed, trace,
     },
 };
 

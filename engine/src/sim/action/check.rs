@@ -1,8 +1,5 @@
 //! Refuses the actions that make no sense in a world, before anything changes.
 
-use super::{Action, error::ActionError};
-use crate::sim::DiskFile;
-use crate::sim::disk::foreign_files;
 use crate::{
     base::{Bytes, MachineId, NOWHERE, Time},
     etcd::{
@@ -14,11 +11,8 @@ use crate::{
         server::{EtcdServer, Member, ReadMode, Request, Rule, peer_url},
     },
     sim::{
-        ids::{PacketId, Peer},
-        network::certificate::Certificate,
-        process::machine::Machine,
-        scenario::Scenario,
-        world::World,
+        Action, ActionError, Certificate, DiskFile, Machine, PacketId, Peer, Scenario, World,
+        disk::foreign_files,
     },
 };
 

@@ -1,14 +1,9 @@
 //! Why an outsider can't do something right now, and what to do instead.
 
-use super::check::CLOCK_RATES;
 use crate::{
     base::{MachineId, Time, decisions},
     etcd::{clientv3::load::Load, raft::tracker::confchange::ConfChangeError, server::peer_url},
-    sim::{
-        ids::{ClientId, MomentId, PacketId},
-        scenario::Scenario,
-        world::World,
-    },
+    sim::{CLOCK_RATES, ClientId, MomentId, PacketId, Scenario, World},
 };
 
 decisions! {

@@ -4,16 +4,11 @@ pub mod act;
 pub(crate) mod check;
 pub mod error;
 
-use super::{
-    disk::storage::DiskFile,
-    ids::{ClientId, PacketId, Peer, RequestId},
-    network::certificate::Certificate,
-    process::{machine::RIGHT_CLOCK, replace::Replacement},
-};
-use crate::etcd::clientv3::load::Load;
+use super::{Certificate, ClientId, DiskFile, PacketId, Peer, RIGHT_CLOCK, Replacement, RequestId};
 use crate::{
     base::{MachineId, Release, Time},
     etcd::{
+        clientv3::load::Load,
         etcdctl::Call,
         raft::{ConfChangeTransition, ConfChangeType},
         server::{ClusterState, Failpoint, ReadMode, Request, Rule},

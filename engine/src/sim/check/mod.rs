@@ -35,8 +35,8 @@ pub mod states;
 pub mod watches;
 pub mod work;
 
+use super::{Event, Moment, MomentId, Peer, Trace, What, World, trace};
 use crate::base::{Index, MachineId, NodeId, Text, Time, ToText};
-use crate::sim::{Event, Moment, MomentId, Peer, Trace, What, World, trace};
 use calm::{Calm, MemberView};
 use durable::Durable;
 use forgotten::Forgotten;

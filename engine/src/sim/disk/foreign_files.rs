@@ -5,8 +5,6 @@
 //! Observers forget what they knew, and earlier packets never arrive. A scenario doesn't contain a visitor's own files, so a run
 //! with them has no share text.
 
-use super::Disk;
-use crate::sim::process::boot;
 use crate::{
     base::{Bytes, DiskOp, MachineId},
     etcd::{
@@ -14,13 +12,8 @@ use crate::{
         wal,
     },
     sim::{
-        ids::{ClientId, PacketId, Peer},
-        moment::Moment,
-        network::packet::Packet,
-        process::machine::Machine,
-        scenario::Scenario,
+        ClientId, Disk, Machine, Moment, Packet, PacketId, Peer, Scenario, World, process::boot,
         trace,
-        world::World,
     },
 };
 use std::collections::BTreeMap;

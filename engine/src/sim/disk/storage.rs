@@ -1,6 +1,5 @@
 //! What processes write, and what happens to it: syncs take time, disks are full or fail, power fails, and bits rot.
 
-use super::{Disk, SyncPoint};
 use crate::{
     base::{Bytes, DiskOp, MachineId, encoding::message, order::gather},
     etcd::{
@@ -9,13 +8,7 @@ use crate::{
         server::{DiskError, DiskToken, Input},
         snap, wal,
     },
-    sim::{
-        moment::Event,
-        process::machine::Machine,
-        queue::{Due, Synced},
-        trace,
-        world::World,
-    },
+    sim::{Disk, Due, Event, Machine, SyncPoint, World, queue::Synced, trace},
 };
 use std::collections::BTreeMap;
 

@@ -8,8 +8,11 @@ mod order;
 pub mod read;
 mod smallest;
 
-use crate::base::order::{gather, sort, sort_by_key};
-use crate::base::{Bytes, Text, ToText, quote};
+use crate::base::{
+    Bytes, Text, ToText,
+    order::{gather, sort, sort_by_key},
+    quote,
+};
 
 /// A key's value, or `None` if the key doesn't exist.
 pub type Value = Option<Bytes>;

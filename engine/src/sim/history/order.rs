@@ -7,8 +7,10 @@
 //! - Of equal operations without an answer, the earliest one is as good as any.
 
 use super::{Operation, Value};
-use crate::base::Rng;
-use crate::base::order::{gather, sort_by_key};
+use crate::base::{
+    Rng,
+    order::{gather, sort_by_key},
+};
 use std::collections::BTreeSet;
 
 /// The search was given up.

@@ -3,11 +3,11 @@
 //!
 //! A run has either a small quota or authentication. With both, members of 3.5 can come to differ (see `etcd/server/apply/chain.rs`).
 
-use super::{Nemesis, store::call};
+use super::store::call;
 use crate::{
     base::Release,
     etcd::server::{Cluster, Quota},
-    sim::{Machine, Replacement, action::Action, process::flags, world::World},
+    sim::{Action, Machine, Nemesis, Replacement, World, process::flags},
 };
 
 impl Nemesis {

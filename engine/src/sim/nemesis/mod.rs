@@ -3,16 +3,11 @@
 mod admin;
 mod store;
 
-use super::{
-    action::Action,
-    ids::{ClientId, Peer},
-    process::machine::Machine,
-    world::World,
-};
-use crate::etcd::clientv3::load::{Load, LoadKind};
+use super::{Action, ClientId, Machine, Peer, World};
 use crate::{
     base::{Bytes, MachineId, NONE, NodeId, Rng, Time},
     etcd::{
+        clientv3::load::{Load, LoadKind},
         etcdctl::Call,
         server::{
             ClusterState, DeleteRangeRequest, Failpoint, MemberAddRequest, MemberPromoteRequest,

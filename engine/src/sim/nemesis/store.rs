@@ -1,7 +1,6 @@
 //! What clients of a real store do apart from reading and writing single keys: transactions, leases, watches, locks, and
 //! sometimes a compaction.
 
-use super::Nemesis;
 use crate::{
     base::Bytes,
     etcd::{
@@ -12,7 +11,7 @@ use crate::{
             RangeRequest, Request, RequestOp, TxnRequest,
         },
     },
-    sim::{action::Action, ids::ClientId, world::World},
+    sim::{Action, ClientId, Nemesis, World},
 };
 
 impl Nemesis {

@@ -3,11 +3,10 @@
 //! Nothing is encrypted here: only the failure of a handshake is simulated. TLS checks a certificate when a connection opens, so a
 //! client's open connections keep working. Real members keep theirs too, and only fail after a restart. Here their links break at once.
 
-use super::packet::Body;
 use crate::{
     base::MachineId,
     etcd::clientv3::channel::ChannelId,
-    sim::{ids::Peer, trace::Network::HandshakeFailed, world::World},
+    sim::{Body, Peer, World, trace::Network::HandshakeFailed},
 };
 
 /// The state of a member's or a client's certificate.

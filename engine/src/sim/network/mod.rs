@@ -12,11 +12,7 @@ pub(crate) mod peers;
 pub(crate) mod prober;
 pub(crate) mod transport;
 
-use super::{
-    action::{Action, actions},
-    ids::{ClientId, PacketId, Peer},
-    scenario::Scenario,
-};
+use super::{Action, ClientId, PacketId, Peer, Scenario, action::actions};
 use crate::{
     base::{MachineId, Rng, SmallMap, SmallSet, Time},
     etcd::server::snapshot_time,
@@ -406,8 +402,7 @@ fn number(peer: Peer) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::super::World;
-    use super::*;
+    use super::{super::World, *};
 
     /// The packets between members that are in flight after 5 s, in order of arrival: ID, when sent, when due.
     fn arrivals(faults: &[Action]) -> Vec<(u64, Time, Time)> {

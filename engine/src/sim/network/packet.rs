@@ -4,7 +4,7 @@ pub use crate::etcd::transport::Body;
 use crate::{
     base::{NodeId, Time},
     etcd::clientv3::client::is_stream,
-    sim::ids::{MomentId, PacketId, Peer},
+    sim::{MomentId, PacketId, Peer},
 };
 
 /// A packet on its way. Its current position follows from `sent` and `due`.

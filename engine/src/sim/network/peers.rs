@@ -1,11 +1,12 @@
 //! The members' connections to each other: where a message goes, what a process knows about its peers, and the reasons that are
 //! recorded when a connection opens or breaks.
 
-use super::{connections::Change, packet::Body};
-use crate::base::{MachineId, NodeId, Time};
-use crate::etcd::server::{Connection, EtcdServer, Input, Request};
-use crate::sim::network::transport;
-use crate::sim::{Machine, Peer, World, trace::Network};
+use super::{connections::Change, transport};
+use crate::{
+    base::{MachineId, NodeId, Time},
+    etcd::server::{Connection, EtcdServer, Input, Request},
+    sim::{Body, Machine, Peer, World, trace::Network},
+};
 
 /// Returns the state of a member's transport, if its process looks at it when it handles this input: since when each peer has been
 /// connected, and which peers refuse connections. A process learns about its peers in no other way.

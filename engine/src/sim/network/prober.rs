@@ -5,10 +5,7 @@
 
 use crate::{
     base::{MachineId, NodeId, SmallMap, Time},
-    sim::{
-        trace::{Network, Trace},
-        world::World,
-    },
+    sim::{Trace, World, trace::Network},
 };
 
 /// The timers of one process.

@@ -4,7 +4,7 @@
 use crate::{
     base::{MachineId, SmallMap, Time},
     etcd::raft::MessageType,
-    sim::{trace::Network, world::World},
+    sim::{World, trace::Network},
 };
 
 /// For each link without a connection: when its pipeline will have given up all the messages that it holds.

@@ -10,13 +10,11 @@
 //! in the order of addresses, and ends if that member hasn't heard of the joining one yet. Here the member that has applied most
 //! answers, because this network is so slow that a user could start the new member before all others have heard of it.
 
-use super::machine::Machine;
-use crate::sim::disk::foreign_files;
-use crate::sim::process::replace;
+use super::replace;
 use crate::{
     base::{MachineId, Time, order},
     etcd::server::{Cluster, ClusterState, EtcdServer, Fatal, Member, Refusal, cluster_id},
-    sim::{ids::Peer, network::prober::Prober, queue::Due, world::World},
+    sim::{Due, Machine, Peer, World, disk::foreign_files, network::prober::Prober},
 };
 
 /// Starts a member's process from its disk with `--force-new-cluster`, so that it continues alone.

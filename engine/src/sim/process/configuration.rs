@@ -1,10 +1,13 @@
 //! The cluster's members as seen from outside: what running members have applied, and the machines they run on.
 
-use super::machine::Machine;
-use crate::base::{MachineId, NONE, Name, Names, NodeId};
-use crate::etcd::raft::tracker::{GroupConfig, quorum::VoteResult};
-use crate::etcd::server::{Cluster, EtcdServer, Member};
-use crate::sim::World;
+use crate::{
+    base::{MachineId, NONE, Name, Names, NodeId},
+    etcd::{
+        raft::tracker::{GroupConfig, quorum::VoteResult},
+        server::{Cluster, EtcdServer, Member},
+    },
+    sim::{Machine, World},
+};
 
 impl World {
     /// The configuration in force, taken from the running member that has applied most. `None` if no member is running, or none

@@ -8,7 +8,7 @@ use crate::{
         etcdctl::parse::value::span,
         server::{Quota, Refusal, ServerConfig, Upkeep},
     },
-    sim::{MomentId, scenario::Scenario},
+    sim::{MomentId, Scenario},
 };
 
 /// Returns the name of a flag, and its value. A flag without a value is a switch that's on.

@@ -1,6 +1,5 @@
 //! A machine and its disk. Both survive a crash; the process doesn't.
 
-use super::replace::Replacement;
 use crate::{
     base::{MachineId, NONE, NodeId, Release, Rng, SmallMap, Time},
     etcd::{
@@ -11,12 +10,9 @@ use crate::{
         wal,
     },
     sim::{
-        action::Action,
-        disk::Disk,
-        ids::{MomentId, Peer, RequestId},
+        Action, Disk, Due, MomentId, Peer, Replacement, RequestId, Scenario,
         network::inbox::Inbox,
-        queue::{Due, Slot, Synced},
-        scenario::Scenario,
+        queue::{Slot, Synced},
     },
 };
 use std::collections::BTreeMap;

@@ -12,7 +12,7 @@
 
 use crate::{
     base::MachineId,
-    sim::{clients::sockets, ids::ClientId, moment::Event, queue::Due, trace, world::World},
+    sim::{ClientId, Due, Event, World, clients::sockets, trace},
 };
 
 /// Pauses a member's process.

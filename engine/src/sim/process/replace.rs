@@ -1,13 +1,10 @@
 //! Replaces a member's process, as an operator does in an upgrade: a clean stop, then a start with another release or other flags.
 
-use super::{flags, machine::Machine};
-use crate::sim::clients::streams;
-use crate::sim::network::peers;
-use crate::sim::process::boot;
+use super::{boot, flags};
 use crate::{
     base::{DiskOp, MachineId, Release, Time},
     etcd::server::{EtcdServer, Fatal, Input, ServerConfig},
-    sim::{moment::Event, queue::Due, trace, world::World},
+    sim::{Due, Event, Machine, World, clients::streams, network::peers, trace},
 };
 
 /// Changes to the way a machine starts etcd.

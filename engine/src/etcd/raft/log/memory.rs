@@ -4,8 +4,10 @@
 //! stored in chunks that clones share, so a keyframe of a whole world costs only one pointer per chunk. A
 //! chunk is copied only if it changes while another clone still uses it.
 
-use crate::base::{Bytes, Index, Term};
-use crate::etcd::raft::{ConfState, Entry, HardState, Snapshot, SnapshotMetadata};
+use crate::{
+    base::{Bytes, Index, Term},
+    etcd::raft::{ConfState, Entry, HardState, Snapshot, SnapshotMetadata},
+};
 use std::{fmt, rc::Rc};
 
 /// Why storage can't return or accept an entry, a term or a snapshot.

@@ -3,8 +3,10 @@
 //! `offset` is the index of the first entry here. Entries before `offset_in_progress` were handed out in a
 //! `Ready` and are being written. They're removed when the write is reported as done.
 
-use crate::base::{Index, Sink, Term};
-use crate::etcd::raft::{Entry, EntryId, Snapshot, Trace, trace};
+use crate::{
+    base::{Index, Sink, Term},
+    etcd::raft::{Entry, EntryId, Snapshot, Trace, trace},
+};
 use std::rc::Rc;
 
 /// Entries that aren't on disk yet, and perhaps a snapshot before them.

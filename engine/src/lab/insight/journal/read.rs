@@ -2,8 +2,10 @@
 //! than a limit, however long the history is.
 
 use super::{Level, Line, Setting, form::Form, lines};
-use crate::base::MachineId;
-use crate::sim::{Moment, MomentId};
+use crate::{
+    base::MachineId,
+    sim::{Moment, MomentId},
+};
 use std::collections::VecDeque;
 
 /// Says which lines are wanted.

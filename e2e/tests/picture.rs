@@ -32,13 +32,13 @@ async fn a_put_moves_through_a_member() -> Answer {
         "run 1s; put color blue; put color red; del color; put size 9; put color gold; run 1s",
     )
     .await?;
-    super::member::begin(&browser, "Put").await?;
+    crate::stage::member::begin(&browser, "Put").await?;
     let file = File::create(e2e::root().join("docs/put.gif"))?;
     let mut gif = gif::Encoder::new(file, WINDOW.width as u16, WINDOW.height as u16, &[])?;
     gif.set_repeat(gif::Repeat::Infinite)?;
     let mut shown = Vec::new();
-    for step in 1..=super::member::steps(&browser).await? {
-        super::member::go(&browser, step).await?;
+    for step in 1..=crate::stage::member::steps(&browser).await? {
+        crate::stage::member::go(&browser, step).await?;
         for (at, stays) in FRAMES {
             let hold = format!(
                 "document.activeElement.blur(), document.getAnimations().forEach(it => {{ it.pause(); \

@@ -30,7 +30,7 @@ pub fn check() -> Outcome {
 /// Prints one line for each file, then the total, which it also returns.
 pub fn weigh() -> Outcome<usize> {
     let dist = root().join("dist");
-    if !dist.join(crate::single::NAME).is_file() {
+    if !dist.join(crate::page::single::NAME).is_file() {
         return Err("dist/ has no release build: run `cargo xtask dist` first".into());
     }
     let assets = measure(&dist)?;

@@ -2,6 +2,7 @@
 
 use crate::{
     app::msg::Msg,
+    browser::dom,
     present::tools::metrics::{Chart, MetricsView},
     ui::use_element,
 };
@@ -29,10 +30,8 @@ pub(super) struct PlotProps {
     pub on: Callback<Msg>,
 }
 
-/// The size of the canvas in its own pixels. The page stretches it.
-const SIZE: (u32, u32) = (720, 112);
-/// Space above and below, so that lines at the edge aren't cut off.
-const MARGIN: i32 = 3;
+/// Space above and below in CSS pixels, so that lines at the edge aren't cut off.
+const MARGIN: i32 = 2;
 
 #[component]
 pub(super) fn Plot(props: &PlotProps) -> Html {
@@ -72,7 +71,7 @@ pub(super) fn Plot(props: &PlotProps) -> Html {
     let pointed = look.map(|look| view.looks[look].0);
     html! {
         <div class="plot" role="img" aria-label={*label} {onpointermove} {onpointerleave} {onclick}>
-            <canvas ref={canvas} width={SIZE.0.to_string()} height={SIZE.1.to_string()} />
+            <canvas ref={canvas} />
             <span class="top" aria-hidden="true" translate="no">{ short(chart.top()) }</span>
             { line("playhead", view.now) }
             if let Some(at) = pointed { { line("pointed", at) } }
@@ -100,13 +99,18 @@ fn draw(
     times: &[f64],
     (from, to): (f64, f64),
 ) -> Option<()> {
-    canvas.set_width(SIZE.0); // this clears the canvas
-    let (width, height) = (SIZE.0 as i32, SIZE.1 as i32);
+    // At least two of the canvas's pixels for each CSS pixel, so that it stays sharp if the page stretches it later.
+    let density = (dom::window().device_pixel_ratio().ceil() as i32).max(2);
+    let width = canvas.client_width().max(360) * density;
+    let (height, margin) = (canvas.client_height().max(56) * density, MARGIN * density);
+    // this clears the canvas
+    canvas.set_width(width as u32);
+    canvas.set_height(height as u32);
     let top = chart.top();
     let place = Cartesian2d::<RangedCoordf64, RangedCoordf64>::new(
         from..to,
         0.0..top,
-        (0..width, height - MARGIN..MARGIN),
+        (0..width, height - margin..margin),
     );
     let area = CanvasBackend::with_canvas_object(canvas)?.into_drawing_area();
     let area = area.apply_coord_spec(place);
@@ -120,7 +124,7 @@ fn draw(
         let below: Vec<(f64, f64)> =
             run.iter().copied().chain(ends.into_iter().flatten()).collect();
         area.draw(&Polygon::new(below, INK.mix(0.16))).ok()?;
-        area.draw(&PathElement::new(run, INK.stroke_width(2))).ok()?;
+        area.draw(&PathElement::new(run, INK.stroke_width(density as u32))).ok()?;
     }
     Some(())
 }

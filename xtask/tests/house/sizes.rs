@@ -10,13 +10,9 @@ const TYPE_METHODS: usize = 100;
 const FOLDER_FILES: usize = 21;
 
 /// Folders that are flat lists of files of one kind, each with its own limit.
-const FLAT_LISTS: [(&str, usize); 3] = [
-    // a file for each part of the page
-    ("e2e/tests", 40),
+const FLAT_LISTS: [(&str, usize); 1] = [
     // a file for each group of words, named like its translation
     ("web/src/text/en", 40),
-    // a file for each task
-    ("xtask/src", 25),
 ];
 
 /// Counts the functions in the inherent `impl` blocks of each type. Test code is skipped.

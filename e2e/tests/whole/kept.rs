@@ -193,7 +193,7 @@ async fn after_random_work_in_two_tabs_every_run_is_still_there() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_run_that_an_earlier_release_stored_comes_back() -> Answer {
     let (site, browser) = led(3, 7).await?;
-    let stored = Value::from(include_str!("given/stored-by-5ee817bf.txt").trim_end());
+    let stored = Value::from(include_str!("../given/stored-by-5ee817bf.txt").trim_end());
     browser.eval(&format!("localStorage.setItem('etcdscope-run-41', {stored})")).await?;
     reload(&browser, &site).await?;
     assert_eq!(list(&browser).await?, 1);

@@ -2,7 +2,8 @@
 //!
 //! The program is included as gzip in base64. Only the two inline scripts whose hashes are in the document's policy may run.
 
-use crate::{lessons::Text, policy, step::Outcome};
+use super::policy;
+use crate::{lessons::Text, step::Outcome};
 use base64::{Engine, prelude::BASE64_STANDARD};
 use std::{fs, io::Write, path::Path};
 
@@ -11,7 +12,7 @@ pub const NAME: &str = "etcdscope.html";
 
 /// The scripts of the served page. boot.js takes the program from the document if it's there.
 const BOOT: &str =
-    concat!(include_str!("../../static/broke.js"), include_str!("../../static/boot.js"));
+    concat!(include_str!("../../../static/broke.js"), include_str!("../../../static/boot.js"));
 
 /// Reads trunk's output in `dist` and writes the single file beside it.
 pub fn write(dist: &Path, texts: &[Text]) -> Outcome {

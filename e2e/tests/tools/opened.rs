@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::{fs, path::PathBuf};
 
 /// A zip file made on a Mac, of a folder with a saved run and a lesson.
-const CLASS: &[u8] = include_bytes!("given/class.zip");
+const CLASS: &[u8] = include_bytes!("../given/class.zip");
 const RUN: &str = "etcdscope 3\ncluster 5 --seed=7\nseek 9\nend 0\n";
 
 /// Drops or pastes the content that `fill` puts into `data`.

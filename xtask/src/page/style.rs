@@ -1,9 +1,7 @@
 //! Joins the stylesheets into one file. Otherwise the browser would have to request each of them before it can paint.
 
-use crate::{
-    single::{read, stylesheets},
-    step::Outcome,
-};
+use super::single::{read, stylesheets};
+use crate::step::Outcome;
 use sha2::{Digest, Sha256};
 use std::{fs, path::Path};
 

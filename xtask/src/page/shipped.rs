@@ -1,9 +1,7 @@
 //! Removes from the shipped program what only developers need.
 
-use crate::{
-    repack::{import_name, repack},
-    step::Outcome,
-};
+use super::repack::{import_name, repack};
+use crate::step::Outcome;
 use std::{env, fs, path::PathBuf};
 
 /// Returns program and glue as visitors get them: repacked, and without the paths of libraries' sources on this machine, which

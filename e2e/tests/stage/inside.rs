@@ -90,6 +90,8 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
          return all.every(one => one.getContext('2d').getImageData(0, 0, one.width, one.height) \
          .data.some(byte => byte > 0)); })()";
     browser.until(drawn).await?;
+    let is_sharp = "[...document.querySelectorAll('.plot canvas')].every(it => it.width >= 2 * it.clientWidth)";
+    browser.until(is_sharp).await?;
     browser.shots("metrics").await?;
     let before = moment(&browser).await?;
     let place = browser.driver.find(By::Css(".plot")).await?;

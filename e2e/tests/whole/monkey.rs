@@ -27,7 +27,7 @@ async fn random_use_never_breaks_the_page() -> Answer {
     let others = ["", "inside=n1", "panes=lanes.terminal", "hall"].map(String::from);
     let levels = Value::from_iter(parts.chain(tools).chain(others));
     browser
-        .eval(&format!("window.step = ({})({seed}), 0", include_str!("../src/monkey.js")))
+        .eval(&format!("window.step = ({})({seed}), 0", include_str!("../../src/monkey.js")))
         .await?;
     let (start, mut done, mut seen) = (Instant::now(), Vec::new(), BTreeSet::new());
     // a slow machine takes longer, and doesn't test less

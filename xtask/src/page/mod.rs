@@ -1,11 +1,15 @@
 //! Builds and serves the page with trunk, and completes release builds with a hook.
 
+mod policy;
+mod repack;
+mod shipped;
+pub mod single;
+mod style;
+
 use crate::{
-    lessons, policy,
+    lessons,
     setup::Tools,
-    shipped, single,
     step::{Outcome, root, run},
-    style,
 };
 use std::{
     env, fs,
@@ -50,10 +54,7 @@ pub fn build(tools: &Tools, flags: &[String]) -> Outcome {
 /// Builds everything that is shipped.
 pub fn dist(tools: &Tools, flags: &[String]) -> Outcome {
     let mut trunk = tools.trunk();
-    trunk
-        .args(["build", "--release"])
-        .args(flags)
-        .envs(build_id().map(|id| (BUILD_ID, id)));
+    trunk.args(["build", "--release"]).args(flags).envs(build_id().map(|id| (BUILD_ID, id)));
     run("build the page", &mut trunk)?;
     let dist = root().join("dist");
     run("draw the lessons for paper", lessons::example("print")?.arg(dist.join("lessons")))?;

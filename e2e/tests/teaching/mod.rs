@@ -1,0 +1,8 @@
+//! The tour, the lessons and the lecture hall.
+
+mod class;
+mod course;
+mod first;
+mod hall;
+mod lessons;
+mod tour;

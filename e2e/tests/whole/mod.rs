@@ -1,0 +1,9 @@
+//! What holds for the whole page, whatever it shows.
+
+mod engines;
+mod kept;
+mod monkey;
+mod page;
+mod screens;
+mod sound;
+mod words;

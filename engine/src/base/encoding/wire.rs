@@ -13,7 +13,8 @@ pub fn put_varint(out: &mut Vec<u8>, mut n: u64) {
 
 /// Returns the size of a varint in bytes.
 pub fn varint_size(n: u64) -> usize {
-    (64 - (n | 1).leading_zeros() as usize).div_ceil(7)
+    // the same as dividing the bits by 7 and rounding up, without a division
+    ((64 - (n | 1).leading_zeros() as usize) * 9 + 64) / 64
 }
 
 /// Appends field `number` as a varint, even if it's zero (proto2, gogo "nonnullable").

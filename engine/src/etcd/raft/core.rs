@@ -216,7 +216,9 @@ impl Raft {
             && self.tracker.get(self.id).is_some_and(|pr| !pr.is_learner)
     }
 
-    /// Queues a message. Responses that contain a promise wait for the disk write.
+    /// Queues a message. Responses that contain a promise wait for the disk write. Where the type is
+    /// known, inlining leaves only a push.
+    #[inline(always)]
     pub(super) fn send(&mut self, mut message: Message) {
         use MessageType::*;
         if message.from == NONE {

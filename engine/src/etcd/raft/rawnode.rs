@@ -188,6 +188,7 @@ impl RawNode {
     }
 
     /// Handles a message from another member.
+    #[inline]
     pub fn step(&mut self, message: Message) -> Result<(), RaftError> {
         if message.msg_type.is_local() {
             // Otherwise a peer could start an election here, or fake the transport's reports.
@@ -203,6 +204,7 @@ impl RawNode {
     }
 
     /// Returns true if [`RawNode::ready`] would return any work.
+    #[inline]
     pub fn has_ready(&self) -> bool {
         let raft = &self.raft;
         let hard_state = raft.hard_state();
@@ -250,13 +252,12 @@ impl RawNode {
         let raft = &mut self.raft;
         let accepted = &mut self.accepted;
         accepted.ready = true;
-        let to_others = raft.msgs_after_append.iter().filter(|it| it.to != raft.id).count();
-        ready.messages = Vec::with_capacity(raft.msgs.len() + to_others);
-        ready.messages.append(&mut raft.msgs);
-        for message in raft.msgs_after_append.drain(..) {
-            let own = message.to == raft.id;
-            if own { &mut accepted.messages } else { &mut ready.messages }.push(message);
-        }
+        let (early, late) = (&mut raft.msgs, &mut raft.msgs_after_append);
+        accepted.messages.extend(late.extract_if(.., |message| message.to == raft.id));
+        // A list is handed out instead of being copied. The next `Ready` will probably need as much room.
+        let list = if early.is_empty() && !late.is_empty() { &mut *late } else { early };
+        ready.messages = std::mem::replace(list, Vec::with_capacity(list.len()));
+        ready.messages.append(late);
         let unstable = &mut raft.raft_log.unstable;
         accepted.stable =
             unstable.entries.last().map(|last| (raft.term, EntryId::from_entry(last)));

@@ -118,7 +118,9 @@ impl RaftLog {
     /// Returns the position in `entries` of the first entry that the log doesn't have.
     fn find_conflict(&self, entries: &[Entry], tracer: &mut Sink<Trace>) -> Option<usize> {
         let differs = |entry: &Entry| !self.match_term(EntryId::from_entry(entry));
-        let at = entries.iter().position(differs)?;
+        // the usual case: the first entry is already beyond the end of the log
+        let is_new = entries.first()?.index > self.last_index();
+        let at = if is_new { 0 } else { entries.iter().position(differs)? };
         let Entry { index, term, .. } = entries[at];
         if index <= self.last_index() {
             tracer.push(|| trace::Log::ConflictFound {
@@ -220,6 +222,7 @@ impl RaftLog {
     }
 
     /// Returns the term of the entry at `index`.
+    #[inline]
     pub fn term(&self, index: Index) -> Result<Term, StorageError> {
         if let Some(term) = self.unstable.term(index) {
             return Ok(term);
@@ -254,6 +257,7 @@ impl RaftLog {
     }
 
     /// Returns the entry at `index`.
+    #[inline]
     pub fn entry(&self, index: Index) -> Result<&Entry, StorageError> {
         if index < self.unstable.offset {
             return self.storage.entry(index);

@@ -75,7 +75,9 @@ impl Content {
     /// Writes within one chunk, or at the end of what is written.
     fn write_part(&mut self, chunk: usize, from: usize, part: Bytes) {
         let is_whole = part.len() as u64 == CHUNK;
-        if let Some(slot) = Rc::make_mut(&mut self.full).get_mut(chunk) {
+        // the list of chunks is only copied if it changes, because every sync shares it
+        if chunk < self.full.len() {
+            let slot = &mut Rc::make_mut(&mut self.full)[chunk];
             *slot = Chunk::new(if is_whole { part } else { overwritten(&slot.bytes, from, &part) });
             return;
         }

@@ -64,4 +64,5 @@ pub use types::{
 pub use verdict::{Outcome, Verdict};
 
 #[doc(hidden)]
+#[deprecated = "see the crate's documentation for today's paths"]
 pub use crate::released::below_base::*;

@@ -48,4 +48,5 @@ pub use trace::{Trace, What};
 pub use world::World;
 
 #[doc(hidden)]
+#[deprecated = "see the crate's documentation for today's paths"]
 pub use crate::released::below_sim::*;

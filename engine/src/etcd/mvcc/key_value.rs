@@ -4,7 +4,7 @@ use crate::base::{
     Bytes,
     encoding::{
         message::{self, messages},
-        wire::WireError,
+        wire::{self, WireError},
     },
 };
 
@@ -27,9 +27,14 @@ messages! {
 impl KeyValue {
     /// Returns the bytes of a row, as etcd writes them into the `key` bucket.
     pub fn encode(&self) -> Bytes {
-        // every member does this for every put, so a guess of the size saves a pass over the fields
+        // Every member does this for every put, so it doesn't take the slower way of `message::encode`.
         let mut row = Vec::with_capacity(self.key.len() + self.value.len() + 32);
-        message::put(&mut row, self);
+        wire::put_bytes_nonempty(&mut row, 1, &self.key);
+        for (number, n) in [(2, self.create_revision), (3, self.mod_revision), (4, self.version)] {
+            wire::put_uint_nonzero(&mut row, number, n as u64);
+        }
+        wire::put_bytes_nonempty(&mut row, 5, &self.value);
+        wire::put_uint_nonzero(&mut row, 6, self.lease as u64);
         row.into()
     }
 
@@ -59,6 +64,7 @@ mod tests {
         let row = b"\x0a\x03foo\x10\x02\x18\xac\x02\x20\x01\x2a\x03bar\
             \x30\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01";
         assert_eq!(*kv.encode(), row[..]);
+        assert_eq!(super::message::encode(&kv), row);
         assert_eq!(KeyValue::decode(row), Ok(kv));
     }
 

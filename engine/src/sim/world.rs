@@ -156,7 +156,8 @@ impl World {
 
     pub(super) fn end_moment(&mut self, cause: MomentId, event: Event) -> Moment {
         peers::trace_changes(self);
-        self.moment += 1;
+        // a live cluster under load gets this far in a few hours
+        self.moment = self.moment.wrapping_add(1);
         // allocates the exact size, and keeps the list's capacity for the next moment
         let traces = self.traces.list.drain(..).collect();
         Moment { at: self.now, cause, event, traces }

@@ -4,7 +4,7 @@
 //! after `Unavailable`. A write may be sent again only if it was never delivered, or if the member's own deadline ended before it
 //! began the write (`client/v3/retry.go`, `isSafeRetryImmutableRPC`, `isSafeRetryMutableRPC`).
 
-use super::{Slot, Timer, channel::Channel, command::Running, stream::Stream};
+use super::{Slot, Timer, channel::Channel, command::Running, relay::Origin, stream::Stream};
 use crate::{
     base::{Bytes, ClientId, MachineId, NOWHERE, RequestId, SmallMap, Time},
     etcd::{
@@ -70,6 +70,7 @@ pub struct Outstanding {
     pub(super) is_resting: bool,
     /// What the member has sent so far, if its answer is a stream.
     pub stream: Stream,
+    pub(super) origin: Origin,
 }
 
 impl Outstanding {
@@ -268,8 +269,8 @@ impl Client {
         let endpoints = self.endpoints(waiting.command);
         let call = waiting.command.and_then(|(command, _)| self.commands.get(&command)?.call());
         match result {
-            // curl doesn't try again
-            result if call.is_some_and(|call| call.http.is_some()) => {
+            // curl doesn't try again, and a real program decides that for itself
+            result if waiting.is_relayed() || call.is_some_and(|call| call.http.is_some()) => {
                 self.finish(id, result.map_err(ClientError::Rpc))
             }
             Ok(Response::Authenticate(answer)) if waiting.command.is_none() => {
@@ -293,6 +294,9 @@ impl Client {
     /// Handles a refused connection, or one that broke for the reason `broken` while the member had the request.
     pub fn refused(&mut self, id: RequestId, broken: Option<ClientError>) -> Next {
         let Some(waiting) = self.requests.get(&id) else { return Next::Ignore };
+        if waiting.is_relayed() {
+            return self.finish(id, Err(ClientError::ConnectionLost));
+        }
         if let Some(why) = &broken
             && !waiting.request.is_repeatable()
         {
@@ -384,7 +388,8 @@ impl Client {
 
     /// The client's own watch stream, as opposed to those of its commands.
     pub(super) fn watch_stream(&self) -> Option<RequestId> {
-        let mut alone = self.requests.values().filter(|waiting| waiting.command.is_none());
+        let mut alone =
+            self.requests.values().filter(|it| it.command.is_none() && !it.is_relayed());
         alone.find(|waiting| matches!(waiting.request, Request::Watch(_))).map(|waiting| waiting.id)
     }
 

@@ -237,6 +237,9 @@ impl Client {
 
     /// Handles Ctrl+C: the etcdctl process ends, and its connections end with it.
     pub(crate) fn cancel(&mut self, cx: &mut Cx<'_>, command: Option<RequestId>) {
+        if let Some(request) = command.filter(|id| self.relayed(*id).is_some()) {
+            return self.hang_up(cx, request);
+        }
         let running =
             command.map_or_else(|| self.commands.keys().copied().collect(), |one| vec![one]);
         let (of_programs, ended): (Vec<RequestId>, Vec<RequestId>) =

@@ -6,6 +6,7 @@
 use super::{
     Client, ClientError, Cx, Outcome, Outstanding,
     command::{Work, text_of},
+    relay::Origin,
 };
 use crate::{
     base::{RequestId, Time},
@@ -48,6 +49,9 @@ impl Client {
 
     /// Returns the token that a request carries.
     pub(super) fn token_of(&self, request: &Outstanding) -> Option<Token> {
+        if let Origin::Real(token) = request.origin {
+            return token;
+        }
         let Some((command, _)) = request.command else { return self.token };
         pick!(self.commands.get(&command)?.login, Login::Done(token) => token)?
     }

@@ -11,12 +11,14 @@ mod keepalive;
 pub mod load;
 mod login;
 mod program;
+mod relay;
 mod requests;
 pub mod stream;
 pub mod trace;
 
 pub use channel::ChannelId;
 pub use client::{Client, ClientError, Outcome, Outstanding};
+pub use relay::Relayed;
 
 use super::{etcdctl::program::Tag, server::Rules, transport::Body};
 use crate::base::{ClientId, MachineId, Release, RequestId, Sink, Time};

@@ -112,7 +112,7 @@ impl Client {
     }
 
     /// Ends one request, and cancels it at its member.
-    fn hang_up(&mut self, cx: &mut Cx<'_>, request: RequestId) {
+    pub(super) fn hang_up(&mut self, cx: &mut Cx<'_>, request: RequestId) {
         let Some(over) = self.requests.remove(&request) else { return };
         cx.stop_timer(over.timeout);
         let error = Some(ClientError::Canceled);

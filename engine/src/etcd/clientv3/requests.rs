@@ -3,6 +3,7 @@
 use super::{
     Cx, Timer,
     client::{Client, ClientError, Next, Outstanding},
+    relay::Origin,
     stream::{FOREVER, Stream},
     trace,
 };
@@ -40,6 +41,17 @@ impl Client {
         cx: &mut Cx<'_>,
         request: Request,
         command: Option<(RequestId, Via)>,
+        deadline: Time,
+    ) -> RequestId {
+        self.begin_for(cx, Origin::Simulated, request, command, deadline)
+    }
+
+    pub(super) fn begin_for(
+        &mut self,
+        cx: &mut Cx<'_>,
+        origin: Origin,
+        request: Request,
+        command: Option<(RequestId, Via)>,
         mut deadline: Time,
     ) -> RequestId {
         let (client, id) = (self.id, self.take_number());
@@ -66,6 +78,7 @@ impl Client {
             attempts: 1,
             is_resting: false,
             stream,
+            origin,
         };
         self.requests.insert(id, waiting);
         let command = command.map(|(command, _)| command);

@@ -83,8 +83,7 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
     let at_peer_port = peer.is_some();
     let plain =
         Request::Health(HealthRequest { path: path.into(), method: method.clone(), at_peer_port });
-    let gateway_path = ["/v3/", "/v3beta/"].iter().find_map(|version| path.strip_prefix(version));
-    let (request, refusal) = match gateway_path.filter(|_| !at_peer_port) {
+    let (request, refusal) = match gateway::below(path).filter(|_| !at_peer_port) {
         Some(path) if is_stream(path) => {
             let error = ArgError::new(*url_at, 2, text!("curl can't reach this service here"));
             return Err(error.remedy(text!(
@@ -92,7 +91,7 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
             )));
         }
         Some(path) => match gateway::request(&method, path, body.unwrap_or_default()) {
-            Ok(request) => (request, None),
+            Ok(message) => (message.request().clone(), None),
             Err(answer) => (plain, Some(answer)),
         },
         None => (plain, None),
@@ -150,14 +149,10 @@ impl Http {
         answer: Option<Result<&Response, &RpcError>>,
     ) -> Printed {
         let mut printed = Printed::default();
-        let (status, body) = match (answer, &self.refusal, &call.request) {
-            (None, ..) => (0, String::new()),
-            (Some(_), Some(refusal), _) => refusal.answer(release),
-            (Some(Ok(Response::Health(answer))), ..) => (answer.status, answer.body.clone()),
-            (Some(answer), _, Request::LeaseKeepAlive(_)) => gateway::streamed(answer, release),
-            (Some(Ok(response)), ..) => gateway::response(response),
-            (Some(Err(error)), _, Request::Health(probe)) => probe.failed(error, release),
-            (Some(Err(error)), ..) => gateway::error(error, release),
+        let (status, body) = match (answer, &self.refusal) {
+            (None, _) => (0, String::new()),
+            (Some(_), Some(refusal)) => refusal.answer(release),
+            (Some(answer), None) => gateway::answer(&call.request, answer, release),
         };
         let (code, error) = match status {
             0 => (

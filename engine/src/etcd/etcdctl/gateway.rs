@@ -7,11 +7,11 @@ use crate::{
         encoding::{
             base64::{STANDARD, URL},
             json::{Json, Object, quote},
-            message::{Item, Message},
+            message::{self, Item, Message},
             wire::Value,
         },
     },
-    etcd::server::{Code, Request, Response, RpcError},
+    etcd::server::{Code, GrpcMessage, HealthRequest, Request, Response, RpcError},
 };
 
 /// The status and the body of an HTTP answer.
@@ -81,23 +81,69 @@ pub fn path_of(request: &Request) -> String {
     path.to_ascii_lowercase()
 }
 
+/// Returns the rest of a path that leads to the gateway.
+pub(super) fn below(path: &str) -> Option<&str> {
+    ["/v3/", "/v3beta/"].iter().find_map(|version| path.strip_prefix(version))
+}
+
 /// Reads a request from the path after `/v3/` and the body.
-pub(super) fn request(method: &str, path: &str, body: &[u8]) -> Result<Request, Refusal> {
+pub(super) fn request(method: &str, path: &str, body: &[u8]) -> Result<GrpcMessage, Refusal> {
     let path = if path.starts_with("kv/lease/") { &path[3..] } else { path };
-    let is_public =
-        |request: &Request| !matches!(request, Request::Health(_) | Request::LeaseCheckpoint(_));
-    let found =
-        Request::all().into_iter().filter(is_public).find(|request| path_of(request) == path);
-    let mut request = found.ok_or(Refusal::NoSuchPath)?;
+    let is_it = |it: &Request| {
+        !matches!(it, Request::Health(_)) && !it.is_range_stream() && path_of(it) == path
+    };
+    let empty = Request::of_methods().into_iter().find(is_it).ok_or(Refusal::NoSuchPath)?;
     if method != "POST" {
         return Err(Refusal::NotPost);
     }
-    if !body.trim_ascii().is_empty() {
+    let bytes = empty.clone().wire_bytes(|message| {
+        if body.trim_ascii().is_empty() {
+            return Ok(());
+        }
         let json =
             Json::parse(body).map_err(|error| Refusal::body(syntax_error(body, error.at)))?;
-        fill(request.message_mut(), &json, body)?;
+        fill(message, &json, body)
+    })?;
+    GrpcMessage::read(empty, &bytes, false).map_err(|error| Refusal::body(error.to_string()))
+}
+
+/// Returns the message that an HTTP request stands for at the client port of a member that runs `release`.
+///
+/// # Errors
+/// The gateway's answer to a request that it can't read.
+pub fn read(
+    method: &str,
+    path: &str,
+    body: &[u8],
+    release: &Release,
+) -> Result<GrpcMessage, Answer> {
+    let message = match below(path.split('?').next().unwrap_or(path)) {
+        Some(path) => request(method, path, body),
+        None => {
+            let probe =
+                HealthRequest { path: path.into(), method: method.into(), at_peer_port: false };
+            GrpcMessage::read(Request::Health(Default::default()), &message::encode(&probe), false)
+                .map_err(|error| Refusal::body(error.to_string()))
+        }
+    };
+    message.map_err(|refusal| refusal.answer(release))
+}
+
+/// Returns what a member that runs `release` sends over HTTP for one response or error.
+pub fn answer(
+    request: &Request,
+    answer: Result<&Response, &RpcError>,
+    release: &Release,
+) -> Answer {
+    match (answer, request) {
+        (Ok(Response::Health(answer)), _) => (answer.status, answer.body.clone()),
+        (_, Request::LeaseKeepAlive(_) | Request::Watch(_) | Request::Snapshot(_)) => {
+            streamed(request, answer, release)
+        }
+        (Ok(answer), _) => response(answer),
+        (Err(error), Request::Health(probe)) => probe.failed(error, release),
+        (Err(failed), _) => error(failed, release),
     }
-    Ok(request)
 }
 
 /// Words a mistake in JSON as Go does.
@@ -194,15 +240,20 @@ fn set(message: &mut dyn Message, number: u32, json: &Json) -> Result<(), &'stat
 }
 
 /// Returns the answer for a response.
-pub(super) fn response(response: &Response) -> Answer {
+fn response(response: &Response) -> Answer {
     let has_no_header = matches!(response, Response::Defragment(_) | Response::MoveLeader(_));
     (200, if has_no_header { "{}".into() } else { json(response.message()) })
 }
 
-/// Returns the answer on a stream with one request: a line with a result or an error.
-pub(super) fn streamed(answer: Result<&Response, &RpcError>, release: &Release) -> Answer {
+/// Returns an answer on a stream: a line for each result, or one with an error.
+fn streamed(request: &Request, answer: Result<&Response, &RpcError>, release: &Release) -> Answer {
     let error = match answer {
-        Ok(response) => return (200, format!("{{\"result\":{}}}\n", json(response.message()))),
+        Ok(response) => {
+            let mut lines = String::new();
+            response
+                .each_part(request, &mut |it| lines += &format!("{{\"result\":{}}}\n", json(it)));
+            return (200, lines);
+        }
         Err(error) => error,
     };
     let (status, mut body) = self::error(error, release);
@@ -249,7 +300,7 @@ fn json(message: &dyn Message) -> String {
 }
 
 /// Returns the answer for an error.
-pub(super) fn error(error: &RpcError, release: &Release) -> Answer {
+fn error(error: &RpcError, release: &Release) -> Answer {
     failure(error.code(), &error.to_string(), release)
 }
 

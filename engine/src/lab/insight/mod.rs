@@ -27,6 +27,7 @@ pub mod dropped;
 pub mod fate;
 pub mod faults;
 pub mod journal;
+pub mod kubernetes;
 pub mod member_log;
 pub mod monitor;
 pub mod path;

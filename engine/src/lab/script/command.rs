@@ -1,13 +1,13 @@
 //! A command as data. Lines of the terminal, of goldens, of lessons and of share texts all become commands.
 
-use super::{Clause, MemberAction, WhatIf, Who, commands::logs::Logs};
+use super::{Clause, MemberAction, WhatIf, Who, commands::logs::Logs, member_action};
 use crate::{
-    base::{Index, MachineId, Time},
+    base::{Index, MachineId, Text, Time},
     etcd::{
         etcdctl::Call,
         server::{MemberAddRequest, Request, peer_url},
     },
-    sim::{Action, ClientId, Load, MomentId, Peer, Scenario},
+    sim::{Action, ClientId, Load, MomentId, Peer, Scenario, World},
 };
 
 /// One line of the command language.
@@ -190,8 +190,22 @@ impl Command {
         )
     }
 
+    /// Returns the command's actions in this world, where `crash leader` means a certain member.
+    ///
+    /// # Errors
+    /// The command names no member there.
+    pub fn actions_in(&self, world: &World) -> Result<Vec<Action>, Text> {
+        if let Command::Member { action, who } = self {
+            return member_action::actions(world, *action, *who);
+        }
+        if let Command::Act(Action::Start { member }) = self {
+            return Ok(vec![member_action::again(world, MemberAction::Start, *member)]);
+        }
+        Ok(self.actions())
+    }
+
     /// Returns the command's actions. There are none if the command changes nothing or only lets time pass. There are
-    /// also none for commands such as `crash leader`, because their actions depend on the world.
+    /// also none for commands such as `crash leader`: see [`Command::actions_in`].
     pub fn actions(&self) -> Vec<Action> {
         match self {
             Command::Call { client, call } => {

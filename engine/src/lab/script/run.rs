@@ -8,18 +8,18 @@
 
 pub use super::output::Output;
 use super::{
-    Breakpoints, Clause, Command, Goal, MemberAction, Session,
+    Breakpoints, Clause, Command, Goal, Session,
     clause::goal,
     commands::{act::act, dump, logs, metrics, path, state_output, why},
     help::output,
-    jobs, member_action,
+    jobs,
     syntax::parse,
 };
 use crate::{
     base::{MachineId, NOWHERE, Text, Time, ToText},
     etcd::etcdctl::{Printed, Stream},
     sim::{
-        Action, ClientId, Moment, MomentId, RequestId, Trace, What,
+        Action, ClientId, Moment, MomentId, RequestId, Trace, What, World,
         timeline::{Acted, PromiseWatch, Timeline},
         trace,
     },
@@ -144,13 +144,8 @@ pub fn start_in(session: &mut Session, timeline: &mut Timeline, command: &Comman
             *timeline = Timeline::new(scenario.clone());
             Output::ok("")
         }
-        Command::Act(Action::Start { member }) => {
-            let action = member_action::again(timeline.world(), MemberAction::Start, *member);
-            act(timeline, vec![action])
-        }
-        Command::Link { .. } | Command::Act(_) => act(timeline, command.actions()),
-        Command::Member { action, who } => {
-            match member_action::actions(timeline.world(), *action, *who) {
+        Command::Link { .. } | Command::Act(_) | Command::Member { .. } => {
+            match command.actions_in(timeline.world()) {
                 Ok(actions) => act(timeline, actions),
                 Err(message) => Output::failed(message),
             }
@@ -246,22 +241,33 @@ fn start_command(
 ) -> Started {
     match timeline.act(action) {
         Ok(Acted { request, .. }) => {
-            let command = request.expect("a command has its number");
-            let keeps_running = timeline.world().client(client).is_some_and(|state| {
-                let mut commands = state.commands();
-                commands.any(|(number, running)| {
-                    number == command
-                        && running.program().is_some_and(|program| !program.ends_by_itself())
-                })
-            });
-            let waiting = Waiting { client, command, keeps_running, ignored };
-            match finish(timeline, &waiting) {
-                Some(output) => Started::Done(output),
-                None => Started::Waiting(waiting),
-            }
+            begun(timeline, client, request.expect("a command has its number"), ignored)
         }
         Err(error) => Started::Done(Output::failed(error)),
     }
+}
+
+/// Returns the state of a client's command whose action has happened. `ignored` are its flags that have no effect here.
+pub fn begun(
+    timeline: &Timeline,
+    client: ClientId,
+    command: RequestId,
+    ignored: Vec<&'static str>,
+) -> Started {
+    let keeps_running = keeps_running(timeline.world(), client, command);
+    let waiting = Waiting { client, command, keeps_running, ignored };
+    match finish(timeline, &waiting) {
+        Some(output) => Started::Done(output),
+        None => Started::Waiting(waiting),
+    }
+}
+
+/// Returns true if a client's command is running, and doesn't end by itself.
+pub fn keeps_running(world: &World, client: ClientId, command: RequestId) -> bool {
+    let mut commands = world.client(client).into_iter().flat_map(|state| state.commands());
+    commands.any(|(number, running)| {
+        number == command && running.program().is_some_and(|program| !program.ends_by_itself())
+    })
 }
 
 /// Returns what a command printed, with a note about flags that have no effect here.

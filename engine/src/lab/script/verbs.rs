@@ -319,6 +319,10 @@ verbs! {
         "CLIENT COMMAND";
         "send the request of an etcdctl command from a program that stays connected";
         "request c2 put a 1 --endpoints=n1";
+    Faults "grpc";
+        "CLIENT MEMBER METHOD [BASE64]";
+        "send a protobuf message once, as a real program does in a live cluster";
+        "grpc c2 n1 Put CgFhEgEx";
     Network "partition";
         "MEMBER… | MEMBER…";
         "split the network: each member only reaches its own group";

@@ -43,8 +43,8 @@ impl World {
             }
         }
         self.machine_ids().for_each(|id| self.process_held_messages(Peer::Member(id)));
-        self.acts += 1;
-        let (cause, action) = (self.moment, self.acts - 1);
+        let (cause, action) = (self.moment, self.acts);
+        self.acts = self.acts.wrapping_add(1);
         Ok(self.end_moment(cause, Event::Act { action, request }))
     }
 }
@@ -59,6 +59,9 @@ fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)>
     match action {
         Action::Request { client, request, endpoints, timeout } => {
             return Some((client, clients::submit(world, client, request, endpoints, timeout)));
+        }
+        Action::Relay { client, relayed } => {
+            return Some((client, world.with_client(client, |it, cx| it.relay(cx, &relayed))));
         }
         Action::Call { client, call } => {
             return Some((client, clients::begin_command(world, client, &call)));

@@ -3,7 +3,7 @@
 use crate::{
     base::{Bytes, MachineId, NOWHERE, Time},
     etcd::{
-        clientv3::{client::Client, load::Load},
+        clientv3::{Relayed, client::Client, load::Load},
         raft::{
             ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2,
             tracker::confchange::Changer,
@@ -11,8 +11,8 @@ use crate::{
         server::{EtcdServer, Member, ReadMode, Request, Rule, peer_url},
     },
     sim::{
-        Action, ActionError, Certificate, DiskFile, Machine, PacketId, Peer, Scenario, World,
-        disk::foreign_files,
+        Action, ActionError, Certificate, ClientId, DiskFile, Machine, PacketId, Peer, Scenario,
+        World, disk::foreign_files,
     },
 };
 
@@ -35,6 +35,7 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
         Action::Request { request, endpoints, timeout, .. } => {
             check_request(world, request, endpoints, *timeout)
         }
+        Action::Relay { client, relayed } => check_relayed(world, *client, relayed),
         Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
         Action::Load { load, .. } => check_load(load),
         Action::Type { client, command, .. } => {
@@ -47,7 +48,7 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
         }
         Action::Cancel { client, command } => {
             let waits = world.client(*client).is_some_and(|client| match command {
-                Some(command) => client.is_running(*command),
+                Some(id) => client.is_running(*id) || client.relayed(*id).is_some(),
                 None => !client.requests.is_empty() || client.commands().next().is_some(),
             });
             if waits { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
@@ -166,6 +167,19 @@ fn check_request(
     let mut members = endpoints.iter().filter(|id| **id != NOWHERE);
     members.try_for_each(|id| check_member(world, *id))?;
     timeout.map_or(Ok(()), check_span)
+}
+
+/// A message can only continue a stream of its own kind.
+fn check_relayed(world: &World, client: ClientId, relayed: &Relayed) -> Result<(), ActionError> {
+    let request = relayed.message.request();
+    check_member(world, relayed.member)?;
+    check_request(world, request, &[], relayed.timeout)?;
+    let Some(stream) = relayed.stream else { return Ok(()) };
+    let open = world.client(client).and_then(|it| it.relayed(stream));
+    match open.is_some_and(|it| request.is_stream() && it.request.method() == request.method()) {
+        true => Ok(()),
+        false => Err(ActionError::NothingToCancel { client }),
+    }
 }
 
 fn check_member(world: &World, member: MachineId) -> Result<(), ActionError> {

@@ -48,6 +48,9 @@ fn listen(
     request: RequestId,
     member: MachineId,
 ) -> Option<()> {
+    if world.client(client)?.relayed(request).is_some() {
+        return None; // a real program sends its own pings
+    }
     let (here, there) = (Peer::Client(client), Peer::Member(member));
     let cut = world.network.is_cut(here, there) || world.network.is_cut(there, here);
     let stream = world.client_or_new(client).stream(request, member)?;

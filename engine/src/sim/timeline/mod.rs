@@ -7,6 +7,7 @@
 //! The observers of [`crate::sim::check`] watch every moment, also while it's replayed, so a fork continues with what they had seen.
 
 mod branches;
+mod feed;
 mod keyframes;
 pub mod meter;
 mod operations;
@@ -22,6 +23,7 @@ use crate::{
 };
 use branches::Branches;
 pub use branches::{Branch, last_shared};
+use feed::Feed;
 use keyframes::Keyframes;
 use meter::Meter;
 pub use meter::Sample;
@@ -90,6 +92,7 @@ pub struct Timeline {
     first: u64,
     /// The last moment that can be recorded.
     room: MomentId,
+    feed: Option<Feed>,
 }
 
 impl Timeline {
@@ -137,6 +140,7 @@ impl Timeline {
             ended: Vec::new(),
             branches: Branches::default(),
             room: MOMENTS_MAX,
+            feed: None,
         };
         timeline.note(found);
         timeline
@@ -171,19 +175,26 @@ impl Timeline {
         !self.is_full() && self.next_at().is_some_and(|at| at <= until)
     }
 
-    /// Returns true if there's no room for another moment. Time stands still then.
+    /// Returns true if the recording has reached its limit.
+    pub fn is_out_of_room(&self) -> bool {
+        self.cursor() >= self.room
+    }
+
+    /// Returns true if time stands still: there's no room for another moment, or no more was fed.
     pub fn is_full(&self) -> bool {
-        self.state.cursor >= self.room
+        self.room_left() == 0
     }
 
     /// The error to show if there's no room for another moment.
     pub fn full(&self) -> Option<ActionError> {
-        self.is_full().then_some(ActionError::RecordIsFull { moments: self.room })
+        let full = ActionError::RecordIsFull { moments: self.room };
+        self.is_full().then(|| if self.is_out_of_room() { full } else { ActionError::NotYet })
     }
 
     /// How many moments can still be recorded.
     pub fn room_left(&self) -> MomentId {
-        self.room.saturating_sub(self.state.cursor)
+        let last = self.feed.as_ref().map_or(self.room, |feed| feed.head.min(self.room));
+        last.saturating_sub(self.state.cursor)
     }
 
     /// Sets how many moments can be recorded, instead of [`MOMENTS_MAX`].
@@ -199,13 +210,13 @@ impl Timeline {
     /// Carries out the next moment. There must be one.
     fn next_moment(&mut self) -> MomentId {
         let id = self.state.cursor + 1;
-        if id > self.head() {
-            self.record_next();
-        } else {
+        if id <= self.head() {
             self.replay_next();
+        } else if !self.record_fed() {
+            self.record_next();
         }
-        self.now = self.moments[id as usize].at;
-        id
+        self.now = self.moments[self.cursor() as usize].at;
+        self.cursor()
     }
 
     /// Lets time pass up to `until`. Everything that's due by then happens. Returns the number of moments.
@@ -224,7 +235,7 @@ impl Timeline {
     pub fn next_at(&self) -> Option<Time> {
         match self.moments.get(self.state.cursor as usize + 1) {
             Some(moment) => Some(moment.at),
-            None => self.state.world.next_due(),
+            None => self.fed_next().map(|act| act.at).or_else(|| self.state.world.next_due()),
         }
     }
 
@@ -252,11 +263,12 @@ impl Timeline {
     }
 
     fn carry_out(&mut self, action: Action, forks: bool) -> Result<Acted, ActionError> {
-        if let Some(full) = self.full() {
-            return Err(full);
+        if self.is_out_of_room() {
+            return Err(ActionError::RecordIsFull { moments: self.room });
         }
         let id = self.state.cursor + 1;
         let moment = self.state.world.act(self.now, action.clone())?;
+        self.end_feed();
         let request = moment.event.request().map(|(_, request)| request);
         let act = Act { moment: id, at: self.now, action };
         if forks {
@@ -269,9 +281,9 @@ impl Timeline {
 
     fn record_next(&mut self) {
         let id = self.state.cursor + 1;
-        let moment = self.state.world.advance(Time(u64::MAX));
-        let moment = moment.expect("something is due");
-        self.record(id, moment);
+        if let Some(moment) = self.state.world.advance(Time(u64::MAX)) {
+            self.record(id, moment);
+        }
     }
 
     fn record(&mut self, id: MomentId, moment: Moment) {

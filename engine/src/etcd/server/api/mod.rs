@@ -4,6 +4,7 @@ pub mod address;
 pub mod codec;
 pub mod error;
 pub mod gauges;
+pub(crate) mod grpc;
 mod health;
 mod loggable;
 pub mod messages;

@@ -70,12 +70,20 @@ struct AlarmChange {
 impl Monitor {
     /// Reads a run up to its playhead.
     pub fn new(timeline: &Timeline) -> Monitor {
-        let mut monitor = Monitor {
-            scenario: timeline.scenario().clone(),
-            start: timeline.samples().first().cloned(),
+        let start = timeline.samples().first().cloned();
+        let mut monitor = Monitor { start, ..Monitor::before(timeline.scenario()) };
+        monitor.read_to_playhead(timeline);
+        monitor
+    }
+
+    /// Returns a monitor that has read nothing yet.
+    pub fn before(scenario: &Scenario) -> Monitor {
+        Monitor {
+            scenario: scenario.clone(),
+            start: None,
             acts: Vec::new(),
             moments_read: 0,
-            network: Network::new(timeline.scenario()),
+            network: Network::new(scenario),
             latency_changed: 0,
             targets: SmallMap::new(),
             last_scrape: Time(0),
@@ -83,9 +91,23 @@ impl Monitor {
             alerts: Vec::new(),
             open: Vec::new(),
             alarm_changes: Vec::new(),
-        };
-        monitor.read_to_playhead(timeline);
-        monitor
+        }
+    }
+
+    /// Reads the next moment of a world that nobody records. `caused_at` is the time of its cause.
+    pub fn read_moment(
+        &mut self,
+        world: &World,
+        moment: &Moment,
+        caused_at: Time,
+        action: Option<&Action>,
+    ) {
+        let id = self.moments_read;
+        self.scrape_before(world, moment.at);
+        action.into_iter().for_each(|action| self.read_action(action, id));
+        self.read_event(moment, caused_at, id);
+        moment.traces.iter().for_each(|trace| self.read_trace(trace, id));
+        self.moments_read = id.wrapping_add(1);
     }
 
     /// Reads the new moments up to the playhead. Going back in time costs nothing, but another run or a fork is read from its start.
@@ -143,23 +165,19 @@ impl Monitor {
         let moments = timeline.moments();
         for id in self.moments_read..=timeline.cursor() {
             let moment = &moments[id as usize];
-            self.scrape_before(timeline.world(), moment.at);
-            if let Some(act) = timeline.acts().get(self.acts.len()).filter(|act| act.moment == id) {
-                self.read_action(act);
-            }
-            self.read_event(moment, moments[moment.cause as usize].at, id);
-            moment.traces.iter().for_each(|trace| self.read_trace(trace, id));
-            self.moments_read = id + 1;
+            let act = timeline.acts().get(self.acts.len()).filter(|act| act.moment == id);
+            let caused_at = moments[moment.cause as usize].at;
+            self.read_moment(timeline.world(), moment, caused_at, act.map(|act| &act.action));
+            self.acts.extend(act.cloned());
         }
         self.scrape_before(timeline.world(), timeline.now());
     }
 
-    fn read_action(&mut self, act: &Act) {
-        if matches!(act.action, Action::Latency { .. } | Action::ZoneLatency { .. }) {
-            self.latency_changed = act.moment;
+    fn read_action(&mut self, action: &Action, id: MomentId) {
+        if matches!(action, Action::Latency { .. } | Action::ZoneLatency { .. }) {
+            self.latency_changed = id;
         }
-        self.network.act(&act.action, self.targets.keys().next_back().map_or(0, |last| last.0));
-        self.acts.push(act.clone());
+        self.network.act(action, self.targets.keys().next_back().map_or(0, |last| last.0));
     }
 
     fn read_event(&mut self, moment: &Moment, caused_at: Time, id: MomentId) {

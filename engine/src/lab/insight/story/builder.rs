@@ -1,6 +1,7 @@
 //! Collects the steps of a story, and searches the recording for the next one.
 
 use super::{Focus, Kind, Step, Story};
+use crate::lab::insight::kubernetes;
 use crate::{
     base::{MachineId, Name, Text, order::sort_by_key},
     etcd::server::{self, EtcdServer},
@@ -219,6 +220,7 @@ pub(super) fn machines(names: &[Name]) -> Vec<MachineId> {
 
 /// Formats a key or a value for a sentence. A long one is cut.
 pub(super) fn short(bytes: &[u8]) -> String {
+    let bytes = &*kubernetes::shown(bytes);
     let start = &bytes[..bytes.len().min(4 * SHORT + 4)];
     let text = match std::str::from_utf8(start) {
         Ok(text) if text.chars().all(|c| c.is_alphanumeric() || c.is_ascii_graphic()) => {

@@ -1,7 +1,7 @@
 //! Clauses are statements about a world that are true or false. `expect` and the lessons check them, and visitors bet
 //! on them. All of them use this one small language, its parser and its evaluation.
 
-pub(crate) mod goal;
+pub mod goal;
 mod holds;
 
 use super::{

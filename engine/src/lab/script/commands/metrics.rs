@@ -13,13 +13,22 @@ use crate::{
 /// Returns the metrics sorted by name, or an error if the member is down. With a `filter`, these are the lines that contain it.
 /// Without one, the buckets of histograms are left out.
 pub fn metrics(timeline: &Timeline, member: MachineId, filter: Option<&str>) -> Result<Text, Text> {
-    let world = timeline.world();
+    monitored(timeline.world(), &Monitor::new(timeline), member, filter)
+}
+
+/// Does the same as [`metrics`], with a monitor that has read the world's moments.
+pub fn monitored(
+    world: &World,
+    monitor: &Monitor,
+    member: MachineId,
+    filter: Option<&str>,
+) -> Result<Text, Text> {
     let Some(server) = world.machine(member).and_then(|machine| machine.server.as_ref()) else {
         return Err(text!("{} is down, so nothing answers at its /metrics", member));
     };
     let gauges = Gauges::read(server);
     let mut blocks = [store(&gauges), raft(server, &gauges), sizes(server)].concat();
-    let mut counters = Monitor::new(timeline).counters(member).cloned().unwrap_or_default();
+    let mut counters = monitor.counters(member).cloned().unwrap_or_default();
     for series in WITHOUT_LABELS {
         counters.get_or_default(series);
     }

@@ -4,7 +4,6 @@ use crate::{
     base::{NodeId, Text, ToText},
     etcd::{
         data_dir::{Files, for_3_4},
-        etcdctl::Call,
         raft::{ConfChangeSingle, ConfChangeV2, Entry, EntryType, RaftLog, Role},
         server::{ClusterChange, EntryData, EtcdServer},
         wal::{self, Decoded, RecordView, inspect},
@@ -110,7 +109,7 @@ fn is_empty(entry: &Entry) -> bool {
 pub fn describe(entry: &Entry) -> Text {
     match EntryData::decode(entry) {
         Ok(EntryData::Empty) => text!("empty: a new leader's first"),
-        Ok(EntryData::Request(internal)) => print::call(&Call::new(internal.request)).into(),
+        Ok(EntryData::Request(internal)) => print::request(&internal.request).into(),
         Ok(EntryData::Cluster(request)) => match request.change {
             ClusterChange::Attributes(attributes) => text!("publish {}", attributes.name),
             ClusterChange::Version(version) => text!("cluster version {}", version.to_string()),

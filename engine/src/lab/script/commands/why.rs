@@ -2,7 +2,7 @@
 
 use crate::{
     base::{MachineId, NOWHERE, Text, ToText, name_list},
-    etcd::{etcdctl::Call, server::Request},
+    etcd::server::Request,
     lab::{
         insight::{
             self, Answer, Fact, Question,
@@ -264,5 +264,5 @@ pub fn wait(wait: &Wait) -> Text {
 
 /// Returns a request as the command that makes it.
 pub(crate) fn line(request: &Request) -> String {
-    format!("`{}`", print::call(&Call::new(request.clone())))
+    format!("`{}`", print::request(request))
 }

@@ -1,5 +1,6 @@
 //! Turns a line into a command, and a command back into a line.
 
+mod grpc;
 mod only_if;
 pub mod parse;
 pub mod print;

@@ -172,6 +172,7 @@ impl Args<'_> {
             "cluster" => return self.cluster(),
             "propose-conf-change" => return self.conf_change(),
             "request" => return self.request(),
+            "grpc" => return self.grpc(),
             "wipe" => return self.wipe(),
             "restart" | "start" if self.has_flag() => return self.restart_with_flags(),
             name if what_if::NAMES.contains(&name) => {

@@ -7,8 +7,9 @@ use crate::{
     etcd::{
         etcdctl::Call,
         raft::{ConfChangeTransition, ConfChangeType},
-        server::ClusterState,
+        server::{ClusterState, Request},
     },
+    lab::insight::kubernetes,
     lab::script::{
         Command, Goal, MemberAction, TERMINAL, Which, Why,
         verbs::{self, with_row},
@@ -20,6 +21,17 @@ use std::fmt;
 /// Returns the line of an action.
 pub fn action(action: &Action) -> String {
     Command::from(action).to_string()
+}
+
+/// Returns an action's line for a reader. A real program's message becomes the command that's closest to it.
+pub fn readable(of: &Action) -> String {
+    let Action::Relay { client, relayed } = of else { return action(of) };
+    format!("c{client}: {}", request(relayed.message.request()))
+}
+
+/// Returns the command that's closest to a request, for a reader.
+pub fn request(request: &Request) -> String {
+    call(&Call::new(kubernetes::readable(request)))
 }
 
 /// Returns the line of an etcdctl call, without the word `etcdctl`.
@@ -178,6 +190,7 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             let words = Call { endpoints: endpoints.clone(), timeout: *timeout, ..request };
             write!(f, "request c{client} {}", call(&words))
         }
+        Action::Relay { client, relayed } => f.write_str(&super::grpc::line(*client, relayed)),
         Action::Call { .. }
         | Action::Cut { .. }
         | Action::Mend { .. }

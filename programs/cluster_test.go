@@ -2,11 +2,13 @@ package programs
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"log"
 	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"strings"
@@ -23,17 +25,52 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// cluster is three real servers on loopback. ETCD names their program.
+// cluster is three members on loopback. ETCD names the program of real ones, or ETCDSCOPE that of simulated ones.
 type cluster struct {
-	t       *testing.T
+	t       testing.TB
 	clients [3]string
 	// isolated is the peer URL of the member that can't reach the others.
 	isolated atomic.Value
 	admin    *clientv3.Client
+	// page is where a simulated cluster takes commands.
+	page string
+	// process is the ID of the first process.
+	process int
 }
 
-func startCluster(t *testing.T) *cluster {
+func startCluster(t testing.TB, flags ...string) *cluster {
 	c := &cluster{t: t}
+	if program := os.Getenv("ETCDSCOPE"); program != "" {
+		c.startSimulated(program, append(flags, strings.Fields(os.Getenv("ETCDSCOPE_FLAGS"))...))
+	} else {
+		c.startReal(flags)
+	}
+	// the last member is the one that a test may isolate
+	c.admin = connect(t, c.clients[:2]...)
+	c.put("ready", "yes")
+	return c
+}
+
+func (c *cluster) start(process *exec.Cmd) {
+	process.Env = []string{}
+	must(c.t, process.Start())
+	c.t.Cleanup(func() { _, _ = process.Process.Kill(), process.Wait() })
+	c.process = cmp.Or(c.process, process.Process.Pid)
+}
+
+func (c *cluster) startSimulated(program string, flags []string) {
+	process := exec.Command(program, append(flags, "--port=0")...)
+	printed, err := process.StdoutPipe()
+	must(c.t, err)
+	c.start(process)
+	var endpoints string
+	_, err = fmt.Fscanf(printed, "endpoints: %s\npage: %s\n", &endpoints, &c.page)
+	must(c.t, err)
+	copy(c.clients[:], strings.Split(endpoints, ","))
+}
+
+func (c *cluster) startReal(flags []string) {
+	t := c.t
 	c.isolated.Store("none")
 	var listens, peers, initial [3]string
 	for i := range peers {
@@ -52,14 +89,9 @@ func startCluster(t *testing.T) *cluster {
 			"--listen-peer-urls=http://"+listens[i], "--initial-advertise-peer-urls="+peers[i],
 			"--listen-client-urls=http://"+c.clients[i], "--advertise-client-urls=http://"+c.clients[i],
 			"--initial-cluster="+strings.Join(initial[:], ","))
-		etcd.Env = []string{}
-		must(t, etcd.Start())
-		t.Cleanup(func() { _, _ = etcd.Process.Kill(), etcd.Wait() })
+		etcd.Args = append(etcd.Args, flags...)
+		c.start(etcd)
 	}
-	// the last member is the one that a test may isolate
-	c.admin = connect(t, c.clients[:2]...)
-	c.put("ready", "yes")
-	return c
 }
 
 // put writes a key as soon as the cluster can, and returns the revision.
@@ -95,6 +127,12 @@ func (c *cluster) client(cut *atomic.Bool) *clientv3.Client {
 }
 
 func (c *cluster) isolate(member int) {
+	if c.page != "" {
+		answer, err := http.Post(c.page+"run", "", strings.NewReader(fmt.Sprintf("isolate n%d", member+1)))
+		must(c.t, err)
+		must(c.t, answer.Body.Close())
+		return
+	}
 	list, err := c.admin.MemberList(brief(context.Background()))
 	must(c.t, err)
 	for _, it := range list.Members {
@@ -106,7 +144,7 @@ func (c *cluster) isolate(member int) {
 
 // proxy passes connections on to target, and returns its own address. It holds their bytes back
 // while isCut is true, as a broken cable does. isCut gets the first bytes that the caller sent.
-func proxy(t *testing.T, target string, isCut func(first []byte) bool) string {
+func proxy(t testing.TB, target string, isCut func(first []byte) bool) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	var isOver atomic.Bool
@@ -153,14 +191,14 @@ func (g gate) Write(data []byte) (int, error) {
 	return g.to.Write(data)
 }
 
-func connect(t *testing.T, endpoints ...string) *clientv3.Client {
+func connect(t testing.TB, endpoints ...string) *clientv3.Client {
 	cli, err := Connect(endpoints...)
 	must(t, err)
 	t.Cleanup(func() { cli.Close() })
 	return cli
 }
 
-func freeAddress(t *testing.T) string {
+func freeAddress(t testing.TB) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	defer listener.Close()
@@ -187,14 +225,14 @@ func happens(span time.Duration, holds func() bool) bool {
 	return false
 }
 
-func until(t *testing.T, what string, holds func() bool) {
+func until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
 	if !happens(time.Minute, holds) {
 		t.Fatalf("waited in vain for %s", what)
 	}
 }
 
-func must(t *testing.T, err error) {
+func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

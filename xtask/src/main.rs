@@ -6,6 +6,7 @@ mod etcd;
 mod lessons;
 mod licenses;
 mod linearize;
+mod live;
 mod mutants;
 mod page;
 mod programs;
@@ -30,6 +31,10 @@ usage: cargo xtask <task> [flags]
   dev     serve the page without optimisation, and rebuild and reload it on every change
   build   build the page without optimisation in dist/, with trunk
   dist    build the release page in dist/, and the single file dist/etcdscope.html
+  cluster run a cluster in real time that your own programs can connect to, and serve the page that follows it.
+          `cargo xtask cluster --help` lists its flags
+  clients run other people's programs against that cluster and against a real etcd. Takes minutes, and needs
+          Python, Go and a conda client. To run only some: `cargo xtask clients aetcd speed`
   test    run all tests: native, against a real etcd, in WebAssembly, and the whole page in a real browser.
           To run only some: `cargo xtask test page tour`. The parts are native, etcd, wasm and page
   soak    run 10 000 seeded simulations with faults and all checks: `cargo xtask soak --runs 1000 --seed 5`.
@@ -75,6 +80,8 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "dev" => page::serve(&Tools::ready()?, &[], flags),
         "build" => page::build(&Tools::ready()?, flags),
         "dist" => page::dist(&Tools::ready()?, flags).and_then(|()| size::weigh().map(drop)),
+        "cluster" => live::cluster(flags),
+        "clients" => live::clients::check(flags),
         "test" => test::run(flags),
         "bench" => bench::figures(&Tools::ready()?, flags),
         "picture" => bench::picture(&Tools::ready()?),

@@ -149,7 +149,7 @@ fn published(name: &str, wanted: &str, flags: &[&str]) -> Outcome<PathBuf> {
     {
         return Ok(found);
     }
-    if download(name, wanted, &ready) && is_right(&downloaded) {
+    if download(name, wanted, &ready).is_ok() && is_right(&downloaded) {
         return Ok(downloaded);
     }
     let mut install = cargo();
@@ -168,17 +168,21 @@ fn published(name: &str, wanted: &str, flags: &[&str]) -> Outcome<PathBuf> {
     Ok(compiled)
 }
 
-/// Downloads a program from conda-forge, which builds it from the same source. Returns false if this machine has no conda client,
-/// or if conda-forge doesn't have the program for this machine.
-fn download(name: &str, wanted: &str, folder: &Path) -> bool {
+/// Downloads a package from conda-forge into a folder, unless it's there. Without a version, it's the newest one.
+pub fn conda(name: &str, version: &str, folder: &Path) -> Outcome {
+    if folder.join("bin").is_dir() { Ok(()) } else { download(name, version, folder) }
+}
+
+/// Downloads a program from conda-forge, which builds it from the same source.
+fn download(name: &str, wanted: &str, folder: &Path) -> Outcome {
     let conda = ["micromamba", "mamba", "conda"]
         .into_iter()
-        .find(|conda| succeeds(Command::new(conda).arg("--version")));
-    let Some(conda) = conda else { return false };
+        .find(|conda| succeeds(Command::new(conda).arg("--version")))
+        .ok_or(format!("{name} comes from conda-forge: put micromamba, mamba or conda on PATH"))?;
     let mut create = Command::new(conda);
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
-    create.arg("--prefix").arg(folder).arg(format!("{name}={wanted}"));
-    run(&format!("download {name} {wanted} into .tools/"), &mut create).is_ok()
+    create.arg("--prefix").arg(folder).arg(format!("{name}={wanted}").trim_end_matches('='));
+    run(&format!("download {name} {wanted} into .tools/"), &mut create)
 }
 
 /// Installs Node.js, which runs the WebAssembly figures and npm.

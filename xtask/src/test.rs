@@ -27,7 +27,8 @@ const PAGE: Part = Part { name: "page", what: "the page in a browser", tests: in
 const PARTS: [Part; 4] = [NATIVE, ETCD, WEBASSEMBLY, PAGE];
 
 /// Suites that take minutes or need Go, and so have tasks of their own: what they test, their modules, and the task.
-const ELSEWHERE: [(&str, &[&str], &str); 2] = [
+const ELSEWHERE: [(&str, &[&str], &str); 3] = [
+    ("other people's programs on the live cluster", &[], "cargo xtask clients"),
     ("failures on a real cluster", &["drills::"], "cargo xtask drills"),
     (
         "real servers of the later releases",
@@ -126,11 +127,12 @@ fn native(names: &[String]) -> Outcome<Command> {
     Ok(tests)
 }
 
-/// Sends the same requests to a real etcd, lets it open our disks, and compares the output of its etcdctl with ours.
+/// Sends the same requests to a real etcd, lets it open our disks, and compares the output of its etcdctl with ours. Its etcdctl also
+/// uses our live cluster.
 fn beside_etcd(names: &[String]) -> Outcome<Command> {
     let ([etcd, etcdctl], [newer, newer_ctl]) = (etcd::debians()?, etcd::three_five()?);
     let mut tests = cargo_for_all("test");
-    tests.args(["--test", "engine", "--", "--ignored", "--show-output"]);
+    tests.args(["--test", "engine", "--test", "cluster", "--", "--ignored", "--show-output"]);
     let elsewhere = ELSEWHERE.iter().flat_map(|(_, modules, _)| *modules);
     tests.args(elsewhere.flat_map(|name| ["--skip", name])).args(names);
     tests.env("ETCD", etcd).env("ETCDCTL", etcdctl);
@@ -161,7 +163,13 @@ fn in_a_browser(names: &[String]) -> Outcome<Command> {
     setup::axe()?;
     let geckodriver = setup::other_browsers()?;
     let [etcd, etcdctl] = etcd::three_five()?;
+    // cargo builds a program along with its tests, and then shares the libraries with the other tests
+    crate::step::run(
+        "compile the cluster",
+        cargo_for_all("test").args(["--test", "cluster", "--no-run"]),
+    )?;
     let mut tests = cargo_for_all("test");
+    tests.env("CLUSTER", setup::target_dir().join("debug/etcdscope-cluster"));
     // two browsers at a time, because with more of them a small machine would measure its own load
     tests.args(["--test", "page", "--", "--ignored", "--test-threads=2"]);
     // `speed` prints figures and never fails

@@ -2,6 +2,7 @@
 
 mod engines;
 mod kept;
+mod live;
 mod monkey;
 mod page;
 mod screens;

@@ -117,6 +117,7 @@ impl App {
                 lab.show_jump();
                 self.look.show(Level::Cluster);
             }
+            Msg::Live(msg) => _ = self.change_live(msg, lab),
             Msg::CancelStudy => lab.cancel_study(),
             Msg::Escape => escape(lab, &mut self.look),
             Msg::Prompt => to_prompt(&mut self.look),

@@ -14,6 +14,9 @@ impl App {
     /// Saves the run in the browser's storage and in the panic message. Saving a long run takes time, so it's done at most once a
     /// second.
     pub(super) fn save(&mut self) {
+        if self.lab.borrow().is_live() {
+            return; // its program has the recording
+        }
         let is_long = self.lab.borrow().timeline().acts_in_all() > LONG;
         if is_long {
             let on = self.on.clone();

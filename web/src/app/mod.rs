@@ -2,6 +2,7 @@
 //! Between two moments the application does nothing: packets move by themselves (see [`crate::levels::cluster::packets`]), and a timer
 //! wakes it when the next event is due.
 
+pub mod live;
 pub(crate) mod look;
 pub mod msg;
 pub mod view;
@@ -101,6 +102,7 @@ pub struct App {
     /// A link or file that is being replayed.
     opening: Option<(Source, Opening)>,
     hall: hall::Hall,
+    live: Option<live::Link>,
     /// What the page around this one was last told.
     posted_place: LessonPlace,
     _listeners: Vec<EventListener>,
@@ -149,6 +151,7 @@ impl Component for App {
             saved: (0, 0),
             opening: None,
             hall: hall::Hall::default(),
+            live: None,
             posted_place: LessonPlace::default(),
             _listeners: browser::listen(&on)
                 .into_iter()
@@ -180,6 +183,7 @@ impl Component for App {
             app.on.emit(Msg::Lesson(LessonMsg::Own(name, text)));
             app.on.emit(Msg::Lesson(LessonMsg::Go(step)));
         }
+        app.find_live();
         app.wake();
         app
     }
@@ -190,6 +194,11 @@ impl Component for App {
         }
         if let Msg::Worker(msg) = msg {
             return self.workers.handle(msg, &mut self.lab.borrow_mut(), &self.on);
+        }
+        if msg == Msg::Live(live::LiveMsg::Ask) {
+            let lab = self.lab.clone();
+            self.change_live(live::LiveMsg::Ask, &mut lab.borrow_mut());
+            return false;
         }
         let (then, studies) = (msg.then(), self.lab.borrow().studies);
         if msg != Msg::Wake {
@@ -292,6 +301,7 @@ impl App {
             return;
         }
         self.advance();
+        self.keep_up_with_live();
         self.redraw();
     }
 
@@ -424,7 +434,8 @@ impl App {
             width: Width::now(),
             offered: lab.runs.offered,
             runs: lab.runs.list().map(Kept::entry).collect(),
-            full: timeline.is_full(),
+            full: timeline.is_out_of_room(),
+            live: self.live.as_ref().map(|link| lab.is_live().then(|| link.endpoints.clone())),
             outdated: loaded::is_outdated().then(|| lab.is_fleeting()),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
             twin: self.twin.clone().map(|twin| (twin, self.twin_layout.clone())),

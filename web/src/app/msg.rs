@@ -2,6 +2,7 @@
 //! a change.
 
 use crate::{
+    app::live::LiveMsg,
     browser::workers::WorkerMsg,
     files::IncidentLook,
     lanes::LanesMsg,
@@ -75,6 +76,7 @@ pub enum Msg {
     /// Give up the study.
     CancelStudy,
     Worker(WorkerMsg),
+    Live(LiveMsg),
     /// Start a new cluster with this many members.
     NewCluster(u64),
     /// Rehearse an upgrade in a new cluster; `None` ends the rehearsal.
@@ -202,7 +204,7 @@ impl Msg {
             Msg::Wake | Msg::Toggle | Msg::Play | Msg::Pause | Msg::Back | Msg::Forward => {
                 Then::Wake
             }
-            Msg::ToAnswer(_) | Msg::Explain(_) => Then::Wake,
+            Msg::ToAnswer(_) | Msg::Explain(_) | Msg::Live(_) => Then::Wake,
             Msg::Seek(_) | Msg::SeekTime(_) | Msg::Speed(_) | Msg::PauseWhen(_) => Then::Wake,
             Msg::Run(_) | Msg::Cancel(_) | Msg::Type(..) | Msg::NewCluster(_) => Then::Keep,
             Msg::CloseTerminal(_) | Msg::Tour(_) | Msg::Lesson(_) => Then::Keep,

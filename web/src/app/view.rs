@@ -40,6 +40,8 @@ pub struct View<'a> {
     pub runs: Vec<EarlierRun>,
     /// No more moments can be recorded.
     pub full: bool,
+    /// There's a live cluster. While the page follows it, these are its endpoints.
+    pub live: Option<Option<String>>,
     /// The site has a newer build than this page. True if a reload would lose a run.
     pub outdated: Option<bool>,
     /// The branches, once there are two runs.

@@ -13,7 +13,7 @@ use wasm_bindgen_futures::JsFuture;
 pub async fn text(name: &str, end: &str) -> Option<String> {
     match inside(name) {
         Some(text) => Some(text),
-        None => checked(name, fetched(&address(name, end)).await.ok()?),
+        None => checked(name, fetched(&address(name, end), None).await.ok()?),
     }
 }
 
@@ -55,11 +55,20 @@ fn address(name: &str, end: &str) -> String {
     format!("{name}.{end}?{}", sum(name).unwrap_or_default())
 }
 
-async fn fetched(address: &str) -> Result<String, JsValue> {
-    let answer = JsFuture::from(dom::window().fetch_with_str(address)).await?;
-    let answer: web_sys::Response = answer.dyn_into()?;
-    if !answer.ok() {
-        return Err(answer.status().into());
+/// Gets the text at an address beside the page, or posts a body there.
+///
+/// # Errors
+/// The text of an answer that refuses, or the browser's reason.
+pub async fn fetched(address: &str, body: Option<&str>) -> Result<String, String> {
+    let options = web_sys::RequestInit::new();
+    if let Some(body) = body {
+        options.set_method("POST");
+        options.set_body(&body.into());
     }
-    JsFuture::from(answer.text()?).await?.as_string().ok_or(JsValue::NULL)
+    let why = |error: JsValue| String::from(error.unchecked_into::<js_sys::Object>().to_string());
+    let answer = JsFuture::from(dom::window().fetch_with_str_and_init(address, &options));
+    let answer: web_sys::Response = answer.await.map_err(why)?.unchecked_into();
+    let text = JsFuture::from(answer.text().map_err(why)?).await.map_err(why)?;
+    let text = text.as_string().unwrap_or_default();
+    if answer.ok() { Ok(text) } else { Err(text) }
 }

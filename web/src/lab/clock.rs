@@ -48,14 +48,15 @@ impl Lab {
                 break;
             }
         }
-        if self.timeline.is_full() {
+        if self.timeline.is_out_of_room() {
             self.stop_full();
         }
         if self.playback.playing && !late && target < Time(u64::MAX) {
             self.timeline.advance(target);
         }
         self.passed(before);
-        if !self.playback.playing {
+        // at a live cluster's present, the next part that's fed wakes the page
+        if !self.playback.playing || self.timeline.is_full() {
             return None;
         }
         let due = self.timeline.next_at().unwrap_or_default();
@@ -83,7 +84,7 @@ impl Lab {
 
     pub fn pause(&mut self) {
         self.playback.playing = false;
-        (self.playback.rush, self.playback.replay) = (None, None);
+        (self.playback.rush, self.playback.replay, self.playback.is_live) = (None, None, false);
         self.playback.jump();
     }
 
@@ -200,6 +201,7 @@ impl Lab {
 
     pub fn set_speed(&mut self, speed: usize) {
         self.playback.speed = speed.min(playback::SPEEDS.len() - 1);
+        self.playback.is_live = false;
         self.playback.jump();
     }
 

@@ -8,6 +8,7 @@
 mod aside;
 mod clock;
 pub mod link;
+mod live;
 pub mod marks;
 mod pending;
 pub mod playback;
@@ -102,6 +103,7 @@ pub struct Lab {
     /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
     watch: PromiseWatch,
     shells: Shells,
+    pub live: live::Live,
     /// The visitor's own run, while a story plays in a cluster of its own.
     aside: Option<Box<Lab>>,
 }
@@ -145,6 +147,7 @@ impl Lab {
             excused: 0,
             parked: None,
             shells: Shells::default(),
+            live: live::Live::default(),
             aside: None,
         }
     }
@@ -210,6 +213,9 @@ impl Lab {
         let cursor = self.timeline.cursor();
         if let Some(mark) = self.marks.last_in(before, cursor) {
             self.news = Some(mark.what.clone());
+        }
+        if self.is_live() {
+            self.see_live();
         }
         if cursor < before {
             return self.settle(|_, _| true);
@@ -333,6 +339,11 @@ impl Lab {
                 self.replace(Timeline::new(scenario), self.playback.playing);
                 Output { ok: true, ..Output::default() }
             }
+            Some(command) if self.is_for_live(&command) => {
+                let (line, then) = (command.to_string(), Typed::default());
+                self.send_live(NextCommand { command, line, typed: true, then }, block);
+                Output { ok: true, ..Output::default() }
+            }
             Some(command) => memory::refuse(&command, self.timeline.world()).unwrap_or_else(|| {
                 self.session.has_workers = false;
                 self.watched(block, &command, |session, timeline| {
@@ -365,24 +376,35 @@ impl Lab {
             self.printer().deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
+        if self.is_for_live(&command) {
+            self.send_live(NextCommand { command, line, typed, then }, block);
+            return None;
+        }
         self.session.has_workers = true;
-        match self.watched(block, &command, |session, timeline| {
+        let started = self.watched(block, &command, |session, timeline| {
             script::run::start_in(session, timeline, &command)
-        }) {
+        });
+        self.has_started(started, NextCommand { command, line, typed, then }, block)
+    }
+
+    /// Prints a command's output, or begins to wait for it. Returns the commands that may start now.
+    fn has_started(&mut self, started: Started, next: NextCommand, block: Block) -> Option<Typed> {
+        let NextCommand { command, line, typed, mut then } = next;
+        match started {
             Started::Done(output) => {
                 self.printer().deliver(&output, block, then.job.as_mut());
                 if let Some(hint) = command.actions().iter().find_map(hint::of_action) {
                     self.scrollback.answer(block, LineKind::Hint(hint), "", None);
                 }
-                return Some(then);
+                Some(then)
             }
             Started::Waiting(waiting) => {
                 let live = None;
                 self.pending.waiting.push(UnderWay { waiting, then, block, line, typed, live });
                 self.show_live_output();
+                None
             }
         }
-        None
     }
 
     /// Runs `go` on the timeline and records what it changed, and when.

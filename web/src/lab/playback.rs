@@ -32,6 +32,8 @@ pub struct Playback {
     pub rush: Option<(Block, bool)>,
     /// The recording is replayed at this rate, up to this moment.
     pub replay: Option<(MomentId, f64)>,
+    /// Time keeps up with a live cluster, so everything that's known of it is due.
+    pub is_live: bool,
     /// The event that paused playback.
     pub paused_by: Option<PauseWhen>,
     /// A point at which both times are known: real milliseconds and virtual time.
@@ -100,7 +102,7 @@ impl Playback {
     pub fn target(&mut self, room_ms: f64, now: Time) -> Time {
         let rate = self.rate();
         let (then, from) = *self.anchor.get_or_insert((room_ms, now));
-        if rate.is_infinite() {
+        if rate.is_infinite() || self.is_live {
             return Time(u64::MAX);
         }
         let target = Time(from.us() + ((room_ms - then).max(0.0) * rate * 1000.0) as u64);

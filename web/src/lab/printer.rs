@@ -72,11 +72,16 @@ impl Printer<'_> {
     /// Lists the actions after a moment, but only the last ones if there are more than `most`.
     pub fn list_actions(&mut self, after: MomentId, most: usize) {
         let acts = self.timeline.acts();
-        for act in acts[acts.len().saturating_sub(most)..].iter().filter(|act| act.moment > after) {
-            let kind = LineKind::Command { mistake: None };
-            let block = self.scrollback.push(kind, print::action(&act.action), Some(act.moment));
-            self.scrollback.date(block, act.moment, begun_at(self.timeline, act.moment).is_some());
-        }
+        let first = acts.partition_point(|act| act.moment <= after);
+        (first.max(acts.len().saturating_sub(most))..acts.len())
+            .for_each(|at| self.list_action(at));
+    }
+
+    /// Lists the action with this index.
+    pub fn list_action(&mut self, at: usize) {
+        let (act, kind) = (&self.timeline.acts()[at], LineKind::Command { mistake: None });
+        let block = self.scrollback.push(kind, print::readable(&act.action), Some(act.moment));
+        self.scrollback.date(block, act.moment, begun_at(self.timeline, act.moment).is_some());
     }
 
     pub fn print(&mut self, output: &Output, block: Block) {

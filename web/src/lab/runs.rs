@@ -116,7 +116,9 @@ impl Lab {
     /// Returns true if the visitor did something in this run. A lesson's cluster can be opened again, so it counts only if there
     /// is no other run.
     fn is_worth_keeping(&self) -> bool {
-        let is_spare = self.is_aside() || self.is_lent() && self.runs.list().next().is_some();
+        let is_spare = self.is_aside()
+            || self.is_live()
+            || self.is_lent() && self.runs.list().next().is_some();
         self.timeline.has_files() || self.has_actions() && !is_spare
     }
 

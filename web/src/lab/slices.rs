@@ -110,7 +110,7 @@ impl Lab {
         }
     }
 
-    fn give_up(&mut self, then: Typed, block: Block) {
+    pub(super) fn give_up(&mut self, then: Typed, block: Block) {
         self.shells.stop(then.job);
         self.scrollback.answer(
             block,

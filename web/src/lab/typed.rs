@@ -186,7 +186,9 @@ impl Lab {
 
     /// Starts a command. Returns the commands behind it if they may start now.
     fn begin_typed(&mut self, command: Command, line: String, mut then: Typed) -> Option<Typed> {
-        if let Command::Run(span) = command {
+        if let Command::Run(span) = command
+            && !self.is_live()
+        {
             let block = match &mut then.job {
                 Some(job) => self.printer().echo_expanded(job, &line).0,
                 None => self.printer().echo(then.terminal, &line, true),

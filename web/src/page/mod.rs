@@ -69,6 +69,7 @@ pub fn draw(
                 if let Some(run) = view.offered.filter(|_| !in_lesson) {
                     { seldom(|| notices::before(view, run, on)) }
                 }
+                if let Some(live) = &view.live { { seldom(|| notices::live(view, live.as_deref(), on)) } }
                 if view.full { { seldom(|| notices::full(view, on)) } }
             </div>
             { rules::line(view, on) }

@@ -2,6 +2,7 @@
 
 use crate::{
     app::{
+        live::LiveMsg,
         msg::{Dialog, Msg},
         view::View,
     },
@@ -78,6 +79,25 @@ pub(super) fn full(view: &View, on: &Callback<Msg>) -> Html {
     }
 }
 
+/// Says where programs can connect, or that the page has left the live cluster for another run.
+pub(super) fn live(view: &View, endpoints: Option<&str>, on: &Callback<Msg>) -> Html {
+    let (page, is_present) = (&view.words.page, view.playback.is_live);
+    let (sentence, back) = match endpoints {
+        Some(endpoints) if is_present => (page.live(&endpoints.replace(',', ", ")), None),
+        Some(_) => (page.live_behind.to_string(), Some(page.live_now)),
+        None => (page.live_left.to_string(), Some(page.live_join)),
+    };
+    html! {
+        <div class={classes!("notice", "live", is_present.then_some("present"))}>
+            <span>{ sentence }</span>
+            if let Some(back) = back { <button onclick={send(on, Msg::Live(LiveMsg::Join))}>{ back }</button> }
+            if endpoints.is_some() {
+                <button title={page.live_leave_hint} onclick={send(on, Msg::Live(LiveMsg::Leave))}>{ page.live_leave }</button>
+            }
+        </div>
+    }
+}
+
 fn noticed(words: Words, what: &Noticed) -> String {
     let page = &words.page;
     let name = |source: &Source| match source {
@@ -96,6 +116,8 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::NotKept => page.not_kept.to_string(),
         Noticed::NoStorage => page.no_storage.to_string(),
         Noticed::Untrue(wrong) => page.untrue(&words.engine(wrong)),
+        Noticed::LiveFull => page.live_full.to_string(),
+        Noticed::LiveGone => page.live_gone.to_string(),
         Noticed::NoWords => page.no_words.to_string(),
         Noticed::Copied => page.copied.to_string(),
         Noticed::CopyFailed => page.copy_failed.to_string(),

@@ -3,10 +3,10 @@
 use engine::{
     base::{Name, Names},
     etcd::{
-        etcdctl::Call,
         raft::{ConfChangeType, ConfChangeV2, Entry},
         server::{ClusterChange, EntryData, Request},
     },
+    lab::insight::kubernetes,
     lab::script::{commands::state_output, syntax::print},
 };
 
@@ -83,7 +83,7 @@ impl EntryContent {
 
 /// Returns the command that makes a request, shortened.
 pub fn request(request: Request) -> String {
-    short(&print::call(&Call::new(request)), CONTENT_MAX)
+    short(&print::request(&request), CONTENT_MAX)
 }
 
 /// Shortens a text to `max` characters.
@@ -94,8 +94,9 @@ pub fn short(text: &str, max: usize) -> String {
     }
 }
 
-/// Returns bytes as text. Printable text stays as it is, everything else is escaped.
+/// Returns bytes as text. Printable text stays as it is, an object of Kubernetes is named, and everything else is escaped.
 pub fn text(bytes: &[u8], max: usize) -> String {
+    let bytes = &*kubernetes::shown(bytes);
     let start = &bytes[..bytes.len().min(4 * max + 4)];
     let whole = match std::str::from_utf8(start) {
         Ok(text) => Some(text),

@@ -63,6 +63,9 @@ pub enum Noticed {
     },
     /// The source can't be opened. The text is the engine's reason.
     Refused(Source, Text),
+    /// The live cluster's recording has reached its limit, or its program no longer answers.
+    LiveFull,
+    LiveGone,
     /// A link can't be opened.
     Torn(Torn),
 }

@@ -20,7 +20,7 @@ use crate::{
 use engine::{
     base::Names,
     etcd::{mvcc::Store, raft::Raft, server::EtcdServer},
-    lab::script::commands::dump,
+    lab::{insight::kubernetes, script::commands::dump},
 };
 
 /// One block of the second view.
@@ -205,7 +205,7 @@ impl Source<'_> {
                 ]
             },
         );
-        vec![
+        let mut details = vec![
             Title(text.changes(&entry::text(&key, 48))),
             Table(vec![text.revision, text.version, text.value], changes.collect()),
             Title(text.first_keys(at)),
@@ -213,7 +213,26 @@ impl Source<'_> {
                 vec![text.key, text.value, text.create, text.modified, text.version],
                 keys.collect(),
             ),
-        ]
+        ];
+        details.splice(2..2, self.of_objects(store, at).into_iter().flatten());
+        details
+    }
+
+    /// Groups the keys below `/registry/` by kind and namespace. Returns `None` if there are none.
+    fn of_objects(&self, store: &Store, at: i64) -> Option<[Detail; 2]> {
+        let keys = store
+            .key_indices()
+            .filter(|(_, index)| at >= store.compact_revision() && index.get(at).is_some());
+        let places: Vec<[&str; 3]> = keys.filter_map(|(key, _)| kubernetes::place(key)).collect();
+        let row = |group: &[[&str; 3]]| {
+            let names: Vec<&str> = group.iter().take(ROWS).map(|[.., name]| *name).collect();
+            let shown = |text: &str| entry::text(text.as_bytes(), 60);
+            cells![shown(group[0][0]), shown(group[0][1]), group.len(), shown(&names.join(", "))]
+        };
+        let rows = places.chunk_by(|one, other| one[..2] == other[..2]).take(4 * ROWS).map(row);
+        let text = &self.words.storage;
+        (!places.is_empty())
+            .then(|| [Title(text.objects(at)), Table(text.object_columns.to_vec(), rows.collect())])
     }
 
     fn of_watchers(&self, server: &EtcdServer) -> Vec<Detail> {

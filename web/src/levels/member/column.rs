@@ -14,6 +14,7 @@ use crate::{
     text::{Span, Words},
     ui::{icon, send},
 };
+use engine::lab::insight::kubernetes;
 use engine::{
     base::Time,
     etcd::server::Request,
@@ -105,6 +106,7 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
         Own::TinySegments => text.tiny_segments,
         Own::ManyWrites => text.many_writes,
         Own::Cannot => text.cannot,
+        Own::Live => text.beside_live,
     });
     html! {
         <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}
@@ -230,7 +232,8 @@ fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
 /// During the story of a request, it's that request.
 pub fn suggestion(lab: &Lab, look: &Look) -> String {
     let followed = look.inside.story.as_ref().and_then(|open| open.story.focus.request.clone());
-    if let Some(request) = followed.filter(|request| !request.is_stream()) {
+    if let Some(request) = followed.filter(|it| !it.is_stream() && kubernetes::readable(it) == *it)
+    {
         return engine::lab::script::syntax::print::call(&engine::etcd::etcdctl::Call::new(
             request,
         ));

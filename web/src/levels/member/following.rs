@@ -166,7 +166,9 @@ pub fn take(msg: Msg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) -> Opt
             *terminal,
             &member.map_or(line.clone(), |id| format!("{} --endpoints={id}", line.trim())),
         );
-        if lab.timeline().cursor() == moment && begun_at(lab.timeline(), moment).is_some() {
+        if lab.is_live() {
+            lab.follow_sent();
+        } else if lab.timeline().cursor() == moment && begun_at(lab.timeline(), moment).is_some() {
             follow(moment, lab, look, on);
         }
         return None;
@@ -291,7 +293,7 @@ fn tick(ms: u32, on: &Callback<Msg>) -> Timeout {
 }
 
 /// Closes the story, and returns to the present of the visitor's own run.
-fn close(lab: &mut Lab, look: &mut Look) {
+pub fn close(lab: &mut Lab, look: &mut Look) {
     (look.follows, look.options.followed) = (false, None);
     (look.inside.timer, look.inside.shows_why) = (None, false);
     let Some(open) = look.inside.story.take().filter(|open| open.record_id == lab.record_id) else {
@@ -301,7 +303,9 @@ fn close(lab: &mut Lab, look: &mut Look) {
     if look.lessons.open.is_none() {
         lab.seek(lab.timeline().head());
     }
-    if open.resumes {
+    if open.resumes && lab.is_live() {
+        lab.go_live();
+    } else if open.resumes {
         lab.play();
     }
 }

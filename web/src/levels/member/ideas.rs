@@ -112,6 +112,8 @@ pub enum Own {
     ManyWrites,
     /// The visitor's cluster can't play it, for example because it has no leader.
     Cannot,
+    /// Real programs use the visitor's cluster.
+    Live,
 }
 
 /// Makes a story happen: in the visitor's cluster if that's possible, and else in one of its own. `member` is the one that is open.
@@ -119,7 +121,7 @@ pub fn make(lab: &mut Lab, idea: Idea, member: MachineId) -> Option<(Story, Opti
     let recipe = RECIPES.iter().find(|recipe| recipe.idea == idea)?;
     lab.come_back();
     lab.seek(lab.timeline().head());
-    if recipe.own.is_none() && is_plain(lab, recipe) {
+    if recipe.own.is_none() && !lab.is_live() && is_plain(lab, recipe) {
         // the run is deterministic, so a trial on a copy shows whether the story would work
         for delay in DELAYS {
             let mut trial = Lab::paused(lab.words, lab.timeline().clone());
@@ -129,6 +131,7 @@ pub fn make(lab: &mut Lab, idea: Idea, member: MachineId) -> Option<(Story, Opti
         }
     }
     let own = match recipe.own {
+        None if lab.is_live() => Own::Live,
         None => Own::Cannot,
         Some("") => Own::ManyWrites,
         Some(_) => Own::TinySegments,

@@ -169,7 +169,7 @@ pub fn headline(
     let situation = Situation { timeline, world, frame, marks, recalled, voters, running };
     let headline = match marks.last() {
         _ if frame.moment < frame.head => Headline::Past { later: frame.head - frame.moment },
-        _ if timeline.is_full() => Headline::Full { moments: frame.moment },
+        _ if timeline.is_out_of_room() => Headline::Full { moments: frame.moment },
         Some(Mark { moment, what: News::Violated(property) }) if *moment > excused => {
             Headline::Violated(*property)
         }

@@ -2,6 +2,7 @@
 //! started, and those that were removed.
 
 use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
+use engine::lab::insight::kubernetes;
 use engine::{
     base::{Index, MachineId, NodeId},
     etcd::server::{EtcdServer, Request, RequestOp, TxnRequest},
@@ -91,6 +92,7 @@ fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
 
 /// Returns the beginning of a key or a value.
 fn text(bytes: &[u8]) -> String {
+    let bytes = &*kubernetes::shown(bytes);
     match bytes.get(..60).filter(|_| bytes.len() > 60) {
         Some(first) => format!("{}…", String::from_utf8_lossy(first)),
         None if bytes.is_empty() => "\"\"".to_string(),

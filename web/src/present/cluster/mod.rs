@@ -11,11 +11,14 @@ pub mod path;
 use engine::{
     base::{MachineId, Name, Time, collections::small::SmallMap, order},
     etcd::{
-        etcdctl::{Call, humanize_bytes},
+        etcdctl::humanize_bytes,
         raft::message::Message,
         server::{Member, Response},
     },
-    lab::{insight::monitor::alarms, script::syntax::print},
+    lab::{
+        insight::{kubernetes, monitor::alarms},
+        script::syntax::print,
+    },
     sim::{
         Body, Client, Event, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer, World,
         timeline::Timeline,
@@ -162,13 +165,13 @@ fn request_line(client: &Client, waiting: &Outstanding) -> String {
     match running.and_then(|(_, running)| running.call()).filter(|call| call.task.is_some()) {
         // the endpoints are left out because the stage draws a line to the member that was asked
         Some(call) => print::call(&call.without_endpoints()),
-        None => print::call(&Call::new(waiting.request.clone())),
+        None => print::request(&waiting.request),
     }
 }
 
 /// Returns a short form of a response.
 fn answer(world: &World, outcome: &Outcome) -> Answer {
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    let text = |bytes: &[u8]| String::from_utf8_lossy(&kubernetes::shown(bytes)).into_owned();
     match outcome {
         Ok(Response::Put(put)) => Answer::Written { revision: put.header.revision },
         Ok(Response::DeleteRange(del)) => Answer::Deleted(del.deleted),

@@ -11,7 +11,6 @@ use engine::{
         order::{gather, sort_by_key},
     },
     etcd::{
-        etcdctl::Call,
         raft::{self, trace::Log},
         server::{self, trace::Apply},
     },
@@ -438,8 +437,7 @@ fn requests(timeline: &Timeline, spans: &Spans, peer: Peer, window: Window) -> V
 fn line_of(timeline: &Timeline, sent: &SentRequest) -> String {
     match timeline.acts().get(sent.act as usize).map(|act| &act.action) {
         Some(Action::Call { call, .. }) => print::call(call),
-        Some(Action::Request { request, .. }) => print::call(&Call::new(request.clone())),
-        _ => String::new(),
+        other => other.and_then(Action::request).map(print::request).unwrap_or_default(),
     }
 }
 

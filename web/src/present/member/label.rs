@@ -6,8 +6,9 @@ use engine::{
     etcd::{
         mvcc::store::Row,
         raft::Entry,
-        server::{EntryData, Request},
+        server::{EntryData, Request, RequestOp},
     },
+    lab::insight::kubernetes::Object,
 };
 
 /// What a cell says. Both lines are keys, values or etcd's own names, so they're the same in every language.
@@ -51,7 +52,15 @@ impl Label {
             Request::Put(put) => Label::new(&key(&put.key), value(&put.value)),
             Request::DeleteRange(delete) => Label::new("del", key(&delete.key)),
             Request::Range(range) => Label::new("get", key(&range.key)),
-            Request::Txn(_) => Label::new("txn", ""),
+            Request::Txn(txn) => {
+                let object = |op: &RequestOp| {
+                    if let RequestOp::Put(put) = op { Object::read(&put.value) } else { None }
+                };
+                Label::new(
+                    "txn",
+                    txn.success.iter().find_map(object).map(|it| it.kind).unwrap_or_default(),
+                )
+            }
             Request::Compact(compaction) => Label::new("compact", compaction.revision),
             Request::LeaseGrant(grant) => Label::new("lease", format!("{} s", grant.ttl)),
             Request::LeaseRevoke(revoke) => Label::new("revoke", lease(revoke.id)),
@@ -71,6 +80,9 @@ pub fn key(key: &[u8]) -> String {
 
 /// A value as text, or its size if it's too long to be recognised by its start.
 fn value(value: &[u8]) -> String {
+    if let Some(object) = Object::read(value) {
+        return object.kind;
+    }
     match value.len() {
         0..=VALUE_MAX => text(value, VALUE_MAX),
         bytes @ ..10_000 => format!("{bytes} B"),

@@ -1,0 +1,29 @@
+//! `etcdscope-cluster`: the engine at the speed of real time, with etcd's API on loopback, and the page that follows it.
+//!
+//! One thread runs the world ([`live`]), and another one the sockets ([`net`]). Every message of a real program becomes an action
+//! with a time, so the page can repeat the run, and its recording is an ordinary saved run.
+
+mod live;
+mod net;
+mod options;
+
+use options::Options;
+use std::process::ExitCode;
+
+fn main() -> ExitCode {
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    if args.iter().any(|arg| ["-h", "--help", "help"].contains(&arg.as_str())) {
+        println!("{}", options::help());
+        return ExitCode::SUCCESS;
+    }
+    let Err(error) = Options::parse(&args).and_then(serve) else { return ExitCode::SUCCESS };
+    eprintln!("error: {error}");
+    ExitCode::FAILURE
+}
+
+fn serve(options: Options) -> Result<(), String> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    let runtime = runtime.map_err(|error| format!("the program can't start: {error}"))?;
+    let cluster = live::start(options.scenario.clone(), options.record)?;
+    runtime.block_on(net::serve(cluster, &options))
+}

@@ -1,0 +1,142 @@
+//! The page follows a live cluster, which a real `etcdctl` uses.
+
+use e2e::{
+    Browser, Site,
+    browser::Answer,
+    lab::READY,
+    level::last_step,
+    story::{click, type_line},
+};
+use serde_json::Value;
+use std::{
+    env,
+    io::{BufRead, BufReader},
+    process::{Child, Command, Stdio},
+};
+
+/// The program, which ends with the test.
+struct Live {
+    process: Child,
+    endpoints: String,
+    page: String,
+}
+
+impl Drop for Live {
+    fn drop(&mut self) {
+        let _ = (self.process.kill(), self.process.wait());
+    }
+}
+
+fn program(variable: &str) -> Command {
+    Command::new(env::var_os(variable).expect("`cargo xtask test page` names the program"))
+}
+
+impl Live {
+    fn start(flags: &[&str]) -> Live {
+        let mut cluster = program("CLUSTER");
+        cluster.args(flags).args(["--port=0", "--page"]).arg(e2e::dist()).stdout(Stdio::piped());
+        let process = cluster.spawn().expect("it starts");
+        let mut live = Live { process, endpoints: String::new(), page: String::new() };
+        let lines = BufReader::new(live.process.stdout.as_mut().expect("it is piped")).lines();
+        let mut addresses =
+            lines.map_while(Result::ok).filter_map(|line| Some(line.split_once(' ')?.1.into()));
+        (live.endpoints, live.page) =
+            addresses.next().zip(addresses.next()).expect("it prints both");
+        live
+    }
+
+    /// Returns what a command prints.
+    fn etcdctl(&self, line: &str) -> String {
+        let mut etcdctl = program("ETCDCTL_3_5");
+        etcdctl.env_clear().args(["--command-timeout=30s", "--endpoints", &self.endpoints]);
+        let printed = etcdctl.args(line.split(' ')).output().expect("it starts");
+        String::from_utf8_lossy(&[printed.stdout, printed.stderr].concat()).into_owned()
+    }
+
+    async fn open(&self) -> Answer<Browser> {
+        let browser = Browser::start().await?;
+        browser.open(&self.page).await?;
+        says(&browser, ".notice.live", &self.endpoints.replace(',', ", ")).await?;
+        Ok(browser)
+    }
+}
+
+async fn says(browser: &Browser, selector: &str, words: &str) -> Answer {
+    let (selector, words) = (Value::from(selector), Value::from(words));
+    browser.until(&format!("[...document.querySelectorAll({selector})].some(it => it.textContent.includes({words}))")).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_static_page() -> Answer
+{
+    let live = Live::start(&[]);
+    let browser = live.open().await?;
+    assert_eq!(live.etcdctl("put color blue"), "OK\n");
+    says(&browser, "#terminal", "c2: put color blue").await?;
+    assert_eq!(browser.faults(e2e::sight::LEAST).await?, [""; 0]);
+    browser.assert_no_barriers("beside a live cluster").await?;
+    browser.shots("live").await?;
+
+    browser.eval(&format!("document.querySelector('{FOLLOW}').click()")).await?;
+    last_step(&browser).await?;
+    says(&browser, ".middle", "blue").await?;
+    says(&browser, ".notice.live", "recording").await?;
+    browser.shots("live-inside").await?;
+    let (moment, digest) = (
+        browser.eval("window.lab.state().moment").await?,
+        browser.eval("window.lab.digest()").await?,
+    );
+    browser.assert_only_asks(&live.page).await?;
+    browser.assert_quiet().await?;
+
+    // the program's own text, which the page had no part in
+    let recording = browser.eval("fetch('recording').then(answer => answer.text())").await?;
+    let site = Site::start();
+    e2e::lab::open_link(&browser, &site, recording.as_str().expect("it is a text")).await?;
+    browser.until(&format!("{READY} && window.lab.text().includes(' grpc c2 ')")).await?;
+    assert_eq!(
+        browser.eval(&format!("(window.lab.seek({moment}), window.lab.digest())")).await?,
+        digest
+    );
+    assert_eq!(browser.eval("!!document.querySelector('.notice.live')").await?, false);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_fault_in_the_page_reaches_real_clients_and_one_on_a_copy_does_not() -> Answer {
+    let live = Live::start(&["1"]);
+    let browser = live.open().await?;
+    let is_alive = |is: bool| format!("window.lab.state().members[0].alive === {is}");
+    type_line(&browser, "put a 1; crash n1").await?;
+    browser.until(&is_alive(false)).await?;
+    assert!(live.etcdctl("get a --command-timeout=1s").contains("connection refused"));
+    type_line(&browser, "restart n1").await?;
+    browser.until(&is_alive(true)).await?;
+    assert_eq!(live.etcdctl("get a"), "a\n1\n");
+
+    click(&browser, "Try things on a copy").await?;
+    type_line(&browser, "crash n1").await?;
+    browser.until(&is_alive(false)).await?;
+    assert_eq!(live.etcdctl("get a"), "a\n1\n");
+    click(&browser, "Show the live cluster").await?;
+    browser.until(&is_alive(true)).await?;
+    drop(live);
+    says(&browser, ".notice.bad", "no longer answers").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_page_says_when_the_recording_ends_and_the_cluster_goes_on() -> Answer {
+    let live = Live::start(&["--record=20000"]);
+    let browser = live.open().await?;
+    type_line(&browser, "load 1000/s put --for=5s").await?;
+    says(&browser, ".notice.bad", "The recording has reached its limit").await?;
+    assert_eq!(browser.eval("window.lab.state().head").await?, 20_000);
+    assert_eq!(live.etcdctl("put a 1"), "OK\n");
+    Ok(())
+}
+
+/// The link behind a request in the terminal.
+const FOLLOW: &str = "#terminal .line-moment[translate=yes]";

@@ -1,0 +1,135 @@
+//! The page's connection to the program that has served it, if that's `cargo xtask cluster`. It asks for the cluster's new actions
+//! several times a second, and posts the visitor's commands. `cluster/src/net/page.rs` has the other end.
+
+use super::App;
+use crate::{
+    app::msg::Msg,
+    browser::{address, dom, loaded},
+    lab::Lab,
+    lesson,
+    levels::member::following,
+    present::notice::{Notice, Noticed},
+};
+use engine::lab::script::share;
+use gloo_timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+
+/// What happens between the page and a live cluster.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LiveMsg {
+    /// Show the live cluster's present, also in place of another run.
+    Join,
+    /// Keep its recording as an ordinary run.
+    Leave,
+    /// It's time to ask for more.
+    Ask,
+    /// The answer about the actions after so many, or `None` if none came. Without a number, it's for [`LiveMsg::Join`].
+    Fed(Option<usize>, Option<String>),
+    /// The answer to the command with this number.
+    Ran(u32, Result<(), String>),
+}
+
+/// The live cluster.
+#[derive(Default)]
+pub struct Link {
+    /// Which run of the program it is, and the addresses of its members.
+    run: String,
+    pub endpoints: String,
+    /// Why nothing more will be fed.
+    end: Option<Noticed>,
+    timer: Option<Timeout>,
+    is_asking: bool,
+}
+
+impl App {
+    /// Looks whether there's a live cluster, and joins it unless the address leads somewhere else.
+    pub(super) fn find_live(&mut self) {
+        self.live = dom::find("meta[name=live]").map(|_| Link::default());
+        if self.live.is_some() && address::fragment().is_empty() {
+            self.on.emit(Msg::Live(LiveMsg::Join));
+        }
+    }
+
+    pub(super) fn change_live(&mut self, msg: LiveMsg, lab: &mut Lab) -> Option<()> {
+        let link = self.live.as_mut()?;
+        match msg {
+            LiveMsg::Join if lab.is_live() => {
+                following::close(lab, &mut self.look);
+                lab.go_live();
+            }
+            LiveMsg::Join => self.ask_live(None),
+            LiveMsg::Leave => lab.leave_live(),
+            LiveMsg::Ask => {
+                link.timer = None;
+                self.ask_live(Some(lab.timeline().fed()?));
+            }
+            LiveMsg::Ran(number, answer) => lab.ran_live(number, answer),
+            LiveMsg::Fed(from, text) => {
+                link.is_asking = false;
+                let fed = text.as_deref().and_then(|text| {
+                    let (state, rest) = text.lines().next()?.split_once(' ')?;
+                    Some((state, rest.split_once(' ')?, share::from_text(text).ok()?))
+                });
+                match fed.filter(|(_, (run, _), _)| from.is_none() || *run == link.run) {
+                    Some((state, (run, endpoints), part))
+                        if from.is_none() || from == lab.timeline().fed() =>
+                    {
+                        (link.run, link.endpoints) = (run.into(), endpoints.into());
+                        link.end = (state == "full").then_some(Noticed::LiveFull);
+                        if from.is_some() {
+                            lab.feed(part);
+                        } else {
+                            lesson::close(lab, &mut self.look);
+                            (self.look.tour, self.look.notice) = (None, None);
+                            lab.join(part);
+                        }
+                    }
+                    // the visitor has opened another run meanwhile
+                    Some(_) => {}
+                    None if lab.is_live() => link.end = Some(Noticed::LiveGone),
+                    None => self.look.notice = Some(Notice { what: Noticed::LiveGone, bad: true }),
+                }
+            }
+        }
+        Some(())
+    }
+
+    fn ask_live(&mut self, from: Option<usize>) {
+        self.live.iter_mut().for_each(|link| link.is_asking = true);
+        let on = self.on.clone();
+        spawn_local(async move {
+            let text = loaded::fetched(&format!("live?{}", from.unwrap_or(0)), None).await.ok();
+            on.emit(Msg::Live(LiveMsg::Fed(from, text)));
+        });
+    }
+
+    /// Posts the visitor's commands, and asks for more actions soon. Once the last of them has been shown, the run is an ordinary one.
+    pub(super) fn keep_up_with_live(&mut self) -> Option<()> {
+        let (link, mut lab) = (self.live.as_mut()?, self.lab.borrow_mut());
+        for (number, line) in std::mem::take(&mut lab.live.outbox) {
+            let on = self.on.clone();
+            spawn_local(async move {
+                let answer = loaded::fetched("begin", Some(&line)).await.map(drop);
+                on.emit(Msg::Live(LiveMsg::Ran(number, answer)));
+                on.emit(Msg::Live(LiveMsg::Ask));
+            });
+        }
+        if let Some(moment) = lab.live.to_follow.take() {
+            following::follow(moment, &mut lab, &mut self.look, &self.on);
+        }
+        lab.timeline().fed()?;
+        if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
+            lab.leave_live();
+            self.look.notice = Some(Notice { what, bad: true });
+        } else if link.end.is_none() && !link.is_asking {
+            let on = self.on.clone();
+            link.timer.get_or_insert_with(|| {
+                Timeout::new(ASK_MS, move || on.emit(Msg::Live(LiveMsg::Ask)))
+            });
+        }
+        Some(())
+    }
+}
+
+/// The pause between two questions to the live cluster.
+const ASK_MS: u32 = 100;

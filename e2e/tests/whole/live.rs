@@ -4,7 +4,7 @@ use e2e::{
     Browser, Site,
     browser::Answer,
     lab::READY,
-    level::last_step,
+    level::{last_step, tap},
     story::{click, type_line},
 };
 use serde_json::Value;
@@ -78,7 +78,8 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
     browser.assert_no_barriers("beside a live cluster").await?;
     browser.shots("live").await?;
 
-    browser.eval(&format!("document.querySelector('{FOLLOW}').click()")).await?;
+    browser.until(&format!("document.querySelector('{FOLLOW}').checkVisibility()")).await?;
+    tap(&browser, FOLLOW).await?;
     last_step(&browser).await?;
     says(&browser, ".middle", "blue").await?;
     says(&browser, ".notice.live", "recording").await?;

@@ -162,7 +162,12 @@ impl Lab {
         let old = self.replace(timeline, playing);
         (self.lent, self.in_lesson) = (true, true);
         for line in lines {
-            self.scrollback.push(LineKind::Echo, line.as_str(), None);
+            // a real program's message is only bytes
+            let real =
+                line.starts_with("grpc ").then(|| script::parse(line).ok()??.actions().pop());
+            let line =
+                real.flatten().map_or(line.clone(), |it| script::syntax::print::readable(&it));
+            self.scrollback.push(LineKind::Echo, line, None);
         }
         old
     }

@@ -60,7 +60,7 @@ pub fn draw(
     let twin = view.twin.as_ref().filter(|_| at_cluster);
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
-            has_prompt.then_some("has-prompt"),
+            has_prompt.then_some("has-prompt"), view.live.as_ref().map(|_| "beside-live"),
             tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
             { header(view, tools, on) }
             <div class="notices" aria-live="polite">

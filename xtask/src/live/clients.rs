@@ -178,6 +178,7 @@ fn aetcd(side: Side) -> Outcome<Score> {
     tests.args([
         "-m",
         "pytest",
+        "-pno:cacheprovider",
         "--no-cov",
         "-q",
         "-rA",
@@ -290,7 +291,9 @@ fn examples() -> Outcome {
     run("the example in Go", releases::go(&folder).args(["test", "-count=1", "."]))?;
     run(
         "the example in Python",
-        python().args(["-m", "pytest", "-q"]).arg(folder.join("test_example.py")),
+        python()
+            .args(["-m", "pytest", "-p", "no:cacheprovider", "-q"])
+            .arg(folder.join("test_example.py")),
     )
 }
 

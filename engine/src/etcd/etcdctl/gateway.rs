@@ -140,7 +140,11 @@ pub fn answer(
         (_, Request::LeaseKeepAlive(_) | Request::Watch(_) | Request::Snapshot(_)) => {
             streamed(request, answer, release)
         }
-        (Ok(answer), _) => response(answer),
+        (Ok(response), _) => {
+            let mut body = String::new();
+            response.each_part(request, &mut |it| body += &json(it));
+            (200, body)
+        }
         (Err(error), Request::Health(probe)) => probe.failed(error, release),
         (Err(failed), _) => error(failed, release),
     }
@@ -237,12 +241,6 @@ fn set(message: &mut dyn Message, number: u32, json: &Json) -> Result<(), &'stat
         message.field_mut(number).map(|(name, field)| field.take(name, Value::Bytes(&bytes)));
     }
     Ok(())
-}
-
-/// Returns the answer for a response.
-fn response(response: &Response) -> Answer {
-    let has_no_header = matches!(response, Response::Defragment(_) | Response::MoveLeader(_));
-    (200, if has_no_header { "{}".into() } else { json(response.message()) })
 }
 
 /// Returns an answer on a stream: a line for each result, or one with an error.

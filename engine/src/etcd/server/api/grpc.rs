@@ -1,7 +1,7 @@
 //! Requests and responses as the bytes that gRPC carries, for real programs.
 //!
-//! Most messages are on the wire as [`messages`](super::messages) declares them. Three differ: a message on a watch stream is one of
-//! several kinds, and a snapshot and a streamed range come in parts.
+//! Most messages are on the wire as [`messages`](super::messages) declares them. A few differ: a message on a watch stream is one of
+//! several kinds, a snapshot and a streamed range come in parts, and two responses have no header.
 
 use super::{
     messages::*,
@@ -108,6 +108,8 @@ impl Response {
                     version: version.clone(),
                 });
             }
+        } else if matches!(self, Response::Defragment(_) | Response::MoveLeader(_)) {
+            show(&Empty {});
         } else {
             show(self.message());
         }
@@ -146,6 +148,9 @@ messages! {
 
     /// `WatchProgressRequest`
     pub struct WatchProgress {}
+
+    /// A response that has nothing but a header, which etcd doesn't fill in.
+    pub struct Empty {}
 
     /// One chunk of a streamed range.
     pub struct RangeStreamResponse {
@@ -207,6 +212,16 @@ mod tests {
         assert_eq!(says(b"\x1a\x00"), Some(vec![WatchSay::Progress]));
         assert_eq!(says(b"\x22\x00"), Some(vec![]));
         assert_eq!(read("Watch", b"\x0a\x06\x0a"), Err(WireError::UnexpectedEof));
+    }
+
+    #[test]
+    fn the_answer_to_a_defragmentation_has_no_header() {
+        let response = Response::Defragment(DefragmentResponse { header: ResponseHeader::at(7) });
+        let mut parts = Vec::new();
+        response.each_part(&Request::Defragment(DefragmentRequest {}), &mut |it| {
+            parts.push(message::size(it))
+        });
+        assert_eq!(parts, [0]);
     }
 
     #[test]

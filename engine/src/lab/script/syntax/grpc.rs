@@ -67,3 +67,39 @@ pub(super) fn line(client: ClientId, relayed: &Relayed) -> String {
     let head = format!("grpc c{client} {member} {method}");
     words.into_iter().flatten().fold(head, |line, word| line + " " + &word)
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        lab::script::{parse, run_line},
+        sim::{ClientError, Scenario, timeline::Timeline},
+    };
+
+    #[test]
+    fn a_message_prints_as_it_was_read() {
+        for line in [
+            "grpc c2 n1 Put CgFhEgEx --timeout=4999.871ms --token='a b.7'",
+            "grpc c9 n3 Watch GgA= --require-leader --stream=4",
+            "grpc c2 n1 Status",
+        ] {
+            assert_eq!(parse(line).map(|it| it.map(|it| it.to_string())), Ok(Some(line.into())));
+        }
+        for line in ["grpc c2 n1 Pat", "grpc c2 n1 Put CgVh", "grpc c2 n1 Put *", "grpc c2 n1"] {
+            assert!(parse(line).is_err(), "{line}");
+        }
+    }
+
+    #[test]
+    fn a_real_request_is_sent_once_and_only_continues_its_own_stream() {
+        let mut timeline = Timeline::new(Scenario::new(3, 7));
+        let lines = "run until leader; run 1s; crash n3; grpc c2 n3 Range CgFh; grpc c2 n1 Watch CgMKAWE=; \
+            grpc c2 n2 Watch CgMKAWE=; run 1s; cancel c2 3; put a 1; run 1s";
+        assert!(run_line(&mut timeline, lines).ok);
+        assert_eq!(timeline.outcome(2, 1), Some(&Err(ClientError::ConnectionLost)));
+        let open = timeline.world().client(2).into_iter().flat_map(|it| it.requests.values());
+        assert_eq!(open.map(|it| (it.id, it.stream.got())).collect::<Vec<_>>(), [(2, 2)]);
+        let mut goes_on = |line: &str| run_line(&mut timeline, &format!("grpc c2 n1 {line}")).ok;
+        let lines = ["Watch GgA= --stream=2", "Watch GgA= --stream=3", "Put CgFh --stream=2"];
+        assert_eq!(lines.map(&mut goes_on), [true, false, false]);
+    }
+}

@@ -139,5 +139,23 @@ async fn the_page_says_when_the_recording_ends_and_the_cluster_goes_on() -> Answ
     Ok(())
 }
 
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn keys_of_kubernetes_are_grouped_by_kind_and_namespace() -> Answer {
+    let (_site, browser) = e2e::lab::led(1, 7).await?;
+    let value = r#"'{"apiVersion":"a.io/v1","kind":"Cat","metadata":{"name":"tom"}}'"#;
+    for key in ["pods/web/a", "pods/web/b", "pods/shop/c", "a.io/cats/home/tom"] {
+        e2e::lab::run(&browser, &format!("put /registry/{key} {value}")).await?;
+    }
+    e2e::level::show(&browser, "key-index").await?;
+    tap(&browser, "#close-up-form").await?;
+    for row in
+        ["podsweb2a, b", "podsshop1c", "a.io/catshome1tom", "/registry/a.io/cats/home/tomCat/tom"]
+    {
+        says(&browser, ".details tr", row).await?;
+    }
+    Ok(())
+}
+
 /// The link behind a request in the terminal.
 const FOLLOW: &str = "#terminal .line-moment[translate=yes]";

@@ -224,6 +224,8 @@ impl Component for App {
             Then::Redraw => self.redraw(),
             Then::Wake | Then::Keep => self.wake(),
         }
+        // closing a story may have brought the live cluster back
+        self.keep_up_with_live();
         self.save_changes();
         self.fade();
         // load the words once each time that something opens; visitors who are offline see a notice and can try again

@@ -21,10 +21,12 @@ use std::{
 /// The name of each test, and whether it has passed.
 pub type Score = BTreeMap<String, bool>;
 
+type Step = fn() -> Outcome;
+
 /// A group of tests.
 struct Suite {
     name: &'static str,
-    install: fn() -> Outcome,
+    install: Step,
     score: fn(Side) -> Outcome<Score>,
 }
 
@@ -36,8 +38,7 @@ const SUITES: [Suite; 4] = [
 ];
 
 /// Checks that aren't a comparison of tests. `memory` takes twelve minutes, so it only runs if it's named.
-const OTHERS: [(&str, fn() -> Outcome); 3] =
-    [("examples", examples), ("speed", speed), ("memory", memory)];
+const OTHERS: [(&str, Step); 3] = [("examples", examples), ("speed", speed), ("memory", memory)];
 
 /// The tests of etcd's services `Lock` and `Election`, which the live cluster leaves out.
 const LEFT_OUT: [&str; 2] = ["test_lock", "test_election"];
@@ -60,7 +61,8 @@ pub fn check(names: &[String]) -> Outcome {
         for folder in [tools(), servers::folder()] {
             fs::create_dir_all(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
         }
-        (etcd::three_five()?, super::program()?);
+        etcd::three_five()?;
+        super::program()?;
         suites().try_for_each(|suite| (suite.install)())?;
         is_chosen("examples").then(install_aetcd).transpose()?;
         OTHERS.iter().any(|(name, _)| is_chosen(name)).then(install_programs).transpose()?;

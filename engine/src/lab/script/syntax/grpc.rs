@@ -78,7 +78,7 @@ mod tests {
     #[test]
     fn a_message_prints_as_it_was_read() {
         for line in [
-            "grpc c2 n1 Put CgFhEgEx --timeout=4999.871ms --token='a b.7'",
+            "grpc c2 n1 Put CgFhEgEx --timeout=4999.871ms --token=\"a b.7\"",
             "grpc c9 n3 Watch GgA= --require-leader --stream=4",
             "grpc c2 n1 Status",
         ] {

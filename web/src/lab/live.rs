@@ -43,6 +43,18 @@ struct Sent {
     is_followed: bool,
 }
 
+impl Live {
+    /// Opens the story of the command that was sent last, once it has come back.
+    pub fn follow_last(&mut self) {
+        self.sent.last_mut().into_iter().for_each(|sent| sent.is_followed = true);
+    }
+}
+
+/// Returns true if only the live cluster can run a command, because it acts or lets time pass.
+pub(super) fn takes(command: &Command) -> bool {
+    command.is_action() || is_run(command)
+}
+
 impl Lab {
     /// Returns true while the timeline follows a live cluster.
     pub fn is_live(&self) -> bool {
@@ -77,16 +89,6 @@ impl Lab {
         for Sent { next, block, .. } in std::mem::take(&mut self.live.sent) {
             self.give_up(next.then, block);
         }
-    }
-
-    /// Opens the story of the command that was sent last, once it has come back.
-    pub fn follow_sent(&mut self) {
-        self.live.sent.last_mut().into_iter().for_each(|sent| sent.is_followed = true);
-    }
-
-    /// Returns true if a command is for the live cluster, because it acts or lets time pass.
-    pub(super) fn is_for_live(&self, command: &Command) -> bool {
-        self.is_live() && (command.is_action() || is_run(command))
     }
 
     /// Sends a command to the live cluster. The commands behind it start when it has come back.

@@ -344,7 +344,7 @@ impl Lab {
                 self.replace(Timeline::new(scenario), self.playback.playing);
                 Output { ok: true, ..Output::default() }
             }
-            Some(command) if self.is_for_live(&command) => {
+            Some(command) if self.is_live() && live::takes(&command) => {
                 let (line, then) = (command.to_string(), Typed::default());
                 self.send_live(NextCommand { command, line, typed: true, then }, block);
                 Output { ok: true, ..Output::default() }
@@ -381,7 +381,7 @@ impl Lab {
             self.printer().deliver(&refusal, block, then.job.as_mut());
             return Some(then);
         }
-        if self.is_for_live(&command) {
+        if self.is_live() && live::takes(&command) {
             self.send_live(NextCommand { command, line, typed, then }, block);
             return None;
         }

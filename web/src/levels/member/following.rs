@@ -167,7 +167,7 @@ pub fn take(msg: Msg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) -> Opt
             &member.map_or(line.clone(), |id| format!("{} --endpoints={id}", line.trim())),
         );
         if lab.is_live() {
-            lab.follow_sent();
+            lab.live.follow_last();
         } else if lab.timeline().cursor() == moment && begun_at(lab.timeline(), moment).is_some() {
             follow(moment, lab, look, on);
         }

@@ -87,7 +87,7 @@ fn news_of_decision(&Trace { member, ref what, .. }: &Trace) -> Option<News> {
 }
 
 fn news(action: &Action) -> News {
-    let line = script::syntax::print::action(action);
+    let line = script::syntax::print::readable(action);
     match action.meaning() {
         Meaning::Crash(member) => News::Crashed { member },
         Meaning::Restart(member) => News::Restarted { member },

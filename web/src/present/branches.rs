@@ -26,7 +26,7 @@ impl RunName {
             branch
                 .origin
                 .as_ref()
-                .map(|(_, act)| print::action(&act.action).chars().take(NAME_MAX).collect()),
+                .map(|(_, act)| print::readable(&act.action).chars().take(NAME_MAX).collect()),
         )
     }
 }

@@ -40,7 +40,7 @@ impl Words {
             Event::Wake { client: id, .. } => text.wake(&client(id)),
             Event::Dial { client: id, member } => text.dial(&client(id), member),
             Event::Act { .. } => {
-                let command = happened.action.as_ref().map(print::action).unwrap_or_default();
+                let command = happened.action.as_ref().map(print::readable).unwrap_or_default();
                 text.act(&entry::short(&command, COMMAND_MAX))
             }
         }

@@ -20,7 +20,8 @@ impl Timeline {
     pub fn feed(&mut self, acts: Vec<Act>, head: MomentId) {
         let feed = self.feed.get_or_insert_default();
         feed.acts.extend(acts);
-        feed.head = head;
+        // an older answer may arrive after a newer one
+        feed.head = feed.head.max(head);
     }
 
     /// Returns how many actions were fed, or `None` if the timeline follows no other world.
@@ -82,6 +83,7 @@ mod tests {
         assert_eq!((here.head(), here.full()), (second.moment - 1, Some(ActionError::NotYet)));
         here.seek(3);
         here.feed(vec![second], other.head());
+        here.feed(Vec::new(), 3);
         assert_eq!(here.fed(), Some(2));
         here.advance(Time::from_ms(9_000));
         assert_eq!((here.moments(), here.digest()), (other.moments(), other.digest()));

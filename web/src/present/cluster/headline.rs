@@ -259,7 +259,7 @@ impl Situation<'_> {
                     let sent = self.timeline.moment(act.moment).map(|it| it.event.request());
                     request.is_some() && sent == Some(request)
                 });
-                Some(Headline::Dropped { member, yours: act.map(|it| print::action(&it.action)) })
+                Some(Headline::Dropped { member, yours: act.map(|it| print::readable(&it.action)) })
             });
         }
         let is_first = self.elections() == 1 && self.running.len() == self.voters.len();

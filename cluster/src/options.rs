@@ -43,7 +43,7 @@ it ends, and it only listens on 127.0.0.1.
   --port=N         the port of n1, which the others follow ({PORT}); 0 takes free ports
   --page-port=N    the port of the page ({PAGE_PORT}, or a free one with --port=0)
   --page=FOLDER    the page, as `cargo xtask dist` builds it (dist/ of the source)
-  --record=N       how many moments the page can follow ({RECORD}); the cluster goes on afterwards
+  --record=N       how many moments the page can follow ({RECORD}); the cluster keeps serving afterwards
 
 To cause a fault, use the page, or send the lab's commands from a script:
 

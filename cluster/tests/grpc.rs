@@ -77,7 +77,7 @@ async fn a_bad_call_is_refused_in_the_words_of_etcd() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
-async fn a_stream_that_is_never_read_ends_and_the_cluster_goes_on() {
+async fn a_stream_that_is_never_read_ends_and_the_cluster_keeps_serving() {
     let cluster = Cluster::start("1 --record=0");
     let member = &cluster.members[0];
     let watchers =

@@ -216,7 +216,7 @@ impl Calls {
 }
 
 impl Open {
-    /// Returns true if a stream of renewals has nothing left to answer. A watch goes on when its client sends no more.
+    /// Returns true if a stream of renewals has nothing left to answer. A watch stays open after its last message.
     fn is_done(&self) -> bool {
         let renews = matches!(self.request, Some((_, Request::LeaseKeepAlive(_))));
         renews && self.is_half_closed && self.received >= self.sent

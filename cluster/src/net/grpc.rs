@@ -66,7 +66,7 @@ fn unknown(path: &str) -> Status {
     })
 }
 
-/// Reads a value such as `4999871u`. The lab has no timeout of more than an hour, so the client keeps such a one alone.
+/// Reads a value such as `4999871u`. The lab has no timeout of more than an hour, so only the client enforces a longer one.
 fn timeout(text: &str) -> Option<Time> {
     let (count, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
     let units = [

@@ -1,5 +1,5 @@
 //! Keeps other web pages out. Any page that's open in a browser can send requests to 127.0.0.1, but the browser says where they
-//! come from. Programs say nothing of the kind.
+//! come from. Programs don't send these headers.
 
 use hyper::HeaderMap;
 

@@ -85,7 +85,7 @@ impl Members {
     async fn serve(self, mut stream: TcpStream, member: MachineId, incarnation: u32) -> Option<()> {
         let Ok(_room) = self.served.try_acquire() else {
             let _room = self.refused.try_acquire().ok()?;
-            return timeout(REFUSAL_TIME, speak(&mut stream, None, incarnation))
+            return timeout(REFUSAL_TIME, serve_http(&mut stream, None, incarnation))
                 .await
                 .ok()
                 .map(drop);
@@ -94,7 +94,7 @@ impl Members {
         let programs = self.programs.clone();
         let program = tokio::task::spawn_blocking(move || programs.find(from, to)).await.ok()?;
         let caller = Caller { cluster: self.cluster.clone(), client: program.client, member };
-        if speak(&mut stream, Some(caller), incarnation).await == State::Reset {
+        if serve_http(&mut stream, Some(caller), incarnation).await == State::Reset {
             stream.set_zero_linger().ok()?;
         }
         Some(())
@@ -102,7 +102,7 @@ impl Members {
 }
 
 /// Serves a connection until it ends, and returns its last state. Without a caller, every request is refused.
-async fn speak(stream: &mut TcpStream, caller: Option<Caller>, incarnation: u32) -> State {
+async fn serve_http(stream: &mut TcpStream, caller: Option<Caller>, incarnation: u32) -> State {
     let gate = Gate { caller: caller.clone(), incarnation };
     let mut is_http2 = false;
     let first = async { is_http2 = begins_as_http2(stream).await };
@@ -143,7 +143,7 @@ struct Gate {
 }
 
 impl Gate {
-    /// Lets `work` go on while the link works, until it's done or the member's process has ended.
+    /// Polls `work` while the link works, until it's done or the member's process has ended.
     async fn pass<W: Future>(&self, mut work: Pin<&mut W>, close: impl Fn(Pin<&mut W>)) -> State {
         let Some(Caller { cluster, client, member }) = &self.caller else {
             work.await;

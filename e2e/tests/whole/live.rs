@@ -129,7 +129,7 @@ async fn a_fault_in_the_page_reaches_real_clients_and_one_on_a_copy_does_not() -
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_page_says_when_the_recording_ends_and_the_cluster_goes_on() -> Answer {
+async fn the_page_says_when_the_recording_ends_and_the_cluster_keeps_serving() -> Answer {
     let live = Live::start(&["--record=20000"]);
     let browser = live.open().await?;
     type_line(&browser, "load 1000/s put --for=5s").await?;

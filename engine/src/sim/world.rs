@@ -156,7 +156,7 @@ impl World {
 
     pub(super) fn end_moment(&mut self, cause: MomentId, event: Event) -> Moment {
         peers::trace_changes(self);
-        // a live cluster under load gets this far in a few hours
+        // a live cluster under load uses up 32 bits within a day
         self.moment = self.moment.wrapping_add(1);
         // allocates the exact size, and keeps the list's capacity for the next moment
         let traces = self.traces.list.drain(..).collect();

@@ -117,7 +117,7 @@ impl Lab {
 
     /// Looks at the actions that were recorded since the last time. The visitor's own ones end their commands, and the newest of
     /// the others appear in the terminal, from where they can be followed.
-    pub(super) fn see_live(&mut self) {
+    pub(super) fn read_new_actions(&mut self) {
         let (acts, cursor) = (self.timeline.acts(), self.timeline.cursor());
         let first = acts.partition_point(|act| act.moment <= self.live.seen);
         let new = acts.iter().enumerate().skip(first).take_while(|(_, act)| act.moment <= cursor);
@@ -153,14 +153,14 @@ impl Lab {
         self.live.to_follow = (is_followed && has_story).then_some(moment);
         let started = match (self.timeline.moment(moment)?.event.request(), &next.command) {
             (Some((client, number)), Command::Call { call, .. }) => {
-                script::run::begun(&self.timeline, client, number, call.ignored.clone())
+                script::run::command_state(&self.timeline, client, number, call.ignored.clone())
             }
             (Some((client, number)), Command::Load { .. }) => {
-                script::run::begun(&self.timeline, client, number, Vec::new())
+                script::run::command_state(&self.timeline, client, number, Vec::new())
             }
             _ => Started::Done(Output { ok: true, ..Output::default() }),
         };
-        self.has_started(started, next, block)
+        self.print_or_wait(started, next, block)
     }
 }
 

@@ -162,7 +162,7 @@ impl Lab {
         let old = self.replace(timeline, playing);
         (self.lent, self.in_lesson) = (true, true);
         for line in lines {
-            // a real program's message is only bytes
+            // `grpc` has its message in base64, so show the command that it stands for
             let real =
                 line.starts_with("grpc ").then(|| script::parse(line).ok()??.actions().pop());
             let line =
@@ -220,7 +220,7 @@ impl Lab {
             self.news = Some(mark.what.clone());
         }
         if self.is_live() {
-            self.see_live();
+            self.read_new_actions();
         }
         if cursor < before {
             return self.settle(|_, _| true);
@@ -389,11 +389,16 @@ impl Lab {
         let started = self.watched(block, &command, |session, timeline| {
             script::run::start_in(session, timeline, &command)
         });
-        self.has_started(started, NextCommand { command, line, typed, then }, block)
+        self.print_or_wait(started, NextCommand { command, line, typed, then }, block)
     }
 
     /// Prints a command's output, or begins to wait for it. Returns the commands that may start now.
-    fn has_started(&mut self, started: Started, next: NextCommand, block: Block) -> Option<Typed> {
+    fn print_or_wait(
+        &mut self,
+        started: Started,
+        next: NextCommand,
+        block: Block,
+    ) -> Option<Typed> {
         let NextCommand { command, line, typed, mut then } = next;
         match started {
             Started::Done(output) => {

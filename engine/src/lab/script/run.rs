@@ -241,14 +241,14 @@ fn start_command(
 ) -> Started {
     match timeline.act(action) {
         Ok(Acted { request, .. }) => {
-            begun(timeline, client, request.expect("a command has its number"), ignored)
+            command_state(timeline, client, request.expect("a command has its number"), ignored)
         }
         Err(error) => Started::Done(Output::failed(error)),
     }
 }
 
 /// Returns the state of a client's command whose action has happened. `ignored` are its flags that have no effect here.
-pub fn begun(
+pub fn command_state(
     timeline: &Timeline,
     client: ClientId,
     command: RequestId,

@@ -61,7 +61,7 @@ decisions! {
         RecordIsFull { moments: MomentId } =
             text!("the recording is full, with {} moments. Go back in time and continue from there, or start again with \
                 `cluster 3`", moments),
-        NotYet = text!("the live cluster hasn't come that far yet"),
+        NotYet = text!("the live cluster hasn't reached that point yet"),
     }
 }
 

@@ -125,7 +125,7 @@ words! {
         tiny_segments: "This story needs tiny segments and frequent snapshots, so it has its own cluster.";
         many_writes: "This story needs hundreds of writes, so it has its own cluster.";
         cannot: "Your cluster can’t play this story as it is now, so the story has its own.";
-        beside_live: "Your programs use the live cluster, so the story has its own.";
+        beside_live: "Your programs are using the live cluster, so this story has its own.";
         comes_back: "Your run comes back when you close it.";
     }
 }

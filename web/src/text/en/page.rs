@@ -118,12 +118,12 @@ words! {
         to_start: "To the start";
         begin_anew: "New cluster";
         live(endpoints: &str): "Live. Your programs can connect to {endpoints}.";
-        live_behind: "You’re looking at the recording. The live cluster goes on, and your commands go there.";
+        live_behind: "You’re looking at the recording. The live cluster keeps running, and your commands go to it.";
         live_now: "Back to now";
         live_left: "This isn’t the live cluster. What you do here doesn’t reach your programs.";
         live_join: "Show the live cluster";
         live_leave: "Try things on a copy";
-        live_leave_hint: "Keeps the recording as a run of your own. You can then act in its past.";
+        live_leave_hint: "Makes a copy of the recording, so you can go back and change what happens.";
         live_full: "The recording has reached its limit and ends here. The cluster keeps serving your programs.";
         live_gone: "The live cluster no longer answers. Start it again with cargo xtask cluster.";
         stop_opening: "Stop here";

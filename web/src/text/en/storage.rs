@@ -16,7 +16,7 @@ words! {
         version: "version";
         tombstone: "tombstone";
         changes(key: &str): "The changes of {key}";
-        objects(revision: i64): "The objects of Kubernetes at revision {revision}";
+        objects(revision: i64): "Kubernetes objects at revision {revision}";
         object_columns: ["kind", "namespace", "objects", "names"];
         first_keys(revision: i64): "The first keys at revision {revision}";
         keys(from: usize, to: usize, total: usize): "keys {from}–{to} of {total}";

@@ -37,7 +37,7 @@ impl GrpcMessage {
         let mut request = empty;
         message::merge(request.message_mut(), bytes)?;
         if let Request::Watch(watch) = &mut request {
-            let says = message::decode::<WatchUnion>(bytes)?.say().into_iter().collect();
+            let says = message::decode::<WatchUnion>(bytes)?.into_message().into_iter().collect();
             *watch = WatchRequest { says, require_leader: needs_leader };
         }
         if let Request::LeaseKeepAlive(renewal) = &mut request {
@@ -167,7 +167,7 @@ messages! {
 
 impl WatchUnion {
     /// Returns `None` for a kind that etcd doesn't know. It ignores such a message.
-    fn say(self) -> Option<WatchSay> {
+    fn into_message(self) -> Option<WatchSay> {
         let create = self.create_request.map(|it| {
             WatchSay::Create(WatchCreateRequest {
                 key: it.key,

@@ -94,7 +94,7 @@ impl Monitor {
         }
     }
 
-    /// Reads the next moment of a world that nobody records. `caused_at` is the time of its cause.
+    /// Reads the next moment of a world that isn't recorded. `caused_at` is the time of its cause.
     pub fn read_moment(
         &mut self,
         world: &World,

@@ -38,9 +38,11 @@ impl<T> Sink<T> {
 
     /// Takes all reasons of another sink. The other sink keeps its memory for the next ones.
     pub fn give<U: Into<T>>(&mut self, from: &mut Sink<U>) {
-        let all = from.list.drain(..);
-        if self.on {
-            self.list.extend(all.map(Into::into));
+        if !from.list.is_empty() {
+            let all = from.list.drain(..);
+            if self.on {
+                self.list.extend(all.map(Into::into));
+            }
         }
     }
 }

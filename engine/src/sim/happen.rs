@@ -38,19 +38,19 @@ impl World {
         Some(Event::Tick { member })
     }
 
-    pub(super) fn arrive(&mut self, packet: Packet) -> Option<Event> {
+    pub(super) fn arrive(&mut self, packet: Box<Packet>) -> Option<Event> {
         let (id, from, to, kind) = (packet.id, packet.from, packet.to, packet.kind());
         if self.network.keeps_back(&packet) {
-            self.network.held.push(packet);
+            self.network.held.push(*packet);
             return None;
         }
         let why = self.why_lost(&packet);
         if let Some(why) = why {
-            self.lost(packet, why);
+            self.lost(*packet, why);
             self.process_held_messages(to);
             return Some(Event::Lost { packet: id, from, to, kind, why });
         }
-        self.deliver(packet);
+        self.deliver(*packet);
         Some(Event::Deliver { packet: id, from, to, kind })
     }
 
@@ -235,7 +235,7 @@ impl World {
         incarnation: u32,
         token: TimerToken,
     ) -> Option<Event> {
-        self.running(member, incarnation)?.timers.remove(&token);
+        self.running(member, incarnation)?.take_timer(token);
         self.input(member, Input::Timer(token));
         Some(Event::Timer { member })
     }
@@ -255,7 +255,7 @@ impl World {
         if before == 0 || per_mille == 0 {
             return;
         }
-        for slot in machine.timers.values_mut() {
+        for (_, slot) in &mut machine.timers {
             let left = slot.0.since(now).us() * before / u64::from(per_mille);
             *slot = self.queue.put_off(*slot, now + Time(left));
         }
@@ -350,10 +350,10 @@ impl World {
                     let machine = &mut self.machines[member.place()];
                     let (end, incarnation) = (self.now + machine.span(after), machine.incarnation);
                     let due = Due::Timer { member, incarnation, token };
-                    machine.timers.insert(token, self.queue.push(end, self.moment, due));
+                    machine.set_timer(token, self.queue.push(end, self.moment, due));
                 }
                 Effect::StopTimer(token) => {
-                    if let Some(slot) = self.machine_mut(member).timers.remove(&token) {
+                    if let Some(slot) = self.machine_mut(member).take_timer(token) {
                         self.queue.cancel(slot);
                     }
                 }
@@ -378,6 +378,9 @@ impl World {
     }
 
     fn collect_traces(&mut self, member: MachineId) {
+        if self.out.traces.list.is_empty() {
+            return;
+        }
         for trace in self.out.traces.list.drain(..) {
             self.traces.push(|| Trace { member, what: What::Server(trace) });
         }

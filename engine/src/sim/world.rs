@@ -131,7 +131,7 @@ impl World {
         }
         match due {
             Due::Tick { member, incarnation } => self.tick(member, incarnation),
-            Due::Packet(packet) => self.arrive(*packet),
+            Due::Packet(packet) => self.arrive(packet),
             Due::Boot { member, incarnation } => replace::start_next(self, member, incarnation),
             Due::Fsync { member, incarnation, file, token, written, .. } => {
                 let written = written.as_deref().map_err(|error| *error);
@@ -159,7 +159,8 @@ impl World {
         // a live cluster under load uses up 32 bits within a day
         self.moment = self.moment.wrapping_add(1);
         // allocates the exact size, and keeps the list's capacity for the next moment
-        let traces = self.traces.list.drain(..).collect();
+        let list = &mut self.traces.list;
+        let traces = if list.is_empty() { Box::default() } else { list.drain(..).collect() };
         Moment { at: self.now, cause, event, traces }
     }
 
@@ -170,11 +171,10 @@ impl World {
 
     /// Sends a packet, and a copy of it if chance says so.
     pub(super) fn send(&mut self, from: Peer, to: Peer, body: Body) {
-        let copy = self.network.duplicates(from, to).then(|| body.clone());
-        self.send_one(from, to, body);
-        if let Some(copy) = copy {
-            self.send_one(from, to, copy);
+        if self.network.duplicates(from, to) {
+            self.send_one(from, to, body.clone());
         }
+        self.send_one(from, to, body);
     }
 
     /// Sends a packet that isn't ordered with the others on its link.
@@ -191,17 +191,11 @@ impl World {
     }
 
     pub(super) fn put_on_way(&mut self, from: Peer, to: Peer, due: Time, body: Body) {
-        let packet = Packet {
-            id: self.next_packet,
-            from,
-            to,
-            sent: self.now,
-            due,
-            cause: self.moment,
-            body,
-        };
+        let (id, sent, cause) = (self.next_packet, self.now, self.moment);
+        // with the box first, the large body is copied once instead of twice
+        let packet = Box::write(Box::new_uninit(), Packet { id, from, to, sent, due, cause, body });
         self.next_packet += 1;
-        self.queue.push(due, self.moment, Due::Packet(Box::new(packet)));
+        self.queue.push(due, cause, Due::Packet(packet));
     }
 
     /// The current virtual time.
@@ -344,7 +338,7 @@ impl World {
 
     /// One client.
     pub fn client(&self, id: ClientId) -> Option<&Client> {
-        self.clients.get(&id).map(|client| &**client)
+        self.clients.numbered(id).map(|client| &**client)
     }
 
     /// How many machines there are, numbered from 1. Not all of them are in the configuration: see [`World::configuration`].

@@ -48,6 +48,11 @@ impl<T: Clone> SharedVec<T> {
         self.chunks.get(at / CHUNK)?.get(at % CHUNK)
     }
 
+    /// Returns an item to change it. Its chunk is copied first if a clone shares it.
+    pub(crate) fn get_mut(&mut self, at: usize) -> Option<&mut T> {
+        (at < self.len).then(|| &mut Rc::make_mut(&mut self.chunks[at / CHUNK])[at % CHUNK])
+    }
+
     /// Returns the last item.
     pub fn last(&self) -> Option<&T> {
         self.get(self.len.checked_sub(1)?)

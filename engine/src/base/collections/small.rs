@@ -148,6 +148,25 @@ impl<K: Ord, V> SmallMap<K, V> {
     }
 }
 
+/// If the keys are numbered from 1 without a gap, these need no search.
+impl<V> SmallMap<u64, V> {
+    fn place_of(&self, key: u64) -> Option<usize> {
+        let at = (key as usize).wrapping_sub(1);
+        (self.0.get(at)?.0 == key).then_some(at)
+    }
+
+    pub(crate) fn numbered(&self, key: u64) -> Option<&V> {
+        self.place_of(key).map_or_else(|| self.get(&key), |at| Some(&self.0[at].1))
+    }
+
+    pub(crate) fn numbered_or_insert_with(&mut self, key: u64, new: impl FnOnce() -> V) -> &mut V {
+        match self.place_of(key) {
+            Some(at) => &mut self.0[at].1,
+            None => self.get_or_insert_with(key, new),
+        }
+    }
+}
+
 impl<K, V> SmallMap<K, V> {
     pub fn iter(&self) -> Iter<'_, K, V> {
         self.0.iter().map(|(key, value)| (key, value))

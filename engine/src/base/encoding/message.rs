@@ -197,9 +197,26 @@ pub fn put(out: &mut Vec<u8>, message: &dyn Message) {
             Item::Flag(is) => wire::put_uint(out, number, u64::from(is)),
             Item::Bytes(bytes) => wire::put_bytes(out, number, bytes),
             Item::Text(text) => wire::put_bytes(out, number, text.as_bytes()),
-            Item::Message(inner) => wire::put_bytes(out, number, &encode(inner)),
+            Item::Message(inner) => put_field(out, number, inner),
         });
     });
+}
+
+/// Appends a message as the field `number` of another one.
+pub(crate) fn put_field(out: &mut Vec<u8>, number: u32, message: &dyn Message) {
+    // The length comes first, but is only known afterwards. One byte is usually enough for it.
+    wire::put_bytes(out, number, &[]);
+    let start = out.len();
+    put(out, message);
+    let length = out.len() - start;
+    if length < 0x80 {
+        out[start - 1] = length as u8;
+    } else {
+        let bytes = out.split_off(start);
+        out.pop();
+        wire::put_varint(out, length as u64);
+        out.extend_from_slice(&bytes);
+    }
 }
 
 /// Reads bytes into a message. Skips fields that the message doesn't have.

@@ -156,7 +156,15 @@ impl<'a> Fields<'a> {
         self.0.len() as u64
     }
 
+    /// Most tags and lengths have a single byte.
+    #[inline(always)]
     fn varint(&mut self) -> Result<u64, WireError> {
+        let [byte @ ..0x80, rest @ ..] = self.0 else { return self.long_varint() };
+        self.0 = rest;
+        Ok(u64::from(*byte))
+    }
+
+    fn long_varint(&mut self) -> Result<u64, WireError> {
         let mut n = 0u64;
         for shift in 0..10u32 {
             let (&byte, rest) = self.0.split_first().ok_or(WireError::UnexpectedEof)?;

@@ -71,11 +71,14 @@ impl Backend {
         let live = self.live.as_mut()?;
         let batch = std::mem::take(&mut live.batch);
         Some(Rc::make_mut(&mut live.db).update(|tx| {
+            let mut open = None;
             for Change { bucket, key, value } in batch.iter() {
                 // Revisions only increase, so nothing is ever inserted into a page that is already full.
                 let fill = (*bucket == Bucket::Key).then_some(bolt::FULL);
                 let name = bucket.name().as_bytes();
-                tx.bucket(name, fill);
+                if open.replace(bucket) != Some(bucket) {
+                    tx.bucket(name, fill);
+                }
                 match value {
                     Some(value) => tx.put(name, key.clone(), value.clone()),
                     None => tx.delete(name, key),

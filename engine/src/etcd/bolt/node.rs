@@ -62,18 +62,12 @@ impl Node {
         let mut position = self.items.len() * ELEMENT;
         for item in &self.items {
             let (key, value) = (item.key.len(), item.value.len());
-            match self.is_leaf {
-                true => {
-                    for number in [item.flags, position as u32, key as u32, value as u32] {
-                        out.extend_from_slice(&number.to_le_bytes());
-                    }
-                }
-                false => {
-                    out.extend_from_slice(&(position as u32).to_le_bytes());
-                    out.extend_from_slice(&(key as u32).to_le_bytes());
-                    out.extend_from_slice(&item.page.to_le_bytes());
-                }
-            }
+            let (place, key_size) = (position as u128, key as u128);
+            let element = match self.is_leaf {
+                true => u128::from(item.flags) | place << 32 | key_size << 64 | (value as u128) << 96,
+                false => place | key_size << 32 | u128::from(item.page) << 64,
+            };
+            out.extend_from_slice(&element.to_le_bytes());
             position = position - ELEMENT + key + value;
         }
         for item in &self.items {
@@ -91,11 +85,8 @@ impl Node {
         HEADER + self.items.iter().map(Item::size).sum::<usize>()
     }
 
-    /// Returns where a key is, or would be. Most new keys are new revisions, which come after all others.
+    /// Returns where a key is, or would be.
     pub fn find(&self, key: &[u8]) -> Result<usize, usize> {
-        if self.items.last().is_some_and(|last| *last.key < *key) {
-            return Err(self.items.len());
-        }
         self.items.binary_search_by(|item| (*item.key).cmp(key))
     }
 

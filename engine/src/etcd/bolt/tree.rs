@@ -21,6 +21,8 @@ pub(super) struct Tree {
     /// Nodes by the pages that they were read from.
     by_page: BTreeMap<u64, usize>,
     root_node: Option<usize>,
+    /// The leaf with the highest keys, if the last search ended there.
+    last_leaf: Option<usize>,
     /// How full a page becomes when it's split, in percent.
     pub fill: usize,
 }
@@ -77,11 +79,13 @@ impl Tree {
 
     /// Returns the leaf that has a key, or would have it. The leaf and all pages above it become nodes.
     fn leaf(&mut self, space: &Space, key: &[u8]) -> usize {
-        let mut node = self.root_node(space);
+        let (mut node, mut is_last) = (self.root_node(space), true);
         while !self.nodes[node].is_leaf {
             let at = self.nodes[node].below(key);
+            is_last &= at + 1 == self.nodes[node].items.len();
             node = self.node(space, self.nodes[node].items[at].page, Some(node));
         }
+        self.last_leaf = is_last.then_some(node);
         node
     }
 
@@ -109,6 +113,12 @@ impl Tree {
     }
 
     pub fn put(&mut self, space: &Space, item: Item) {
+        // a new revision comes after all others, so it needs no search
+        if let Some(items) = self.last_leaf.map(|leaf| &mut self.nodes[leaf].items)
+            && items.last().is_some_and(|last| last.key < item.key)
+        {
+            return items.push(item);
+        }
         let leaf = self.leaf(space, &item.key);
         let key = item.key.clone();
         self.nodes[leaf].put(&key, item);
@@ -125,6 +135,7 @@ impl Tree {
 
     /// Merges pages with others if much was removed from them.
     pub fn rebalance(&mut self, space: &mut Space) {
+        self.last_leaf = None;
         let pages: Vec<u64> = self.by_page.keys().copied().collect();
         for page in pages {
             if let Some(node) = self.by_page.get(&page) {

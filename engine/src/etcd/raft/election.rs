@@ -167,7 +167,7 @@ impl Raft {
     }
 
     /// Handles a message to a candidate or pre-candidate.
-    pub(super) fn step_candidate(&mut self, message: Message) -> Result<(), RaftError> {
+    pub(super) fn step_candidate(&mut self, mut message: Message) -> Result<(), RaftError> {
         use MessageType::*;
         let (id, term, role, from) = (self.id, self.term, self.role, message.from);
         let pre = role == Role::PreCandidate;
@@ -179,7 +179,7 @@ impl Raft {
             App | Heartbeat | Snap => {
                 // Another member has won this term.
                 self.become_follower(term, from);
-                return self.step_follower(message);
+                return self.step_follower(&mut message);
             }
             // Only answers of the right kind count. A late pre-vote is no promise, and counting it
             // as a vote could elect a second leader.

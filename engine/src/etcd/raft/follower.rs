@@ -6,25 +6,26 @@ use super::{
     trace,
 };
 use crate::base::NONE;
+use std::mem::take;
 
 impl Raft {
     /// Handles a message to a follower.
-    pub(super) fn step_follower(&mut self, message: Message) -> Result<(), RaftError> {
+    pub(super) fn step_follower(&mut self, message: &mut Message) -> Result<(), RaftError> {
         use MessageType::*;
         let (id, term, from) = (self.id, self.term, message.from);
         match message.msg_type {
-            Prop => return self.forward_proposal(message),
+            Prop => return self.forward_proposal(take(message)),
             App => {
-                self.follow_sender(&message);
-                return self.handle_append(&message);
+                self.follow_sender(message);
+                return self.handle_append(message);
             }
             Heartbeat => {
-                self.follow_sender(&message);
-                return self.handle_heartbeat(message);
+                self.follow_sender(message);
+                return self.handle_heartbeat(take(message));
             }
             Snap => {
-                self.follow_sender(&message);
-                return self.handle_snapshot(message);
+                self.follow_sender(message);
+                return self.handle_snapshot(take(message));
             }
             TransferLeader if self.lead == NONE => {
                 self.tracer.push(|| trace::Transfer::TransferWithoutLeader { id, term });
@@ -32,7 +33,7 @@ impl Raft {
             ReadIndex if self.lead == NONE => {
                 self.tracer.push(|| trace::Read::ReadWithoutLeader { id, term });
             }
-            TransferLeader | ReadIndex => self.send(Message { to: self.lead, ..message }),
+            TransferLeader | ReadIndex => self.send(Message { to: self.lead, ..take(message) }),
             ForgetLeader => self.forget_leader(),
             TimeoutNow => {
                 self.tracer.push(|| trace::Transfer::TimeoutNowReceived { id, term, from });
@@ -40,7 +41,7 @@ impl Raft {
                 // it.
                 self.hup(Campaign::Transfer);
             }
-            ReadIndexResp => self.read_answered(message),
+            ReadIndexResp => self.read_answered(take(message)),
             Hup | Beat | AppResp | Vote | VoteResp | HeartbeatResp | Unreachable | SnapStatus
             | CheckQuorum | PreVote | PreVoteResp | StorageAppend | StorageAppendResp
             | StorageApply | StorageApplyResp => {}

@@ -2,6 +2,7 @@
 
 use super::{Message, MessageType, ProgressState, Raft, RaftError, Role, trace};
 use crate::base::NONE;
+use std::mem::take;
 
 impl Raft {
     /// Handles a tick on the leader. Checks the quorum once per election timeout and sends heartbeats at the
@@ -45,20 +46,20 @@ impl Raft {
     }
 
     /// Handles a message to the leader.
-    pub(super) fn step_leader(&mut self, message: Message) -> Result<(), RaftError> {
+    pub(super) fn step_leader(&mut self, message: &mut Message) -> Result<(), RaftError> {
         use MessageType::*;
         match (message.msg_type, self.tracker.position(message.from)) {
             (Beat, _) => self.broadcast_heartbeat(),
             (CheckQuorum, _) => self.check_quorum(),
             (Prop, _) => return self.propose(message),
-            (ReadIndex, _) => self.read_index_as_leader(message),
+            (ReadIndex, _) => self.read_index_as_leader(take(message)),
             (ForgetLeader, _) => {}
             (_, None) => {
                 let (id, from) = (self.id, message.from);
                 self.tracer.push(|| trace::Append::NoProgress { id, from });
             }
-            (AppResp, Some(at)) => return self.handle_append_response(at, &message),
-            (HeartbeatResp, Some(at)) => self.handle_heartbeat_response(at, &message),
+            (AppResp, Some(at)) => return self.handle_append_response(at, message),
+            (HeartbeatResp, Some(at)) => self.handle_heartbeat_response(at, message),
             (SnapStatus, Some(at)) => self.handle_snapshot_status(at, message.reject),
             (Unreachable, Some(at)) => self.handle_unreachable(at),
             (TransferLeader, Some(at)) => self.transfer_leader(at),
@@ -73,7 +74,7 @@ impl Raft {
     }
 
     /// Appends entries that a client proposed, directly or through a follower.
-    fn propose(&mut self, mut message: Message) -> Result<(), RaftError> {
+    fn propose(&mut self, message: &mut Message) -> Result<(), RaftError> {
         // A leader that was removed would otherwise go on writing to a group that it's no part of.
         if message.entries.is_empty() || self.tracker.position(self.id).is_none() {
             return Err(RaftError::ProposalDropped);
@@ -86,7 +87,7 @@ impl Raft {
             return Err(RaftError::ProposalDropped);
         }
         self.check_conf_changes(&mut message.entries)?;
-        self.append_entries(message.entries)?;
+        self.append_entries(take(&mut message.entries))?;
         self.broadcast_append();
         Ok(())
     }

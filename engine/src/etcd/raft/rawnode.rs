@@ -189,18 +189,17 @@ impl RawNode {
 
     /// Handles a message from another member.
     #[inline]
-    pub fn step(&mut self, message: Message) -> Result<(), RaftError> {
+    pub fn step(&mut self, mut message: Message) -> Result<(), RaftError> {
         if message.msg_type.is_local() {
             // Otherwise a peer could start an election here, or fake the transport's reports.
             return Err(RaftError::StepLocalMsg);
         }
-        let is_known = self.raft.tracker.position(message.from).is_some();
-        if message.msg_type.is_response() && !is_known {
+        if message.msg_type.is_response() && self.raft.tracker.position(message.from).is_none() {
             // A removed member's answer counts for nothing, but its term could still depose the
             // leader.
             return Err(RaftError::StepPeerNotFound);
         }
-        self.raft.step(message)
+        self.raft.handle(&mut message)
     }
 
     /// Returns true if [`RawNode::ready`] would return any work.
@@ -219,6 +218,7 @@ impl RawNode {
     }
 
     /// Takes out the pending work. Call [`RawNode::advance`] before you call `ready` again.
+    #[inline]
     pub fn ready(&mut self) -> Ready {
         assert!(!self.accepted.ready, "two accepted Ready structs without call to Advance");
         let raft = &mut self.raft;
@@ -253,11 +253,18 @@ impl RawNode {
         let accepted = &mut self.accepted;
         accepted.ready = true;
         let (early, late) = (&mut raft.msgs, &mut raft.msgs_after_append);
-        accepted.messages.extend(late.extract_if(.., |message| message.to == raft.id));
+        // A leader's late messages are usually all to itself, and a follower's never are.
+        match late.iter().filter(|message| message.to == raft.id).count() {
+            0 => {}
+            own if own == late.len() => std::mem::swap(&mut accepted.messages, late),
+            _ => accepted.messages.extend(late.extract_if(.., |message| message.to == raft.id)),
+        }
         // A list is handed out instead of being copied. The next `Ready` will probably need as much room.
         let list = if early.is_empty() && !late.is_empty() { &mut *late } else { early };
         ready.messages = std::mem::replace(list, Vec::with_capacity(list.len()));
-        ready.messages.append(late);
+        if !late.is_empty() {
+            ready.messages.append(late);
+        }
         let unstable = &mut raft.raft_log.unstable;
         accepted.stable =
             unstable.entries.last().map(|last| (raft.term, EntryId::from_entry(last)));
@@ -278,11 +285,13 @@ impl RawNode {
         let Accepted { ready, messages, stable, snapshot, applying } = &mut self.accepted;
         let (stable, snapshot, applying) = (stable.take(), snapshot.take(), applying.take());
         *ready = false;
-        for message in messages.drain(..) {
-            if let Err(RaftError::Fault(fault)) = self.raft.step(message) {
+        for message in messages.iter_mut() {
+            if let Err(RaftError::Fault(fault)) = self.raft.handle(message) {
+                messages.clear();
                 return Err(fault.into());
             }
         }
+        messages.clear();
         if let Some((term, id)) = stable {
             self.raft.stable_to(term, id);
         }

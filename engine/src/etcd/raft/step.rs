@@ -3,26 +3,32 @@
 
 use super::{Message, MessageType, Raft, RaftError, Role, trace};
 use crate::base::NONE;
+use std::mem::take;
 
 impl Raft {
     /// Handles a message from another member or from the member itself.
-    pub fn step(&mut self, message: Message) -> Result<(), RaftError> {
+    pub fn step(&mut self, mut message: Message) -> Result<(), RaftError> {
+        self.handle(&mut message)
+    }
+
+    /// A message is large, so it stays in its place. A branch that keeps it or sends it on takes it from there.
+    pub(super) fn handle(&mut self, message: &mut Message) -> Result<(), RaftError> {
         if message.term > self.term {
-            if !self.follow_higher_term(&message) {
+            if !self.follow_higher_term(message) {
                 return Ok(());
             }
         } else if message.term != 0 && message.term < self.term {
             // The sender has missed an election. If its message counted, a deposed leader could
             // overwrite the entries of the new one. Local messages have term 0.
-            self.answer_lower_term(&message);
+            self.answer_lower_term(message);
             return Ok(());
         }
         match (message.msg_type, self.role) {
             (MessageType::Hup, _) => self.hup_on_timeout(),
-            (MessageType::Vote | MessageType::PreVote, _) => self.handle_vote_request(&message),
-            (_, Role::Leader) => self.step_leader(message)?,
-            (_, Role::Follower) => self.step_follower(message)?,
-            (_, Role::Candidate | Role::PreCandidate) => self.step_candidate(message)?,
+            (MessageType::Vote | MessageType::PreVote, _) => self.handle_vote_request(message),
+            (_, Role::Leader) => return self.step_leader(message),
+            (_, Role::Follower) => return self.step_follower(message),
+            (_, Role::Candidate | Role::PreCandidate) => self.step_candidate(take(message))?,
         }
         Ok(())
     }

@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 /// Identifies a timer of one process. The numbers start at 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct TimerToken {
-    pub(super) number: u64,
+    pub(crate) number: u64,
     pub what: Timer,
 }
 

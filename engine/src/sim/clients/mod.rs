@@ -32,7 +32,7 @@ impl World {
     }
 
     pub(super) fn client_or_new(&mut self, client: ClientId) -> &mut Client {
-        Rc::make_mut(self.clients.get_or_insert_with(client, || Rc::new(Client::new(client))))
+        Rc::make_mut(self.clients.numbered_or_insert_with(client, || Rc::new(Client::new(client))))
     }
 
     /// Lets a client take a step, and carries out its effects.
@@ -41,7 +41,7 @@ impl World {
         id: ClientId,
         step: impl FnOnce(&mut Client, &mut Cx<'_>) -> T,
     ) -> T {
-        let client = Rc::make_mut(self.clients.get_or_insert_with(id, || Rc::new(Client::new(id))));
+        let client = Rc::make_mut(self.clients.numbered_or_insert_with(id, || Rc::new(Client::new(id))));
         let mut cx = Cx {
             now: self.now,
             seed: self.scenario.seed,

@@ -50,7 +50,8 @@ pub fn stranger(
     from: Peer,
     request: RequestId,
 ) -> Option<ChannelId> {
-    let client = world.client(pick!(from, Peer::Client(client) => client)?)?;
+    let client = world.client(pick!(from, Peer::Client(client) => client)?);
+    let client = client.filter(|client| !client.commands.is_empty())?;
     let (command, via) = client.of_wire(request)?.command?;
     let (id, incarnation) = ((client.id, command, via), world.machine(member)?.incarnation);
     (client.connection(id, member)?.state != ConnectionState::Ready { incarnation }).then_some(id)

@@ -1,36 +1,47 @@
 //! The bytes of one file, cheap to clone: full chunks are shared, and only the last one is still written to.
 
-use crate::base::{Bytes, Digest};
+use crate::base::{Bytes, Digest, SharedVec};
 use std::{
     hash::{Hash, Hasher},
     rc::Rc,
+    sync::OnceLock,
 };
 
 /// A file's bytes. A clone shares everything, and later writes copy only the chunks that they change.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Content {
-    full: Rc<Vec<Rc<Chunk>>>,
+    full: SharedVec<Rc<Chunk>>,
     tail: Rc<Vec<u8>>,
     /// How many zeros follow: preallocated space that was never written.
     hole: u64,
 }
 
 /// [`CHUNK`] bytes and their fingerprint, so that hashing a file doesn't read it all again.
-#[derive(PartialEq, Eq, Debug)]
+#[derive(Eq, Debug)]
 struct Chunk {
-    sum: u64,
+    sum: OnceLock<u64>,
     bytes: Bytes,
 }
 
 impl Chunk {
     fn new(bytes: Bytes) -> Rc<Chunk> {
-        Rc::new(Chunk { sum: Digest::fingerprint(&bytes), bytes })
+        Rc::new(Chunk { sum: OnceLock::new(), bytes })
+    }
+
+    fn sum(&self) -> u64 {
+        *self.sum.get_or_init(|| Digest::fingerprint(&self.bytes))
+    }
+}
+
+impl PartialEq for Chunk {
+    fn eq(&self, other: &Chunk) -> bool {
+        self.bytes == other.bytes
     }
 }
 
 impl Hash for Chunk {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_u64(self.sum);
+        state.write_u64(self.sum());
     }
 }
 
@@ -75,9 +86,7 @@ impl Content {
     /// Writes within one chunk, or at the end of what is written.
     fn write_part(&mut self, chunk: usize, from: usize, part: Bytes) {
         let is_whole = part.len() as u64 == CHUNK;
-        // the list of chunks is only copied if it changes, because every sync shares it
-        if chunk < self.full.len() {
-            let slot = &mut Rc::make_mut(&mut self.full)[chunk];
+        if let Some(slot) = self.full.get_mut(chunk) {
             *slot = Chunk::new(if is_whole { part } else { overwritten(&slot.bytes, from, &part) });
             return;
         }
@@ -93,7 +102,7 @@ impl Content {
             }
             std::mem::take(tail).into()
         };
-        Rc::make_mut(&mut self.full).push(Chunk::new(full));
+        self.full.push(Chunk::new(full));
     }
 
     /// Keeps the first `len` bytes, or reserves space up to `len`, which reads as zeros.
@@ -105,7 +114,7 @@ impl Content {
         let (chunks, rest) = ((len / CHUNK) as usize, (len % CHUNK) as usize);
         if let Some(last) = self.full.get(chunks) {
             self.tail = Rc::new(last.bytes[..rest].to_vec());
-            Rc::make_mut(&mut self.full).truncate(chunks);
+            self.full.truncate(chunks);
         } else {
             Rc::make_mut(&mut self.tail).truncate(rest);
         }
@@ -113,7 +122,7 @@ impl Content {
 
     /// The fingerprints of the full chunks, in order.
     pub fn sums(&self) -> impl Iterator<Item = u64> {
-        self.full.iter().map(|chunk| chunk.sum)
+        self.full.iter().map(|chunk| chunk.sum())
     }
 
     /// The bytes of `start..end`, as far as they exist.

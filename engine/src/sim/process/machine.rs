@@ -15,7 +15,7 @@ use crate::{
         queue::{Slot, Synced},
     },
 };
-use std::collections::BTreeMap;
+use std::collections::VecDeque;
 
 /// One computer that runs one etcd.
 #[derive(Clone, Hash, Debug)]
@@ -51,7 +51,7 @@ pub struct Machine {
     /// The point at which the machine's power will fail.
     pub failpoint: Option<Failpoint>,
     /// The queue slots of the timers that the process has set.
-    pub(crate) timers: BTreeMap<TimerToken, Slot>,
+    pub(crate) timers: VecDeque<(TimerToken, Slot)>,
     /// Events that came due while the process is paused; `None` if it's running or down.
     pub(crate) owed: Option<Vec<Due>>,
     /// The streams from clients, with messages that arrived early.
@@ -72,6 +72,20 @@ pub struct Machine {
 }
 
 impl Machine {
+    /// Notes where a timer is in the queue. Timers are sorted, and most end in the order in which they were set.
+    pub(crate) fn set_timer(&mut self, token: TimerToken, slot: Slot) {
+        match self.timers.iter().rposition(|(known, _)| *known <= token) {
+            Some(at) if self.timers[at].0 == token => self.timers[at].1 = slot,
+            before => self.timers.insert(before.map_or(0, |at| at + 1), (token, slot)),
+        }
+    }
+
+    /// Forgets a timer, and returns where it is in the queue.
+    pub(crate) fn take_timer(&mut self, token: TimerToken) -> Option<Slot> {
+        let at = self.timers.binary_search_by_key(&token.number, |(it, _)| it.number).ok()?;
+        self.timers.remove(at).map(|(_, slot)| slot)
+    }
+
     /// The release of etcd that its process runs, or will run.
     pub fn release(&self) -> &'static Release {
         self.config.release
@@ -111,7 +125,7 @@ impl Machine {
             fsync: Some(scenario.timings.fsync),
             full: false,
             failpoint: None,
-            timers: BTreeMap::new(),
+            timers: VecDeque::new(),
             owed: None,
             inboxes: SmallMap::new(),
             backlog: Vec::new(),

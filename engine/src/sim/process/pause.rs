@@ -33,7 +33,7 @@ pub(crate) fn resume_member(world: &mut World, member: MachineId) {
         }
         let slot = world.queue.push(now, world.moment, due);
         if let Some(token) = timer {
-            world.machine_mut(member).timers.insert(token, slot);
+            world.machine_mut(member).set_timer(token, slot);
         }
     }
     sockets::accept(world, member);

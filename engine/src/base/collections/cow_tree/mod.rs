@@ -80,7 +80,8 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
             let children = vec![Rc::clone(root), Rc::new(right)];
             *root = Rc::new(Node { items: vec![middle], children });
         }
-        let before = Rc::make_mut(root).insert(key, value, Self::MAX_ITEMS);
+        let is_last = root.ends_before(&key);
+        let before = Rc::make_mut(root).insert(key, value, is_last, Self::MAX_ITEMS);
         self.len += usize::from(before.is_none());
         before
     }
@@ -90,7 +91,7 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
     where
         K: Borrow<Q>,
     {
-        let mut node = Rc::make_mut(self.root.as_mut()?);
+        let mut node = Rc::make_mut(self.root.as_mut().filter(|root| !root.ends_before(key))?);
         loop {
             match node.find(key) {
                 Ok(i) => return Some(&mut node.items[i].1),

@@ -72,6 +72,7 @@ impl MemoryStorage {
 
     /// Appends entries. They replace everything from the index of the first one on. Entries that are already
     /// compacted are skipped.
+    #[inline]
     pub fn append(&mut self, entries: &[Entry]) -> Result<(), StorageError> {
         let Some(first) = entries.first().map(|entry| entry.index) else { return Ok(()) };
         let past = (self.compacted + 1).saturating_sub(first).min(entries.len() as u64);

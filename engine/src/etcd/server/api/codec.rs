@@ -9,9 +9,8 @@ use crate::{
         Bytes,
         encoding::{
             message::{self, Message, messages},
-            wire::{self, Fields, Value, WireError},
+            wire::{Fields, Value, WireError},
         },
-        order::sort_by_key,
     },
     etcd::{
         raft::{Entry, EntryType},
@@ -140,13 +139,12 @@ pub fn written_id(entry: &Entry) -> Option<u64> {
 /// request that never goes through the log.
 pub fn encode(id: u64, sender: &AuthInfo, request: &Request) -> Option<Bytes> {
     let (field, _) = request.field()?;
-    let mut fields = [
-        (field, message::encode(request.message())),
-        (HEADER, message::encode(&RequestHeader::new(id, sender))),
-    ];
-    sort_by_key(&mut fields, |(number, _)| *number);
-    let mut out = Vec::with_capacity(fields[0].1.len() + fields[1].1.len() + 2 * NUMBER_BYTES);
-    fields.iter().for_each(|(number, bytes)| wire::put_bytes(&mut out, *number, bytes));
+    let (header, mut out) = (RequestHeader::new(id, sender), Vec::with_capacity(256));
+    let mut fields = [(field, request.message()), (HEADER, &header)];
+    if field > HEADER {
+        fields.reverse();
+    }
+    fields.into_iter().for_each(|(number, it)| message::put_field(&mut out, number, it));
     Some(Bytes::from(out))
 }
 
@@ -166,8 +164,6 @@ const OLD_ID: u32 = 1;
 /// The fields of puts, deletes, transactions, compactions, lease grants and lease revocations.
 const WRITES: std::ops::RangeInclusive<u32> = 4..=9;
 const HEADER: u32 = 100;
-/// Room for a tag and a length.
-const NUMBER_BYTES: usize = 12;
 
 #[cfg(test)]
 mod tests {

@@ -20,15 +20,14 @@ impl EtcdServer {
     pub(crate) fn apply_entry(&mut self, cx: &mut Cx<'_>, entry: &Entry) -> Result<(), Fatal> {
         let (index, term) = (entry.index, entry.term);
         let bad = |reason: String| Fatal::BadEntry { index, reason };
-        let data = EntryData::decode(entry).map_err(|error| bad(error.to_string()))?;
-        match data {
+        match EntryData::decode(entry).map_err(|error| bad(error.to_string()))? {
             EntryData::Empty => {
                 cx.trace(|| trace::Apply::AppliedEmpty { index, term });
                 if self.is_leader() {
                     self.start_leading(cx)?;
                 }
             }
-            EntryData::Request(request) => self.apply_request(cx, entry, &request)?,
+            EntryData::Request(ref request) => self.apply_request(cx, entry, request)?,
             EntryData::Cluster(request) => self.apply_to_cluster(cx, index, request)?,
             // Raft drops such a change, unless the leader was defragmenting and hadn't applied the joint change yet.
             EntryData::ConfChange(_)

@@ -9,6 +9,8 @@ mod host;
 mod report;
 
 use figures as f;
+#[cfg(target_arch = "wasm32")]
+use heap as _;
 use report::{Figure, On, Report};
 
 /// Both sides of every comparison use the same allocator.

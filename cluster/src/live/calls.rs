@@ -4,9 +4,9 @@ use super::Live;
 use engine::{
     base::{MachineId, Release, Time, encoding::message},
     etcd::{
-        clientv3::Relayed,
+        etcdctl,
         etcdctl::gateway,
-        server::{GrpcMessage, Member, Request, Response, RpcError, client_url},
+        server::{GrpcMessage, Member, Relayed, Request, Response, RpcError, client_url},
     },
     sim::{
         Action, ActionError, ClientError, ClientId, Event, Moment, PacketKind, Peer, RequestId,
@@ -91,8 +91,11 @@ impl Live {
         };
         let (request, stream) = (message.request().clone(), open.request.as_ref().map(|it| it.0));
         let timeout = timeout.filter(|_| !request.is_stream());
-        let relayed = Box::new(Relayed { member, message, stream, token: token.clone(), timeout });
-        match self.act(Action::Relay { client, relayed }) {
+        let (bytes, needs_leader) = (message.bytes().to_vec(), message.needs_leader());
+        let relayed =
+            Relayed { member, bytes, needs_leader, stream, token: token.clone(), timeout };
+        let call = Box::new(etcdctl::Call::relay(request.clone(), relayed));
+        match self.act(Action::Call { client, call }) {
             Ok(number) => self.calls.sent(id, (client, number.unwrap_or_default()), request),
             Err(error) => self.end_call(id, Some(Err(ours(Code::FailedPrecondition, error)))),
         }

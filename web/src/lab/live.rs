@@ -123,7 +123,7 @@ impl Lab {
         let new = acts.iter().enumerate().skip(first).take_while(|(_, act)| act.moment <= cursor);
         let (mut own, mut others) = (Vec::new(), Vec::new());
         for (at, act) in new {
-            let is_real = matches!(act.action, Action::Relay { .. });
+            let is_real = act.action.relayed().is_some();
             let line = (!self.live.sent.is_empty()).then(|| print::action(&act.action));
             let is_next = |sent: &Sent| line.is_some() && sent.actions.first() == line.as_ref();
             match self.live.sent.iter().position(is_next) {

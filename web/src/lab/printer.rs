@@ -151,7 +151,7 @@ impl Printer<'_> {
         let Some(act) = last_act(self.timeline).filter(|_| line.trim() == UNDO) else { return };
         let note = text!(
             "# back to before `{}`; another command replaces it, and Play repeats it",
-            print::action(&act.action)
+            print::readable(&act.action)
         );
         self.scrollback.answer(block, LineKind::Output, note, None);
     }

@@ -64,7 +64,9 @@ impl Node {
             let (key, value) = (item.key.len(), item.value.len());
             let (place, key_size) = (position as u128, key as u128);
             let element = match self.is_leaf {
-                true => u128::from(item.flags) | place << 32 | key_size << 64 | (value as u128) << 96,
+                true => {
+                    u128::from(item.flags) | place << 32 | key_size << 64 | (value as u128) << 96
+                }
                 false => place | key_size << 32 | u128::from(item.page) << 64,
             };
             out.extend_from_slice(&element.to_le_bytes());

@@ -18,7 +18,6 @@ pub mod trace;
 
 pub use channel::ChannelId;
 pub use client::{Client, ClientError, Outcome, Outstanding};
-pub use relay::Relayed;
 
 use super::{etcdctl::program::Tag, server::Rules, transport::Body};
 use crate::base::{ClientId, MachineId, Release, RequestId, Sink, Time};

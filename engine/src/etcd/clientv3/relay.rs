@@ -3,23 +3,10 @@
 
 use super::{Client, Cx, Outstanding, stream::FOREVER};
 use crate::{
-    base::{MachineId, RequestId, Time},
-    etcd::server::{GrpcMessage, Token},
+    base::RequestId,
+    etcd::server::{Relayed, Request, Token},
 };
 use std::hash::{Hash, Hasher};
-
-/// What a real program has sent.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Relayed {
-    pub member: MachineId,
-    pub message: GrpcMessage,
-    /// The request whose stream the message continues; `None` if it begins a request.
-    pub stream: Option<RequestId>,
-    /// The metadata `token`.
-    pub token: Option<String>,
-    /// `grpc-timeout`. Without one, the program waits as long as it takes.
-    pub timeout: Option<Time>,
-}
 
 /// Who has made a request.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -47,8 +34,12 @@ impl Outstanding {
 
 impl Client {
     /// Sends the message of a real program, and returns the ID of its request.
-    pub(crate) fn relay(&mut self, cx: &mut Cx<'_>, relayed: &Relayed) -> RequestId {
-        let request = relayed.message.request().clone();
+    pub(crate) fn relay(
+        &mut self,
+        cx: &mut Cx<'_>,
+        request: Request,
+        relayed: &Relayed,
+    ) -> RequestId {
         if let Some(stream) = relayed.stream {
             self.send_on_stream(cx, stream, request);
             return stream;

@@ -12,11 +12,14 @@ use super::{
 };
 use crate::{
     base::{MachineId, Release, Time, quote::lossy},
-    etcd::server::{HealthRequest, Request, Response, RpcError, Token, machine_of_peer_url},
+    etcd::server::{
+        HealthRequest, Relayed, Request, Response, RpcError, Token, machine_of_peer_url,
+    },
 };
+use std::hash::{Hash, Hasher};
 
-/// How curl prints an answer.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+/// A call that another program than etcdctl makes: how curl prints the answer, or what a real program has sent.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Http {
     /// The gateway's answer to a request that it can't read.
     refusal: Option<Refusal>,
@@ -26,6 +29,27 @@ pub struct Http {
     is_quiet: bool,
     /// `--write-out`
     write_out: String,
+    relayed: Option<Relayed>,
+}
+
+/// A relayed call never becomes part of a world, so only curl's flags count.
+impl Hash for Http {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.refusal, self.fails, self.is_quiet, &self.write_out).hash(state);
+    }
+}
+
+impl Call {
+    /// Creates the call of a real program that's connected to a live cluster.
+    pub fn relay(request: Request, relayed: Relayed) -> Call {
+        let http = Http { relayed: Some(relayed), ..Http::default() };
+        Call { http: Some(Box::new(http)), ..Call::new(request) }
+    }
+
+    /// What was sent, if this is the call of a real program.
+    pub fn relayed(&self) -> Option<&Relayed> {
+        self.http.as_ref()?.relayed.as_ref()
+    }
 }
 
 /// What a line of curl asks for.
@@ -108,7 +132,13 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
         named: vec![endpoint],
         timeout: Some(seconds.unwrap_or(MAX_TIME)),
         credentials: token(&words).map(Credentials::Token),
-        http: Some(Box::new(Http { refusal, fails: words.on("fail"), is_quiet, write_out })),
+        http: Some(Box::new(Http {
+            refusal,
+            fails: words.on("fail"),
+            is_quiet,
+            write_out,
+            relayed: None,
+        })),
         typed: Typed { words: [&["curl".into()], args].concat().into(), ..Typed::default() },
         ..Call::new(request)
     };

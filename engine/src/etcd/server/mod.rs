@@ -71,7 +71,7 @@ pub use api::address::{client_url, machine_of_peer_url, peer_url};
 pub use api::codec::{CodecError, InternalRaftRequest};
 pub use api::error::{Code, RpcError};
 pub use api::gauges::Gauges;
-pub use api::grpc::GrpcMessage;
+pub use api::grpc::{GrpcMessage, Relayed};
 pub use api::messages::*;
 pub use api::rpc::{Method, Request, Response};
 pub use api::validate::{Limits, MAX_MESSAGE_BYTES};

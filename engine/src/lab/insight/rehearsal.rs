@@ -117,7 +117,9 @@ impl Record {
         action: &Action,
         release_before: impl Fn(MachineId) -> Option<&'static Release>,
     ) {
-        if let Action::Call { call, .. } = action {
+        if let Action::Call { call, .. } = action
+            && call.relayed().is_none()
+        {
             let is_of_each = matches!(
                 (&call.how, &call.request),
                 (SendTo::Each { .. }, Request::Range(_) | Request::Status(_))

@@ -85,8 +85,8 @@ pub fn run_in(session: &mut Session, timeline: &mut Timeline, command: &Command)
         Started::Done(output) => output,
         Started::Waiting(waiting) if waiting.keeps_running => stand(timeline, &waiting),
         Started::Waiting(waiting) => loop {
-            if let Some(full) = timeline.full() {
-                break Output::failed(full);
+            if let Some(why) = timeline.obstacle() {
+                break Output::failed(why);
             }
             if timeline.now() >= until {
                 let Waiting { client, command, .. } = waiting;
@@ -324,8 +324,8 @@ fn pass(timeline: &mut Timeline, watch: &mut Stops, until: Time) -> Output {
             return Output::ok("");
         }
     }
-    if let Some(full) = timeline.full() {
-        return Output::failed(full);
+    if let Some(why) = timeline.obstacle() {
+        return Output::failed(why);
     }
     timeline.advance(until);
     Output::ok("")
@@ -333,8 +333,8 @@ fn pass(timeline: &mut Timeline, watch: &mut Stops, until: Time) -> Output {
 
 fn step(timeline: &mut Timeline, watch: &mut Stops, moments: u32) -> Output {
     for _ in 0..moments {
-        if let Some(full) = timeline.full() {
-            return Output::failed(full);
+        if let Some(why) = timeline.obstacle() {
+            return Output::failed(why);
         }
         timeline.step();
         if watch.is_due(timeline) {
@@ -354,8 +354,8 @@ fn run_until(timeline: &mut Timeline, watch: &mut Stops, goal: &Goal, limit: Tim
         if reached_by || goal.is_reached(timeline.world(), commit) {
             return Output::ok(reached(timeline, goal));
         }
-        if let Some(full) = timeline.full() {
-            return Output::failed(full);
+        if let Some(why) = timeline.obstacle() {
+            return Output::failed(why);
         }
         let Some(moment) = timeline.step_until(until) else {
             timeline.advance(until);

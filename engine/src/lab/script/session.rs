@@ -87,7 +87,7 @@ fn branches(timeline: &Timeline) -> Text {
         let number = format!("{} {}", if at == timeline.branch() { '*' } else { ' ' }, at + 1);
         let (name, from) =
             origin.map_or((text!("the first run"), Text::default()), |(parent, act)| {
-                (brief(&print::action(&act.action)).into(), text!("{} at {}", parent + 1, act.at))
+                (brief(&print::readable(&act.action)).into(), text!("{} at {}", parent + 1, act.at))
             });
         vec![number.into(), name, from, end.to_string().into()]
     };

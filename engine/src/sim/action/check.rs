@@ -3,12 +3,12 @@
 use crate::{
     base::{Bytes, MachineId, NOWHERE, Time},
     etcd::{
-        clientv3::{Relayed, client::Client, load::Load},
+        clientv3::{client::Client, load::Load},
         raft::{
             ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2,
             tracker::confchange::Changer,
         },
-        server::{EtcdServer, Member, ReadMode, Request, Rule, peer_url},
+        server::{EtcdServer, Member, ReadMode, Relayed, Request, Rule, peer_url},
     },
     sim::{
         Action, ActionError, Certificate, ClientId, DiskFile, Machine, PacketId, Peer, Scenario,
@@ -29,13 +29,15 @@ pub(crate) fn check_client(world: &World, action: &Action) -> Result<(), ActionE
 
 pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionError> {
     match action {
+        Action::Call { client, call } if let Some(relayed) = call.relayed() => {
+            check_relayed(world, *client, &call.request, relayed)
+        }
         Action::Call { call, .. } => {
             check_request(world, &call.request, &call.members(), call.timeout)
         }
         Action::Request { request, endpoints, timeout, .. } => {
             check_request(world, request, endpoints, *timeout)
         }
-        Action::Relay { client, relayed } => check_relayed(world, *client, relayed),
         Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
         Action::Load { load, .. } => check_load(load),
         Action::Type { client, command, .. } => {
@@ -170,8 +172,12 @@ fn check_request(
 }
 
 /// A message can only continue a stream of its own kind.
-fn check_relayed(world: &World, client: ClientId, relayed: &Relayed) -> Result<(), ActionError> {
-    let request = relayed.message.request();
+fn check_relayed(
+    world: &World,
+    client: ClientId,
+    request: &Request,
+    relayed: &Relayed,
+) -> Result<(), ActionError> {
     check_member(world, relayed.member)?;
     check_request(world, request, &[], relayed.timeout)?;
     let Some(stream) = relayed.stream else { return Ok(()) };

@@ -61,7 +61,6 @@ decisions! {
         RecordIsFull { moments: MomentId } =
             text!("the recording is full, with {} moments. Go back in time and continue from there, or start again with \
                 `cluster 3`", moments),
-        NotYet = text!("the live cluster hasn't reached that point yet"),
     }
 }
 

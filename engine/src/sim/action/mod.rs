@@ -8,7 +8,7 @@ use super::{Certificate, ClientId, DiskFile, PacketId, Peer, RIGHT_CLOCK, Replac
 use crate::{
     base::{MachineId, Release, Time},
     etcd::{
-        clientv3::{Relayed, load::Load},
+        clientv3::load::Load,
         etcdctl::Call,
         raft::{ConfChangeTransition, ConfChangeType},
         server::{ClusterState, Failpoint, ReadMode, Request, Rule},
@@ -123,8 +123,6 @@ pub enum Action {
     Reads { mode: ReadMode },
     /// Everything that chance hasn't decided yet is drawn from another seed.
     Reseed { seed: u64 },
-    /// A real program, which is connected to a live cluster, sends a message.
-    Relay { client: ClientId, relayed: Box<Relayed> },
 }
 
 /// Patterns for all actions on one subject, so that a `match` about another subject doesn't have to list them.
@@ -132,7 +130,6 @@ macro_rules! actions {
     (requests) => {
         Action::Call { .. }
             | Action::Request { .. }
-            | Action::Relay { .. }
             | Action::Load { .. }
             | Action::Cancel { .. }
             | Action::Type { .. }
@@ -269,7 +266,6 @@ impl Action {
         match self {
             Action::Call { client, .. }
             | Action::Request { client, .. }
-            | Action::Relay { client, .. }
             | Action::Load { client, .. }
             | Action::Cancel { client, .. }
             | Action::Type { client, .. }
@@ -377,13 +373,15 @@ impl Action {
         }
     }
 
+    /// The client and its request, if a real program sends one.
+    pub fn relayed(&self) -> Option<(ClientId, &Request)> {
+        pick!(self, Action::Call { client, call } if call.relayed().is_some() => (*client, &call.request))
+    }
+
     /// The first request of the action, if a client sends one.
     pub fn request(&self) -> Option<&Request> {
         if let Action::Call { call, .. } = self {
             return Some(&call.request);
-        }
-        if let Action::Relay { relayed, .. } = self {
-            return Some(relayed.message.request());
         }
         if let Action::Request { request, .. } = self { Some(request) } else { None }
     }

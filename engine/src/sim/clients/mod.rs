@@ -41,7 +41,8 @@ impl World {
         id: ClientId,
         step: impl FnOnce(&mut Client, &mut Cx<'_>) -> T,
     ) -> T {
-        let client = Rc::make_mut(self.clients.numbered_or_insert_with(id, || Rc::new(Client::new(id))));
+        let client =
+            Rc::make_mut(self.clients.numbered_or_insert_with(id, || Rc::new(Client::new(id))));
         let mut cx = Cx {
             now: self.now,
             seed: self.scenario.seed,

@@ -58,7 +58,7 @@ mod tests {
     use super::*;
     use crate::{
         base::{MachineId, Time},
-        sim::{Action, ActionError, Scenario},
+        sim::{Action, Scenario},
     };
 
     /// A run with two actions, and a timeline that knows nothing of it yet.
@@ -80,7 +80,8 @@ mod tests {
         let (first, second) = (other.acts()[0].clone(), other.acts()[1].clone());
         here.feed(vec![first], second.moment - 1);
         here.advance(Time::from_ms(9_000));
-        assert_eq!((here.head(), here.full()), (second.moment - 1, Some(ActionError::NotYet)));
+        assert_eq!((here.head(), here.full()), (second.moment - 1, None));
+        assert!(here.obstacle().is_some_and(|why| why.to_string().contains("hasn't reached")));
         here.seek(3);
         here.feed(vec![second], other.head());
         here.feed(Vec::new(), 3);

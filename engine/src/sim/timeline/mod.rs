@@ -14,7 +14,7 @@ mod operations;
 mod revisions;
 
 use crate::{
-    base::{Index, Time},
+    base::{Index, Text, Time, ToText},
     sim::{
         Action, ActionError, ClientId, FoundDisk, Moment, MomentId, Outcome, RequestId, Scenario,
         World,
@@ -187,8 +187,13 @@ impl Timeline {
 
     /// The error to show if there's no room for another moment.
     pub fn full(&self) -> Option<ActionError> {
-        let full = ActionError::RecordIsFull { moments: self.room };
-        self.is_full().then(|| if self.is_out_of_room() { full } else { ActionError::NotYet })
+        self.is_out_of_room().then_some(ActionError::RecordIsFull { moments: self.room })
+    }
+
+    /// Says why no further moment can happen, if none can.
+    pub(crate) fn obstacle(&self) -> Option<Text> {
+        let not_yet = || text!("the live cluster hasn't reached that point yet");
+        self.is_full().then(|| self.full().map_or_else(not_yet, |full| full.to_text()))
     }
 
     /// How many moments can still be recorded.

@@ -436,7 +436,7 @@ fn requests(timeline: &Timeline, spans: &Spans, peer: Peer, window: Window) -> V
 /// The command of a request, without its client.
 fn line_of(timeline: &Timeline, sent: &SentRequest) -> String {
     match timeline.acts().get(sent.act as usize).map(|act| &act.action) {
-        Some(Action::Call { call, .. }) => print::call(call),
+        Some(Action::Call { call, .. }) if call.relayed().is_none() => print::call(call),
         other => other.and_then(Action::request).map(print::request).unwrap_or_default(),
     }
 }

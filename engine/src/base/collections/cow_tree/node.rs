@@ -49,7 +49,13 @@ impl<K: Ord + Clone, V: Clone> Node<K, V> {
     }
 
     /// `is_last` says that the key comes after all others, which saves the search.
-    pub(super) fn insert(&mut self, key: K, value: V, is_last: bool, max_items: usize) -> Option<V> {
+    pub(super) fn insert(
+        &mut self,
+        key: K,
+        value: V,
+        is_last: bool,
+        max_items: usize,
+    ) -> Option<V> {
         let place = if is_last { Err(self.items.len()) } else { self.find(&key) };
         let mut i = match place {
             Ok(i) => return Some(std::mem::replace(&mut self.items[i].1, value)),

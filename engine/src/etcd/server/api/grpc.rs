@@ -8,12 +8,28 @@ use super::{
     rpc::{Request, Response},
 };
 use crate::base::{
-    Bytes,
+    Bytes, MachineId, RequestId, Time,
     encoding::{
         message::{self, Message, messages},
         wire::WireError,
     },
 };
+
+/// How a real program has sent a request.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Relayed {
+    pub member: MachineId,
+    /// The message as it was sent.
+    pub bytes: Vec<u8>,
+    /// The metadata `hasleader`.
+    pub needs_leader: bool,
+    /// The request whose stream the message continues; `None` if it begins a request.
+    pub stream: Option<RequestId>,
+    /// The metadata `token`.
+    pub token: Option<String>,
+    /// `grpc-timeout`. Without one, the program waits as long as it takes.
+    pub timeout: Option<Time>,
+}
 
 /// One message from a real program, and the request that it stands for.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -112,7 +112,7 @@ impl Study {
     pub fn turning_point(&self, timeline: &Timeline) -> Option<TurningPoint> {
         let id = self.jump()?.after.moment;
         if let Some(act) = self.acts.iter().find(|act| act.moment == id) {
-            return Some(TurningPoint::Action(print::action(&act.action)));
+            return Some(TurningPoint::Action(print::readable(&act.action)));
         }
         let traces = &timeline.moment(id).filter(|_| timeline.branch() == self.branch)?.traces;
         let trace = traces.iter().find(|trace| is_milestone(trace)).or(traces.first())?;

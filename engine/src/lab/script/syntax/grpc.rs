@@ -8,9 +8,8 @@ use super::{
 use crate::{
     base::{encoding::base64, quote::go},
     etcd::{
-        clientv3::Relayed,
-        etcdctl::{Flag, Takes, flag, node},
-        server::{GrpcMessage, Request},
+        etcdctl::{Call, Flag, Takes, flag, node},
+        server::{GrpcMessage, Relayed, Request},
     },
     lab::script::{Command, ParseError},
     sim::{Action, ClientId},
@@ -44,24 +43,26 @@ impl Args<'_> {
         })?;
         let relayed = Relayed {
             member,
-            message,
+            bytes: message.bytes().to_vec(),
+            needs_leader: message.needs_leader(),
             stream: self.flag(&words, "stream", number)?,
             token: words.text("token").map(|(token, _)| token),
             timeout: self.flag(&words, "timeout", bounded)?,
         };
-        Ok(Command::Act(Action::Relay { client, relayed: Box::new(relayed) }))
+        let call = Box::new(Call::relay(message.request().clone(), relayed));
+        Ok(Command::Act(Action::Call { client, call }))
     }
 }
 
 /// Returns the line of a real program's message.
-pub(super) fn line(client: ClientId, relayed: &Relayed) -> String {
-    let Relayed { member, message, stream, token, timeout } = relayed;
-    let (_, method) = message.request().method().names();
+pub(super) fn line(client: ClientId, request: &Request, relayed: &Relayed) -> String {
+    let Relayed { member, bytes, needs_leader, stream, token, timeout } = relayed;
+    let (_, method) = request.method().names();
     let words = [
-        Some(base64::STANDARD.encode(message.bytes())).filter(|code| !code.is_empty()),
+        Some(base64::STANDARD.encode(bytes)).filter(|code| !code.is_empty()),
         timeout.map(|timeout| format!("--timeout={timeout}")),
         token.as_ref().map(|token| format!("--token={}", quote(token.as_bytes()))),
-        message.needs_leader().then(|| "--require-leader".into()),
+        needs_leader.then(|| "--require-leader".into()),
         stream.map(|stream| format!("--stream={stream}")),
     ];
     let head = format!("grpc c{client} {member} {method}");

@@ -25,8 +25,8 @@ pub fn action(action: &Action) -> String {
 
 /// Returns an action's line for a reader. A real program's message becomes the command that's closest to it.
 pub fn readable(of: &Action) -> String {
-    let Action::Relay { client, relayed } = of else { return action(of) };
-    format!("c{client}: {}", request(relayed.message.request()))
+    let Some((client, sent)) = of.relayed() else { return action(of) };
+    format!("c{client}: {}", request(sent))
 }
 
 /// Returns the command that's closest to a request, for a reader.
@@ -190,7 +190,9 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             let words = Call { endpoints: endpoints.clone(), timeout: *timeout, ..request };
             write!(f, "request c{client} {}", call(&words))
         }
-        Action::Relay { client, relayed } => f.write_str(&super::grpc::line(*client, relayed)),
+        Action::Call { client, call } if let Some(relayed) = call.relayed() => {
+            f.write_str(&super::grpc::line(*client, &call.request, relayed))
+        }
         Action::Call { .. }
         | Action::Cut { .. }
         | Action::Mend { .. }

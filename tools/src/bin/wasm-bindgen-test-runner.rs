@@ -1,5 +1,0 @@
-//! The tool `wasm-bindgen-test-runner` of the locked version.
-
-fn main() -> anyhow::Result<()> {
-    wasm_bindgen_cli::wasm_bindgen_test_runner::run_cli_with_args(std::env::args_os())
-}

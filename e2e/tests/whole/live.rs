@@ -101,7 +101,8 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
         digest
     );
     assert_eq!(browser.eval("!!document.querySelector('.notice.live')").await?, false);
-    Ok(())
+    tap(&browser, "[title='Copy a link to this moment']").await?;
+    says(&browser, ".notice", "passwords and tokens").await
 }
 
 #[tokio::test]

@@ -52,6 +52,8 @@ pub struct View<'a> {
     pub breakpoints: Vec<String>,
     /// The sentence above the cluster.
     pub claim: Claim,
+    /// A notice is shown, and the run has messages of real programs.
+    pub has_real_messages: bool,
     /// Nothing has been done to this cluster yet.
     pub fresh: bool,
     /// The releases and the next step, during the rehearsal of an upgrade.

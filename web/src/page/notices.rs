@@ -22,6 +22,9 @@ pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<M
     if is_link && view.twin.is_some() {
         sentence = format!("{sentence} {}", page.shared_alone);
     }
+    if (is_link || url.is_some()) && view.has_real_messages {
+        sentence = format!("{} {sentence}", page.shared_secrets);
+    }
     html! {
         <div class={classes!("notice", bad.then_some("bad"))} role={bad.then_some("alert")}>
             { if *bad { icon::warning() } else { icon::tick() } }

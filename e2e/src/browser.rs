@@ -100,7 +100,9 @@ impl Browser {
                 let log = self.console().await;
                 panic!("not true after {time:?}: {what}\nconsole: {log:?}\nthe page says: {text}");
             }
-            tokio::time::sleep(Duration::from_millis(50)).await;
+            // most things are true one frame later
+            let pause = start.elapsed().clamp(Duration::from_millis(15), Duration::from_millis(50));
+            tokio::time::sleep(pause).await;
         }
         Ok(())
     }

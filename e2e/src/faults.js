@@ -8,38 +8,44 @@ least => {
     const wide = r => Math.max(0, r.right - r.left), high = r => Math.max(0, r.bottom - r.top), area = r => wide(r) * high(r);
     const shown = e => e.checkVisibility({ opacityProperty: true, visibilityProperty: true, contentVisibilityAuto: true });
     const quote = text => `“${text.trim().replace(/\s+/g, ' ').slice(0, 32)}”`;
+    // Most texts have the same ancestors, so each of those is only looked at once.
+    const once = (compute, known = new Map()) => e => known.has(e) ? known.get(e) : known.set(e, compute(e)).get(e);
+    const frame = once(e => {
+        const style = getComputedStyle(e), overflow = style.overflowX + style.overflowY;
+        const clips = overflow != 'visiblevisible' && style.display != 'inline' && style.display != 'contents';
+        return { r: clips && e.getBoundingClientRect().toJSON(), overflow, position: style.position };
+    });
     // What an element's ancestors leave of the window: all of them, and those that can't be scrolled.
     const windows = e => {
         let all = { left: -1e6, top: -1e6, right: 1e6, bottom: 1e6 }, fixed = all, scrolls = false;
         for (; e && e != document.body; e = e.parentElement) {
-            const style = getComputedStyle(e), overflow = style.overflowX + style.overflowY;
-            if (overflow != 'visiblevisible' && style.display != 'inline' && style.display != 'contents') {
-                const r = e.getBoundingClientRect();
+            const { r, overflow, position } = frame(e);
+            if (r) {
                 all = meet(all, r);
                 scrolls ||= /auto|scroll/.test(overflow);
                 if (!scrolls) fixed = meet(fixed, r);
             }
-            if (style.position == 'fixed') break;
+            if (position == 'fixed') break;
         }
         return { all, fixed };
     };
     // Menus and cards lie above the page on purpose: they have a background and a shadow, and are taken out of the flow.
-    const layer = e => {
-        for (; e && e != root; e = e.parentElement) {
-            const style = getComputedStyle(e);
-            if (/absolute|fixed/.test(style.position) && style.backgroundColor != 'rgba(0, 0, 0, 0)' && style.boxShadow != 'none') return e;
-        }
-    };
+    const layer = once(e => {
+        if (!e || e == root) return;
+        const style = getComputedStyle(e);
+        const floats = /absolute|fixed/.test(style.position) && style.backgroundColor != 'rgba(0, 0, 0, 0)' && style.boxShadow != 'none';
+        return floats ? e : layer(e.parentElement);
+    });
     // On a phone, such a picture may be larger than its frame, because the view follows the step.
     const pans = e => innerWidth < 600 && e.closest('[data-pans]');
     // A key, a value or a command can be of any length, so it may end in an ellipsis.
     const isShortened = e => e.closest('[translate=no]') && [e, e.parentElement].some(it => getComputedStyle(it).textOverflow == 'ellipsis');
 
-    const texts = [], walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    const texts = [], range = document.createRange(), walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
         const node = walker.currentNode, e = node.parentElement;
         if (!node.data.trim() || e.closest('script,style,title,desc,option,noscript') || !shown(e)) continue;
-        const range = document.createRange(), { all, fixed } = windows(e);
+        const { all, fixed } = windows(e);
         if (wide(all) <= 2 || high(all) <= 2) continue; // only for screen readers
         range.selectNodeContents(node);
         const scale = e instanceof SVGGraphicsElement ? Math.hypot(e.getScreenCTM().a, e.getScreenCTM().b) : e.currentCSSZoom ?? 1;
@@ -54,6 +60,7 @@ least => {
     }
     texts.forEach((a, at) => {
         for (const b of texts.slice(0, at)) {
+            if (a.ink.top >= b.ink.bottom || b.ink.top >= a.ink.bottom) continue;
             const both = meet(a.ink, b.ink);
             if (a.node != b.node && a.layer == b.layer && wide(both) > 3 && high(both) > 2)
                 found.push(`text on text: ${quote(a.node.data)} and ${quote(b.node.data)}`);

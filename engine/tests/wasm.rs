@@ -1,13 +1,10 @@
-//! The same scenario gives the same bytes: here as WebAssembly, in `digests.rs` natively.
-#![cfg(target_arch = "wasm32")]
+//! The same scenario gives the same bytes: here as WebAssembly, in `digests.rs` natively. Unlike the page, this build has its
+//! assertions, and notices a number that doesn't fit into 32 bits. `wasm.cjs` runs it.
 
 mod scenarios;
 
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use std::process::ExitCode;
 
-wasm_bindgen_test_configure!(run_in_browser);
-
-#[wasm_bindgen_test]
-fn five_scenarios_end_with_their_recorded_digests() {
-    assert_eq!(scenarios::differences(), []);
+fn main() -> ExitCode {
+    ExitCode::from(u8::from(!scenarios::differences().is_empty()))
 }

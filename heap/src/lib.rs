@@ -91,7 +91,8 @@ unsafe impl GlobalAlloc for Heap {
             let Some(list) = self.list(layout.size(), layout.align()) else {
                 return System.dealloc(block, layout);
             };
-            let slab: *mut Slab = ptr::with_exposed_provenance_mut(block.addr() & !(SLAB.align() - 1));
+            let slab: *mut Slab =
+                ptr::with_exposed_provenance_mut(block.addr() & !(SLAB.align() - 1));
             if (*slab).free.is_null() {
                 ((*slab).previous, (*slab).next) = (null_mut(), list.replace(slab));
                 if let Some(next) = (*slab).next.as_mut() {
@@ -142,7 +143,12 @@ fn new_slab(block_size: usize) -> *mut Slab {
                 block.cast::<*mut u8>().write(free);
                 free = block;
             }
-            start.cast::<Slab>().write(Slab { free, used: 0, previous: null_mut(), next: null_mut() });
+            start.cast::<Slab>().write(Slab {
+                free,
+                used: 0,
+                previous: null_mut(),
+                next: null_mut(),
+            });
         }
         start.cast()
     }
@@ -197,7 +203,8 @@ mod tests {
 
     #[test]
     fn blocks_keep_their_bytes_and_empty_slabs_go_back() {
-        let (heap, mut live, mut state) = (Heap::empty(), Vec::<(*mut u8, Layout, u8)>::new(), 1u64);
+        let (heap, mut live, mut state) =
+            (Heap::empty(), Vec::<(*mut u8, Layout, u8)>::new(), 1u64);
         let mut below = |n: usize| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             (state >> 33) as usize % n
@@ -215,7 +222,10 @@ mod tests {
                     continue;
                 } else {
                     let (block, old, mark) = live.swap_remove(below(live.len()));
-                    assert_eq!(std::slice::from_raw_parts(block, old.size()), vec![mark; old.size()]);
+                    assert_eq!(
+                        std::slice::from_raw_parts(block, old.size()),
+                        vec![mark; old.size()]
+                    );
                     if choice == 0 {
                         heap.dealloc(block, old);
                         continue;

@@ -19,7 +19,7 @@ pub fn figures(tools: &Tools, words: &[String]) -> Outcome {
     node.arg(script).args(words).current_dir(root());
     figures.extend(printed("figures, WebAssembly under Node.js", &mut node)?);
     if words.is_empty() || words.iter().any(|word| "page".contains(word.as_str())) {
-        figures.extend(page_figures(tools)?);
+        figures.extend(page_figures()?);
     }
     println!();
     for figure in &figures {
@@ -29,18 +29,18 @@ pub fn figures(tools: &Tools, words: &[String]) -> Outcome {
 }
 
 /// Measures in a real browser how much work the page is for a machine.
-fn page_figures(tools: &Tools) -> Outcome<Vec<String>> {
+fn page_figures() -> Outcome<Vec<String>> {
     setup::browser()?;
-    page::dist(tools, &[])?;
+    page::release(&[])?;
     let mut speed = cargo_for_all("test");
     speed.args(["--test", "page", "--", "--ignored", "--nocapture", "--test-threads=1", "speed::"]);
     printed("figures of the page", &mut speed)
 }
 
 /// Records the README's animation in a real browser.
-pub fn picture(tools: &Tools) -> Outcome {
+pub fn picture() -> Outcome {
     setup::browser()?;
-    page::dist(tools, &[])?;
+    page::release(&[])?;
     let mut record = cargo_for_all("test");
     run("record the page", record.args(["--test", "page", "--", "--ignored", "picture::"]))
 }
@@ -60,7 +60,7 @@ fn node_program(tools: &Tools) -> Outcome<std::path::PathBuf> {
     let target = setup::target_dir();
     let out = target.join("bench-node");
     let mut bindgen = Command::new(tools.bin.join("wasm-bindgen"));
-    bindgen.args(["--target", "nodejs", "--no-typescript", "--out-dir"]).arg(&out);
+    bindgen.args(["--target=nodejs", &format!("--out-dir={}", out.display())]);
     bindgen.arg(target.join(WASM).join("page/bench.wasm"));
     run("glue for Node.js", &mut bindgen)?;
     Ok(out.join("bench.js"))

@@ -2,11 +2,11 @@
 //! Also checks single lessons.
 
 use crate::{
-    page,
     setup::target_dir,
     step::{Outcome, cargo, cargo_for_all, root, run},
 };
 use std::{fs, path::Path, process::Command};
+use wasmparser::{Parser, Payload};
 
 /// The folder of the lessons.
 const FOLDER: &str = "static/lessons";
@@ -35,9 +35,8 @@ pub fn all() -> Outcome<Vec<(String, String)>> {
     Ok(languages)
 }
 
-/// Returns the words of each language, with its translations of the engine's phrases. `web/src/text` describes the format. Only a
-/// release loads English, because other builds have it in the program.
-fn words(release: bool) -> Outcome<Vec<(String, String)>> {
+/// Returns the Chinese words, with the translations of the engine's phrases. `web/src/text` describes the format.
+fn chinese() -> Outcome<Text> {
     let folder = root().join("web/src/text");
     let read = |name: &str| {
         let path = folder.join(name);
@@ -49,34 +48,39 @@ fn words(release: bool) -> Outcome<Vec<(String, String)>> {
     let groups = groups.filter_map(|line| Some(line.split_once(':')?.0.trim()));
     let texts = groups.chain(["rules"]).map(|group| read(&format!("zh/{group}.txt")));
     let text = texts.collect::<Outcome<String>>()? + "=== phrases\n" + &read("zh/phrases.txt")?;
-    let mut words = vec![("zh".into(), text)];
-    if release {
-        let printed = example("words")?.output().map_err(|e| format!("the English words: {e}"))?;
-        let text = String::from_utf8_lossy(&printed.stdout) + "=== phrases\n";
-        words.push(("en".into(), text.into_owned()));
-    }
-    Ok(words)
+    Ok(("words-zh".into(), "txt", text))
+}
+
+/// Returns the English words, which the compiler has put into a section of the program. Only a release loads them.
+pub fn english(program: &[u8]) -> Outcome<Text> {
+    const NAME: &str = "words-en";
+    let mut parts = Parser::new(0).parse_all(program).map_while(Result::ok);
+    let text = parts.find_map(|part| match part {
+        Payload::CustomSection(section) if section.name() == NAME => Some(section.data()),
+        _ => None,
+    });
+    let text = text.ok_or("the program has no English words: see web/src/text/section.rs")?;
+    Ok((NAME.into(), "txt", String::from_utf8_lossy(text).into_owned()))
 }
 
 /// A file's name, its extension, and its content.
 pub type Text = (String, &'static str, String);
 
-/// Compiles one of the page's examples and returns the command that runs it. It prints texts for the page, or pages for paper.
+/// Compiles an example and returns the command that runs it.
 pub fn example(name: &str) -> Outcome<Command> {
-    let mut build = cargo_for_all("build");
-    // with the build's ID, the page would be compiled again instead of being shared with the tests
-    run(&format!("compile `{name}`"), build.args(["--example", name]).env_remove(page::BUILD_ID))?;
+    // Without the tool, cargo would compile a library that it shares with the page's macros in another way than for the tests, and
+    // then the whole page again.
+    let targets = ["--example", name, "--bin", "wasm-bindgen"];
+    run(&format!("compile `{name}`"), cargo_for_all("build").args(targets))?;
     Ok(Command::new(target_dir().join("debug/examples").join(name)))
 }
 
-/// Returns all texts that the page loads on demand.
-pub fn texts(release: bool) -> Outcome<Vec<Text>> {
+/// Returns the texts that every build of the page loads on demand.
+pub fn texts() -> Outcome<Vec<Text>> {
     let lessons = all()?.into_iter().map(|(of, text)| (format!("lessons-{of}"), "md", text));
-    let words = words(release)?.into_iter().map(|(of, text)| (format!("words-{of}"), "txt", text));
-    Ok(lessons
-        .chain(words)
-        .chain([crate::shell::text()?, crate::licenses::text()?, crate::programs::text()?])
-        .collect())
+    let others =
+        [chinese()?, crate::shell::text()?, crate::licenses::text()?, crate::programs::text()?];
+    Ok(lessons.chain(others).collect())
 }
 
 /// Writes the texts beside the page, and the checksum of each into the page. An open page then notices a new deployment.

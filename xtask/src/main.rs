@@ -76,15 +76,15 @@ fn main() -> ExitCode {
 
 fn task(name: &str, flags: &[String]) -> Outcome {
     match name {
-        "serve" => page::serve(&Tools::ready()?, &["--release", "--no-autoreload"], flags),
-        "dev" => page::serve(&Tools::ready()?, &[], flags),
+        "serve" => page::serve(&["--release", "--no-autoreload"], flags),
+        "dev" => page::serve(&[], flags),
         "build" => page::build(&Tools::ready()?, flags),
-        "dist" => page::dist(&Tools::ready()?, flags).and_then(|()| size::weigh().map(drop)),
+        "dist" => page::dist(flags).and_then(|()| size::weigh().map(drop)),
         "cluster" => live::cluster(flags),
         "clients" => live::clients::check(flags),
         "test" => test::run(flags),
         "bench" => bench::figures(&Tools::ready()?, flags),
-        "picture" => bench::picture(&Tools::ready()?),
+        "picture" => bench::picture(),
         "drills" => drills::run_all(flags),
         "releases" => releases::check(),
         "programs" => programs::check(),

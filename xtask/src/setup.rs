@@ -4,7 +4,7 @@
 //! e2e/package-lock.json, and the others below. Browsers come from the system.
 
 use crate::etcd;
-use crate::step::{Outcome, cargo, cargo_for_all, root, run, succeeds};
+use crate::step::{Outcome, both, cargo, cargo_for_all, root, run, succeeds};
 use std::{
     env,
     ffi::OsString,
@@ -12,7 +12,6 @@ use std::{
     path::{Path, PathBuf},
     process::{Command, Stdio},
     sync::OnceLock,
-    thread,
 };
 
 /// The version of trunk. Trunk.toml must name the same one.
@@ -32,7 +31,7 @@ pub struct Tools {
     pub path: OsString,
     /// The trunk program to call.
     pub trunk: PathBuf,
-    /// The folder of wasm-bindgen and its test runner.
+    /// The folder of wasm-bindgen.
     pub bin: PathBuf,
 }
 
@@ -41,11 +40,7 @@ impl Tools {
     pub fn ready() -> Outcome<Tools> {
         wasm_target()?;
         let trunk = trunk()?;
-        let what = "wasm-bindgen of the locked version (a minute or two, once)";
-        let mut build = cargo_for_all("build");
-        build.args(["--bin", "wasm-bindgen", "--bin", "wasm-bindgen-test-runner"]);
-        // warnings about future versions of Rust are no use to people who only run these tools
-        run(what, build.env("CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY", "never"))?;
+        tool("wasm-bindgen")?;
         let bin = target_dir().join("debug");
         let old = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths([bin.clone()].into_iter().chain(env::split_paths(&old)))
@@ -62,15 +57,17 @@ impl Tools {
     }
 }
 
+/// Compiles a program of the crate `tools`, and returns its path.
+pub fn tool(name: &str) -> Outcome<PathBuf> {
+    run(&format!("compile {name}"), cargo_for_all("build").args(["--bin", name]))?;
+    Ok(target_dir().join("debug").join(name))
+}
+
 /// Installs everything that any task or `.ci/run` needs. Some tools are compiled while the others are downloaded.
 pub fn everything() -> Outcome {
     components()?;
-    thread::scope(|scope| {
-        let compiled = scope.spawn(|| Tools::ready().map(drop));
-        let downloaded = packages();
-        compiled.join().unwrap_or_else(|_| Err("the tools couldn't be compiled".into()))?;
-        downloaded
-    })
+    let (downloaded, compiled) = both(packages, Tools::ready);
+    compiled.and(downloaded)
 }
 
 fn packages() -> Outcome {
@@ -87,7 +84,8 @@ pub fn target_dir() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |d| root().join(d))
 }
 
-fn wasm_target() -> Outcome {
+/// Installs Rust's target for WebAssembly.
+pub fn wasm_target() -> Outcome {
     let has = || {
         let mut rustc = Command::new("rustc");
         rustc.args(["--print", "target-libdir", "--target", WASM]).current_dir(root());

@@ -12,8 +12,11 @@ use std::fs;
 pub fn text() -> Outcome<Text> {
     let mut build = cargo();
     build.args(["rustc", "--locked", "--package", "shell", "--lib", "--crate-type", "cdylib"]);
+    // in a folder of its own, because cargo locks a folder, and the page is compiled at the same time
+    let folder = target_dir().join("shell");
+    build.arg("--target-dir").arg(&folder);
     run("build the shell", build.args(["--target", WASM, "--profile", "page"]))?;
-    let path = target_dir().join(WASM).join("page/shell.wasm");
+    let path = folder.join(WASM).join("page/shell.wasm");
     let module = fs::read(&path).map_err(|e| format!("{}: {e}", path.display()))?;
     Ok(("shell-module".into(), "txt", BASE64_STANDARD.encode(module)))
 }

@@ -1,7 +1,10 @@
 //! Compares the size of the page's download, compressed as web servers do, with the budget.
 
-use crate::step::{Outcome, root};
-use std::{fs, io::Write, path::Path};
+use crate::{
+    setup::tool,
+    step::{Outcome, root},
+};
+use std::{fs, io, path::Path, process::Command};
 
 /// The most that program, glue and style may weigh together, in bytes after brotli. A second language and the texts of lessons
 /// don't count because the page loads them on demand. Nor do the shell for runbooks and the words of the panels.
@@ -10,7 +13,7 @@ const BUDGET: usize = 1_315_000;
 /// One file of the page.
 struct Asset {
     name: String,
-    raw: usize,
+    raw: u64,
     brotli: usize,
 }
 
@@ -44,24 +47,26 @@ pub fn weigh() -> Outcome<usize> {
 
 /// Measures program, glue and style in `dist`, the largest first.
 fn measure(dist: &Path) -> Outcome<Vec<Asset>> {
-    let mut assets = vec![];
+    let (brotli, mut assets) = (tool("brotli")?, vec![]);
     for entry in fs::read_dir(dist).map_err(|e| format!("dist/: {e}"))?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if [".wasm", ".js", ".css"].iter().any(|end| name.ends_with(end)) {
-            let bytes = fs::read(entry.path()).map_err(|e| format!("{name}: {e}"))?;
-            assets.push(Asset { name, raw: bytes.len(), brotli: compressed(&bytes)? });
+            let failed = |e| format!("{name}: {e}");
+            let raw = entry.metadata().map_err(failed)?.len();
+            let brotli = compressed(&brotli, &entry.path()).map_err(failed)?;
+            assets.push(Asset { name, raw, brotli });
         }
     }
     assets.sort_by(|a, b| b.brotli.cmp(&a.brotli).then(a.name.cmp(&b.name)));
     Ok(assets)
 }
 
-fn compressed(bytes: &[u8]) -> Outcome<usize> {
-    let mut out = Vec::new();
-    let mut brotli = brotli::CompressorWriter::new(&mut out, 1 << 16, 11, 22);
-    brotli.write_all(bytes).map_err(|e| e.to_string())?;
-    drop(brotli);
-    Ok(out.len())
+fn compressed(brotli: &Path, file: &Path) -> io::Result<usize> {
+    let out = Command::new(brotli).stdin(fs::File::open(file)?).output()?;
+    match out.status.success() && !out.stdout.is_empty() {
+        true => Ok(out.stdout.len()),
+        false => Err(io::Error::other(format!("brotli failed with {}", out.status))),
+    }
 }
 
 #[cfg(test)]
@@ -70,8 +75,8 @@ mod tests {
 
     #[test]
     fn compression_is_real() {
-        let text = "etcd ".repeat(1000);
-        assert!(compressed(text.as_bytes()).unwrap() < 100);
-        assert!(compressed(b"x").unwrap() > 0);
+        let (brotli, text) = (tool("brotli").unwrap(), root().join("LICENSE"));
+        let raw = fs::read(&text).unwrap().len();
+        assert!((raw / 10..raw / 2).contains(&compressed(&brotli, &text).unwrap()));
     }
 }

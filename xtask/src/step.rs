@@ -5,6 +5,7 @@ use std::{
     io::{BufRead, BufReader},
     path::{Path, PathBuf},
     process::{Command, Stdio},
+    thread,
     time::Instant,
 };
 
@@ -56,6 +57,14 @@ pub fn run_lines(what: &str, command: &mut Command, mut read: impl FnMut(&str)) 
     }
     let status = child.wait().map_err(|e| format!("{what}: {e}"))?;
     finish(what, start, status.success(), &status.to_string())
+}
+
+/// Does two things side by side.
+pub fn both<A, B: Send>(one: impl FnOnce() -> A, other: impl FnOnce() -> B + Send) -> (A, B) {
+    thread::scope(|scope| {
+        let other = scope.spawn(other);
+        (one(), other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+    })
 }
 
 /// Returns true if the command starts and succeeds. Its output isn't shown.

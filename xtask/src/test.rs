@@ -4,11 +4,11 @@
 use crate::{
     etcd, page,
     report::Report,
-    setup::{self, Tools, WASM},
+    setup::{self, WASM},
     size,
-    step::{Outcome, cargo, cargo_for_all},
+    step::{Outcome, both, cargo, cargo_for_all},
 };
-use std::{fs, process::Command, thread};
+use std::process::Command;
 
 /// A group of tests that need the same tools.
 struct Part {
@@ -21,7 +21,8 @@ struct Part {
 const NATIVE: Part =
     Part { name: "native", what: "native tests and recorded answers", tests: native };
 const ETCD: Part = Part { name: "etcd", what: "beside a real etcd", tests: beside_etcd };
-const WEBASSEMBLY: Part = Part { name: "wasm", what: "WebAssembly in a browser", tests: wasm };
+const WEBASSEMBLY: Part =
+    Part { name: "wasm", what: "WebAssembly with its assertions", tests: wasm };
 const PAGE: Part = Part { name: "page", what: "the page in a browser", tests: in_a_browser };
 
 const PARTS: [Part; 4] = [NATIVE, ETCD, WEBASSEMBLY, PAGE];
@@ -48,7 +49,7 @@ pub fn run(words: &[String]) -> Outcome {
         ));
     };
     if part.name == PAGE.name {
-        page::dist(&Tools::ready()?, &[])?;
+        page::dist(&[])?;
     }
     let mut report = Report::default();
     part.run(names, &mut report);
@@ -71,7 +72,7 @@ pub fn monkey(flags: &[String]) -> Outcome {
         None => Ok(unless),
     };
     let (minutes, seed): (u32, u32) = (number("--minutes", 20)?, number("--seed", 2)?);
-    page::dist(&Tools::ready()?, &[])?;
+    page::dist(&[])?;
     let mut test = in_a_browser(&["monkey::".into(), "--nocapture".into()])?;
     test.env("MONKEY_MINUTES", minutes.to_string()).env("MONKEY_SEED", seed.to_string());
     crate::step::run("use the page at random", &mut test)
@@ -79,21 +80,17 @@ pub fn monkey(flags: &[String]) -> Outcome {
 
 fn run_all() -> Outcome {
     let mut report = Report::default();
+    setup::wasm_target()?;
     NATIVE.run(&[], &mut report);
-    // tests with a real etcd mostly wait, and the page compiles on one core for minutes, so they don't slow each other down
-    let page = thread::scope(|scope| {
-        let page = scope.spawn(|| page::dist(&Tools::ready()?, &[]));
-        ETCD.run(&[], &mut report);
-        WEBASSEMBLY.run(&[], &mut report);
-        page.join().unwrap_or_else(|_| Err("the page couldn't be built: see above".into()))
-    });
-    match page {
-        Ok(()) => {
-            report.check(size::check());
+    // the page compiles on one core for minutes, and tests with a real etcd mostly wait
+    let others = || [ETCD, WEBASSEMBLY].iter().for_each(|part| part.run(&[], &mut report));
+    match both(others, || page::dist(&[]).map(|()| size::check())).1 {
+        Ok(size) => {
+            report.check(size);
             PAGE.run(&[], &mut report);
         }
-        failed => {
-            report.check(failed);
+        Err(why) => {
+            report.check(Err(why));
             PAGE.leave_out(&mut report);
         }
     }
@@ -142,18 +139,13 @@ fn beside_etcd(names: &[String]) -> Outcome<Command> {
 
 /// Runs the same scenarios in WebAssembly. Only the engine is compiled, because the whole page takes minutes.
 fn wasm(names: &[String]) -> Outcome<Command> {
-    let tools = Tools::ready()?;
-    setup::browser()?;
-    // the runner kills its browser, which leaves temporary files behind
-    let temporary = setup::target_dir().join("wasm-test-tmp");
-    let _ = fs::remove_dir_all(&temporary);
-    fs::create_dir_all(&temporary).map_err(|e| format!("{}: {e}", temporary.display()))?;
+    setup::wasm_target()?;
+    setup::node()?;
     let mut tests = cargo();
     tests.args(["test", "--locked", "--package", "engine", "--target", WASM, "--test", "wasm"]);
     // there are only five short scenarios, and optimising the engine takes longer than running them
     tests.args(["--config", "profile.dev.package.engine.opt-level=0", "--"]).args(names);
-    let runner = tools.bin.join("wasm-bindgen-test-runner");
-    tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner).env("TMPDIR", &temporary);
+    tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "node tests/wasm.cjs");
     Ok(tests)
 }
 
@@ -170,8 +162,8 @@ fn in_a_browser(names: &[String]) -> Outcome<Command> {
     )?;
     let mut tests = cargo_for_all("test");
     tests.env("CLUSTER", setup::target_dir().join("debug/etcdscope-cluster"));
-    // two browsers at a time, because with more of them a small machine would measure its own load
-    tests.args(["--test", "page", "--", "--ignored", "--test-threads=2"]);
+    // A browser often waits for its next frame, so three fill two cores. With more, a small machine would measure its own load.
+    tests.args(["--test", "page", "--", "--ignored", "--test-threads=3"]);
     // `speed` prints figures and never fails
     tests.args(["--skip", "speed::", "--skip", "picture::"]).args(names);
     tests.env("GECKODRIVER", geckodriver).env("ETCD_3_5", etcd).env("ETCDCTL_3_5", etcdctl);

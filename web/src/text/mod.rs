@@ -7,6 +7,8 @@ mod insight;
 pub mod other;
 mod phrases;
 mod rules;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod section;
 mod why;
 pub mod words;
 

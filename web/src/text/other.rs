@@ -146,6 +146,7 @@ macro_rules! groups {
         impl $Groups {
             pub const EN: $Groups = $Groups { $( $name: <$Words>::EN, )* };
             pub const SHAPES: &[$crate::text::words::Shape] = &[$( <$Words>::SHAPE ),*];
+            pub const LINES: &[&str] = &[$( <$Words>::LINES ),*];
             /// The names of the groups.
             pub const NAMES: &[&str] = &[$( stringify!($name) ),*];
 

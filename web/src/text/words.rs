@@ -183,6 +183,9 @@ macro_rules! words {
             pub const SHAPE: $crate::text::words::Shape =
                 &[$( (stringify!($name), $crate::words!(@cases $wording), $crate::words!(@texts $wording)) ),*];
 
+            /// The English texts as the page loads them, one on each line.
+            pub const LINES: &str = concat!($( $crate::words!(@lines $wording) ),*);
+
             /// Returns the same words in another language.
             pub fn translated(&self, from: &mut $crate::text::other::Lines) -> $Words {
                 let mut words = self.clone();
@@ -221,6 +224,11 @@ macro_rules! words {
     (@value $when:ident { $($case:pat => ($a:literal, $b:literal)),* $(,)? }) => {
         &[$(($crate::text::words::$when($a), $crate::text::words::$when($b))),*]
     };
+
+    (@lines $text:literal) => { concat!(" = ", $text, "\n") };
+    (@lines ($a:literal, $b:literal)) => { $crate::words!(@lines [$a, $b]) };
+    (@lines [$($wording:tt),* $(,)?]) => { concat!($($crate::words!(@lines $wording)),*) };
+    (@lines { $($case:pat => $wording:tt),* $(,)? }) => { $crate::words!(@lines [$($wording),*]) };
 
     // the cases of a word, and how many texts each has
     (@cases $text:literal) => { &[""] };
@@ -359,6 +367,7 @@ mod tests {
             "play or pause",
         ];
         assert_eq!(all(&DemoWords::EN), texts);
+        assert_eq!(all(&DemoWords::EN.translated(&mut Lines::parse(DemoWords::LINES))), texts);
         assert_eq!(DemoWords::EN.all().len(), DE.lines().count() - 1);
     }
 

@@ -6,24 +6,19 @@ mod servers;
 
 use crate::{
     page,
-    setup::{Tools, target_dir},
-    step::{Outcome, cargo, run},
+    setup::target_dir,
+    step::{Outcome, both, cargo, run},
 };
-use std::{path::PathBuf, process::Command, thread};
+use std::{path::PathBuf, process::Command};
 
 /// Builds the program and the page, and runs the program with these flags.
 pub fn cluster(flags: &[String]) -> Outcome {
     let has_page = flags
         .iter()
         .any(|it| ["--page", "--help", "-h"].contains(&it.split('=').next().unwrap_or(it)));
-    let program = thread::scope(|scope| {
-        let program = scope.spawn(program);
-        // the page repeats the program's run, so both need the same engine
-        if !has_page {
-            page::build(&Tools::ready()?, &["--release".into()])?;
-        }
-        program.join().unwrap_or_else(|_| Err("the program couldn't be compiled".into()))
-    })?;
+    // the page repeats the program's run, so both need the same engine
+    let (page, program) = both(|| if has_page { Ok(()) } else { page::release(&[]) }, program);
+    let program = page.and(program)?;
     run("the cluster (Ctrl-C ends it)", Command::new(program).args(flags))
 }
 

@@ -8,8 +8,8 @@ mod style;
 
 use crate::{
     lessons,
-    setup::Tools,
-    step::{Outcome, root, run},
+    setup::{self, Tools},
+    step::{Outcome, both, cargo, root, run},
 };
 use std::{
     env, fs,
@@ -21,11 +21,8 @@ use std::{
     time::Duration,
 };
 
-/// The variable from which the page takes its version and commit.
-pub const BUILD_ID: &str = "ETCDSCOPE_BUILD";
-
 /// Runs `trunk serve`, and prints the address once the page is ready.
-pub fn serve(tools: &Tools, fixed: &[&str], flags: &[String]) -> Outcome {
+pub fn serve(fixed: &[&str], flags: &[String]) -> Outcome {
     let host = flag(flags, &["--address", "-a"]).unwrap_or("127.0.0.1").to_string();
     let port = match flag(flags, &["--port", "-p"]) {
         Some(text) => text.parse().map_err(|_| format!("--port {text} isn't a port number"))?,
@@ -39,11 +36,11 @@ pub fn serve(tools: &Tools, fixed: &[&str], flags: &[String]) -> Outcome {
     }
     // these threads end with the program
     thread::spawn(move || announce(&host, port));
-    if fixed.contains(&"--release") {
-        // The page compiles on one core for minutes, and the hook needs this afterwards. The hook also reports a failure.
-        thread::spawn(|| lessons::example("words"));
-    }
-    run("trunk serve (Ctrl-C ends it)", tools.trunk().arg("serve").args(fixed).args(flags))
+    let tools = if fixed.contains(&"--release") { compile()? } else { Tools::ready()? };
+    run(
+        "trunk serve (Ctrl-C ends it)",
+        tools.trunk().arg("serve").args(fixed).args(flags).envs(build_id()),
+    )
 }
 
 /// Runs `trunk build` with the flags of the command line.
@@ -51,11 +48,26 @@ pub fn build(tools: &Tools, flags: &[String]) -> Outcome {
     run("trunk build", tools.trunk().arg("build").args(flags))
 }
 
+/// Compiles the release, its tools and the shell side by side. trunk would do one after the other, mostly on one core.
+fn compile() -> Outcome<Tools> {
+    setup::wasm_target()?;
+    let mut page = cargo();
+    page.args(["build", "--locked", "--package", "web", "--bin", "app"]);
+    page.args(["--profile", "page", "--target", setup::WASM]).envs(build_id());
+    let others = || Tools::ready().and_then(|tools| crate::shell::text().map(|_| tools));
+    let (page, tools) = both(|| run("compile the page", &mut page), others);
+    page.and(tools)
+}
+
+/// Builds the release in `dist/`, without the lessons for paper.
+pub fn release(flags: &[String]) -> Outcome {
+    let mut trunk = compile()?.trunk();
+    run("build the page", trunk.args(["build", "--release"]).args(flags).envs(build_id()))
+}
+
 /// Builds everything that is shipped.
-pub fn dist(tools: &Tools, flags: &[String]) -> Outcome {
-    let mut trunk = tools.trunk();
-    trunk.args(["build", "--release"]).args(flags).envs(build_id().map(|id| (BUILD_ID, id)));
-    run("build the page", &mut trunk)?;
+pub fn dist(flags: &[String]) -> Outcome {
+    release(flags)?;
     let dist = root().join("dist");
     run("draw the lessons for paper", lessons::example("print")?.arg(dist.join("lessons")))?;
     if dist.join(single::NAME).is_file() {
@@ -66,26 +78,25 @@ pub fn dist(tools: &Tools, flags: &[String]) -> Outcome {
     Ok(())
 }
 
-/// Returns the version and the commit of the build, for bug reports. `None` if git doesn't know them.
-fn build_id() -> Option<String> {
+/// Returns the variable from which the page takes its version and commit, for bug reports. `None` if git doesn't know them.
+fn build_id() -> Option<(&'static str, String)> {
     let mut git = Command::new("git");
     let id = git.args(["describe", "--always", "--dirty"]).current_dir(root()).output().ok()?;
     let id = String::from_utf8(id.stdout).ok()?;
     let id = id.trim();
-    (!id.is_empty()).then(|| format!("{} ({id})", env!("CARGO_PKG_VERSION")))
+    (!id.is_empty()).then(|| ("ETCDSCOPE_BUILD", format!("{} ({id})", env!("CARGO_PKG_VERSION"))))
 }
 
 /// Completes a build. trunk calls this every time, and a release also gets its policy and the single file.
 pub fn after_build() -> Outcome {
     let profile = env::var("TRUNK_PROFILE").unwrap_or_default();
     let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("only trunk calls `hook`")?;
-    let texts = lessons::texts(profile == "release")?;
-    lessons::write(Path::new(&staging), &texts)?;
+    let (staging, mut texts) = (Path::new(&staging), lessons::texts()?);
     if profile != "release" {
-        return Ok(());
+        return lessons::write(staging, &texts);
     }
-    let staging = Path::new(&staging);
-    slim(staging)?;
+    texts.push(slim(staging)?);
+    lessons::write(staging, &texts)?;
     style::join(staging)?;
     single::write(staging, &texts)?;
     let index = staging.join("index.html");
@@ -94,8 +105,8 @@ pub fn after_build() -> Outcome {
     fs::write(&index, html).map_err(|e| format!("index.html: {e}"))
 }
 
-/// Removes everything from program and glue that isn't needed to run them.
-fn slim(staging: &Path) -> Outcome {
+/// Removes everything from program and glue that isn't needed to run them. Returns the English words, which are among that.
+fn slim(staging: &Path) -> Outcome<lessons::Text> {
     let place = |end: &str| {
         single::find(staging, |name| name.starts_with("app-") && name.ends_with(end))
             .map(|name| staging.join(name))
@@ -103,9 +114,11 @@ fn slim(staging: &Path) -> Outcome {
     let (at, glue_at) = (place("_bg.wasm")?, place(".js")?);
     let program = fs::read(&at).map_err(|e| format!("{}: {e}", at.display()))?;
     let glue = fs::read_to_string(&glue_at).map_err(|e| format!("{}: {e}", glue_at.display()))?;
+    let english = lessons::english(&program)?;
     let (program, glue) = shipped::slim(&program, &glue)?;
     fs::write(&at, program).map_err(|e| format!("{}: {e}", at.display()))?;
-    fs::write(&glue_at, glue).map_err(|e| format!("{}: {e}", glue_at.display()))
+    fs::write(&glue_at, glue).map_err(|e| format!("{}: {e}", glue_at.display()))?;
+    Ok(english)
 }
 
 /// Returns the value of a flag, written `--flag value` or `--flag=value`.

@@ -3,6 +3,7 @@
 use crate::base::{SmallMap, order::gather};
 use std::{
     borrow::Borrow,
+    cmp::Ordering,
     fmt,
     ops::{Add, Deref, Sub},
     rc::Rc,
@@ -171,7 +172,7 @@ impl fmt::Display for Time {
 ///
 /// The data of an entry goes from the proposal through the log, the messages and the WAL of every member. One allocation is
 /// enough for all of them.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub struct Bytes(Option<Rc<[u8]>>);
 
 impl Bytes {
@@ -181,9 +182,26 @@ impl Bytes {
     }
 }
 
-impl Default for Bytes {
-    fn default() -> Bytes {
-        Bytes::new()
+/// The order of slices. Keys share long prefixes, and WebAssembly's `memcmp` would walk through them byte by byte.
+impl Ord for Bytes {
+    #[inline]
+    fn cmp(&self, other: &Bytes) -> Ordering {
+        let (mut ours, mut theirs) = (&**self, &**other);
+        while let (Some(a), Some(b)) = (ours.split_first_chunk(), theirs.split_first_chunk()) {
+            let (x, y) = (u64::from_le_bytes(*a.0), u64::from_le_bytes(*b.0));
+            if x != y {
+                let first = 0xff << ((x ^ y).trailing_zeros() / 8 * 8);
+                return (x & first).cmp(&(y & first));
+            }
+            (ours, theirs) = (a.1, b.1);
+        }
+        ours.cmp(theirs)
+    }
+}
+
+impl PartialOrd for Bytes {
+    fn partial_cmp(&self, other: &Bytes) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 
@@ -233,5 +251,33 @@ impl<const N: usize> From<[u8; N]> for Bytes {
 impl fmt::Debug for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "\"{}\"", self.escape_ascii())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bytes_are_ordered_like_slices() {
+        let with = |len, at, byte: u8| {
+            (0..len)
+                .map(|i| {
+                    if i < at {
+                        7
+                    } else if i == at {
+                        byte
+                    } else {
+                        !byte
+                    }
+                })
+                .collect()
+        };
+        let places = (0..19).flat_map(|len| (0..=len).map(move |at| (len, at)));
+        let all: Vec<Vec<u8>> =
+            places.flat_map(|(len, at)| [0, 0x81].map(|byte| with(len, at, byte))).collect();
+        for (a, b) in all.iter().flat_map(|a| all.iter().map(move |b| (a, b))) {
+            assert_eq!(Bytes::from(&a[..]).cmp(&b[..].into()), a.cmp(b), "{a:?} {b:?}");
+        }
     }
 }

@@ -315,6 +315,9 @@ impl World {
 
     pub(super) fn collect(&mut self, member: MachineId) {
         self.collect_traces(member);
+        if self.out.effects.is_empty() {
+            return;
+        }
         let mut effects = std::mem::take(&mut self.out.effects);
         for effect in effects.drain(..) {
             match effect {

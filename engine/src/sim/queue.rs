@@ -9,7 +9,10 @@ use crate::{
         server::{DiskError, DiskToken, TimerToken},
     },
 };
-use std::hash::{Hash, Hasher};
+use std::{
+    collections::VecDeque,
+    hash::{Hash, Hasher},
+};
 
 /// An event that will happen.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -100,21 +103,28 @@ pub type Slot = (Time, u64);
 
 /// All due events. Events at the same time happen in the order in which they were scheduled.
 ///
-/// Every put goes through here ten times. So only small tickets are kept in order, and the events stay where they were stored.
+/// Every put goes through here ten times. So it's a sorted list, cut into short runs: few events have to move, and the next ones lie
+/// side by side in memory.
 #[derive(Clone, Default, Debug)]
 pub struct Queue {
-    /// All tickets, the next one last, cut into runs so that few have to move. No run is empty.
-    runs: Vec<Vec<Ticket>>,
-    /// Each event with its cause, and the indexes that are unused.
-    events: Vec<Option<(MomentId, Due)>>,
-    unused: Vec<usize>,
+    /// No run is empty.
+    runs: VecDeque<Run>,
+    len: usize,
     scheduled: u64,
 }
 
-#[derive(Clone, Copy, Debug)]
-struct Ticket {
+#[derive(Clone, Debug)]
+struct Run {
+    /// Earlier slots belong to earlier runs. The first run takes them all.
+    start: Slot,
+    events: VecDeque<Scheduled>,
+}
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+struct Scheduled {
     slot: Slot,
-    event: usize,
+    cause: MomentId,
+    due: Due,
 }
 
 impl Queue {
@@ -122,56 +132,58 @@ impl Queue {
     pub fn push(&mut self, at: Time, cause: MomentId, due: Due) -> Slot {
         self.scheduled += 1;
         let slot = (at, self.scheduled);
-        self.insert(slot, cause, due);
+        self.insert(Scheduled { slot, cause, due });
         slot
     }
 
-    /// Returns the run in which a slot is or would be, and its index there. `None` if there's no run.
-    fn find(&self, slot: Slot) -> Option<(usize, usize)> {
-        // one number is compared without a branch
-        let rank = |(at, number): Slot| u128::from(at.us()) << 64 | u128::from(number);
-        let run = self.runs.get(1..)?.partition_point(|run| rank(run[0].slot) >= rank(slot));
-        Some((run, self.runs[run].partition_point(|ticket| rank(ticket.slot) > rank(slot))))
+    /// Returns the run in which a slot is or would be.
+    fn run_of(&self, (at, number): Slot) -> usize {
+        let (mut run, mut left) = (0, self.runs.len());
+        while left > 1 {
+            let (Time(us), first) = self.runs[run + left / 2].start;
+            let has_begun = (us < at.0) | (us == at.0) & (first <= number);
+            run += std::hint::select_unpredictable(has_begun, left / 2, 0);
+            left -= left / 2;
+        }
+        run
     }
 
-    fn insert(&mut self, slot: Slot, cause: MomentId, due: Due) {
-        let event = self.unused.pop().unwrap_or_else(|| {
-            self.events.push(None);
-            self.events.len() - 1
-        });
-        self.events[event] = Some((cause, due));
-        let ticket = Ticket { slot, event };
-        let Some((run, at)) = self.find(slot) else { return self.runs.push(vec![ticket]) };
-        self.runs[run].insert(at, ticket);
-        if self.runs[run].len() == RUN_MAX {
-            let sooner = self.runs[run].split_off(RUN_MAX / 2);
-            self.runs.insert(run + 1, sooner);
+    fn insert(&mut self, event: Scheduled) {
+        self.len += 1;
+        let (start, run) = (event.slot, self.run_of(event.slot));
+        let Some(Run { events, .. }) = self.runs.get_mut(run) else {
+            return self.runs.push_back(Run { start, events: [event].into() });
+        };
+        let at = events.iter().rposition(|it| it.slot < start).map_or(0, |before| before + 1);
+        match at == events.len() {
+            true => events.push_back(event),
+            false => events.insert(at, event),
+        }
+        if events.len() == RUN_MAX {
+            // Events come in bursts with one time. After a cut behind the new one, the rest of its burst moves nothing.
+            let mut later = VecDeque::with_capacity(RUN_MAX);
+            later.extend(events.drain((at + 1).clamp(RUN_MAX / 2, RUN_MAX - 1)..));
+            self.runs.insert(run + 1, Run { start: later[0].slot, events: later });
         }
     }
 
-    fn remove(&mut self, slot: Slot) -> Option<(MomentId, Due)> {
-        let (run, at) = self.find(slot)?;
-        if self.runs[run].get(at)?.slot == slot { self.remove_at(run, at) } else { None }
-    }
-
-    #[inline]
-    fn remove_at(&mut self, run: usize, at: usize) -> Option<(MomentId, Due)> {
-        let tickets = &mut self.runs[run];
-        let ticket = if at + 1 == tickets.len() { tickets.pop()? } else { tickets.remove(at) };
-        if tickets.is_empty() {
+    fn remove(&mut self, slot: Slot) -> Option<Scheduled> {
+        let run = self.run_of(slot);
+        let events = &mut self.runs.get_mut(run)?.events;
+        let event = events.remove(events.iter().position(|it| it.slot == slot)?);
+        if events.is_empty() {
             self.runs.remove(run);
         }
-        self.unused.push(ticket.event);
-        self.events[ticket.event].take()
+        self.len -= 1;
+        event
     }
 
-    fn first(&self) -> Option<&Ticket> {
-        self.runs.last()?.last()
+    fn first(&self) -> Option<&Scheduled> {
+        self.runs.front()?.events.front()
     }
 
-    fn slots(&self) -> impl Iterator<Item = (Slot, &(MomentId, Due))> {
-        let tickets = self.runs.iter().flatten().rev();
-        tickets.filter_map(|ticket| Some((ticket.slot, self.events[ticket.event].as_ref()?)))
+    fn events(&self) -> impl Iterator<Item = &Scheduled> {
+        self.runs.iter().flat_map(|run| &run.events)
     }
 
     /// Cancels the event in this slot.
@@ -182,102 +194,91 @@ impl Queue {
     /// Moves the event in this slot to another time.
     pub fn put_off(&mut self, slot: Slot, at: Time) -> Slot {
         let moved = (at, slot.1);
-        if let Some((cause, due)) = self.remove(slot) {
-            self.insert(moved, cause, due);
+        if let Some(event) = self.remove(slot) {
+            self.insert(Scheduled { slot: moved, ..event });
         }
         moved
     }
 
     /// Moves each event to the time that `to` returns. It sees the events in their order, each with its time.
     pub fn move_events(&mut self, mut to: impl FnMut(Time, &Due) -> Time) {
-        for slot in self.slots().map(|(slot, _)| slot).collect::<Vec<_>>() {
-            let Some((cause, mut due)) = self.remove(slot) else { continue };
-            let at = to(slot.0, &due);
-            if let Due::Packet(packet) = &mut due {
-                packet.due = at;
+        self.len = 0;
+        for mut event in std::mem::take(&mut self.runs).into_iter().flat_map(|run| run.events) {
+            event.slot.0 = to(event.slot.0, &event.due);
+            if let Due::Packet(packet) = &mut event.due {
+                packet.due = event.slot.0;
             }
-            self.insert((at, slot.1), cause, due);
+            self.insert(event);
         }
     }
 
     /// How many events are due.
     pub fn len(&self) -> usize {
-        self.events.len() - self.unused.len()
+        self.len
     }
 
     /// True if nothing will ever happen by itself.
     pub fn is_empty(&self) -> bool {
-        self.runs.is_empty()
+        self.len == 0
     }
 
     /// When the next event is due.
     pub fn next(&self) -> Option<Time> {
-        self.first().map(|ticket| ticket.slot.0)
+        self.first().map(|event| event.slot.0)
     }
 
     /// Takes the next event, if it's due at or before `until`.
     pub fn pop(&mut self, until: Time) -> Option<(Time, MomentId, Due)> {
-        let at = self.next().filter(|at| *at <= until)?;
-        let (cause, due) = self.remove_at(self.runs.len() - 1, self.runs.last()?.len() - 1)?;
-        if self.unused.len() > UNUSED_MAX.max(4 * self.len()) {
-            self.shrink();
+        let events = &mut self.runs.front_mut()?.events;
+        let Scheduled { slot, cause, due } = events.pop_front_if(|it| it.slot.0 <= until)?;
+        if events.is_empty() {
+            self.runs.pop_front();
         }
-        Some((at, cause, due))
-    }
-
-    /// Gives up the room that a burst of events has left. Otherwise every later keyframe would copy it.
-    fn shrink(&mut self) {
-        let mut events = std::mem::take(&mut self.events);
-        self.unused.clear();
-        for ticket in self.runs.iter_mut().flatten() {
-            self.events.push(events[ticket.event].take());
-            ticket.event = self.events.len() - 1;
-        }
+        self.len -= 1;
+        Some((slot.0, cause, due))
     }
 
     /// The packets on their way, the next to arrive first.
     pub fn packets(&self) -> impl Iterator<Item = &Packet> {
-        self.iter().filter_map(|(.., due)| due.packet())
+        self.events().filter_map(|event| event.due.packet())
     }
 
     /// Returns true if the next event is another raft message on the same link at the same time.
     pub fn is_followed(&self, at: Time, from: Peer, to: Peer) -> bool {
         let next = self.first().filter(|next| next.slot.0 == at);
-        next.and_then(|next| self.events[next.event].as_ref()?.1.packet()).is_some_and(|packet| {
+        next.and_then(|next| next.due.packet()).is_some_and(|packet| {
             (packet.from, packet.to) == (from, to) && matches!(packet.body, Body::Raft(_))
         })
     }
 
     /// Removes one packet from the queue.
     pub fn take_packet(&mut self, id: PacketId) -> Option<Packet> {
-        let is_it = |due: &Due| due.packet().is_some_and(|packet| packet.id == id);
-        let (slot, _) = self.slots().find(|(_, (_, due))| is_it(due))?;
-        pick!(self.remove(slot)?.1, Due::Packet(packet) => *packet)
+        let slot = self.events().find(|it| it.due.packet().is_some_and(|it| it.id == id))?.slot;
+        pick!(self.remove(slot)?.due, Due::Packet(packet) => *packet)
     }
 
     /// All due events, each with its time and the moment that caused it.
     pub fn iter(&self) -> impl Iterator<Item = (Time, MomentId, &Due)> {
-        self.slots().map(|((at, _), (cause, due))| (at, *cause, due))
+        self.events().map(|event| (event.slot.0, event.cause, &event.due))
     }
 }
 
-/// Where an event is stored isn't part of the state.
+/// Where the list is cut isn't part of the state.
 impl Hash for Queue {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.len());
-        self.slots().for_each(|event| event.hash(state));
+        self.events().for_each(|event| event.hash(state));
         self.scheduled.hash(state);
     }
 }
 
 impl PartialEq for Queue {
     fn eq(&self, other: &Queue) -> bool {
-        self.scheduled == other.scheduled && self.slots().eq(other.slots())
+        self.scheduled == other.scheduled && self.events().eq(other.events())
     }
 }
 
-const RUN_MAX: usize = 64;
-const UNUSED_MAX: usize = 64;
+const RUN_MAX: usize = 16;
 
 #[cfg(test)]
 mod tests {
@@ -310,6 +311,6 @@ mod tests {
             }
             assert_eq!(Digest::fingerprint(&queue), Digest::fingerprint(&(&map, queue.scheduled)));
         }
-        assert!(queue.is_empty() && queue.events.len() < 2 * UNUSED_MAX);
+        assert!(queue.is_empty() && queue.runs.is_empty());
     }
 }

@@ -20,13 +20,7 @@ impl TreeIndex {
 
     /// Changes the generations of `key`. A new key starts without any.
     pub(super) fn change<T>(&mut self, key: &Bytes, change: impl FnOnce(&mut KeyIndex) -> T) -> T {
-        if let Some(key_index) = self.tree.get_mut(&**key) {
-            return change(Rc::make_mut(key_index));
-        }
-        let mut key_index = KeyIndex::default();
-        let result = change(&mut key_index);
-        self.tree.insert(key.clone(), Rc::new(key_index));
-        result
+        self.tree.change(key, |key_index| change(Rc::make_mut(key_index)))
     }
 
     /// Deletes `key`. Returns false if the key doesn't exist.

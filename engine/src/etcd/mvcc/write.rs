@@ -46,6 +46,8 @@ impl<'a> WriteTxn<'a> {
             create_revision: kv.create_revision,
             generation,
         });
+        // most transactions have a single change, and `push` would make room for four
+        self.changes.reserve_exact(usize::from(self.changes.is_empty()));
         self.changes.push(Event { kind: EventKind::Put, kv, prev_kv: None });
         revision.main
     }

@@ -26,6 +26,7 @@ impl Raft {
     }
 
     /// Steps down if no quorum has answered since the last check.
+    #[cold]
     fn check_quorum(&mut self) {
         let id = self.id;
         let members = self.tracker.progress.iter();
@@ -152,6 +153,7 @@ impl Raft {
     /// Goes back to an index where the logs may agree. The follower's hint skips the entries that it can't
     /// share with a log of the leader's terms. In the same way, the leader skips the entries that it can't
     /// share with the follower.
+    #[cold]
     fn handle_append_rejection(&mut self, at: usize, m: &Message) {
         self.tracer.push(|| trace::Append::AppendRejectionReceived {
             id: self.id,

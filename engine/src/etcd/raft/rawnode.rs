@@ -248,6 +248,7 @@ impl RawNode {
     }
 
     /// Notes what takes effect on `advance`, and holds back the messages that the member sends to itself.
+    #[inline(always)]
     fn accept(&mut self, ready: &mut Ready, committed_size: u64) {
         let raft = &mut self.raft;
         let accepted = &mut self.accepted;
@@ -281,6 +282,7 @@ impl RawNode {
 
     /// Reports that the last `Ready` is done: its entries are on disk and in the storage, and its committed
     /// entries are applied.
+    #[inline]
     pub fn advance(&mut self) -> Result<(), RaftError> {
         let Accepted { ready, messages, stable, snapshot, applying } = &mut self.accepted;
         let (stable, snapshot, applying) = (stable.take(), snapshot.take(), applying.take());

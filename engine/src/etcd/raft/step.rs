@@ -12,6 +12,7 @@ impl Raft {
     }
 
     /// A message is large, so it stays in its place. A branch that keeps it or sends it on takes it from there.
+    #[inline]
     pub(super) fn handle(&mut self, message: &mut Message) -> Result<(), RaftError> {
         if message.term > self.term {
             if !self.follow_higher_term(message) {
@@ -36,6 +37,7 @@ impl Raft {
     /// Becomes a follower because the message has a higher term. There are three exceptions: a voter with a
     /// live leader ignores candidates, and neither a pre-vote request nor a granted pre-vote changes the
     /// term. Returns true if the message should still be handled.
+    #[cold]
     fn follow_higher_term(&mut self, message: &Message) -> bool {
         use MessageType::*;
         let is_request = matches!(message.msg_type, Vote | PreVote);
@@ -75,6 +77,7 @@ impl Raft {
     }
 
     /// Handles a message with a lower term. Only an old leader and an old pre-candidate get an answer.
+    #[cold]
     fn answer_lower_term(&mut self, message: &Message) {
         use MessageType::*;
         let (id, term, kind, from) = (self.id, self.term, message.msg_type, message.from);

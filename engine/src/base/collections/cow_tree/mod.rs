@@ -80,8 +80,7 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
             let children = vec![Rc::clone(root), Rc::new(right)];
             *root = Rc::new(Node { items: vec![middle], children });
         }
-        let is_last = root.ends_before(&key);
-        let before = Rc::make_mut(root).insert(key, value, is_last, Self::MAX_ITEMS);
+        let before = Rc::make_mut(root).insert(key, value, Self::MAX_ITEMS);
         self.len += usize::from(before.is_none());
         before
     }
@@ -91,13 +90,37 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
     where
         K: Borrow<Q>,
     {
-        let mut node = Rc::make_mut(self.root.as_mut().filter(|root| !root.ends_before(key))?);
+        let mut node = Rc::make_mut(self.root.as_mut()?);
         loop {
             match node.find(key) {
                 Ok(i) => return Some(&mut node.items[i].1),
                 Err(i) => node = Rc::make_mut(node.children.get_mut(i)?),
             }
         }
+    }
+
+    /// Changes the value of `key`, which begins as the default. It's `get_mut` and then `insert`, but mostly with one search.
+    pub(crate) fn change<T>(&mut self, key: &K, change: impl FnOnce(&mut V) -> T) -> T
+    where
+        V: Default,
+    {
+        let (mut next, mut must_split) = (self.root.as_mut(), false);
+        while let Some(node) = next.map(Rc::make_mut) {
+            must_split |= node.items.len() >= Self::MAX_ITEMS;
+            match node.find(key) {
+                Ok(i) => return change(&mut node.items[i].1),
+                Err(i) if node.children.is_empty() && !must_split => {
+                    self.len += 1;
+                    node.items.insert(i, (key.clone(), V::default()));
+                    return change(&mut node.items[i].1);
+                }
+                Err(i) => next = node.children.get_mut(i),
+            }
+        }
+        let mut value = V::default();
+        let result = change(&mut value);
+        self.insert(key.clone(), value);
+        result
     }
 
     /// Calls `change` with the value of each key and with what comes with the key. The keys must ascend, because the search for a
@@ -298,6 +321,19 @@ mod tests {
                 let back: Vec<_> = tree.range_back(lower, upper).collect();
                 prop_assert_eq!(back, want.into_iter().rev().collect::<Vec<_>>());
             }
+        }
+
+        #[test]
+        fn a_change_gives_the_nodes_of_a_search_and_an_insertion(keys in prop::collection::vec(0u16..120, 0..300)) {
+            let (mut changed, mut inserted) = (Tree::new(), Tree::new());
+            for key in keys {
+                changed.change(&key, |value| *value += 1);
+                if inserted.get_mut(&key).map(|value| *value += 1).is_none() {
+                    inserted.insert(key, 1);
+                }
+            }
+            prop_assert_eq!((changed.shape(), changed.len()), (inserted.shape(), inserted.len()));
+            prop_assert!(changed.iter().eq(inserted.iter()));
         }
 
         #[test]

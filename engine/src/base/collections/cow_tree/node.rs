@@ -21,18 +21,11 @@ impl<K, V> Node<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.items.binary_search_by(|(item, _)| item.borrow().cmp(key))
-    }
-
-    /// Returns true if `key` comes after all keys of this subtree. Revisions only grow, so that's the usual case in the `key` bucket.
-    pub(super) fn ends_before<Q: Ord + ?Sized>(&self, key: &Q) -> bool
-    where
-        K: Borrow<Q>,
-    {
-        match self.children.last() {
-            Some(child) => child.ends_before(key),
-            None => self.items.last().is_none_or(|(last, _)| last.borrow() < key),
+        // Revisions only grow, so writes after the last key are the common case in the `key` bucket.
+        if self.items.last().is_none_or(|(last, _)| last.borrow() < key) {
+            return Err(self.items.len());
         }
+        self.items.binary_search_by(|(item, _)| item.borrow().cmp(key))
     }
 }
 
@@ -48,16 +41,8 @@ impl<K: Ord + Clone, V: Clone> Node<K, V> {
         (middle, Node { items, children })
     }
 
-    /// `is_last` says that the key comes after all others, which saves the search.
-    pub(super) fn insert(
-        &mut self,
-        key: K,
-        value: V,
-        is_last: bool,
-        max_items: usize,
-    ) -> Option<V> {
-        let place = if is_last { Err(self.items.len()) } else { self.find(&key) };
-        let mut i = match place {
+    pub(super) fn insert(&mut self, key: K, value: V, max_items: usize) -> Option<V> {
+        let mut i = match self.find(&key) {
             Ok(i) => return Some(std::mem::replace(&mut self.items[i].1, value)),
             Err(i) => i,
         };
@@ -77,7 +62,7 @@ impl<K: Ord + Clone, V: Clone> Node<K, V> {
                 std::cmp::Ordering::Greater => i += 1,
             }
         }
-        Rc::make_mut(&mut self.children[i]).insert(key, value, is_last, max_items)
+        Rc::make_mut(&mut self.children[i]).insert(key, value, max_items)
     }
 
     /// Changes the values of ascending keys, up to `end`.

@@ -192,7 +192,9 @@ impl RaftLog {
         if !self.has_next_committed() {
             return 0;
         }
-        out.reserve_exact((self.committed - self.applying).min(64) as usize);
+        if out.capacity() == 0 {
+            *out = Vec::with_capacity((self.committed - self.applying).min(64) as usize);
+        }
         let room = self.max_applying_size.saturating_sub(self.applying_size);
         self.slice(self.applying + 1, self.committed + 1, room, out).unwrap_or(0)
     }
@@ -284,6 +286,7 @@ impl RaftLog {
 
     /// Appends the entries `low..high` to `out`, up to `size` bytes. The first entry is always included.
     /// Returns the size of the entries in bytes.
+    #[inline]
     pub fn slice(
         &self,
         low: Index,

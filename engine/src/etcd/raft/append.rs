@@ -61,20 +61,24 @@ impl Raft {
 
     /// Sends the next entries to the follower at position `at`, unless sending is paused. Without entries,
     /// sends only if `even_if_empty`. Returns true if a message was sent.
+    #[inline]
     pub(super) fn maybe_send_append(&mut self, at: usize, even_if_empty: bool) -> bool {
         debug_assert_eq!(self.role, Role::Leader, "only a leader replicates");
         let (to, pr) = &self.tracker.progress[at];
-        let (id, to, next, state) = (self.id, *to, pr.next, pr.state);
+        let (id, to) = (self.id, *to);
         if pr.is_paused() {
             // More appends would only pile up in front of a follower that is slow or down, or that
             // is going to reject them.
             self.tracer.push(|| trace::Append::SendPaused { id, to, progress: pr.boxed() });
             return false;
         }
-        let last = self.raft_log.last_index();
-        if next > last && !even_if_empty {
-            return false;
-        }
+        (even_if_empty || pr.next <= self.raft_log.last_index())
+            && self.send_append(at, even_if_empty)
+    }
+
+    fn send_append(&mut self, at: usize, even_if_empty: bool) -> bool {
+        let (to, pr) = &self.tracker.progress[at];
+        let (to, next, state, last) = (*to, pr.next, pr.state, self.raft_log.last_index());
         let prev = next - 1;
         let Ok(log_term) = self.raft_log.term(prev) else {
             // The entry before the new ones is compacted. Without its term, the follower can't
@@ -132,6 +136,7 @@ impl Raft {
     }
 
     /// Commits the entries that a quorum has, if the last of them is of this term (thesis 3.6.2).
+    #[inline]
     pub(super) fn maybe_commit(&mut self) -> Result<bool, RaftError> {
         debug_assert_eq!(self.role, Role::Leader, "only a leader counts replicas");
         let from = self.raft_log.committed;
@@ -169,9 +174,10 @@ impl Raft {
     }
 
     /// Records that the application has applied the entries up to `index`.
+    #[inline]
     pub(super) fn applied_to(&mut self, index: Index, size: u64) -> Result<(), RaftError> {
         let index = index.max(self.raft_log.applied);
         self.raft_log.applied_to(index, size)?;
-        self.maybe_leave_joint(index)
+        if self.tracker.config.auto_leave { self.maybe_leave_joint(index) } else { Ok(()) }
     }
 }

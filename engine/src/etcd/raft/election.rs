@@ -167,6 +167,7 @@ impl Raft {
     }
 
     /// Handles a message to a candidate or pre-candidate.
+    #[cold]
     pub(super) fn step_candidate(&mut self, mut message: Message) -> Result<(), RaftError> {
         use MessageType::*;
         let (id, term, role, from) = (self.id, self.term, self.role, message.from);

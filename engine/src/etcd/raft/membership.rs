@@ -120,10 +120,10 @@ impl Raft {
     }
 
     /// Proposes to leave the joint configuration once the change that entered it is applied. Only the leader
-    /// does this, and only if the configuration is to be left automatically.
+    /// does this. The caller has checked that the configuration is to be left automatically.
+    #[cold]
     pub(super) fn maybe_leave_joint(&mut self, applied: Index) -> Result<(), RaftError> {
-        let auto_leave = self.tracker.config.auto_leave;
-        if !auto_leave || applied < self.pending_conf_index || self.role != Role::Leader {
+        if applied < self.pending_conf_index || self.role != Role::Leader {
             return Ok(());
         }
         let entry = Entry { entry_type: EntryType::ConfChangeV2, ..Entry::default() };

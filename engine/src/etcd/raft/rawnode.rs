@@ -125,7 +125,7 @@ impl RawNode {
         let from = self.raft.id;
         let entries = vec![Entry { entry_type, data, ..Entry::default() }];
         let msg_type = MessageType::Prop;
-        self.raft.step(Message { msg_type, from, entries, ..Message::default() })
+        self.raft.handle(&mut Message { msg_type, from, entries, ..Message::default() })
     }
 
     /// Proposes several entries at once, in this order.
@@ -133,7 +133,7 @@ impl RawNode {
         let from = self.raft.id;
         let entries = data.into_iter().map(|data| Entry { data, ..Entry::default() }).collect();
         let msg_type = MessageType::Prop;
-        self.raft.step(Message { msg_type, from, entries, ..Message::default() })
+        self.raft.handle(&mut Message { msg_type, from, entries, ..Message::default() })
     }
 
     /// Proposes a change of one member.
@@ -188,7 +188,7 @@ impl RawNode {
     }
 
     /// Handles a message from another member.
-    #[inline]
+    #[inline(always)]
     pub fn step(&mut self, mut message: Message) -> Result<(), RaftError> {
         if message.msg_type.is_local() {
             // Otherwise a peer could start an election here, or fake the transport's reports.

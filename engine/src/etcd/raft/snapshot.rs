@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 impl Raft {
     /// Sends the latest snapshot to the follower at position `at`. Returns true if it was sent.
+    #[cold]
     pub(super) fn maybe_send_snapshot(&mut self, at: usize) -> bool {
         let (to, pr) = &mut self.tracker.progress[at];
         let (id, to) = (self.id, *to);
@@ -67,6 +68,7 @@ impl Raft {
     }
 
     /// Handles a snapshot from the leader.
+    #[cold]
     pub(super) fn handle_snapshot(&mut self, message: Message) -> Result<(), RaftError> {
         let snapshot = message.snapshot.unwrap_or_default();
         let metadata = &snapshot.metadata;
@@ -135,6 +137,7 @@ impl Raft {
     }
 
     /// Records that the snapshot is on disk and in the application.
+    #[cold]
     pub(super) fn applied_snapshot(&mut self, snapshot: &Snapshot) -> Result<(), RaftError> {
         let index = snapshot.metadata.index;
         self.raft_log.unstable.stable_snapshot_to(index);

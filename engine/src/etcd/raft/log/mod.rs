@@ -305,6 +305,7 @@ impl RaftLog {
 }
 
 /// Appends `entries` to `out`, up to `size` bytes, and returns their size.
+#[inline(always)]
 fn copy_entries<'a>(
     entries: impl Iterator<Item = Result<&'a Entry, StorageError>>,
     size: u64,

@@ -96,6 +96,7 @@ impl Progress {
     }
 
     /// Records that an append with `count` entries of `bytes` bytes was sent.
+    #[inline]
     pub fn sent_entries(&mut self, count: u64, bytes: u64) {
         if self.state == ProgressState::Replicate {
             if count > 0 {

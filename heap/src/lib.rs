@@ -37,7 +37,7 @@ struct Slab {
 
 /// Sizes are rounded up to this, and blocks are aligned to it.
 const STEP: usize = 8;
-const SMALL_MAX: usize = 512;
+const SMALL_MAX: usize = 1536;
 /// The alignment leads from a block to its slab. The size leaves room for the system's header, so slabs can lie side by side.
 const SLAB: Layout = match Layout::from_size_align((32 << 10) - 4, 32 << 10) {
     Ok(layout) => layout,
@@ -210,7 +210,8 @@ mod tests {
             (state >> 33) as usize % n
         };
         for step in 0..200_000 {
-            let size = [1, 8, 9, 200, 505, 512, 513, 1 + below(700)][below(8)];
+            let size =
+                [1, 8, 9, 200, SMALL_MAX - 7, SMALL_MAX, SMALL_MAX + 1, 1 + below(2000)][below(8)];
             // the heap fills up and runs empty, twice
             let choice = below(if step % 100_000 < 40_000 { 5 } else { 2 });
             // SAFETY: each block is used within its size, and goes back once, with its layout

@@ -9,7 +9,7 @@ use super::{
     trace,
 };
 use crate::{
-    base::{MachineId, NodeId, Time},
+    base::{MachineId, NodeId, SmallMap, Time},
     etcd::{
         clientv3::stream::FOREVER,
         server::{Effect, EtcdServer, Failpoint, Fatal, Input, ReplyTo, Request, TimerToken},
@@ -319,10 +319,13 @@ impl World {
             return;
         }
         let mut effects = std::mem::take(&mut self.out.effects);
+        // hundreds of messages go to the same few peers, and finding a way means reading an address
+        let mut ways = SmallMap::new();
         for effect in effects.drain(..) {
             match effect {
                 Effect::Send(message) => {
-                    if let Some(to) = peers::way_to(self, member, message.to) {
+                    let find = || peers::way_to(self, member, message.to);
+                    if let Some(to) = *ways.get_or_insert_with(message.to, find) {
                         self.send(Peer::Member(member), Peer::Member(to), Body::Raft(message));
                     } else {
                         // The member was added, but its machine doesn't exist yet, so the connection is refused.

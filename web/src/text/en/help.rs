@@ -43,7 +43,6 @@ words! {
              n2, start with its name: n2: etcdctl defrag",
             "A member takes a snapshot every 10 000 entries, like 3.6. In 3.5.16 it’s every 100 000 (cluster 3 \
              --snapshot-count=100000).",
-            "A watch on a future revision never gets earlier events. In 3.5.16 it may, after a snapshot from the leader.",
             "Nothing is encrypted. A certificate is only valid or not, and the cert command changes that.",
             "The network is like one between three distant cities (14–22 ms one way). An fsync takes 6–10 ms, \
              and computing takes no time.",

@@ -1,6 +1,6 @@
 //! The differences between a native process and WebAssembly under Node.js: clock, output, arguments.
 
-pub use here::{IS_WASM, memory_bytes, now_ms, say, show_panics, words};
+pub use here::{IS_WASM, memory_bytes, now_ms, print, show_panics, words};
 
 #[cfg(not(target_arch = "wasm32"))]
 mod here {
@@ -15,7 +15,7 @@ mod here {
     }
 
     /// Prints a line on stdout.
-    pub fn say(line: &str) {
+    pub fn print(line: &str) {
         println!("{line}");
     }
 
@@ -52,7 +52,7 @@ mod here {
     }
 
     /// Prints a line on stdout.
-    pub fn say(line: &str) {
+    pub fn print(line: &str) {
         web_sys::console::log_1(&line.into());
     }
 

@@ -58,7 +58,7 @@ impl Report {
             v if v >= 10.0 => 1,
             _ => 2,
         };
-        host::say(&format!("{name}{}: {value:.digits$} {unit}", self.suffix));
+        host::print(&format!("{name}{}: {value:.digits$} {unit}", self.suffix));
     }
 }
 

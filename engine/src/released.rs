@@ -3,6 +3,16 @@
 //! Nothing in the workspace uses them: a house rule checks that. They're deprecated as well as hidden, because only then does
 //! `cargo semver-checks` count them as a part of the public API.
 
+use crate::{
+    base::MachineId,
+    etcd::{
+        clientv3::Client,
+        etcdctl::watching::Watching,
+        server::{Gate, Gates, Request, WatchResponse},
+    },
+    lab::script::Command,
+};
+
 /// Declares a module that only forwards.
 macro_rules! forward {
     ($(mod $name:ident { $($item:item)* })*) => {$(
@@ -82,6 +92,24 @@ forward! {
     mod wal {
         pub use crate::etcd::wal::*;
     }
+}
+
+/// Gives a function its old name too.
+macro_rules! renamed {
+    ($($of:ty: $old:ident($($parameters:tt)*) -> $result:ty = $call:expr;)*) => {$(
+        impl $of {
+            #[doc(hidden)]
+            #[deprecated = "released.rs has today's name"]
+            pub fn $old($($parameters)*) -> $result { $call }
+        }
+    )*};
+}
+
+renamed! {
+    Client: asked(&self) -> Option<MachineId> = self.last_member();
+    Command: ask(request: Request) -> Command = Command::send(request);
+    Gates: asked(self, gate: Gate) -> bool = self.has_checked(gate);
+    Watching: heard(&mut self, response: &WatchResponse) -> () = self.received(response);
 }
 
 /// What was directly below `base`.

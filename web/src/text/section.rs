@@ -7,6 +7,7 @@ use super::{Groups, PHRASES};
 
 const PARTS: [&[&str]; 2] = [Groups::LINES, &[include_str!("en/rules.txt"), PHRASES]];
 
+#[allow(dead_code, reason = "the build reads it")]
 #[allow(unsafe_code, reason = "WebAssembly never loads a custom section")]
 #[cfg_attr(target_arch = "wasm32", unsafe(link_section = "words-en"))]
 static ENGLISH: [u8; join(&mut [])] = {

@@ -224,7 +224,7 @@ impl Client {
     }
 
     /// The member that the client last sent a request to.
-    pub fn asked(&self) -> Option<MachineId> {
+    pub fn last_member(&self) -> Option<MachineId> {
         self.last_member
     }
 

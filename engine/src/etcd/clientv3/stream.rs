@@ -87,7 +87,7 @@ impl Client {
         stream.arrived = stream.messages.arrive(number - 1, response);
         for response in &stream.arrived {
             if let Response::Watch(response) = response {
-                stream.watching.heard(response);
+                stream.watching.received(response);
                 stream.read += response.size() as u64;
             }
         }

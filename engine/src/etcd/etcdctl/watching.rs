@@ -60,7 +60,7 @@ impl Watching {
     }
 
     /// Records a response from the member.
-    pub fn heard(&mut self, response: &WatchResponse) {
+    pub fn received(&mut self, response: &WatchResponse) {
         if response.watch_id == ALL && !response.created {
             let begun = self.watches.iter_mut().filter(|one| one.watch_id.is_some());
             return begun.for_each(|one| one.received_up_to(response.header.revision));

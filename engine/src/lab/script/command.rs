@@ -163,14 +163,14 @@ pub const TERMINAL: ClientId = 1;
 
 impl Command {
     /// Returns the command that sends this request from the terminal's client, with etcdctl's defaults.
-    pub fn ask(request: Request) -> Command {
+    pub fn send(request: Request) -> Command {
         Command::Call { client: TERMINAL, call: Box::new(Call::new(request)) }
     }
 
     /// Returns the command that adds a new member.
     pub fn add_member(id: MachineId, is_learner: bool) -> Command {
         let peer_urls = vec![peer_url(id)];
-        Command::ask(Request::MemberAdd(MemberAddRequest { peer_urls, is_learner }))
+        Command::send(Request::MemberAdd(MemberAddRequest { peer_urls, is_learner }))
     }
 
     /// Returns the command for an action on both directions of a link.

@@ -228,7 +228,7 @@ fn script(requests: &[Request]) -> String {
         return "not with these requests alone: it needs what was before them".into();
     }
     let left = shrunk(requests, TRIES, differs);
-    let lines = left.iter().map(|request| Command::ask(request.clone()).to_string());
+    let lines = left.iter().map(|request| Command::send(request.clone()).to_string());
     lines.collect::<Vec<_>>().join("\n")
 }
 

@@ -83,7 +83,7 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
         let call = Box::new(Call { endpoints: vec![member], ..Call::new(request) });
         ActionButton { label, command: Command::Call { client: TERMINAL, call } }
     };
-    let ask = |label, request| ActionButton { label, command: Command::ask(request) };
+    let ask = |label, request| ActionButton { label, command: Command::send(request) };
     let stage = &words.stage;
     let up = view.role != Role::Crashed;
     let mut actions = match view.standing {

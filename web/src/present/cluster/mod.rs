@@ -147,7 +147,7 @@ fn clients(world: &World) -> Vec<ClientView> {
 
 fn client(world: &World, client: &Client) -> ClientView {
     let waiting = client.requests.values().next_back();
-    let endpoint = waiting.map(|waiting| waiting.member).or_else(|| client.asked());
+    let endpoint = waiting.map(|waiting| waiting.member).or_else(|| client.last_member());
     ClientView {
         id: client.id,
         endpoint: endpoint.unwrap_or_default(),

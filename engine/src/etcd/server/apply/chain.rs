@@ -45,7 +45,7 @@ pub struct Gates {
 
 impl Gates {
     /// Returns true if this gate looked at the request.
-    pub fn asked(self, gate: Gate) -> bool {
+    pub fn has_checked(self, gate: Gate) -> bool {
         self.visited & 1 << gate as u8 != 0
     }
 

@@ -185,7 +185,7 @@ pub(super) fn member(timeline: &Timeline, path: &Path) -> MachineId {
         Followed::Request { client, .. } => {
             let arrived =
                 |step: &PathStep| pick!(step.what, StepKind::Arrived { member, .. } => member);
-            let endpoint = || timeline.world().client(client)?.asked();
+            let endpoint = || timeline.world().client(client)?.last_member();
             path.steps.iter().rev().find_map(arrived).or_else(endpoint).unwrap_or(MachineId(1))
         }
         Followed::Events { member, .. } => member,

@@ -186,7 +186,7 @@ fn verdicts(gates: Gates) -> Text {
         (Gate::Auth, text!("permission")),
         (Gate::Quota, text!("quota")),
     ];
-    let checked = all.into_iter().filter(|(gate, _)| gates.asked(*gate));
+    let checked = all.into_iter().filter(|(gate, _)| gates.has_checked(*gate));
     let mark = |gate| if gates.closed == Some(gate) { " ✗" } else { " ✓" };
     Text::join(checked.map(|(gate, name)| name + mark(gate)).collect(), ", ")
 }

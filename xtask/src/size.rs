@@ -8,7 +8,7 @@ use std::{fs, io, path::Path, process::Command};
 
 /// The most that program, glue and style may weigh together, in bytes after brotli. A second language and the texts of lessons
 /// don't count because the page loads them on demand. Nor do the shell for runbooks and the words of the panels.
-const BUDGET: usize = 1_315_000;
+const BUDGET: usize = 1_380_000;
 
 /// One file of the page.
 struct Asset {

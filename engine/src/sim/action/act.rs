@@ -60,11 +60,6 @@ fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)>
         Action::Request { client, request, endpoints, timeout } => {
             return Some((client, clients::submit(world, client, request, endpoints, timeout)));
         }
-        Action::Call { client, ref call } if let Some(relayed) = call.relayed() => {
-            let id =
-                world.with_client(client, |it, cx| it.relay(cx, call.request.clone(), relayed));
-            return Some((client, id));
-        }
         Action::Call { client, call } => {
             return Some((client, clients::begin_command(world, client, &call)));
         }

@@ -124,8 +124,12 @@ pub(super) fn begin_load(world: &mut World, client: ClientId, load: Load) -> Req
     world.with_client(client, |it, cx| it.begin_load(cx, load, &all))
 }
 
-/// Starts an etcdctl command. `snapshot restore` writes to a member's disk, so the world does it for the client.
+/// Starts an etcdctl command, or sends the message of a real program. `snapshot restore` writes to a member's disk, so the world
+/// does it for the client.
 pub(super) fn begin_command(world: &mut World, client: ClientId, call: &Call) -> RequestId {
+    if let Some(relayed) = call.relayed() {
+        return world.with_client(client, |it, cx| it.relay(cx, call.request.clone(), relayed));
+    }
     let printed = match call.for_release(world.etcdctl_release()) {
         Err(printed) => printed,
         Ok(Call { file: Some(FileTask::Restore(task)), .. }) => {

@@ -17,7 +17,7 @@ use engine::{
     },
     lab::lesson::{Lesson, Paragraph, Piece, Step},
 };
-use std::{cmp::Reverse, rc::Rc};
+use std::{cmp::Reverse, rc::Rc, sync::LazyLock};
 use yew::Callback;
 
 /// A lesson, or an entry of a collection, that matches.
@@ -43,7 +43,7 @@ const MOST: usize = 8;
 /// How many words of a long text are looked up.
 const WORDS: usize = 200;
 /// Words that questions are made of. They aren't searched for.
-const ASKING: &str = "a an and any are at be but by can could did do does for from get give had has have how if in into is it \
+const ASKING: &str = "a an and any are at be but by can could did do does for from get give had has have how i if in into is it \
     its just me mean means my no not of on or our should so some than that the their them then there these they this to \
     was we were what whats when where which who why will with would you your 为什么 什么 怎么 如何 怎样 哪个 吗 呢 的 是 了";
 
@@ -228,6 +228,10 @@ impl SearchText<'_> {
 
 /// Returns true for forms of the same word, such as `elected` and `election`.
 fn alike(known: &str, sought: &str) -> bool {
+    // each search asks this for every word of the course
+    if known.as_bytes().first() != sought.as_bytes().first() {
+        return false;
+    }
     let common = known.bytes().zip(sought.bytes()).take_while(|(a, b)| a == b).count();
     let is_ending = |word: &str| word.get(common..).is_some_and(|it| ENDINGS.contains(&it));
     known == sought || (common >= 3 && is_ending(known) && is_ending(sought))
@@ -236,7 +240,12 @@ fn alike(known: &str, sought: &str) -> bool {
 const ENDINGS: [&str; 10] = ["", "s", "e", "es", "d", "ed", "ing", "ion", "ions", "on"];
 
 fn is_asking(word: &str) -> bool {
-    word == "i" || ASKING.split_whitespace().any(|asking| asking == word)
+    static SORTED: LazyLock<Vec<&str>> = LazyLock::new(|| {
+        let mut words: Vec<&str> = ASKING.split(' ').collect();
+        sort_by_key(&mut words, |word| *word);
+        words
+    });
+    SORTED.binary_search(&word).is_ok()
 }
 
 /// Returns the words to search for. Chinese has no spaces, so each pair of characters counts as a word.

@@ -76,14 +76,8 @@ fn the_reported_fate_of_a_write_never_changes() {
     assert!(lost >= 1000 && committed >= 1000, "{lost} lost, {committed} committed");
 }
 
-/// Returns the first time after `id` at which a member made this decision.
-fn when(
-    timeline: &Timeline,
-    id: MomentId,
-    member: MachineId,
-    is_it: fn(&raft::Trace) -> bool,
-) -> Option<Time> {
-    let later = &timeline.moments()[id as usize + 1..];
+/// Returns the first time at which a member made this decision.
+fn when(later: &[Moment], member: MachineId, is_it: fn(&raft::Trace) -> bool) -> Option<Time> {
     let decided = |trace: &Trace| match &trace.what {
         What::Server(server::Trace::Raft(trace_of)) => trace.member == member && is_it(trace_of),
         _ => false,
@@ -123,11 +117,10 @@ fn step_downs_and_election_timeouts_happen_at_the_forecast_time() {
             let facts = no_leader(timeline.world()).facts;
             let alone = facts.iter().any(|fact| matches!(fact, Fact::Lonely { ms: Some(_), .. }));
             if alone || seed % 10 == 0 && timeline.world().leader().is_none() {
-                places.push(timeline.clone());
+                places.push((timeline.world().clone(), timeline.now(), facts));
             }
         });
-        for now in places {
-            let facts = no_leader(now.world()).facts;
+        for (world, now, facts) in places {
             for fact in facts {
                 let (member, ms, is_it, count): (_, _, fn(&raft::Trace) -> bool, _) = match fact {
                     Fact::Lonely { leader, ms: Some(ms), .. } => (leader, ms, stepped, &mut lonely),
@@ -135,23 +128,17 @@ fn step_downs_and_election_timeouts_happen_at_the_forecast_time() {
                     _ => continue,
                 };
                 let Some(machine) = member.machine else { continue };
-                let mut then = now.clone();
-                then.advance(now.now() + Time::from_ms(ms + SLACK_MS));
-                if then.world().machine(machine).is_none_or(|machine| !machine.is_up()) {
+                let (mut then, end) = (world.clone(), now + Time::from_ms(ms + SLACK_MS));
+                let later: Vec<Moment> = std::iter::from_fn(|| then.advance(end)).collect();
+                if then.machine(machine).is_none_or(|machine| !machine.is_up()) {
                     continue; // its process has ended by itself
                 }
-                let later = &then.moments()[now.cursor() as usize + 1..];
                 if later.iter().any(|moment| reaches(moment, machine) || held_up(moment, machine)) {
                     continue;
                 }
-                let at =
-                    when(&then, now.cursor(), machine, is_it).map(|at| at.since(now.world().now()));
+                let at = when(&later, machine, is_it).map(|at| at.since(world.now()));
                 let near = at.is_some_and(|at| at.us().abs_diff(ms * 1000) <= SLACK_MS * 1000);
-                assert!(
-                    near,
-                    "seed {seed}, moment {}: {member} in {ms} ms, but {at:?}",
-                    now.cursor()
-                );
+                assert!(near, "seed {seed}, at {now:?}: {member} in {ms} ms, but {at:?}");
                 *count += 1;
             }
         }

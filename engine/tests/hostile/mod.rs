@@ -4,15 +4,12 @@
 
 mod corpus;
 mod damage;
-mod memory;
 mod targets;
 
+use crate::support::memory;
 use corpus::Whole;
 use engine::base::Rng;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-
-#[global_allocator]
-static ALLOCATOR: memory::Counting = memory::Counting;
 
 /// A kind of input.
 struct Target {

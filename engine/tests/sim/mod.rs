@@ -7,5 +7,6 @@ mod linearizable;
 mod links;
 mod slow_disks;
 mod spans;
+mod steady;
 mod timeline;
 mod timeline_checks;

@@ -2,4 +2,5 @@
 
 pub mod lab;
 pub mod lone;
+pub mod memory;
 pub mod started;

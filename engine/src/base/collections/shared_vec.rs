@@ -43,6 +43,13 @@ impl<T: Clone> SharedVec<T> {
         }
     }
 
+    /// Removes whole chunks from the start, but at most `count` items. Returns the number of removed items.
+    pub(crate) fn drop_front(&mut self, count: usize) -> usize {
+        let dropped = self.chunks.drain(..count.min(self.len) / CHUNK).count() * CHUNK;
+        self.len -= dropped;
+        dropped
+    }
+
     /// Returns the item at `at`.
     pub fn get(&self, at: usize) -> Option<&T> {
         self.chunks.get(at / CHUNK)?.get(at % CHUNK)

@@ -28,7 +28,7 @@ impl EtcdServer {
     }
 
     /// Returns the index of the entry that created a revision of the store. It's unknown for revisions that were already in the
-    /// database when this process loaded it.
+    /// database when this process loaded it, and for those that were compacted long ago.
     pub fn index_of_revision(&self, revision: i64) -> Option<Index> {
         self.applied.index_of_revision(revision)
     }

@@ -23,6 +23,9 @@ use crate::{
     },
 };
 
+/// The entries of this many revisions stay known after a compaction: two full batches, which may not be in the file yet.
+const RECENT_REVISIONS: i64 = 20_000;
+
 /// An entry's place in the log.
 #[derive(Clone, Copy, Default, Hash, Debug)]
 pub(crate) struct Position {
@@ -55,8 +58,7 @@ pub(crate) struct Applied {
     /// The last entry whose effect was already in the database when this process loaded it. Entries up to here
     /// aren't applied to the database again.
     pub consistent: Position,
-    /// The index of the entry that created each revision, starting at `first_revision`, the first revision after the store was
-    /// loaded.
+    /// The index of the entry that created each revision, starting at `first_revision`.
     revisions: SharedVec<Index>,
     first_revision: i64,
 }
@@ -97,6 +99,11 @@ impl Applied {
         let Applier { gates, events, .. } = applier;
         if self.store.revision() > before {
             self.revisions.push(index);
+            // Without this, a cluster that runs for days would grow with each write, even if it's compacted.
+            let oldest = self.store.compact_revision().min(before - RECENT_REVISIONS);
+            if let Ok(unused) = usize::try_from(oldest - self.first_revision) {
+                self.first_revision += self.revisions.drop_front(unused) as i64;
+            }
         }
         (result, gates, events)
     }
@@ -133,7 +140,7 @@ impl Applied {
     }
 
     /// Returns the index of the entry that created a revision of the store. It's unknown for revisions that were already in the
-    /// database when this process loaded it.
+    /// database when this process loaded it, and for those that were compacted long ago.
     pub fn index_of_revision(&self, revision: i64) -> Option<Index> {
         let at = usize::try_from(revision.checked_sub(self.first_revision)?).ok()?;
         self.revisions.get(at).copied()

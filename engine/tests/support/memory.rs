@@ -6,7 +6,10 @@ use std::{
 };
 
 /// The system's allocator with a count of the memory in use.
-pub struct Counting;
+struct Counting;
+
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;
 
 thread_local! {
     /// The number of bytes in use, and its maximum.
@@ -47,6 +50,11 @@ unsafe impl GlobalAlloc for Counting {
         count(-(layout.size() as i64));
         unsafe { System.realloc(at, layout, size) }
     }
+}
+
+/// Returns the bytes that this thread has in use.
+pub fn in_use() -> i64 {
+    IN_USE.get()
 }
 
 /// Runs the work and returns its result with the peak memory in bytes, beyond what was in use before.

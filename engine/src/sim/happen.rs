@@ -44,8 +44,7 @@ impl World {
             self.network.held.push(*packet);
             return None;
         }
-        let why = self.why_lost(&packet);
-        if let Some(why) = why {
+        if let Some(why) = self.why_lost(&packet) {
             self.lost(*packet, why);
             self.process_held_messages(to);
             return Some(Event::Lost { packet: id, from, to, kind, why });
@@ -82,9 +81,8 @@ impl World {
                 self.input(member, Input::Cancel(from, id));
             }
             (Body::Request { id, .. } | Body::Say { id, .. }, Peer::Member(member))
-                if let Some(strange) = sockets::stranger(self, member, from, id) =>
+                if let Some((_, command, via)) = sockets::stranger(self, member, from, id) =>
             {
-                let (_, command, via) = strange;
                 self.send(to, from, Body::Closed { command, via });
             }
             // gRPC has told the client to go away, so it tries its next endpoint
@@ -448,10 +446,9 @@ impl Packet {
             Body::Raft(message) | Body::Snapshot { message, .. } => {
                 PacketKind::Raft(message.msg_type)
             }
-            Body::Request { .. } => PacketKind::Request,
+            Body::Request { .. } | Body::Say { .. } => PacketKind::Request,
             Body::Reply { .. } => PacketKind::Reply,
             Body::Push { .. } => PacketKind::Push,
-            Body::Say { .. } => PacketKind::Request,
             Body::Window { .. } => PacketKind::Window,
             Body::Gone { .. } => PacketKind::Gone,
             Body::Refused { .. } => PacketKind::Refused,

@@ -21,6 +21,11 @@ impl Trace {
     pub fn raft(&self) -> Option<&raft::Trace> {
         pick!(&self.what, What::Server(server::Trace::Raft(trace)) => trace)
     }
+
+    /// Returns the decision if a server made it.
+    pub(crate) fn server(&self) -> Option<&server::Trace> {
+        pick!(&self.what, What::Server(trace) => trace)
+    }
 }
 
 decisions! {

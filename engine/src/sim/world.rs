@@ -16,7 +16,7 @@ use crate::{
     base::{Digest, MachineId, Sink, SmallMap, Time},
     etcd::{
         clientv3::{self, Client},
-        server::{Member, Output, ReadMode, Request, Rules, cluster_id},
+        server::{EtcdServer, Member, Output, ReadMode, Request, Rules, cluster_id},
     },
 };
 use std::{
@@ -301,6 +301,21 @@ impl World {
         self.machines.get(usize::try_from(id.0.checked_sub(1)?).ok()?)
     }
 
+    /// Returns the server on a machine, if its process is up.
+    pub(crate) fn server_at(&self, id: MachineId) -> Option<&EtcdServer> {
+        self.machine(id)?.server.as_ref()
+    }
+
+    /// Returns the servers of all processes that are up.
+    pub(crate) fn servers(&self) -> impl Iterator<Item = &EtcdServer> {
+        self.machines().filter_map(|machine| machine.server.as_ref())
+    }
+
+    /// Returns the same servers, each with the ID of its machine.
+    pub(crate) fn servers_by_machine(&self) -> impl Iterator<Item = (MachineId, &EtcdServer)> {
+        self.machines().filter_map(|machine| Some((machine.id, machine.server.as_ref()?)))
+    }
+
     /// All machines, so that tests of the observers can tamper with them.
     #[cfg(test)]
     pub(crate) fn machines_mut(&mut self) -> &mut [Machine] {
@@ -354,12 +369,8 @@ impl World {
     /// The machine of the leader. If several members believe they lead, this is the one with the latest term. A majority may not
     /// follow it: see `script::goal::leader`.
     pub fn leader(&self) -> Option<MachineId> {
-        self.machines
-            .iter()
-            .filter_map(|machine| Some((machine.id, machine.server.as_ref()?)))
-            .filter(|(_, server)| server.is_leader())
-            .max_by_key(|(_, server)| server.term())
-            .map(|(id, _)| id)
+        let leaders = self.servers_by_machine().filter(|(_, server)| server.is_leader());
+        leaders.max_by_key(|(_, server)| server.term()).map(|(id, _)| id)
     }
 
     /// A fingerprint of the whole state.

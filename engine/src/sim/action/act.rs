@@ -121,8 +121,7 @@ fn carry_out(world: &mut World, action: Action) -> Option<(ClientId, RequestId)>
 fn delay(world: &mut World, packet: PacketId, by: Time) {
     if let Some(mut packet) = world.queue.take_packet(packet) {
         packet.due = packet.due + by;
-        let (due, cause) = (packet.due, packet.cause);
-        world.queue.push(due, cause, Due::Packet(Box::new(packet)));
+        world.queue.push(packet.due, packet.cause, Due::Packet(Box::new(packet)));
     }
 }
 
@@ -152,7 +151,7 @@ fn wipe(world: &mut World, member: MachineId, state: ClusterState) {
 
 /// Sends an input to every running process. Processes that are down get the new setting when they start.
 fn everywhere(world: &mut World, input: impl Fn() -> Input) {
-    let up: Vec<MachineId> = world.machines().filter(|m| m.is_up()).map(|m| m.id).collect();
+    let up: Vec<MachineId> = world.servers_by_machine().map(|(id, _)| id).collect();
     up.into_iter().for_each(|id| world.input(id, input()));
 }
 
@@ -160,8 +159,7 @@ fn everywhere(world: &mut World, input: impl Fn() -> Input) {
 fn change_links(world: &mut World, action: &Action) {
     for mut packet in world.network.act(action, world.members()) {
         packet.due = world.now;
-        let cause = packet.cause;
-        world.queue.push(world.now, cause, Due::Packet(Box::new(packet)));
+        world.queue.push(packet.due, packet.cause, Due::Packet(Box::new(packet)));
     }
 }
 

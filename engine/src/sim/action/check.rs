@@ -41,12 +41,8 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
         Action::Etcdctl { .. } | Action::Reseed { .. } => Ok(()),
         Action::Load { load, .. } => check_load(load),
         Action::Type { client, command, .. } => {
-            let keeps_running = world.client(*client).is_some_and(|c| c.is_running(*command));
-            if keeps_running {
-                Ok(())
-            } else {
-                Err(ActionError::NothingToCancel { client: *client })
-            }
+            let runs = world.client(*client).is_some_and(|c| c.is_running(*command));
+            if runs { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
         }
         Action::Cancel { client, command } => {
             let waits = world.client(*client).is_some_and(|client| match command {
@@ -55,14 +51,11 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
             });
             if waits { Ok(()) } else { Err(ActionError::NothingToCancel { client: *client }) }
         }
-        Action::Crash { member } | Action::Tear { member, .. } => {
-            check_up(world, *member).map(|_| ())
-        }
+        Action::Crash { member }
+        | Action::Tear { member, .. }
+        | Action::Failpoint { member, .. } => check_up(world, *member).map(|_| ()),
         Action::Campaign { member } | Action::Pause { member } | Action::Shutdown { member } => {
-            match check_up(world, *member)?.is_paused() {
-                true => Err(ActionError::IsPaused { member: *member }),
-                false => Ok(()),
-            }
+            check_awake(world, *member).map(|_| ())
         }
         Action::Resume { member } => match check_up(world, *member)?.is_paused() {
             true => Ok(()),
@@ -84,13 +77,7 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
         Action::RestartAlone { member } => check_force_new_cluster(world, *member),
         Action::Start { member } => check_start(world, *member),
         Action::ProposeConfChange { member, changes, transition } => {
-            let machine = check_up(world, *member)?;
-            if machine.is_paused() {
-                return Err(ActionError::IsPaused { member: *member });
-            }
-            let down = ActionError::AlreadyDown { member: *member };
-            let server = machine.server.as_ref().ok_or(down)?;
-            check_conf_change(world, server, changes, *transition)
+            check_conf_change(world, check_awake(world, *member)?, changes, *transition)
         }
         Action::Isolate { member } => check_member(world, *member),
         Action::Cut { from, to }
@@ -137,17 +124,13 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
             None => Err(ActionError::NoValue { member: *member }),
         },
         Action::RestartFrom { member, dir } => {
-            match check_down(world, *member)
-                .map(|_| foreign_files::directory(world, dir).is_empty())?
-            {
-                true => Err(ActionError::NoSuchDirectory { dir: dir.clone() }),
-                false => Ok(()),
-            }
+            check_down(world, *member)?;
+            let exists = !foreign_files::directory(world, dir).is_empty();
+            if exists { Ok(()) } else { Err(ActionError::NoSuchDirectory { dir: dir.clone() }) }
         }
         Action::FsyncFails { member } | Action::DiskFull { member, .. } => {
             check_member(world, *member)
         }
-        Action::Failpoint { member, .. } => check_up(world, *member).map(|_| ()),
         Action::Flip { member, file, offset } => check_flip(world, *member, *file, *offset),
         Action::Fsync { member, min, max } => {
             check_member(world, *member)?;
@@ -189,24 +172,27 @@ fn check_relayed(
 }
 
 fn check_member(world: &World, member: MachineId) -> Result<(), ActionError> {
-    let have = world.members();
-    if (1..=have).contains(&member.0) {
-        Ok(())
-    } else {
-        Err(ActionError::NoSuchMember { member, have })
-    }
+    find_machine(world, member).map(|_| ())
+}
+
+fn find_machine(world: &World, member: MachineId) -> Result<&Machine, ActionError> {
+    world.machine(member).ok_or(ActionError::NoSuchMember { member, have: world.members() })
 }
 
 fn check_up(world: &World, member: MachineId) -> Result<&Machine, ActionError> {
-    check_member(world, member)?;
-    let up = world.machine(member).filter(|machine| machine.is_up());
-    up.ok_or(ActionError::AlreadyDown { member })
+    let machine = find_machine(world, member)?;
+    if machine.is_up() { Ok(machine) } else { Err(ActionError::AlreadyDown { member }) }
+}
+
+/// Returns the server of a member that's up and isn't paused.
+fn check_awake(world: &World, member: MachineId) -> Result<&EtcdServer, ActionError> {
+    let machine = check_up(world, member)?;
+    machine.server.as_ref().filter(|_| !machine.is_paused()).ok_or(ActionError::IsPaused { member })
 }
 
 fn check_down(world: &World, member: MachineId) -> Result<&Machine, ActionError> {
-    check_member(world, member)?;
-    let down = world.machine(member).filter(|machine| !machine.is_up());
-    down.ok_or(ActionError::AlreadyUp { member })
+    let machine = find_machine(world, member)?;
+    if machine.is_up() { Err(ActionError::AlreadyUp { member }) } else { Ok(machine) }
 }
 
 /// Checks that the configuration has room for one more member, in addition to `others` new ones.
@@ -301,12 +287,8 @@ fn check_link(world: &World, from: Peer, to: Peer) -> Result<(), ActionError> {
     if from == to || clients_only {
         return Err(ActionError::NoLinkToSelf);
     }
-    for end in [from, to] {
-        if let Peer::Member(id) = end {
-            check_member(world, id)?;
-        }
-    }
-    Ok(())
+    let mut members = [from, to].into_iter().filter_map(|end| pick!(end, Peer::Member(id) => id));
+    members.try_for_each(|id| check_member(world, id))
 }
 
 fn check_groups(world: &World, groups: &[Vec<MachineId>]) -> Result<(), ActionError> {
@@ -327,11 +309,8 @@ fn check_groups(world: &World, groups: &[Vec<MachineId>]) -> Result<(), ActionEr
 }
 
 fn check_packet(world: &World, packet: PacketId, also: bool) -> Result<(), ActionError> {
-    if also || world.packets().any(|flying| flying.id == packet) {
-        Ok(())
-    } else {
-        Err(ActionError::NoSuchPacket { packet })
-    }
+    let exists = also || world.packets().any(|flying| flying.id == packet);
+    if exists { Ok(()) } else { Err(ActionError::NoSuchPacket { packet }) }
 }
 
 fn check_flip(

@@ -315,10 +315,7 @@ impl Action {
 
     /// The client that acts, or that the action affects.
     pub fn client(&self) -> Option<ClientId> {
-        match self.reach() {
-            Reach::One(Peer::Client(client)) => Some(client),
-            Reach::One(Peer::Member(_)) | Reach::Two(..) | Reach::All => None,
-        }
+        pick!(self.reach(), Reach::One(Peer::Client(client)) => client)
     }
 
     /// Returns true if the member `to` gets nothing more from `from` after this action.

@@ -51,7 +51,7 @@ pub struct Calm {
 }
 
 /// A member that leads a term.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct Lead {
     term: Term,
     since: Time,
@@ -143,17 +143,13 @@ impl Calm {
         for (id, lead) in &mut self.leads {
             let Some(machine) = world.machine(*id) else { continue };
             if let Some(server) = machine.server.as_ref() {
-                lead.check_quorum_contact(
-                    &MemberView { world, machine, group, moment },
-                    server,
-                    found,
-                );
+                let at = MemberView { world, machine, group, moment };
+                lead.check_quorum_contact(&at, server, found);
             }
         }
     }
 
     fn role_changed(&mut self, at: &MemberView, server: &EtcdServer, found: &mut Found) {
-        let moment = at.moment;
         let (id, term, role) = (server.id(), server.term(), server.raft().raft.role);
         match role {
             Role::PreCandidate => self.asks(at, id, term + 1),
@@ -166,22 +162,10 @@ impl Calm {
         let machine = at.machine.id;
         let led = self.leads.get(&machine).map(|lead| lead.term);
         if role == Role::Leader && led != Some(term) {
-            let (heard, since) = (SmallMap::new(), moment.at);
+            let since = at.moment.at;
             let voters = server.raft().raft.tracker.config.voters.clone();
-            let (stood_still, waits_for) = (Time(0), None);
-            let judged_since = since;
-            let told = false;
-            let lead = Lead {
-                term,
-                since,
-                heard,
-                voters,
-                judged_since,
-                looked: since,
-                told,
-                stood_still,
-                waits_for,
-            };
+            let lead =
+                Lead { term, since, voters, judged_since: since, looked: since, ..Lead::default() };
             self.leads.insert(machine, lead);
         } else if role != Role::Leader
             && let Some(lead) = self.leads.remove(&machine)

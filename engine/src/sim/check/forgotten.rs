@@ -115,7 +115,7 @@ fn against(world: &World, kept: &Kept, term: Term, vote: NodeId) -> Option<Text>
     if term == promised.term && promised.vote != 0 && promised.vote != vote {
         return Some(text!("had its vote for {} in that term", world.name(promised.vote)));
     }
-    let candidate = world.machine(world.machine_of(vote)?)?.server.as_ref()?;
+    let candidate = world.server_at(world.machine_of(vote)?)?;
     let (had, theirs) = (kept.last_id(), campaigned_with(candidate, term));
     (had.term, had.index).gt(&(theirs.term, theirs.index)).then(|| {
         let name = world.name(vote);

@@ -3,7 +3,7 @@
 use super::{Found, Property, broken, states::States};
 use crate::{
     base::{Digest, Index, MachineId, NodeId, SharedVec, SmallMap, SmallSet, Term},
-    etcd::{raft::message::Entry, server::EtcdServer},
+    etcd::server::EtcdServer,
     sim::Machine,
 };
 
@@ -116,7 +116,7 @@ impl Logs {
         seen.chain.truncate(self.place(keep + 1));
         for index in keep.max(self.before) + 1..=last {
             let Ok(entry) = log.entry(index) else { break };
-            let link = (seen.chain.last().map_or(0, |e| e.1), fingerprint(entry));
+            let link = (seen.chain.last().map_or(0, |e| e.1), Digest::fingerprint(entry));
             seen.chain.push((entry.term, Digest::fingerprint(&link)));
         }
         true
@@ -153,9 +153,8 @@ impl Logs {
         seen: &MemberHistory,
         found: &mut Found,
     ) {
-        let (id, term) = (server.id(), server.term());
-        let (first, at) = *self.leaders.get_or_insert_with(term, || (id, machine.id));
-        let id = machine.id;
+        let (id, term) = (machine.id, server.term());
+        let (first, at) = *self.leaders.get_or_insert_with(term, || (server.id(), id));
         if first != server.id() {
             self.rivals.push((term, server.id()));
             broken(found, Property::ElectionSafety, || {
@@ -194,7 +193,7 @@ impl Logs {
         let first = log.first_index().max(seen.applied + 1).max(self.before + 1);
         for index in first..=server.applied() {
             let Ok(entry) = log.entry(index) else { break };
-            let (term, print) = (entry.term, fingerprint(entry));
+            let (term, print) = (entry.term, Digest::fingerprint(entry));
             match self.history.get(self.place(index)) {
                 None => {
                     let first = machine.id;
@@ -283,8 +282,4 @@ impl Logs {
     pub fn committed(&self) -> Index {
         self.before + self.history.len() as Index
     }
-}
-
-fn fingerprint(entry: &Entry) -> u64 {
-    Digest::fingerprint(entry)
 }

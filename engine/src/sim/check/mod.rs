@@ -223,16 +223,12 @@ impl Checks {
         self.reads.observe(world, moment, &mut found);
         if let Some(client) = moment.event.client() {
             self.work.observe(world, client, &mut found);
-        }
-        match (moment.event.client(), moment.event) {
-            (Some(client), _) => self.watches.observe(world, client, &mut found, &mut known),
+            self.watches.observe(world, client, &mut found, &mut known);
+        } else if let Event::Act { .. } = moment.event {
             // a line typed into a watch may create another one
-            (None, Event::Act { .. }) => {
-                for client in world.clients() {
-                    self.watches.observe(world, client.id, &mut found, &mut known);
-                }
+            for client in world.clients() {
+                self.watches.observe(world, client.id, &mut found, &mut known);
             }
-            _ => {}
         }
         let violation = |broken| self.violation((id, moment.at), broken);
         let known =
@@ -259,14 +255,8 @@ impl Checks {
         if let Some((member, since)) = self.damaged.filter(|_| is_about_keys) {
             reasons.push(text!("the database of {} was damaged at moment {}, and Raft doesn't protect against that", member, since));
         }
-        Violation {
-            moment,
-            at,
-            property,
-            proof: clauses(reasons),
-            names_a_wipe,
-            is_forgotten_start: false,
-        }
+        let proof = clauses(reasons);
+        Violation { moment, at, property, proof, names_a_wipe, is_forgotten_start: false }
     }
 }
 

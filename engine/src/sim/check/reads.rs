@@ -137,7 +137,7 @@ impl Reads {
             _ => return,
         }
         if self.revision.as_ref().is_none_or(|floor| floor.revision < returned.revision) {
-            self.revision = Some(returned.floor(returned.revision, KeyState::Absent));
+            self.revision = Some(returned.floor(KeyState::Absent));
         }
     }
 
@@ -171,14 +171,14 @@ impl Reads {
 
     fn raise(&mut self, key: &Bytes, state: KeyState, returned: ReadAnswer) {
         if self.floor.get(key).is_none_or(|floor| floor.revision < returned.revision) {
-            self.floor.insert(key.clone(), returned.floor(returned.revision, state));
+            self.floor.insert(key.clone(), returned.floor(state));
         }
     }
 }
 
 impl ReadAnswer {
-    fn floor(self, revision: i64, state: KeyState) -> Floor {
-        Floor { revision, state, who: self.who, request: self.request, at: self.at }
+    fn floor(self, state: KeyState) -> Floor {
+        Floor { revision: self.revision, state, who: self.who, request: self.request, at: self.at }
     }
 }
 
@@ -217,13 +217,8 @@ fn stale(
             // The key may have been deleted since, but only at a later revision than this one.
             let written = matches!(floor.state, KeyState::Written { .. });
             return (written && revision == floor.revision && shows_all(read)).then(|| {
-                text!(
-                    "{} at revision {} without {}; {}",
-                    begin,
-                    revision,
-                    quoted(key),
-                    floor.text()
-                )
+                let key = quoted(key);
+                text!("{} at revision {} without {}; {}", begin, revision, key, floor.text())
             });
         };
         let shown = kv.mod_revision;

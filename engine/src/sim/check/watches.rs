@@ -23,7 +23,7 @@ use std::ops::Bound;
 #[derive(Clone, Debug, Default)]
 pub struct Watches {
     /// For each revision: the changed keys, and whether they were deleted.
-    changes: CowTree<i64, Vec<(Bytes, EventKind)>>,
+    changes: Changes,
     /// The last revision that was read from the stores.
     read: i64,
     streams: SmallMap<(ClientId, RequestId), Stream>,
@@ -176,32 +176,25 @@ impl Stream {
         start: i64,
     ) -> Result<(), Text> {
         let revision = response.header.revision;
+        if response.watch_id == ALL && !response.created {
+            let mut begun = self.watches.iter_mut().filter(|watch| watch.watch_id.is_some());
+            return begun.try_for_each(|watch| watch.check_progress(changes, revision));
+        }
+        // a watch has no ID until it's created
+        let id = (!response.created).then_some(response.watch_id);
+        let Some(at) = self.watches.iter().position(|it| it.watch_id == id) else { return Ok(()) };
+        if response.canceled {
+            self.watches.remove(at);
+            return Ok(());
+        }
+        let watch = &mut self.watches[at];
         if response.created {
-            let Some(at) = self.watches.iter().position(|watch| watch.watch_id.is_none()) else {
-                return Ok(());
-            };
-            if response.canceled {
-                self.watches.remove(at);
-                return Ok(());
-            }
-            let watch = &mut self.watches[at];
             watch.watch_id = Some(response.watch_id);
             if watch.heard.is_none() {
                 (watch.heard, watch.began) = (Some(revision), Some(revision));
             }
             return Ok(());
         }
-        if response.watch_id == ALL {
-            let mut begun = self.watches.iter_mut().filter(|watch| watch.watch_id.is_some());
-            return begun.try_for_each(|watch| watch.check_progress(changes, revision));
-        }
-        let is_it = |watch: &ObservedWatch| watch.watch_id == Some(response.watch_id);
-        let Some(at) = self.watches.iter().position(is_it) else { return Ok(()) };
-        if response.canceled {
-            self.watches.remove(at);
-            return Ok(());
-        }
-        let watch = &mut self.watches[at];
         if response.events.is_empty() {
             return watch.check_progress(changes, revision);
         }
@@ -238,7 +231,7 @@ impl ObservedWatch {
         }
         self.heard = Some(last);
         let behind = heard + 1;
-        for (revision, keys) in between(changes, &behind, &last) {
+        for (revision, keys) in changes.range(Bound::Included(&behind), Bound::Included(&last)) {
             let got = events.iter().filter(|(at, ..)| at == revision);
             let got: Vec<_> = got.map(|(_, key, kind)| (key.clone(), *kind)).collect();
             let wanted: Vec<_> = keys.iter().filter(|(k, kind)| self.wants(k, *kind)).collect();
@@ -259,7 +252,7 @@ impl ObservedWatch {
         let Some(heard) = self.heard.filter(|heard| *heard < revision) else { return Ok(()) };
         (self.heard, self.began) = (Some(revision), None);
         let behind = heard + 1;
-        for (at, keys) in between(changes, &behind, &revision) {
+        for (at, keys) in changes.range(Bound::Included(&behind), Bound::Included(&revision)) {
             if let Some((key, _)) = keys.iter().find(|(key, kind)| self.wants(key, *kind)) {
                 return Err(text!(
                     "got a progress notification for revision {}, but it never got {} from revision {}",
@@ -282,15 +275,6 @@ impl ObservedWatch {
         let is_out = if kind == EventKind::Put { *no_put } else { *no_delete };
         is_in && !is_out
     }
-}
-
-/// The known changes from revision `first` to `last`.
-fn between<'a>(
-    changes: &'a Changes,
-    first: &'a i64,
-    last: &'a i64,
-) -> impl Iterator<Item = (&'a i64, &'a Vec<(Bytes, EventKind)>)> {
-    changes.range(Bound::Included(first), Bound::Included(last))
 }
 
 fn names<'a>(keys: impl Iterator<Item = &'a (Bytes, EventKind)>) -> Text {

@@ -20,10 +20,8 @@ use std::rc::Rc;
 impl World {
     /// The release of etcdctl and etcdutl that all clients have: the chosen one, or else the newest one of the members.
     pub fn etcdctl_release(&self) -> &'static Release {
-        let members = self.serving().filter_map(|id| self.machine(id));
-        self.etcdctl
-            .or_else(|| members.map(|machine| machine.release()).max())
-            .unwrap_or(self.scenario.release)
+        let newest = || self.serving_machines().map(Machine::release).max();
+        self.etcdctl.or_else(newest).unwrap_or(self.scenario.release)
     }
 
     /// Gives a token to a program that is always connected. It also keeps the token of its own logins.

@@ -30,11 +30,8 @@ pub fn accept(world: &mut World, member: MachineId) {
 
 fn answer_backlog(world: &mut World, member: MachineId, incarnation: Option<u32>) {
     for (client, command, via) in std::mem::take(&mut world.machine_mut(member).backlog) {
-        world.send(
-            Peer::Member(member),
-            Peer::Client(client),
-            Body::Connected { command, via, incarnation },
-        );
+        let body = Body::Connected { command, via, incarnation };
+        world.send(Peer::Member(member), Peer::Client(client), body);
     }
 }
 

@@ -146,10 +146,8 @@ impl Disk {
     pub fn begin_sync(&mut self, path: &str) -> Option<SyncPoint> {
         let id = *self.names.get(path)?;
         let file = self.files.get_mut(&id)?;
-        let version = file.last();
-        file.begun = Some(version);
-        let (written, len) = (file.content().written(), file.content().len());
-        let extent = Extent { version, written, len };
+        let extent = file.extent();
+        file.begun = Some(extent.version);
         let (name_changes, crashes) = (self.name_changes, self.crashes);
         Some(SyncPoint { file: id, extent, name_changes, crashes })
     }
@@ -199,10 +197,7 @@ impl Disk {
                 file.current().write(offset, &bytes);
             }
         }
-        for file in self.files.values_mut() {
-            let (written, len) = (file.content().written(), file.content().len());
-            file.durable = Extent { version: 0, written, len };
-        }
+        self.files.values_mut().for_each(|file| file.durable = file.extent());
     }
 
     /// Picks as many changed sectors as `torn` says, at random. Returns their file, offset and bytes.
@@ -329,12 +324,11 @@ impl Disk {
 
 impl NameChange {
     fn shares_a_name_with(&self, other: &NameChange) -> bool {
-        let names = |change: &NameChange| {
-            let linked = change.link.as_ref().map(|(path, _)| path.clone());
-            [change.unlink.clone(), linked]
-        };
-        let others = names(other);
-        names(self).iter().flatten().any(|name| others.iter().flatten().any(|other| name == other))
+        self.names().any(|name| other.names().any(|other| name == other))
+    }
+
+    fn names(&self) -> impl Iterator<Item = &String> {
+        self.unlink.iter().chain(self.link.iter().map(|(path, _)| path))
     }
 
     fn apply(&self, names: &mut SmallMap<String, u64>) {
@@ -355,6 +349,12 @@ impl File {
 
     fn last(&self) -> u64 {
         self.first + self.versions.len() as u64 - 1
+    }
+
+    /// Returns how far the newest version reaches.
+    fn extent(&self) -> Extent {
+        let content = self.content();
+        Extent { version: self.last(), written: content.written(), len: content.len() }
     }
 
     fn content(&self) -> &Content {

@@ -26,17 +26,13 @@ impl Nemesis {
 
     /// Returns the commands that leave a cluster open and with room, in order.
     pub fn free_cluster(world: &World) -> Vec<Action> {
-        let revisions = world
-            .machines()
-            .filter_map(|machine| Some(machine.server.as_ref()?.store().revision()));
+        let revisions = world.servers().map(|server| server.store().revision());
         let compaction = format!("compaction {} --physical", revisions.max().unwrap_or(1));
         // `--cluster` would miss a member whose row has no client URL, as after an upgrade from 3.5.16
         let running: Vec<String> =
-            world.machines().filter(|it| it.is_up()).map(|it| it.id.to_string()).collect();
-        let defrag = format!(
-            "defrag --endpoints={}",
-            if running.is_empty() { "n1".into() } else { running.join(",") }
-        );
+            world.servers_by_machine().map(|(id, _)| id.to_string()).collect();
+        let endpoints = if running.is_empty() { "n1".into() } else { running.join(",") };
+        let defrag = format!("defrag --endpoints={endpoints}");
         let lines = [
             "--user=root:r auth disable",
             "alarm disarm",
@@ -51,17 +47,15 @@ impl Nemesis {
     /// Sometimes replaces a member with the next release, as etcd's documentation allows it: all members must have reached the
     /// current release, and the cluster version too. The operator first checks that the new release would start.
     pub fn upgrade(&mut self, world: &World) -> Option<Action> {
-        let machines = || world.serving().filter_map(|id| world.machine(id));
+        let machines = || world.serving_machines();
         let oldest = machines().map(Machine::release).min()?;
         let is_level = world.cluster()?.version() == Some(oldest.cluster_version);
         let release = oldest.next().filter(|_| self.rng.chance(250) && is_level)?;
         let old: Vec<&Machine> = machines().filter(|machine| machine.release() == oldest).collect();
         let machine = self.pick(&old);
         let how = replacement(world, machine, release);
-        world
-            .try_replacement(machine, &how)
-            .is_ok()
-            .then_some(Action::Replace { member: machine.id, how })
+        world.try_replacement(machine, &how).ok()?;
+        Some(Action::Replace { member: machine.id, how })
     }
 
     /// Starts a machine's process again. If the cluster was upgraded without the machine, it gets the cluster's release first.
@@ -104,11 +98,8 @@ impl Nemesis {
 /// Returns the change to another release, with the scenario's flags as that release spells them.
 fn replacement(world: &World, machine: &Machine, release: &'static Release) -> Replacement {
     let without = machine.flags.iter().map(|flag| flags::split(flag).0.into()).collect();
-    Replacement {
-        release: Some(release),
-        flags: flags::of_scenario(world.scenario(), release),
-        without,
-    }
+    let flags = flags::of_scenario(world.scenario(), release);
+    Replacement { release: Some(release), flags, without }
 }
 
 const GRANT: &str = "role grant-permission some readwrite a d";

@@ -5,7 +5,7 @@ mod store;
 
 use super::{Action, ClientId, Machine, Peer, World};
 use crate::{
-    base::{Bytes, MachineId, NONE, NodeId, Rng, Time},
+    base::{Bytes, MachineId, NodeId, Rng, Time},
     etcd::{
         clientv3::load::{Load, LoadKind},
         etcdctl::Call,
@@ -81,7 +81,6 @@ impl Nemesis {
 
     /// Returns what an operator would do: give every member a process, on its own disk or on an empty one.
     pub fn start_missing(world: &World) -> Vec<Action> {
-        let gone = |id| world.cluster().is_some_and(|cluster| cluster.is_removed(id));
         // a process that was started too early believes it's the previous member at this address, and waits in vain
         let is_stale = |machine: &&Machine| machine.is_up() && Nemesis::is_replaced(world, machine);
         let stale = world.machines().filter(is_stale);
@@ -94,7 +93,7 @@ impl Nemesis {
                 actions.push(Action::Wipe { member, state: ClusterState::Existing });
             }
             let unknown = machine.has_to_join() && world.known_at(member).is_none();
-            if is_replaced || !unknown && !gone(machine.member()) {
+            if is_replaced || !unknown && !world.is_removed(machine.member()) {
                 actions.push(Nemesis::start_again(world, machine));
             }
         }
@@ -196,9 +195,8 @@ impl Nemesis {
     }
 
     fn restart(&mut self, world: &World) -> Action {
-        let down = world.machines().find(|machine| !machine.is_up()).map(|machine| machine.id);
-        match down {
-            Some(member) => Action::Restart { member },
+        match world.machines().find(|machine| !machine.is_up()) {
+            Some(down) => Action::Restart { member: down.id },
             None => self.request(world),
         }
     }
@@ -224,7 +222,7 @@ impl Nemesis {
         if flying.is_empty() {
             return self.request(world);
         }
-        let packet = flying[self.rng.below(flying.len() as u64) as usize];
+        let packet = self.pick(&flying);
         if self.rng.chance(500) {
             Action::Drop { packet }
         } else {
@@ -236,7 +234,7 @@ impl Nemesis {
     fn move_leader(&mut self, world: &World) -> Action {
         let target = self.member(world);
         let asked = world.leader().unwrap_or(target);
-        let target_id = world.machine(target).map_or(NONE, Machine::member);
+        let target_id = world.member_at(target);
         self.ask(Request::MoveLeader(MoveLeaderRequest { target_id }), asked)
     }
 
@@ -251,8 +249,7 @@ impl Nemesis {
         let request = match self.rng.below(4) {
             0 if voters.len() > MEMBERS_MIN => {
                 let leader = world.leader().filter(|_| self.rng.chance(300));
-                let leader = leader.and_then(|id| world.machine(id)).map(Machine::member);
-                let id = leader.unwrap_or_else(|| self.pick(voters.ids()));
+                let id = leader.map_or_else(|| self.pick(voters.ids()), |at| world.member_at(at));
                 Request::MemberRemove(MemberRemoveRequest { id })
             }
             1 | 2 if !learners.is_empty() => {
@@ -329,7 +326,7 @@ impl Nemesis {
 
     fn request(&mut self, world: &World) -> Action {
         let client: ClientId = 1 + self.rng.below(3);
-        let key = Bytes::from([b'a' + self.rng.below(5) as u8]);
+        let key = self.key();
         let request = match self.rng.below(7) {
             0 => Request::DeleteRange(DeleteRangeRequest { key, ..Default::default() }),
             1 | 2 => Request::Range(RangeRequest {

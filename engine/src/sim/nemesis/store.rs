@@ -42,24 +42,20 @@ impl Nemesis {
             _ => return Action::Cancel { client: 1 + self.rng.below(3), command: None },
         };
         let member = self.member(world);
-        let client = 1 + self.rng.below(3);
-        Action::Request { client, request, endpoints: vec![member], timeout: None }
+        self.ask(request, member)
     }
 
     fn revision(&mut self, world: &World) -> i64 {
-        let member = self.member(world);
-        let server = world.machine(member).and_then(|machine| machine.server.as_ref());
-        server.map_or(1, |server| server.store().revision())
+        world.server_at(self.member(world)).map_or(1, |server| server.store().revision())
     }
 
-    fn key(&mut self) -> Bytes {
+    pub(super) fn key(&mut self) -> Bytes {
         Bytes::from([b'a' + self.rng.below(5) as u8])
     }
 
     /// Picks a lease that a member knows, or one that doesn't exist.
     fn lease(&mut self, world: &World) -> i64 {
-        let member = self.member(world);
-        let server = world.machine(member).and_then(|machine| machine.server.as_ref());
+        let server = world.server_at(self.member(world));
         let leases = server.map_or(Vec::new(), |server| server.lessor().leases());
         let ids: Vec<i64> = leases.iter().map(|lease| lease.id).chain([1]).collect();
         self.pick(&ids)

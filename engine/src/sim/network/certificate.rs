@@ -51,8 +51,7 @@ const REJECTED: &str = "remote error: tls: bad certificate";
 /// Lets both ends of each link log that this member's certificate is no longer accepted.
 pub(crate) fn changed(world: &mut World, peer: Peer, certificate: Certificate) {
     let (Peer::Member(owner), Some(error)) = (peer, certificate.rejection()) else { return };
-    let running: Vec<MachineId> =
-        world.machines().filter(|machine| machine.is_up()).map(|machine| machine.id).collect();
+    let running: Vec<MachineId> = world.servers_by_machine().map(|(id, _)| id).collect();
     for other in running.iter().copied().filter(|other| *other != owner && running.contains(&owner))
     {
         world.trace(other, HandshakeFailed { from: peer, error });
@@ -88,11 +87,9 @@ pub(crate) fn refuses_handshake(
         _ => return false,
     };
     world.trace(member, HandshakeFailed { from, error: logged.unwrap_or_default() });
-    world
-        .client_or_new(client)
-        .channel(id)
-        .into_iter()
-        .for_each(|channel| channel.handshake_error = Some(error));
+    if let Some(channel) = world.client_or_new(client).channel(id) {
+        channel.handshake_error = Some(error);
+    }
     world.send(to, from, Body::Connected { command, via, incarnation: None });
     true
 }

@@ -211,10 +211,7 @@ impl Network {
 
     /// The members whose processes are paused.
     pub fn paused(&self) -> impl Iterator<Item = MachineId> + '_ {
-        self.paused.iter().filter_map(|peer| match peer {
-            Peer::Member(member) => Some(*member),
-            Peer::Client(_) => None,
-        })
+        self.paused.iter().filter_map(|peer| pick!(*peer, Peer::Member(member) => member))
     }
 
     /// Returns true if packets pass between two members in both directions and neither is paused.
@@ -231,10 +228,8 @@ impl Network {
 
     /// The links that are cut, one direction each.
     pub fn cuts(&self) -> impl Iterator<Item = (Peer, Peer)> + '_ {
-        self.cut
-            .iter()
-            .chain(self.rejected.iter().filter(|link| !self.cut.contains(*link)))
-            .copied()
+        let only_rejected = self.rejected.iter().filter(|link| !self.cut.contains(*link));
+        self.cut.iter().chain(only_rejected).copied()
     }
 
     /// The links whose packets are held.
@@ -247,32 +242,18 @@ impl Network {
     /// that no longer have to wait, in their order. The caller has to send them on.
     pub fn act(&mut self, action: &Action, machines: u64) -> Vec<Packet> {
         match action {
-            Action::Cut { from, to } => self.cut(*from, *to),
+            Action::Cut { from, to } => _ = self.cut.insert((*from, *to)),
             Action::Mend { from, to } => self.mend(*from, *to),
             Action::Isolate { member } => self.isolate(*member, machines),
             Action::Partition { groups } => self.partition(groups.clone(), machines),
             Action::Heal => self.heal(),
-            Action::Hold { from, to } => {
-                self.holding.insert((*from, *to));
-            }
-            Action::Release { from, to } => {
-                self.holding.remove(&(*from, *to));
-            }
-            Action::Pause { member } => {
-                self.paused.insert(Peer::Member(*member));
-            }
-            Action::PauseClient { client } => {
-                self.paused.insert(Peer::Client(*client));
-            }
-            Action::ResumeClient { client } => {
-                self.paused.remove(&Peer::Client(*client));
-            }
-            Action::SlowClient { client, by: Time(0) } => {
-                self.slow.remove(client);
-            }
-            Action::SlowClient { client, by } => {
-                self.slow.insert(*client, *by);
-            }
+            Action::Hold { from, to } => _ = self.holding.insert((*from, *to)),
+            Action::Release { from, to } => _ = self.holding.remove(&(*from, *to)),
+            Action::Pause { member } => _ = self.paused.insert(Peer::Member(*member)),
+            Action::PauseClient { client } => _ = self.paused.insert(Peer::Client(*client)),
+            Action::ResumeClient { client } => _ = self.paused.remove(&Peer::Client(*client)),
+            Action::SlowClient { client, by: Time(0) } => _ = self.slow.remove(client),
+            Action::SlowClient { client, by } => _ = self.slow.insert(*client, *by),
             // a process that has ended is no longer paused
             Action::Resume { member } | Action::Crash { member } | Action::Tear { member, .. } => {
                 self.paused.remove(&Peer::Member(*member));
@@ -307,11 +288,6 @@ impl Network {
         self.take_unheld()
     }
 
-    /// Cuts one direction.
-    fn cut(&mut self, from: Peer, to: Peer) {
-        self.cut.insert((from, to));
-    }
-
     /// Mends one direction. A partition with a mended link no longer counts as a partition.
     fn mend(&mut self, from: Peer, to: Peer) {
         if self.cut.remove(&(from, to)) {
@@ -323,8 +299,7 @@ impl Network {
     fn isolate(&mut self, member: MachineId, machines: u64) {
         let me = Peer::Member(member);
         for other in MachineId::first(machines).filter(|id| *id != member).map(Peer::Member) {
-            self.cut(me, other);
-            self.cut(other, me);
+            self.cut.extend([(me, other), (other, me)]);
         }
     }
 

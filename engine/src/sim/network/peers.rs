@@ -29,8 +29,7 @@ pub(crate) fn state_for(world: &World, machine: MachineId, input: &Input) -> Opt
 /// The machine that receives messages from `from` to a member, if it exists yet. The sender's transport uses the addresses
 /// that its process knows. A member that the process doesn't know gets its answer at the address it called from.
 pub(crate) fn way_to(world: &World, from: MachineId, member: NodeId) -> Option<MachineId> {
-    let server = world.machine(from).and_then(|machine| machine.server.as_ref());
-    let to = match server.and_then(|server| server.cluster().member(member)) {
+    let to = match world.server_at(from).and_then(|server| server.cluster().member(member)) {
         Some(known) => known.machine(),
         None => world.machine_of(member),
     };
@@ -70,8 +69,7 @@ pub(crate) fn are_of_one_cluster(world: &World, a: MachineId, b: MachineId) -> b
 /// Reports to a removed member that it was removed, as soon as it connects to a member that knows about it (HTTP 410).
 fn answer_removed(world: &mut World, member: MachineId, peer: MachineId) {
     let to = world.member_at(peer);
-    let server = world.machine(member).and_then(|machine| machine.server.as_ref());
-    if server.is_some_and(|server| server.cluster().is_removed(to)) {
+    if world.server_at(member).is_some_and(|server| server.cluster().is_removed(to)) {
         world.send(Peer::Member(member), Peer::Member(peer), Body::Gone { to });
     }
 }

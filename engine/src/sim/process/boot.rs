@@ -113,14 +113,12 @@ fn find_out(world: &mut World, id: MachineId) -> Result<(), Fatal> {
             };
             let (cluster, of) = (peer.cluster(), peer.cluster_id());
             check_joining(world, id, cluster)?;
-            match cluster.members().find(|member| member.machine() == Some(id)) {
-                Some(member) => (member.id, of),
-                None => {
-                    let there = cluster.described(of);
-                    let why = format!("error validating peerURLs {there}: member count is unequal");
-                    return Err(Fatal::Start(why));
-                }
-            }
+            let Some(member) = cluster.members().find(|member| member.machine() == Some(id)) else {
+                let there = cluster.described(of);
+                let why = format!("error validating peerURLs {there}: member count is unequal");
+                return Err(Fatal::Start(why));
+            };
+            (member.id, of)
         }
     };
     let machine = world.machine_mut(id);

@@ -30,10 +30,18 @@ impl World {
 
     /// The endpoints for clients: all machines except those whose members were removed.
     pub fn serving(&self) -> impl Iterator<Item = MachineId> {
+        self.serving_machines().map(|machine| machine.id)
+    }
+
+    /// Returns the machines that [`World::serving`] names.
+    pub(crate) fn serving_machines(&self) -> impl Iterator<Item = &Machine> {
         let cluster = self.cluster();
-        let gone =
-            move |machine: &&Machine| cluster.is_some_and(|c| c.is_removed(machine.member()));
-        self.machines().filter(move |machine| !gone(machine)).map(|machine| machine.id)
+        self.machines().filter(move |it| !cluster.is_some_and(|c| c.is_removed(it.member())))
+    }
+
+    /// Returns true if the cluster has removed this member.
+    pub(crate) fn is_removed(&self, member: NodeId) -> bool {
+        self.cluster().is_some_and(|cluster| cluster.is_removed(member))
     }
 
     /// The ID of the next new machine.
@@ -88,8 +96,7 @@ impl World {
 
     /// The process of this member, if it's running.
     pub fn server_of(&self, member: NodeId) -> Option<&EtcdServer> {
-        let machine = self.machine(self.machine_of(member)?)?;
-        machine.server.as_ref().filter(|server| server.id() == member)
+        self.server_at(self.machine_of(member)?).filter(|server| server.id() == member)
     }
 
     fn furthest(&self) -> Option<&EtcdServer> {

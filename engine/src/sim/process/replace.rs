@@ -27,12 +27,8 @@ impl Replacement {
     fn flags_after(&self, before: &[String]) -> Vec<String> {
         let name = |flag: &String| flags::split(flag).0.to_string();
         let gone: Vec<String> = self.flags.iter().chain(&self.without).map(name).collect();
-        before
-            .iter()
-            .filter(|flag| !gone.contains(&name(flag)))
-            .chain(&self.flags)
-            .cloned()
-            .collect()
+        let kept = before.iter().filter(|flag| !gone.contains(&name(flag)));
+        kept.chain(&self.flags).cloned().collect()
     }
 }
 
@@ -47,17 +43,16 @@ impl World {
         flags::configure(&mut config, &self.scenario, &how.flags_after(&machine.flags))
             .map_err(|why| why.by(release))?;
         if machine.has_log() {
-            EtcdServer::try_start(&config, &machine.data_dir()).map(|_| ())
-        } else {
-            Ok(())
+            EtcdServer::try_start(&config, &machine.data_dir())?;
         }
+        Ok(())
     }
 }
 
 /// Adds a machine for a new member. Unless it's given a release, it gets the oldest one that a member runs.
 fn add_machine(world: &mut World, id: MachineId, release: Option<&'static Release>) {
     debug_assert_eq!(id, world.next_machine());
-    let oldest = world.serving().filter_map(|id| world.machine(id)).map(Machine::release).min();
+    let oldest = world.serving_machines().map(Machine::release).min();
     let release = release.or(oldest).unwrap_or(world.scenario.release);
     world.machines.push(Machine::new(id, &world.scenario, release, true));
 }

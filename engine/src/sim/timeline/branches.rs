@@ -129,10 +129,8 @@ impl Timeline {
         }
         self.acts.retain(|earlier| earlier.moment < act.moment);
         self.branches.open = self.branches.all.len();
-        self.branches.all.push((
-            Branch { origin: Some((parent, act.clone())), ..Branch::default() },
-            Vec::new(),
-        ));
+        let branch = Branch { origin: Some((parent, act.clone())), ..Branch::default() };
+        self.branches.all.push((branch, Vec::new()));
     }
 
     /// Goes to the end of a branch. Does nothing if there's no such branch.

@@ -93,7 +93,7 @@ impl Meter {
     /// Takes a sample of all members.
     pub fn sample(&self, world: &World, moment: MomentId, at: Time) -> Sample {
         let measured = |id: MachineId| Measured {
-            gauges: world.machine(id).and_then(|m| m.server.as_ref()).map(Gauges::read),
+            gauges: world.server_at(id).map(Gauges::read),
             counts: self.counts.get(&id).copied().unwrap_or_default(),
         };
         let members = gather(world.machines().map(|machine| (machine.id, measured(machine.id))));

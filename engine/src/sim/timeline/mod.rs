@@ -115,14 +115,8 @@ impl Timeline {
         let samples = vec![meter.sample(&world, 0, start.at)];
         let mut revisions = Revisions::default();
         revisions.observe(&start);
-        let state = WorldState {
-            world,
-            checks,
-            meter,
-            revisions,
-            open: OpenRequests::default(),
-            cursor: 0,
-        };
+        let open = OpenRequests::default();
+        let state = WorldState { world, checks, meter, revisions, open, cursor: 0 };
         let keyframes = Keyframes::new(state.clone());
         let moments = vec![start];
         let mut timeline = Timeline {
@@ -158,21 +152,15 @@ impl Timeline {
     /// Lets the earliest due event happen, for the first time or again. If all members are down and no client is waiting, nothing
     /// happens.
     pub fn step(&mut self) -> &Moment {
-        let id = match self.next_by(Time(u64::MAX)) {
-            true => self.next_moment(),
-            false => self.state.cursor,
-        };
-        &self.moments[id as usize]
+        self.step_until(Time(u64::MAX));
+        &self.moments[self.cursor() as usize]
     }
 
     /// Goes to the next moment if it's due at or before `until`.
     pub fn step_until(&mut self, until: Time) -> Option<&Moment> {
-        let id = self.next_by(until).then(|| self.next_moment())?;
+        let is_due = !self.is_full() && self.next_at().is_some_and(|at| at <= until);
+        let id = is_due.then(|| self.next_moment())?;
         self.moments.get(id as usize)
-    }
-
-    fn next_by(&self, until: Time) -> bool {
-        !self.is_full() && self.next_at().is_some_and(|at| at <= until)
     }
 
     /// Returns true if the recording has reached its limit.
@@ -268,8 +256,8 @@ impl Timeline {
     }
 
     fn carry_out(&mut self, action: Action, forks: bool) -> Result<Acted, ActionError> {
-        if self.is_out_of_room() {
-            return Err(ActionError::RecordIsFull { moments: self.room });
+        if let Some(full) = self.full() {
+            return Err(full);
         }
         let id = self.state.cursor + 1;
         let moment = self.state.world.act(self.now, action.clone())?;
@@ -397,6 +385,11 @@ impl Timeline {
     /// One moment.
     pub fn moment(&self, id: MomentId) -> Option<&Moment> {
         self.moments.get(id as usize)
+    }
+
+    /// Returns when a moment happened, or 0 if it isn't recorded.
+    pub(crate) fn time_of(&self, id: MomentId) -> Time {
+        self.moment(id).map_or(Time(0), |moment| moment.at)
     }
 
     /// All moments.

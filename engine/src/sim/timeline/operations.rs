@@ -75,12 +75,8 @@ impl OpenRequests {
             if let What::Client(Client::RequestEnded { client, request, .. }) = trace.what
                 && let Some(open) = self.0.remove(&(client, request))
             {
-                ended.extend(operations(
-                    client,
-                    &open,
-                    id,
-                    world.client(client).and_then(|it| it.outcome(request)),
-                ));
+                let outcome = world.client(client).and_then(|it| it.outcome(request));
+                ended.extend(operations(client, &open, id, outcome));
             }
         }
         ended

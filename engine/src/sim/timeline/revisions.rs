@@ -3,7 +3,7 @@
 use crate::{
     base::{CowTree, Index},
     etcd::server::{self, trace::Apply},
-    sim::{Moment, What},
+    sim::Moment,
 };
 
 /// The revision that each entry made, for entries that any member has applied.
@@ -20,13 +20,11 @@ impl Revisions {
     /// Looks at what happened.
     pub fn observe(&mut self, moment: &Moment) {
         for trace in moment.traces.iter() {
-            let What::Server(server::Trace::Apply(Apply::Applied { index, revision, .. })) =
-                trace.what
-            else {
-                continue;
-            };
             // the first member to apply an entry shows its revision; an entry that changes no key makes none
-            if revision > self.newest.max(Revisions::FIRST) {
+            if let Some(&server::Trace::Apply(Apply::Applied { index, revision, .. })) =
+                trace.server()
+                && revision > self.newest.max(Revisions::FIRST)
+            {
                 self.made.insert(index, revision);
                 self.newest = revision;
             }

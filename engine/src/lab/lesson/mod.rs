@@ -45,13 +45,8 @@ impl Lesson {
 
     /// Returns all terms that the texts of this lesson refer to.
     pub fn terms(&self) -> Vec<&str> {
-        let terms = self
-            .steps
-            .iter()
-            .flat_map(Step::paragraphs)
-            .flatten()
-            .filter_map(|piece| pick!(piece, Piece::Term { of, .. } => of.as_str()));
-        terms.collect()
+        let pieces = self.steps.iter().flat_map(Step::paragraphs).flatten();
+        pieces.filter_map(|piece| pick!(piece, Piece::Term { of, .. } => of.as_str())).collect()
     }
 }
 

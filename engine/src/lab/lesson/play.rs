@@ -187,9 +187,7 @@ impl Step {
         }
         found
     }
-}
 
-impl Step {
     /// Returns the story and its step that the map shows, before the bet or after it.
     pub fn story(&self, timeline: &Timeline, is_after: bool) -> Option<(Story, usize)> {
         let member = self.show.as_ref().and_then(|(_, member)| *member);

@@ -98,11 +98,8 @@ display_in_english!(Mistake);
 /// The first [`Mistake`].
 pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
     if text.len() > BYTES_MAX {
-        return Err(mistake(
-            1,
-            text!("the text is too long"),
-            text!("a lesson can have at most 256 KB"),
-        ));
+        let remedy = text!("a lesson can have at most 256 KB");
+        return Err(mistake(1, text!("the text is too long"), remedy));
     }
     let text = plain(text);
     let lines: Vec<&str> = text.lines().map(str::trim_end).collect();
@@ -127,25 +124,17 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
             continue;
         }
         let step = lesson.steps.last_mut().ok_or_else(|| {
-            mistake(
-                at + 1,
-                text!("this line is before the first step"),
-                text!("write ## and a heading first"),
-            )
+            let remedy = text!("write ## and a heading first");
+            mistake(at + 1, text!("this line is before the first step"), remedy)
         })?;
         let read = step.line(line, &mut list);
         read.map_err(|(what, remedy)| {
             // a mistyped field is the mistake, whatever follows it
             let is_field = line.split_once(": ").is_some_and(|(name, _)| FIELDS.contains(&name));
             let may_be_broken = is_field || mistyped(line).is_ok();
-            match may_be_broken && lines.get(at + 1).is_some_and(|next| is_continuation(next)) {
-                true => mistake(
-                    at + 1,
-                    what,
-                    text!("if the next line belongs to it, put both on one line"),
-                ),
-                false => mistake(at + 1, what, remedy),
-            }
+            let goes_on = lines.get(at + 1).is_some_and(|next| is_continuation(next));
+            let join = text!("if the next line belongs to it, put both on one line");
+            mistake(at + 1, what, if may_be_broken && goes_on { join } else { remedy })
         })?;
     }
     if let Some(seed) = shuffle(&lines[..end])? {
@@ -155,11 +144,8 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
         }
     }
     if lesson.steps.is_empty() {
-        return Err(mistake(
-            lines.len(),
-            text!("the lesson has no steps"),
-            text!("write ## and a heading"),
-        ));
+        let remedy = text!("write ## and a heading");
+        return Err(mistake(lines.len(), text!("the lesson has no steps"), remedy));
     }
     Ok(lesson)
 }
@@ -190,18 +176,9 @@ enum List {
 impl Step {
     fn line(&mut self, line: &str, list: &mut List) -> Result<(), Wrong> {
         // Word has other characters for a list
-        for (sign, right) in [
-            ("- ", false),
-            ("* ", false),
-            ("• ", false),
-            ("-\t", false),
-            ("•\t", false),
-            ("+ ", true),
-            ("+\t", true),
-        ] {
-            if let Some(item) = line.strip_prefix(sign) {
-                return self.item(item, right, *list);
-            }
+        let signs = ["- ", "* ", "• ", "-\t", "•\t", "+ ", "+\t"];
+        if let Some(item) = signs.iter().find_map(|sign| line.strip_prefix(sign)) {
+            return self.item(item, line.starts_with('+'), *list);
         }
         if self.advice(line)? || self.reference(line)? {
             return Ok(());
@@ -386,23 +363,17 @@ fn clause(text: &str) -> Result<Clause, Wrong> {
 fn mistyped(line: &str) -> Result<(), Wrong> {
     let end = line.find([':', '：']).unwrap_or(0);
     let name = line[..end].trim().to_ascii_lowercase();
-    match FIELDS.iter().find(|known| **known == name) {
-        Some(known) => Err((
-            text!("this looks like {}:", known),
-            text!("write {}: in small letters, and a space after it", known),
-        )),
-        None => Ok(()),
-    }
+    let Some(known) = FIELDS.iter().find(|known| **known == name) else { return Ok(()) };
+    let remedy = text!("write {}: in small letters, and a space after it", known);
+    Err((text!("this looks like {}:", known), remedy))
 }
 
 fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
     let mut words = text.split_whitespace();
     let panel = words.next().unwrap_or_default();
     if !PANELS.contains(&panel) && !VIEWS.contains(&panel) {
-        return Err((
-            text!("there's no view called {}", panel),
-            text!("write {}", [&PANELS[..], &VIEWS].concat().join(", ")),
-        ));
+        let known = [&PANELS[..], &VIEWS].concat().join(", ");
+        return Err((text!("there's no view called {}", panel), text!("write {}", known)));
     }
     Ok((panel.to_string(), words.next().map(node).transpose()?))
 }
@@ -469,12 +440,15 @@ fn field_of<'a>(line: &'a str, name: &str) -> Option<&'a str> {
     field.trim().eq_ignore_ascii_case(name).then(|| rest.trim())
 }
 
+/// Returns the line number and the value of a field of the head.
+fn find_field<'a>(head: &[&'a str], name: &str) -> Option<(usize, &'a str)> {
+    head.iter().zip(1..).find_map(|(line, at)| Some((at, field_of(line, name)?)))
+}
+
 /// Reads the lines between the two `---` into a lesson without steps.
 fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
     let field = |name: &str| {
-        let found =
-            lines.iter().enumerate().find_map(|(at, line)| Some((at + 1, field_of(line, name)?)));
-        found.ok_or_else(|| {
+        find_field(lines, name).ok_or_else(|| {
             let remedy = text!("write {}: … in the head", name);
             mistake(lines.len() + 1, text!("{} is missing", name), remedy)
         })
@@ -488,11 +462,8 @@ fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
     let cluster = match parse(&format!("cluster {cluster}")) {
         Ok(Some(Command::Cluster(scenario))) => scenario,
         Ok(_) => {
-            return Err(mistake(
-                at,
-                text!("this isn't a cluster"),
-                text!("write cluster: 3 --seed=7"),
-            ));
+            let remedy = text!("write cluster: 3 --seed=7");
+            return Err(mistake(at, text!("this isn't a cluster"), remedy));
         }
         Err(error) => return Err(mistake(at, error.message, error.remedy)),
     };
@@ -505,10 +476,7 @@ fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
 
 /// Reads the number that decides the order of the answers.
 fn shuffle(head: &[&str]) -> Result<Option<u64>, Mistake> {
-    let found = head.iter().zip(1..).find_map(|(line, at)| Some((at, field_of(line, "shuffle")?)));
-    let Some((at, value)) = found else { return Ok(None) };
-    let seed = value
-        .parse()
-        .map_err(|_| mistake(at, text!("this isn't a number"), text!("write shuffle: 4")))?;
-    Ok(Some(seed))
+    let Some((at, value)) = find_field(head, "shuffle") else { return Ok(None) };
+    let wrong = |_| mistake(at, text!("this isn't a number"), text!("write shuffle: 4"));
+    value.parse().map(Some).map_err(wrong)
 }

@@ -52,13 +52,10 @@ impl Breakpoints {
 
     /// Returns the numbered list.
     pub(super) fn list(&self) -> Text {
-        let rows = self
-            .clauses()
-            .zip(1..)
-            .map(|(clause, number): (_, u64)| format!("{number}  {clause}").into());
+        let row = |(clause, number): (_, u64)| format!("{number}  {clause}").into();
         match self.0.is_empty() {
             true => text!("there are no breakpoints"),
-            false => Text::join(rows.collect(), "\n"),
+            false => Text::join(self.clauses().zip(1..).map(row).collect(), "\n"),
         }
     }
 }

@@ -21,12 +21,6 @@ use crate::{
 };
 
 impl Args<'_> {
-    /// `jobs`, `jobs c2`
-    pub(super) fn jobs(&mut self) -> Result<Command, ParseError> {
-        let of = if self.is_done() { None } else { Some(self.take("CLIENT", client)?) };
-        Ok(Command::Jobs(of))
-    }
-
     /// `type c1 5 "watch a"`
     pub(super) fn type_line(&mut self) -> Result<Command, ParseError> {
         let client = self.take("CLIENT", client)?;
@@ -98,11 +92,6 @@ pub(super) fn standing(world: &World, client: ClientId, command: RequestId) -> O
     let waits = is_example
         || client.requests_of(command).all(|r| r.request.is_stream() && r.stream.got() > 0);
     waits.then(|| printed.clone())
-}
-
-/// Returns the client's name with a space before it; empty if no client was given.
-pub(super) fn shown_client(of: Option<ClientId>) -> String {
-    of.map_or(String::new(), |client| format!(" c{client}"))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use super::{
     clause::goal,
     syntax::{
         parse::{Args, MEMBER},
-        value::{client, number, peer},
+        value::{client, lookup, number, peer},
     },
 };
 use crate::{
@@ -64,7 +64,7 @@ impl MemberAction {
 
     /// Returns the action with this name.
     pub fn named(name: &str) -> Option<MemberAction> {
-        MemberAction::NAMED.iter().find(|(known, _)| *known == name).map(|(_, action)| *action)
+        lookup(&MemberAction::NAMED, name)
     }
 
     /// Returns the action's own name.
@@ -107,7 +107,7 @@ impl Who {
 
     /// Returns the value that this word stands for.
     pub fn named(name: &str) -> Option<Who> {
-        Who::NAMED.iter().find(|(known, _)| *known == name).map(|(_, who)| *who)
+        lookup(&Who::NAMED, name)
     }
 }
 
@@ -123,15 +123,17 @@ impl fmt::Display for Who {
 
 /// Returns the command for an action and the word after it.
 pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
-    let of_client = |client| {
-        let pause = (action == MemberAction::Pause).then_some(Action::PauseClient { client });
-        pause.or((action == MemberAction::Resume).then_some(Action::ResumeClient { client }))
+    let who = match (action, client(text)) {
+        (MemberAction::Pause, Ok(client)) => {
+            return Ok(Command::Act(Action::PauseClient { client }));
+        }
+        (MemberAction::Resume, Ok(client)) => {
+            return Ok(Command::Act(Action::ResumeClient { client }));
+        }
+        (MemberAction::Isolate, Ok(client)) => Some(Who::Client(client)),
+        _ => Who::named(text),
     };
-    if let Some(action) = client(text).ok().and_then(of_client) {
-        return Ok(Command::Act(action));
-    }
-    let cut_off = client(text).ok().filter(|_| action == MemberAction::Isolate).map(Who::Client);
-    match Who::named(text).or(cut_off) {
+    match who {
         Some(who) => Ok(Command::Member { action, who }),
         None => node(text).map(|member| Command::Act(action.action(member))),
     }
@@ -181,9 +183,8 @@ impl Args<'_> {
     pub(super) fn groups(&mut self) -> Result<Vec<Vec<MachineId>>, ParseError> {
         let mut groups = vec![Vec::new()];
         while !self.is_done() {
-            if self.text() == "|" {
+            if self.skip("|") {
                 groups.push(Vec::new());
-                self.at += 1;
                 continue;
             }
             let member = self.take(MEMBER, node)?;
@@ -229,14 +230,9 @@ impl Args<'_> {
     /// `n1 -> n2`
     pub(super) fn link(&mut self, action: LinkAction) -> Result<Command, ParseError> {
         let from = self.take(PEER, peer)?;
-        let mut arrow = |sign: &str| {
-            let there = self.text() == sign;
-            self.at += usize::from(there);
-            there
-        };
-        let one_way = arrow("->");
+        let one_way = self.skip("->");
         if !one_way {
-            arrow("<->");
+            self.skip("<->");
         }
         let to = self.take(PEER, peer)?;
         let clients = matches!((from, to), (Peer::Client(_), Peer::Client(_)));
@@ -269,10 +265,7 @@ pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Acti
             return Ok(world.machines().flat_map(|machine| link(machine).actions()).collect());
         }
         Who::All => {
-            let serving: Vec<MachineId> = world.serving().collect();
-            let fits =
-                |machine: &&Machine| serving.contains(&machine.id) && action.makes_sense(machine);
-            world.machines().filter(fits).map(|machine| machine.id).collect()
+            world.serving_machines().filter(|it| action.makes_sense(it)).map(|it| it.id).collect()
         }
     };
     match (who, members.is_empty()) {

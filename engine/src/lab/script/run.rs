@@ -380,7 +380,7 @@ pub(super) fn by_member(trace: &Trace) -> Text {
 
 fn reached(timeline: &Timeline, goal: &Goal) -> Text {
     let (now, world) = (timeline.now(), timeline.world());
-    let leader = goal::leader(world).and_then(|id| Some((id, world.machine(id)?.server.as_ref()?)));
+    let leader = goal::leader(world).and_then(|id| Some((id, world.server_at(id)?)));
     match (goal, leader) {
         (Goal::Leader, Some((id, leader))) => {
             text!("{}: {} leads in term {}", now, id, leader.term())

@@ -11,7 +11,8 @@ use super::{
         print::percent,
         scenario,
         value::{
-            bounded, client, disk_file, failpoint, is_full, number, on_off, per_mille, rate, rule,
+            bounded, client, disk_file, failpoint, is_full, lookup, name_of, number, on_off,
+            per_mille, rate, rule,
         },
     },
 };
@@ -124,10 +125,7 @@ const FULL: Argument<bool> = Argument {
 const FILE: Argument<DiskFile> = Argument {
     name: "wal|snap|db",
     read: disk_file,
-    write: |file| {
-        let name = DiskFile::NAMED.iter().find(|(_, known)| *known == file);
-        name.map_or("", |(name, _)| name).to_string()
-    },
+    write: |file| name_of(&DiskFile::NAMED, &file).to_string(),
     offer: |_| DiskFile::NAMED.map(|(name, _)| name.to_string()).to_vec(),
 };
 const RULE: Argument<Rule> = Argument {
@@ -158,12 +156,8 @@ const PEER: Argument<Peer> = Argument {
 const CERTIFICATE: Argument<Certificate> = Argument {
     name: "valid|expired|wrong-name|missing",
     read: |text| {
-        let found = Certificate::NAMED
-            .iter()
-            .find(|(name, _)| *name == text)
-            .map(|(_, certificate)| *certificate);
         let names = Certificate::NAMED.map(|(name, _)| name).join(", ");
-        found.ok_or_else(|| {
+        lookup(&Certificate::NAMED, text).ok_or_else(|| {
             (text!("a certificate can't be {}", text), text!("write one of {}", names))
         })
     },

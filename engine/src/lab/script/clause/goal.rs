@@ -71,15 +71,14 @@ pub fn leader(world: &World) -> Option<MachineId> {
 
 /// Returns the highest commit index that a running member knows.
 pub fn highest_commit(world: &World) -> Index {
-    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
-    servers.map(|s| s.raft().raft.raft_log.committed).max().unwrap_or(0)
+    world.servers().map(|s| s.raft().raft.raft_log.committed).max().unwrap_or(0)
 }
 
 /// Returns true if no client is waiting for an answer, no disk is writing, and every running member has applied all
 /// entries that it knows to be committed. Members that the leader can reach must also have committed the leader's
 /// whole log.
 fn is_idle(world: &World) -> bool {
-    let lead = leader(world).and_then(|id| Some((id, world.machine(id)?.server.as_ref()?)));
+    let lead = leader(world).and_then(|id| Some((id, world.server_at(id)?)));
     let settled = |(id, s): (MachineId, &server::EtcdServer)| {
         let committed = s.raft().raft.raft_log.committed;
         let hears =
@@ -88,7 +87,7 @@ fn is_idle(world: &World) -> bool {
         !s.is_writing() && s.applied() == committed && goal.is_none_or(|i| i == committed)
     };
     world.clients().all(|client| client.requests.is_empty())
-        && world.machines().filter_map(|m| Some((m.id, m.server.as_ref()?))).all(settled)
+        && world.servers_by_machine().all(settled)
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use super::{
     goal::{self, leader},
 };
 use crate::{
-    base::{MachineId, NOWHERE, Sink, decisions::kebab},
+    base::{MachineId, NOWHERE, Sink, decisions::kebab, quote::lossy},
     etcd::{
         clientv3::client::Client,
         mvcc::{
@@ -39,9 +39,9 @@ impl Clause {
         if let Clause::Logged(text) = self {
             let wanted = Filter { text: text.clone(), ..Filter::default() };
             let reach = cursor.saturating_sub(since) as usize + 1;
-            return !newest(timeline.moments(), cursor, &Setting::new(world), &wanted, (1, reach))
-                .lines
-                .is_empty();
+            let found =
+                newest(timeline.moments(), cursor, &Setting::new(world), &wanted, (1, reach));
+            return !found.lines.is_empty();
         }
         match self.is_event() {
             true => (since..=cursor)
@@ -52,50 +52,39 @@ impl Clause {
 
     /// Returns true if the clause is about a state, and the world is in that state.
     pub(crate) fn holds_in(&self, world: &World) -> bool {
-        let servers = || world.machines().filter_map(|machine| machine.server.as_ref());
+        let last_outcome = || world.client(TERMINAL)?.last().map(|(_, outcome)| outcome);
         match self {
             Clause::Leader(None) => leader(world).is_some(),
             Clause::Leader(Some(id)) => leader(world) == Some(*id),
             Clause::NoLeader => leader(world).is_none(),
             Clause::Leaders(count) => {
-                servers().filter(|server| server.is_leader()).count() as u64 == *count
+                world.servers().filter(|server| server.is_leader()).count() as u64 == *count
             }
             Clause::Role(member, state) => state_of(world, *member) == Some(*state),
             Clause::Runs(member, release) => {
                 world.machine(*member).is_some_and(|it| it.serves() && it.release() == *release)
             }
             Clause::Figure { figure, is, value, on } => {
-                let of =
-                    |id: &MachineId| world.machine(*id)?.server.as_ref().map(|s| figure.value(s));
+                let holds = |server: &EtcdServer| is.holds(figure.value(server), *value);
                 match on.as_slice() {
-                    [] => servers()
-                        .map(|s| figure.value(s))
-                        .max()
-                        .is_some_and(|it| is.holds(it, *value)),
-                    on => on.iter().all(|id| of(id).is_some_and(|it| is.holds(it, *value))),
+                    [] => world.servers().max_by_key(|it| figure.value(it)).is_some_and(holds),
+                    on => on.iter().all(|id| world.server_at(*id).is_some_and(holds)),
                 }
             }
-            Clause::Key { key, value, at } => server_of(world, *at).is_some_and(|server| {
-                let stored = stored(server, key);
-                stored.map(|kv| String::from_utf8_lossy(&kv.value).into_owned()) == *value
-            }),
+            Clause::Key { key, value, at } => server_of(world, *at)
+                .is_some_and(|it| stored(it, key).map(|kv| lossy(&kv.value)) == *value),
             Clause::Version { key, version, at } => server_of(world, *at)
                 .is_some_and(|it| stored(it, key).map_or(0, |kv| kv.version) == *version),
             Clause::Split(cut) => {
                 let network = world.network();
                 (network.groups().is_some() || network.cuts().next().is_some()) == *cut
             }
-            Clause::Answer(ok) => {
-                let last = world.client(TERMINAL).and_then(|client| client.last());
-                last.is_some_and(|(_, outcome)| outcome.is_ok() == *ok)
-            }
+            Clause::Answer(ok) => last_outcome().is_some_and(|it| it.is_ok() == *ok),
             Clause::Answered => {
                 world.clients().flat_map(|it| it.requests.values()).all(|it| it.request.is_stream())
             }
             Clause::Says(text) => {
-                let last = world.client(TERMINAL).and_then(|client| client.last());
-                last.and_then(|(_, outcome)| outcome.as_ref().err())
-                    .is_some_and(|error| error.to_string().contains(text))
+                matches!(last_outcome(), Some(Err(error)) if error.to_string().contains(text))
             }
             Clause::Prints { text, client } => {
                 world.client(*client).is_some_and(|it| prints(it, text))
@@ -165,7 +154,7 @@ fn state_of(world: &World, member: MachineId) -> Option<RoleState> {
 
 /// Returns the running process of a member, or the leader's.
 fn server_of(world: &World, member: Option<MachineId>) -> Option<&EtcdServer> {
-    world.machine(member.or_else(|| leader(world))?)?.server.as_ref()
+    world.server_at(member.or_else(|| leader(world))?)
 }
 
 /// Returns a key in a member's own store.

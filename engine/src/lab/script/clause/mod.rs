@@ -9,7 +9,7 @@ use super::{
     syntax::{
         quoted::quote,
         scenario::{VERSIONS, release},
-        value::{client, number},
+        value::{client, lookup, name_of, number},
     },
 };
 use crate::{
@@ -122,15 +122,9 @@ const RELATIONS: [(&str, Relation); 6] = [
 /// Returns the value that has this name in a list.
 fn named<T: Copy>(all: &[(&str, T)], name: &str) -> Result<T, Wrong> {
     let names: Vec<&str> = all.iter().map(|(name, _)| *name).collect();
-    let found = all.iter().find(|(known, _)| *known == name).map(|(_, value)| *value);
-    found.ok_or_else(|| {
+    lookup(all, name).ok_or_else(|| {
         (text!("{} isn't one of the choices", name), text!("write {}", names.join(", ")))
     })
-}
-
-/// Returns the name that a value has in a list.
-fn name_of<T: PartialEq>(all: &[(&'static str, T)], value: &T) -> &'static str {
-    all.iter().find(|(_, known)| known == value).map_or("", |(name, _)| name)
 }
 
 /// Returns the words that can follow these words of a clause.
@@ -195,7 +189,7 @@ const BEGINNINGS: [&str; 20] = [
 impl Clause {
     /// Returns true if a clause can begin with this word.
     pub(super) fn begins(word: &str) -> bool {
-        BEGINNINGS.contains(&word) || FIGURES.iter().any(|(name, _)| *name == word)
+        BEGINNINGS.contains(&word) || lookup(&FIGURES, word).is_some()
     }
 
     /// Parses the words of a clause. An error has the index of the wrong word.
@@ -250,18 +244,14 @@ impl Clause {
                 let member = if rest.is_empty() { None } else { Some(member(2)?) };
                 Clause::Happened { name: name.to_string(), member }
             }
-            [figure, is, _, on @ ..] if FIGURES.iter().any(|(name, _)| name == figure) => {
+            [figure, is, _, on @ ..] if let Some(figure) = lookup(&FIGURES, figure) => {
                 let on = match on {
                     [] => Ok(Vec::new()),
                     ["on", _, ..] => (4..words.len()).map(member).collect(),
                     _ => Err((3, (text!("on and members are missing"), text!("write on n1 n2")))),
                 };
-                Clause::Figure {
-                    figure: named(&FIGURES, figure).map_err(|wrong| (0, wrong))?,
-                    is: named(&RELATIONS, is).map_err(|wrong| (1, wrong))?,
-                    value: count(2)?,
-                    on: on?,
-                }
+                let is = named(&RELATIONS, is).map_err(|wrong| (1, wrong))?;
+                Clause::Figure { figure, is, value: count(2)?, on: on? }
             }
             _ => {
                 let remedy = text!(
@@ -290,10 +280,7 @@ fn words(text: &str) -> String {
 
 impl fmt::Display for Clause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let at = |f: &mut fmt::Formatter<'_>, at: &Option<MachineId>| match at {
-            Some(at) => write!(f, " at {at}"),
-            None => Ok(()),
-        };
+        let suffix = |at: &Option<MachineId>| at.map(|id| format!(" at {id}")).unwrap_or_default();
         match self {
             Clause::Leader(None) => f.write_str("leader"),
             Clause::Leader(Some(id)) => write!(f, "leader {id}"),
@@ -308,17 +295,14 @@ impl fmt::Display for Clause {
                 }
                 on.iter().try_for_each(|id| write!(f, " {id}"))
             }
-            Clause::Key { key, value: Some(value), at: whose } => {
-                write!(f, "key {} = {}", quoted(key), quoted(value))?;
-                at(f, whose)
+            Clause::Key { key, value: Some(value), at } => {
+                write!(f, "key {} = {}{}", quoted(key), quoted(value), suffix(at))
             }
-            Clause::Key { key, value: None, at: whose } => {
-                write!(f, "key {} gone", quoted(key))?;
-                at(f, whose)
+            Clause::Key { key, value: None, at } => {
+                write!(f, "key {} gone{}", quoted(key), suffix(at))
             }
-            Clause::Version { key, version, at: whose } => {
-                write!(f, "version {} = {version}", quoted(key))?;
-                at(f, whose)
+            Clause::Version { key, version, at } => {
+                write!(f, "version {} = {version}{}", quoted(key), suffix(at))
             }
             Clause::Split(cut) => f.write_str(if *cut { "split" } else { "whole" }),
             Clause::Answer(ok) => write!(f, "answer {}", if *ok { "ok" } else { "failed" }),

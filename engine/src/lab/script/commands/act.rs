@@ -5,7 +5,7 @@ use crate::{
     etcd::server::{self, Fatal},
     lab::script::{Output, run::by_member},
     sim::{
-        Action, Moment, Trace, What, World,
+        Action, Machine, Moment, Trace, What, World,
         process::flags,
         timeline::{Acted, Timeline},
         trace,
@@ -36,12 +36,10 @@ pub(crate) fn act(timeline: &mut Timeline, actions: Vec<Action>) -> Output {
 
 fn wait_for(timeline: &mut Timeline, member: MachineId) {
     let until = timeline.now() + LONGEST_STOP;
-    let is_busy = |world: &World| {
-        world
-            .machine(member)
-            .is_some_and(|it| it.is_stopping() || it.replacement.is_some() && it.died.is_none())
-    };
-    while is_busy(timeline.world()) && timeline.step_until(until).is_some() {}
+    let is_busy = |it: &Machine| it.is_stopping() || it.replacement.is_some() && it.died.is_none();
+    while timeline.world().machine(member).is_some_and(is_busy)
+        && timeline.step_until(until).is_some()
+    {}
 }
 
 /// Returns a note about etcd's flags that are only checked here.
@@ -81,11 +79,8 @@ fn process_notes(world: &World, moment: &Moment) -> Vec<Text> {
                 | What::Machine(Died(_) | CrashLost { .. } | Exited)
         )
     };
-    moment
-        .traces
-        .iter()
-        .find_map(refused)
-        .unwrap_or_else(|| moment.traces.iter().filter(worth).map(by_member).collect())
+    let refusal = moment.traces.iter().find_map(refused);
+    refusal.unwrap_or_else(|| moment.traces.iter().filter(worth).map(by_member).collect())
 }
 
 /// A process waits for its requests and then for the next leader, each for the request timeout. A longer stop continues in the

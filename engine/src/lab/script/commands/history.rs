@@ -51,16 +51,10 @@ pub(crate) fn history(timeline: &Timeline, key: Option<&Bytes>) -> Output {
 }
 
 fn table(timeline: &Timeline, operations: &[Operation]) -> Text {
-    let time = |time: u64| {
-        timeline.moment(moment_of(time)).map(|moment| moment.at).unwrap_or_default().to_text()
-    };
+    let time = |time: u64| timeline.time_of(moment_of(time)).to_text();
     let row = |it: &Operation| {
-        vec![
-            format!("c{}", it.client).into(),
-            it.kind.to_text(),
-            time(it.begin),
-            it.end.map_or("?".into(), time),
-        ]
+        let answered = it.end.map_or("?".into(), time);
+        vec![format!("c{}", it.client).into(), it.kind.to_text(), time(it.begin), answered]
     };
     let head = texts!["client", "operation", "sent", "answered"];
     state_output::table(head, operations.iter().map(row))

@@ -7,7 +7,7 @@ use crate::{
         Command, ParseError,
         syntax::{
             parse::Args,
-            value::{bounded, number},
+            value::{bounded, lookup, number},
         },
     },
     sim::{ClientId, Load, LoadKind},
@@ -61,8 +61,7 @@ fn per_second(text: &str) -> Result<u32, Wrong> {
 }
 
 fn kind_of(text: &str) -> Result<LoadKind, Wrong> {
-    let found = LoadKind::NAMED.into_iter().find(|(name, _)| *name == text);
-    found.map(|(_, kind)| kind).ok_or_else(|| {
+    lookup(&LoadKind::NAMED, text).ok_or_else(|| {
         let names = LoadKind::NAMED.map(|(name, _)| name);
         let remedy =
             nearest(text, names).map_or_else(|| text!("write put, get or mix"), did_you_mean);

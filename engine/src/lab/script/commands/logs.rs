@@ -2,14 +2,14 @@
 
 use crate::{
     base::{MachineId, Text, quote::lossy},
-    etcd::etcdctl::{ArgError, Flag, Takes, Words, flag, node},
+    etcd::etcdctl::{ArgError, Flag, Takes, Words, Wrong, flag, node},
     lab::{
         insight::journal::{
             Level, Setting,
             form::Form,
             read::{Filter, newest},
         },
-        script::syntax::quoted::quote,
+        script::syntax::{quoted::quote, scenario::set},
     },
     sim::timeline::Timeline,
 };
@@ -57,26 +57,26 @@ pub(crate) fn parse(args: &[Vec<u8>]) -> Result<Logs, ArgError> {
         let error = ArgError::new(*at, 1, text!("there's one word too many"));
         return Err(error.remedy(text!("put quotes around text that has spaces")));
     }
-    if let Some((name, at)) = words.text("level") {
-        let known = Level::ALL.into_iter().find(|level| level.name() == name);
-        logs.filter.level = known.ok_or_else(|| {
-            let error = ArgError::new(at, 1, text!("{} isn't a log level", name));
-            error.remedy(text!("write one of {}", LEVELS.join(", ")))
-        })?;
-    }
+    set(&mut logs.filter.level, &words, "level", level)?;
+    set(&mut logs.last, &words, "last", line_count)?;
     if words.on("json") {
         logs.form = Form::Json;
     }
-    if let Some((count, at)) = words.text("last") {
-        logs.last = match count.as_str() {
-            "all" => None,
-            count => Some(count.parse().ok().filter(|count| *count > 0).ok_or_else(|| {
-                let error = ArgError::new(at, 1, text!("{} isn't a number of lines", count));
-                error.remedy(text!("write 1 or more, or all"))
-            })?),
-        };
-    }
     Ok(logs)
+}
+
+fn level(name: &str) -> Result<Level, Wrong> {
+    Level::ALL.into_iter().find(|level| level.name() == name).ok_or_else(|| {
+        (text!("{} isn't a log level", name), text!("write one of {}", LEVELS.join(", ")))
+    })
+}
+
+fn line_count(text: &str) -> Result<Option<u32>, Wrong> {
+    match text.parse() {
+        Ok(count @ 1..) => Ok(Some(count)),
+        _ if text == "all" => Ok(None),
+        _ => Err((text!("{} isn't a number of lines", text), text!("write 1 or more, or all"))),
+    }
 }
 
 /// Parses the name of a member, such as `n1`. Any other word is a text to search for.
@@ -120,13 +120,8 @@ pub(crate) fn logs(timeline: &Timeline, wanted: &Logs) -> Result<Text, Text> {
         return Err(super::why::no_member(world, id));
     }
     let count = wanted.last.map_or(usize::MAX, |last| last as usize);
-    let found = newest(
-        timeline.moments(),
-        timeline.cursor(),
-        &Setting::new(world),
-        &wanted.filter,
-        (count.saturating_add(1), usize::MAX),
-    );
+    let (setting, limits) = (Setting::new(world), (count.saturating_add(1), usize::MAX));
+    let found = newest(timeline.moments(), timeline.cursor(), &setting, &wanted.filter, limits);
     let first = found.lines.len().saturating_sub(count);
     let lines = found.lines[first..].iter().map(|line| match wanted.filter.member {
         Some(_) => line.text(wanted.form),

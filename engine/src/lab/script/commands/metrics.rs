@@ -23,7 +23,7 @@ pub fn monitored(
     member: MachineId,
     filter: Option<&str>,
 ) -> Result<Text, Text> {
-    let Some(server) = world.machine(member).and_then(|machine| machine.server.as_ref()) else {
+    let Some(server) = world.server_at(member) else {
         return Err(text!("{} is down, so nothing answers at its /metrics", member));
     };
     let gauges = Gauges::read(server);

@@ -28,7 +28,7 @@ pub fn path(timeline: &Timeline, which: Which) -> Result<Text, Text> {
         Which::Lease => newest(&|begun| matches!(begun.what, Followed::Expiry { .. })),
     };
     let story = story.ok_or_else(|| none(which))?;
-    let began = timeline.moment(story.id).map(|moment| moment.at).unwrap_or_default();
+    let began = timeline.time_of(story.id);
     let from = story.steps.first().map_or(began, |step| step.at.min(began));
     let mut rows = Vec::new();
     let mut row = |moment: MomentId, at: Time, step: Text, more: Text| {

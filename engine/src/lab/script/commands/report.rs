@@ -2,7 +2,7 @@
 
 use super::state_output::table;
 use crate::{
-    base::{Text, ToText, Verdict, quote},
+    base::{Text, ToText, Verdict, quote::lossy},
     etcd::data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, SnapshotLine, Start},
 };
 
@@ -43,56 +43,44 @@ pub fn print_comparison(comparison: &Comparison) -> Text {
 fn verdict(report: &Report) -> Text {
     let start = match &report.start {
         None if report.log.is_none() => {
-            text!("there's no log: make a data directory with `etcdutl snapshot restore`") + "\n"
+            text!("there's no log: make a data directory with `etcdutl snapshot restore`")
         }
-        None => text!("this is only a part of the log") + "\n",
-        Some(Start::Whole) => text!("etcd starts from these files") + "\n",
-        Some(Start::Repaired { offset, dropped }) => {
-            text!(
-                "etcd starts from these files: the last segment is torn, so it cuts off {} bytes from {} on",
-                dropped,
-                offset
-            ) + "\n"
-        }
-        Some(Start::Refused(why)) => text!("etcd doesn't start: {}", why) + "\n",
+        None => text!("this is only a part of the log"),
+        Some(Start::Whole) => text!("etcd starts from these files"),
+        Some(Start::Repaired { offset, dropped }) => text!(
+            "etcd starts from these files: the last segment is torn, so it cuts off {} bytes from {} on",
+            dropped,
+            offset
+        ),
+        Some(Start::Refused(why)) => text!("etcd doesn't start: {}", why),
     };
-    let refusal = report.refusal_by_3_5();
-    start
-        + refusal
-            .map(|why| text!("etcd 3.5 doesn't start from them: {}", why) + "\n")
-            .unwrap_or_default()
+    let refusal =
+        report.refusal_by_3_5().map(|why| text!("etcd 3.5 doesn't start from them: {}", why));
+    [start].into_iter().chain(refusal).map(|line| line + "\n").collect()
 }
 
 fn snapshot(line: &SnapshotLine) -> Vec<Text> {
-    let at = match &line.at {
-        Ok((term, index)) => vec![term.to_text(), index.to_text()],
-        Err(error) => vec![error.clone()],
-    };
-    [vec![line.name.to_text()], at].concat()
+    match &line.at {
+        Ok((term, index)) => vec![line.name.to_text(), term.to_text(), index.to_text()],
+        Err(error) => vec![line.name.to_text(), error.clone()],
+    }
 }
 
 fn print_database(database: &Database) -> Text {
-    let Database { kept, old, .. } = database;
+    let Database {
+        kept, old, pages, page_size, in_use, consistent: (index, term), version, ..
+    } = database;
     let mut facts = vec![
         (text!("revision"), database.revision.to_text()),
         (text!("compacted at"), database.compacted.map_or(text!("never"), |at| at.to_text())),
         (text!("keys"), text!("{} in {} rows of {} bytes", database.keys, kept.rows, kept.bytes)),
         (text!("a compaction frees"), text!("{} rows, {} bytes", old.rows, old.bytes)),
-        (
-            text!("pages"),
-            text!("{} of {}, {} in use", database.pages, database.page_size, database.in_use),
-        ),
+        (text!("pages"), text!("{} of {}, {} in use", pages, page_size, in_use)),
         (text!("a defragmentation frees"), text!("{} bytes", database.free_bytes())),
         (text!("after both the file has"), text!("about {} bytes", database.bytes_after_both())),
         (text!("hash"), database.hash.to_text()),
-        (
-            text!("entries up to"),
-            text!("{}, term {}", database.consistent.0, database.consistent.1),
-        ),
-        (
-            text!("cluster version"),
-            database.version.as_ref().map_or(text!("unknown"), ToText::to_text),
-        ),
+        (text!("entries up to"), text!("{}, term {}", index, term)),
+        (text!("cluster version"), version.as_ref().map_or(text!("unknown"), ToText::to_text)),
     ];
     if let Some(agrees) = database.sum {
         facts.push((
@@ -100,18 +88,14 @@ fn print_database(database: &Database) -> Text {
             if agrees { text!("its hash matches") } else { text!("ITS HASH DOESN'T MATCH") },
         ));
     }
-    let alarms = database
-        .alarms
-        .iter()
-        .map(|(member, alarm)| text!("{} of member {}", alarm.to_string(), format!("{member:x}")));
-    facts.extend(alarms.map(|alarm| (text!("alarm"), alarm)));
+    for (member, alarm) in &database.alarms {
+        let raised = text!("{} of member {}", alarm.to_string(), format!("{member:x}"));
+        facts.push((text!("alarm"), raised));
+    }
     let facts = facts.into_iter().map(|(name, value)| vec![name, value]);
     let prefixes = database.prefixes.iter().map(|prefix| {
-        let name = if prefix.prefix.is_empty() {
-            text!("(none)")
-        } else {
-            quote::lossy(&prefix.prefix).into()
-        };
+        let name =
+            if prefix.prefix.is_empty() { text!("(none)") } else { lossy(&prefix.prefix).into() };
         vec![name, prefix.keys.to_text(), prefix.all.rows.to_text(), prefix.all.bytes.to_text()]
     });
     let members = database.members.iter().map(|member| {
@@ -136,7 +120,7 @@ fn print_database(database: &Database) -> Text {
 fn keys(title: Text, keys: &[Key]) -> Text {
     let rows = keys.iter().map(|key| {
         vec![
-            quote::lossy(&key.key).into(),
+            lossy(&key.key).into(),
             key.value_bytes.to_text(),
             key.all.rows.to_text(),
             key.writes.to_text(),
@@ -156,12 +140,7 @@ fn print_log(log: &Log) -> Text {
     ) + "\n";
     let columns = texts!["segment", "bytes", "written", "records", "entries", ""];
     let writers = log.writers.iter().map(|it| {
-        vec![
-            quote::lossy(&it.prefix).into(),
-            it.user.to_text(),
-            it.puts.to_text(),
-            it.bytes.to_text(),
-        ]
+        vec![lossy(&it.prefix).into(), it.user.to_text(), it.puts.to_text(), it.bytes.to_text()]
     });
     let writers = table(texts!["latest writes", "user", "writes", "bytes"], writers);
     head + table(columns, log.segments.iter().map(segment)) + "\n" + writers

@@ -56,12 +56,8 @@ pub fn role(role: Role) -> &'static str {
 /// Returns one line for each entry, or an error if there is no log to read.
 pub fn log(machine: &Machine) -> Result<Text, Text> {
     let Some(server) = &machine.server else {
-        return Err(text!(
-            "{} is down: `restart {}`, or look at `wal {}`",
-            machine.id,
-            machine.id,
-            machine.id
-        ));
+        let id = machine.id;
+        return Err(text!("{} is down: `restart {}`, or look at `wal {}`", id, id, id));
     };
     let log = &server.raft().raft.raft_log;
     let mut entries = Vec::new();
@@ -160,10 +156,9 @@ pub fn files(machine: &Machine, older: bool) -> Result<Text, Text> {
     let rows = files
         .iter()
         .map(|(path, bytes)| vec![format!("{id}.etcd/{path}").into(), bytes.len().to_text()]);
-    let rows: Vec<_> = rows.collect();
-    match rows.is_empty() {
+    match files.is_empty() {
         true => Err(text!("the disk of {} is empty", id)),
-        false => Ok(table(texts!["file", "bytes"], rows.into_iter())),
+        false => Ok(table(texts!["file", "bytes"], rows)),
     }
 }
 
@@ -200,26 +195,18 @@ fn segment(disk: &Disk, path: &str) -> Text {
 }
 
 fn decoded(record: &RecordView) -> (Text, Text) {
+    let hex = |id: u64| format!("{id:x}");
     match &record.decoded {
         Ok(Decoded::Metadata(data)) => (
             text!("metadata"),
-            text!(
-                "member {} of cluster {}",
-                format!("{:x}", data.node_id),
-                format!("{:x}", data.cluster_id)
-            ),
+            text!("member {} of cluster {}", hex(data.node_id), hex(data.cluster_id)),
         ),
         Ok(Decoded::Entry(entry)) => {
             (text!("entry"), text!("{}/{} {}", entry.term, entry.index, describe(entry)))
         }
         Ok(Decoded::State(state)) => (
             text!("state"),
-            text!(
-                "term {} vote {} commit {}",
-                state.term,
-                format!("{:x}", state.vote),
-                state.commit
-            ),
+            text!("term {} vote {} commit {}", state.term, hex(state.vote), state.commit),
         ),
         Ok(Decoded::Crc(crc)) => ("crc".into(), format!("{crc:08x}").into()),
         Ok(Decoded::Snapshot(mark)) => {

@@ -61,10 +61,8 @@ fn not_leader(world: &World, member: MachineId) -> Result<Text, Text> {
         Standing::Down => text!("{} isn't running.", member),
         Standing::Leads { term, lonely } => {
             let leads = text!("{} leads in term {}.", member, term);
-            Text::join(
-                [leads].into_iter().chain(lonely.map(|lonely| lonely.to_text())).collect(),
-                "\n",
-            )
+            let lonely = lonely.map(|fact| fact.to_text());
+            Text::join([leads].into_iter().chain(lonely).collect(), "\n")
         }
         Standing::Learner => text!("{} is a learner: it has no vote and can't lead.", member),
         Standing::Outside => {
@@ -89,18 +87,15 @@ fn not_leader(world: &World, member: MachineId) -> Result<Text, Text> {
 }
 
 fn entry(world: &World, index: u64, of: Option<MachineId>) -> Result<Text, Text> {
-    let servers = world.machines().filter_map(|m| Some((m.id, m.server.as_ref()?)));
-    let (id, found) = match of {
+    let id = match of {
         Some(id) if world.machine(id).is_none() => return Err(no_member(world, id)),
-        Some(id) => {
-            servers.into_iter().find(|(at, _)| *at == id).ok_or(text!("{} isn't running", id))?
-        }
+        Some(id) => id,
         // if two members believe that they're the leader, the one with the later term is right
-        None => servers
-            .filter(|(_, server)| server.is_leader())
-            .max_by_key(|(_, server)| server.term())
+        None => world
+            .leader()
             .ok_or(text!("there's no leader, so nothing gets committed: see `why no-leader`"))?,
     };
+    let found = world.server_at(id).ok_or(text!("{} isn't running", id))?;
     let log = &found.raft().raft.raft_log;
     if index == 0 || index > log.last_index() {
         return Err(text!("the log of {} ends at {}: see `log {}`", id, log.last_index(), id));

@@ -215,8 +215,7 @@ impl Opening {
             _ if self.leaves_by.is_some() => true,
             // the run ends at the recorded time, but not always at the recorded moment
             Some((_, end)) => {
-                let at = self.timeline.moment(head).map_or(Time(0), |moment| moment.at);
-                let is_there = head >= branch.head && at >= end;
+                let is_there = head >= branch.head && self.timeline.time_of(head) >= end;
                 is_there || self.timeline.next_at().is_none_or(|due| due > end)
             }
             None => head >= self.replayed[self.at()].now_at(branch.head),

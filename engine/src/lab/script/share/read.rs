@@ -81,11 +81,8 @@ impl<'a> Reader<'a> {
     fn take(&mut self) -> Result<(usize, &'a str), ShareError> {
         let Some((number, line)) = self.lines.get(self.at).copied() else {
             let last = self.lines.last().map_or(1, |(number, _)| *number);
-            return Err(error(
-                last,
-                text!("the text was cut off here"),
-                text!("copy all of it, including its last line `end`"),
-            ));
+            let remedy = text!("copy all of it, including its last line `end`");
+            return Err(error(last, text!("the text was cut off here"), remedy));
         };
         self.at += 1;
         self.sum = crc32c(crc32c(self.sum, line.as_bytes()), b"\n");
@@ -118,11 +115,8 @@ impl<'a> Reader<'a> {
                     OLDEST,
                     VERSION
                 );
-                Err(error(
-                    number,
-                    message,
-                    text!("open it with the version of the page that wrote it"),
-                ))
+                let remedy = text!("open it with the version of the page that wrote it");
+                Err(error(number, message, remedy))
             }
             _ => Err(no_share(number)),
         }
@@ -159,7 +153,7 @@ impl<'a> Reader<'a> {
         let (number, _) = self.take()?;
         match named.parse::<usize>() {
             Ok(named) if (1..=known.len()).contains(&named) => Ok(Some(named - 1)),
-            Ok(_) | Err(_) => Err(error(
+            _ => Err(error(
                 number,
                 text!("there's no such branch above this line"),
                 text!("correct it"),
@@ -255,17 +249,14 @@ impl<'a> Reader<'a> {
         };
         let words: Vec<&str> = line.split(' ').collect();
         let (number, _) = self.take()?;
-        let summary = match words[..] {
-            [members, leader, data] => members
-                .parse()
-                .ok()
-                .zip(u32::from_str_radix(data, 16).ok())
-                .map(|(members, data)| RunSummary { members, leader: node(leader).ok(), data }),
-            _ => None,
+        let summary = || {
+            let [members, leader, data] = words[..] else { return None };
+            let data = u32::from_str_radix(data, 16).ok()?;
+            Some(RunSummary { members: members.parse().ok()?, leader: node(leader).ok(), data })
         };
         let wrong =
             || error(number, text!("this isn't a summary of the run"), text!("leave the line out"));
-        summary.map(Some).ok_or_else(wrong)
+        summary().map(Some).ok_or_else(wrong)
     }
 
     fn end(&mut self, count: usize) -> Result<(), ShareError> {

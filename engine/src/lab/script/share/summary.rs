@@ -19,8 +19,8 @@ pub struct RunSummary {
 impl RunSummary {
     /// Summarizes a world, with the data of the member that has the newest revision.
     pub fn new(world: &World) -> RunSummary {
-        let stores = world.machines().filter_map(|machine| Some(machine.server.as_ref()?.store()));
-        let newest = stores.max_by_key(|store| store.revision());
+        let newest =
+            world.servers().map(|server| server.store()).max_by_key(|store| store.revision());
         let all = newest.and_then(|store| {
             let every_key = KeyRange::new(b"\0", b"\0");
             store.read().range(every_key, RangeOptions::default(), &mut Sink::off()).ok()

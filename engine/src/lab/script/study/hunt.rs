@@ -6,7 +6,7 @@
 use super::{Failure, actions_of, replay::Replay};
 use crate::{
     base::{MachineId, Release, Rng, Time, order::gather},
-    etcd::server::{EtcdServer, Rule},
+    etcd::server::Rule,
     lab::script::{Clause, parse},
     sim::{Scenario, timeline::Act},
 };
@@ -126,10 +126,10 @@ impl Hunt {
         let (value, writer) = (self.acts.len(), self.target());
         // a member that still believes it leads is the most likely one to be wrong
         let world = &self.replay.world;
-        let deposed = world.machines().find(|it| {
-            it.server.as_ref().is_some_and(EtcdServer::is_leader) && world.leader() != Some(it.id)
-        });
-        let reader = deposed.map(|machine| machine.id).unwrap_or_else(|| self.member());
+        let deposed = world
+            .servers_by_machine()
+            .find(|(id, it)| it.is_leader() && world.leader() != Some(*id));
+        let reader = deposed.map(|(id, _)| id).unwrap_or_else(|| self.member());
         self.run(&format!("put a {value} --endpoints={writer}"));
         self.pass(150);
         self.run(&format!("c2: get a --endpoints={reader}"));
@@ -160,12 +160,11 @@ impl Hunt {
     }
 
     fn crash(&mut self) {
-        let down =
-            self.replay.world.machines().find(|machine| !machine.is_up()).map(|machine| machine.id);
-        let line = down.map_or_else(
-            || format!("crash {}", self.target()),
-            |member| format!("restart {member}"),
-        );
+        let down = self.replay.world.machines().find(|machine| !machine.is_up());
+        let line = match down {
+            Some(machine) => format!("restart {}", machine.id),
+            None => format!("crash {}", self.target()),
+        };
         self.run(&line);
         self.pause();
     }
@@ -243,9 +242,7 @@ impl Hunt {
 
     /// Waits until a member leads a later term than the leader now does.
     fn wait_for_leader(&mut self) {
-        let term = |replay: &Replay| {
-            Some(replay.world.machine(replay.world.leader()?)?.server.as_ref()?.term())
-        };
+        let term = |replay: &Replay| Some(replay.world.server_at(replay.world.leader()?)?.term());
         let (before, until) = (term(&self.replay), self.now + Time::from_ms(5_000));
         let is_late = self.replay.advance(until, &|replay| replay.holds() || term(replay) > before);
         self.now = if is_late {

@@ -125,9 +125,10 @@ impl Study {
             (Question::Odds { is_until: true, span, .. }, Some(point)) => histogram(point, *span),
             (Question::Odds { span, clause, .. }, Some(point)) => {
                 let (held, all) = (point.seeds(true).len(), point.results.len());
+                let percent = point.percent();
                 text!(
                     "{}% ({} of {} seeds) end with {}, after {}",
-                    point.percent(),
+                    percent,
                     held,
                     all,
                     clause,

@@ -4,7 +4,7 @@
 
 use super::replay::Replay;
 use crate::{
-    base::{Time, order::gather},
+    base::Time,
     lab::script::{
         Clause,
         share::{Shared, from_text, to_text},
@@ -96,10 +96,8 @@ impl Failure {
             };
             let mut ms = gap(&self.acts);
             while ms > 0 {
-                self.try_instead(
-                    self.scenario.clone(),
-                    &earlier(&self.acts, at, Time::from_ms(ms)),
-                );
+                let sooner = earlier(&self.acts, at, Time::from_ms(ms));
+                self.try_instead(self.scenario.clone(), &sooner);
                 ms = (ms / 2).min(gap(&self.acts));
             }
         }
@@ -107,10 +105,8 @@ impl Failure {
 
     /// Becomes another run if that's smaller and fails in the same way.
     fn try_instead(&mut self, scenario: Scenario, acts: &[Act]) -> bool {
-        self.replay(scenario, acts)
-            .filter(|other| other.size() < self.size())
-            .map(|other| *self = other)
-            .is_some()
+        let smaller = self.replay(scenario, acts).filter(|other| other.size() < self.size());
+        smaller.map(|other| *self = other).is_some()
     }
 
     fn replay(&self, scenario: Scenario, acts: &[Act]) -> Option<Failure> {
@@ -133,10 +129,9 @@ fn play(scenario: Scenario, acts: &[Act], end: Time) -> Option<Failure> {
 
 /// Returns the actions, with those from `first` on moved earlier.
 fn earlier(acts: &[Act], first: usize, by: Time) -> Vec<Act> {
-    gather(acts.iter().enumerate().map(|(at, act)| Act {
-        at: if at < first { act.at } else { act.at.since(by) },
-        ..act.clone()
-    }))
+    let mut acts = acts.to_vec();
+    acts.iter_mut().skip(first).for_each(|act| act.at = act.at.since(by));
+    acts
 }
 
 const SEEDS: u64 = 8;

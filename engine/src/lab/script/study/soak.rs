@@ -172,8 +172,8 @@ impl Run {
 
     /// Notes whether there's an alarm, and whether a client's last request was denied.
     fn note_refusals(&mut self) {
-        let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
-        self.totals.alarms |= u64::from(servers.any(|server| !server.alarms().is_empty()));
+        self.totals.alarms |=
+            u64::from(self.world.servers().any(|server| !server.alarms().is_empty()));
         let mut outcomes = self.world.clients().filter_map(|client| client.last());
         self.totals.denials |= u64::from(outcomes.any(|(_, outcome)| {
             matches!(outcome, Err(ClientError::Rpc(RpcError::PermissionDenied)))
@@ -220,18 +220,13 @@ impl Run {
     fn advance(&mut self, until: Time) -> Result<(), String> {
         while let Some(due) = self.world.next_due().filter(|due| *due <= until) {
             let moment = self.world.advance(until).ok_or("a timer was due but didn't fire")?;
-            if moment.at != due {
-                return Err(format!(
-                    "the next event was due at {due}, but it came at {}",
-                    moment.at
-                ));
+            let at = moment.at;
+            if at != due {
+                return Err(format!("the next event was due at {due}, but it came at {at}"));
             }
             self.observe(&moment)?;
             if self.moment > MOMENTS_MAX {
-                return Err(format!(
-                    "{MOMENTS_MAX} moments have passed, and it's only {}",
-                    moment.at
-                ));
+                return Err(format!("{MOMENTS_MAX} moments have passed, and it's only {at}"));
             }
         }
         self.now = until;
@@ -253,11 +248,10 @@ impl Run {
         let Some(violation) = violations.iter().find(|it| !it.is_forgotten_start) else {
             return Ok(());
         };
-        let mut servers = self.world.machines().filter_map(|machine| machine.server.as_ref());
         let has_drifted = violation.property == Property::StateMachineSafety;
         self.totals.forgot = violation.names_a_wipe.into();
         self.totals.ignored_alarms =
-            (has_drifted && servers.any(EtcdServer::ignores_an_alarm)).into();
+            (has_drifted && self.world.servers().any(EtcdServer::ignores_an_alarm)).into();
         Err(violation.to_string())
     }
 
@@ -295,7 +289,7 @@ impl Run {
     /// applied the same entries.
     fn difference(&self) -> Option<String> {
         let members = self.checks.members();
-        let mut first: Option<(NodeId, SettledState)> = None;
+        let mut first: Option<(NodeId, String)> = None;
         for id in members {
             let machine = self.world.machine_of(id).and_then(|at| self.world.machine(at));
             let Some(server) = machine.and_then(|machine| machine.server.as_ref()) else {
@@ -305,14 +299,11 @@ impl Run {
                     "{name} isn't running, although everything is repaired: {why}"
                 ));
             };
-            let state = SettledState::read(server);
-            match &first {
-                None => first = Some((id, state)),
-                Some((one, theirs)) if *theirs != state => {
-                    let [one, name] = [*one, id].map(|id| self.world.name(id));
-                    return Some(format!("{one} is at {theirs}; {name} is at {state}"));
-                }
-                Some(_) => {}
+            let state = settled_state(server);
+            let (one, theirs) = first.get_or_insert_with(|| (id, state.clone()));
+            if *theirs != state {
+                let [one, name] = [*one, id].map(|id| self.world.name(id));
+                return Some(format!("{one} is at {theirs}; {name} is at {state}"));
             }
         }
         let leader = self.world.leader().map(|at| self.world.member_at(at));
@@ -379,26 +370,10 @@ fn is_upgraded(seed: u64) -> bool {
     seed % 2 == 1
 }
 
-/// The state that must be the same on all members at the end.
-#[derive(PartialEq, Eq)]
-struct SettledState {
-    applied: u64,
-    revision: i64,
-    store: u64,
-}
-
-impl SettledState {
-    fn read(server: &EtcdServer) -> SettledState {
-        let store = fingerprint(server);
-        SettledState { applied: server.applied(), revision: server.store().revision(), store }
-    }
-}
-
-impl fmt::Display for SettledState {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let SettledState { applied, revision, store } = self;
-        write!(f, "applied {applied}, revision {revision}, store {store:016x}")
-    }
+/// Describes what all members must have in common once the cluster has settled.
+fn settled_state(server: &EtcdServer) -> String {
+    let (applied, revision) = (server.applied(), server.store().revision());
+    format!("applied {applied}, revision {revision}, store {:016x}", fingerprint(server))
 }
 
 impl AddAssign for Totals {

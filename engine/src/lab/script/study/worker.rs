@@ -69,10 +69,8 @@ fn start<'a>(
 ) -> &'a Replay {
     let place = starts.partition_point(|start| start.moment < moment);
     if starts.get(place).is_none_or(|start| start.moment != moment) {
-        let mut start = starts[..place]
-            .last()
-            .cloned()
-            .unwrap_or_else(|| Replay::new(&run.scenario, clause, since));
+        let nearest = starts[..place].last().cloned();
+        let mut start = nearest.unwrap_or_else(|| Replay::new(&run.scenario, clause, since));
         start.repeat(&run.actions, moment);
         starts.insert(place, start);
     }

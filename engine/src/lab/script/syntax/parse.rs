@@ -99,15 +99,6 @@ pub const RUN: &[Flag] = &[flag("limit", Takes::Text)];
 /// Flags of `propose-conf-change`.
 pub const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANSITIONS))];
 
-/// The first word of a question.
-enum Keyword {
-    NoLeader,
-    Entry,
-    Read,
-    Txn,
-    Member(MachineId),
-}
-
 /// The flags of `wal`.
 pub(crate) const WAL: &[Flag] = &[flag("dump", Takes::Bool)];
 
@@ -179,10 +170,10 @@ impl Args<'_> {
                 return self.what_if(name).map(Command::WhatIf);
             }
             "cancel" => self.cancel()?,
-            "jobs" => self.jobs()?,
+            "jobs" => Command::Jobs(self.optional(client)?),
             "metrics" => self.metrics()?,
             "expect" => return Ok(Command::Expect(self.clause()?)),
-            "pause" if self.text() == "when" => return self.pause_when(),
+            "pause" if self.skip("when") => return self.pause_when(),
             "type" => self.type_line()?,
             "help" => self.help()?,
             "journal" | "logs" => {
@@ -201,8 +192,7 @@ impl Args<'_> {
     /// `fsync n1 5ms 10ms`, `fsync n1 fails`
     fn fsync(&mut self) -> Result<Action, ParseError> {
         let member = self.take(MEMBER, node)?;
-        if self.text() == "fails" {
-            self.at += 1;
+        if self.skip("fails") {
             return Ok(Action::FsyncFails { member });
         }
         let (min, max) = self.spans()?;
@@ -228,14 +218,8 @@ impl Args<'_> {
             "status" => Command::Status,
             "log" => Command::Log(self.take(MEMBER, node)?),
             "alerts" => Command::Alerts,
-            "export" => {
-                let member = self.take(MEMBER, node)?;
-                Command::Export { member, older: self.older()? }
-            }
-            "wal" => {
-                let member = self.take(MEMBER, node)?;
-                Command::Wal { member, dump: self.dump() }
-            }
+            "export" => Command::Export { member: self.take(MEMBER, node)?, older: self.older()? },
+            "wal" => Command::Wal { member: self.take(MEMBER, node)?, dump: self.skip("--dump") },
             "why" => Command::Why(self.why()?),
             "path" => Command::Path(self.path()?),
             _ => return Err(self.unknown(name)),
@@ -280,9 +264,7 @@ impl Args<'_> {
     }
 
     pub(crate) fn call(&mut self, client: ClientId) -> Result<Command, ParseError> {
-        if self.text() == "etcdctl" {
-            self.at += 1;
-        }
+        self.skip("etcdctl");
         let input = self.input();
 
         let invocation =
@@ -367,6 +349,13 @@ impl Args<'_> {
     /// Returns true if no words are left.
     pub(crate) fn is_done(&self) -> bool {
         self.at >= self.tokens.len()
+    }
+
+    /// Goes past the next word if it's this one, and returns true if it was.
+    pub(crate) fn skip(&mut self, word: &str) -> bool {
+        let is_next = self.text() == word;
+        self.at += usize::from(is_next);
+        is_next
     }
 
     /// Returns the next word as text; empty at the end.
@@ -528,28 +517,20 @@ impl Args<'_> {
 
     /// Parses the words after `why`: nothing, `no-leader`, `n2 not-leader`, `entry 5 [n1]`, `read [c1]` or `txn`.
     fn why(&mut self) -> Result<Why, ParseError> {
-        if self.is_done() {
-            return Ok(Why::Pending);
-        }
-        let keyword = |text: &str| match text {
-            "no-leader" => Ok(Keyword::NoLeader),
-            "entry" => Ok(Keyword::Entry),
-            "read" => Ok(Keyword::Read),
-            "txn" => Ok(Keyword::Txn),
-            _ => value::asked_member(text).map(Keyword::Member),
-        };
-        Ok(match self.take("QUESTION", keyword)? {
-            Keyword::NoLeader => Why::NoLeader,
-            Keyword::Entry => {
-                let index = self.take("INDEX", number)?;
-                Why::Entry { index, leader: self.optional(node)? }
-            }
-            Keyword::Read => Why::Read(self.optional(client)?.unwrap_or(TERMINAL)),
-            Keyword::Txn => Why::Txn,
-            Keyword::Member(member) => {
-                self.take("not-leader", value::not_leader)?;
-                Why::NotLeader(member)
-            }
+        Ok(if self.is_done() {
+            Why::Pending
+        } else if self.skip("no-leader") {
+            Why::NoLeader
+        } else if self.skip("entry") {
+            Why::Entry { index: self.take("INDEX", number)?, leader: self.optional(node)? }
+        } else if self.skip("read") {
+            Why::Read(self.optional(client)?.unwrap_or(TERMINAL))
+        } else if self.skip("txn") {
+            Why::Txn
+        } else {
+            let member = self.take("QUESTION", value::asked_member)?;
+            self.take("not-leader", value::not_leader)?;
+            Why::NotLeader(member)
         })
     }
 
@@ -574,13 +555,6 @@ impl Args<'_> {
             ))),
             Curl::Metrics(member) => Ok(Command::Metrics(member, Some(String::new()))),
         }
-    }
-
-    /// Parses `--dump`, if it's there.
-    fn dump(&mut self) -> bool {
-        let dump = self.text() == "--dump";
-        self.at += usize::from(dump);
-        dump
     }
 
     /// Parses `--for=3.4`, if it's there.
@@ -612,7 +586,7 @@ _ if text.bytes().all(|b| b.is_ascii_digit()) => {
 let moment = text.parse().map(Which::SentAt);
 moment.map_err(|_| (text!("there's no moment {}", text), remedy()))
 }
-_ => client(text).map(Which::Of).map_err(|(message, _)| (message, remedy())),
+                _ => client(text).map(Which::Of).map_err(|(message, _)| (message, remedy())),
 }
 })
     }
@@ -625,7 +599,6 @@ _ => client(text).map(Which::Of).map_err(|(message, _)| (message, remedy())),
 
     /// `pause when leader n3`, `pause when never`.
     fn pause_when(&mut self) -> Result<Command, ParseError> {
-        self.at += 1;
         if self.text() == "never" && self.at + 1 == self.tokens.len() {
             return Ok(Command::PauseWhen(None));
         }
@@ -633,13 +606,12 @@ _ => client(text).map(Which::Of).map_err(|(message, _)| (message, remedy())),
     }
 
     fn run(&mut self) -> Result<Command, ParseError> {
-        if self.text() != "until" {
+        if !self.skip("until") {
             self.split();
             let span = self.take(text!("TIME or until"), bounded)?;
             self.end()?;
             return Ok(Command::Run(span));
         }
-        self.at += 1;
         let words = self.words(RUN)?;
         let limit = self.flag(&words, "limit", bounded)?.unwrap_or(Goal::LIMIT);
         Ok(Command::RunUntil { goal: self.goal(&words)?, limit })

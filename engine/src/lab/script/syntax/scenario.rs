@@ -263,7 +263,7 @@ fn read<T>(
 }
 
 /// Replaces a default with the value of a flag, if it's given.
-fn set<T>(
+pub(crate) fn set<T>(
     default: &mut T,
     words: &Words,
     name: &str,

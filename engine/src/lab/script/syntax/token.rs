@@ -46,7 +46,7 @@ pub fn pieces(text: &str) -> Vec<Result<Piece, ParseError>> {
         match reader.line() {
             Ok(line) => out.extend(line.into_iter().map(Ok)),
             Err(mistake) => {
-                let end = reader.line[reader.at..].find('\n').map_or(text.len(), |n| reader.at + n);
+                let end = reader.line_end();
                 let line = reader.line.get(start..end).unwrap_or_default();
                 let span = mistake.span.start - start..mistake.span.end - start;
                 out.push(Err(ParseError { line: line.into(), span, ..mistake }));
@@ -73,6 +73,11 @@ impl Reader<'_> {
         &self.line[self.at..]
     }
 
+    /// Returns the place of the next line end, or the end of the text.
+    fn line_end(&self) -> usize {
+        self.rest().find('\n').map_or(self.line.len(), |n| self.at + n)
+    }
+
     /// Returns true if a letter follows the current character.
     fn is_flag(&self) -> bool {
         self.rest().chars().nth(1).is_some_and(|sign| sign.is_ascii_alphabetic())
@@ -92,20 +97,13 @@ impl Reader<'_> {
             self.blanks();
             match self.peek() {
                 None => break,
-                Some('#') => {
-                    while self.peek().is_some_and(|c| c != '\n') {
-                        self.next();
-                    }
-                }
+                Some('#') => self.at = self.line_end(),
                 Some('\n') => {
                     self.next();
                     self.here_document(&mut tokens)?;
                     break;
                 }
-                Some('<') if self.rest().starts_with("<<") => {
-                    let input = self.input(&tokens)?;
-                    tokens.push(input);
-                }
+                Some('<') if self.rest().starts_with("<<") => tokens.push(self.input(&tokens)?),
                 Some(';') => {
                     if tokens.is_empty() {
                         return Err(self.refuse(self.at..self.at + 1, Refused::Empty));
@@ -113,10 +111,7 @@ impl Reader<'_> {
                     self.next();
                     out.push(piece(std::mem::take(&mut tokens)));
                 }
-                Some(_) => {
-                    let word = self.word(&tokens)?;
-                    tokens.push(word);
-                }
+                Some(_) => tokens.push(self.word(&tokens)?),
             }
         }
         if !tokens.is_empty() {
@@ -158,8 +153,7 @@ impl Reader<'_> {
             }
             token.bytes.extend(line.as_bytes());
             if is_last {
-                let span = token.span.clone();
-                return Err(self.refuse(span, Refused::Endless));
+                return Err(self.refuse(token.span.clone(), Refused::Endless));
             }
         }
     }
@@ -169,7 +163,7 @@ impl Reader<'_> {
         loop {
             match self.peek() {
                 Some(' ' | '\t' | '\r') => self.at += 1,
-                Some('\\') if self.continues() => self.at = self.at_next_line(),
+                Some('\\') if self.continues() => self.at = self.line_end() + 1,
                 _ => return,
             }
         }
@@ -178,10 +172,6 @@ impl Reader<'_> {
     /// Returns true if there is a backslash before a line end here.
     fn continues(&self) -> bool {
         self.rest().starts_with("\\\n") || self.rest().starts_with("\\\r\n")
-    }
-
-    fn at_next_line(&self) -> usize {
-        self.rest().find('\n').map_or(self.line.len(), |n| self.at + n + 1)
     }
 
     /// Reads the next word. `before` has the earlier words of the same command.
@@ -195,7 +185,7 @@ impl Reader<'_> {
                 ' ' | '\t' | '\r' | '\n' | ';' => break,
                 '"' => self.double_quoted(&mut bytes)?,
                 '\'' => self.single_quoted(&mut bytes)?,
-                '\\' if self.continues() => self.at = self.at_next_line(),
+                '\\' if self.continues() => self.at = self.line_end() + 1,
                 '\\' => self.escaped(&mut bytes)?,
                 '$' if self.rest().starts_with("$'") => self.ansi_c(&mut bytes)?,
                 '$' if self.rest().starts_with("$\"") => self.at += 1,
@@ -312,16 +302,9 @@ impl Reader<'_> {
                     self.next();
                     return Ok(());
                 }
-                Some('\\') if self.continues() => self.at = self.at_next_line(),
-                Some('\\') => {
-                    self.next();
-                    match self.peek() {
-                        Some(c @ ('$' | '`' | '"' | '\\')) => {
-                            self.next();
-                            push(c, bytes);
-                        }
-                        _ => bytes.push(b'\\'),
-                    }
+                Some('\\') if self.continues() => self.at = self.line_end() + 1,
+                Some('\\') if self.rest()[1..].starts_with(['$', '`', '"', '\\']) => {
+                    self.escaped(bytes)?
                 }
                 Some('$' | '`') => self.dollar(bytes)?,
                 Some(c) => {
@@ -350,15 +333,16 @@ impl Reader<'_> {
     fn escaped(&mut self, bytes: &mut Vec<u8>) -> Result<(), ParseError> {
         let start = self.at;
         self.next();
-        match self.next() {
-            Some(c) => push(c, bytes),
-            None => return Err(self.refuse(start..start + 1, Refused::Backslash)),
-        }
+        let c = self.next().ok_or_else(|| self.refuse(start..start + 1, Refused::Backslash))?;
+        push(c, bytes);
         Ok(())
     }
 
     fn refuse(&self, span: Range<usize>, why: Refused) -> ParseError {
-        why.at(self.line, span)
+        let (message, remedy) = why.explain(self.line.get(span.clone()).unwrap_or_default());
+        let written = why.bash(self.line, &span).map(|text| (Stream::Err, text));
+        ParseError::new(self.line, span, message, remedy)
+            .written(BASH_SYNTAX, written.into_iter().collect())
     }
 
     fn unclosed(&self, start: usize, quote: char) -> ParseError {
@@ -426,15 +410,6 @@ enum Refused {
 }
 
 impl Refused {
-    /// Returns the error for this part of the line.
-    fn at(self, line: &str, span: Range<usize>) -> ParseError {
-        let marked = line.get(span.clone()).unwrap_or_default().to_string();
-        let (message, remedy) = self.explain(&marked);
-        let written = self.bash(line, &span).map(|text| (Stream::Err, text));
-        ParseError::new(line, span, message, remedy)
-            .written(BASH_SYNTAX, written.into_iter().collect())
-    }
-
     /// Returns bash's own error if bash would refuse the line too.
     fn bash(self, line: &str, span: &Range<usize>) -> Option<String> {
         let error_line = |what: &str| format!("bash: -c: line 1: {what}\n");

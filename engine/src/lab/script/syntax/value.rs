@@ -42,12 +42,9 @@ pub fn rate(text: &str) -> Result<u32, Wrong> {
     let rate = text.strip_suffix('%').and_then(|n| scaled(n, 10)).map(|n| n as u32);
     let rate = if text == "0" { Some(0) } else { rate };
     rate.filter(|rate| *rate == 0 || CLOCK_RATES.contains(rate)).ok_or_else(|| {
-        let quoted = go(text.as_bytes());
-        let message = text!("a clock can't run at {}", quoted);
-        (
-            message,
-            text!("write 50% to 200% of the normal speed, such as 90%, or 0 to stop the clock"),
-        )
+        let remedy =
+            text!("write 50% to 200% of the normal speed, such as 90%, or 0 to stop the clock");
+        (text!("a clock can't run at {}", go(text.as_bytes())), remedy)
     })
 }
 
@@ -85,8 +82,7 @@ pub fn is_full(text: &str) -> Result<bool, Wrong> {
 
 /// `wal`, `snap`, `db`
 pub fn disk_file(text: &str) -> Result<DiskFile, Wrong> {
-    let known = DiskFile::NAMED.iter().find(|(name, _)| *name == text).map(|(_, file)| *file);
-    known.ok_or_else(|| {
+    lookup(&DiskFile::NAMED, text).ok_or_else(|| {
         let message = text!("a member has no file called {}", go(text.as_bytes()));
         (message, text!("write wal, snap or db"))
     })
@@ -168,6 +164,16 @@ pub fn bounded(text: &str) -> Result<Time, Wrong> {
 
 /// The longest duration that a command takes, so that no command runs forever.
 pub const LONGEST: Time = Time::from_ms(3_600_000);
+
+/// Returns the value that has this name in a list.
+pub(crate) fn lookup<T: Copy>(all: &[(&str, T)], name: &str) -> Option<T> {
+    all.iter().find(|(known, _)| *known == name).map(|(_, value)| *value)
+}
+
+/// Returns the name that a value has in a list.
+pub(crate) fn name_of<T: PartialEq>(all: &[(&'static str, T)], value: &T) -> &'static str {
+    all.iter().find(|(_, known)| known == value).map_or("", |(name, _)| name)
+}
 
 #[cfg(test)]
 mod tests {

@@ -54,7 +54,6 @@ pub(crate) fn flags(name: &str) -> &'static [Flag] {
 
 impl Args<'_> {
     pub(crate) fn what_if(&mut self, name: &str) -> Result<WhatIf, ParseError> {
-        let is_off = self.text() == "off";
         let command = match name {
             "branches" => WhatIf::Branches,
             "branch" => WhatIf::Branch(self.take("NUMBER", place)?),
@@ -64,12 +63,9 @@ impl Args<'_> {
                 WhatIf::History(Some(Bytes::from(self.tokens[self.at - 1].bytes.clone())))
             }
             "breakpoint" if self.is_done() => WhatIf::Breakpoint(None),
-            "breakpoint" if is_off => {
-                self.at += 1;
-                WhatIf::BreakpointOff(self.optional(place)?)
-            }
+            "breakpoint" if self.skip("off") => WhatIf::BreakpointOff(self.optional(place)?),
             "breakpoint" => return Ok(WhatIf::Breakpoint(Some(self.clause()?))),
-            "compare" if is_off => WhatIf::Compare(self.take("off", |_| Ok(None))?),
+            "compare" if self.skip("off") => WhatIf::Compare(None),
             "compare" if self.text().starts_with('-') => return self.other_flags(),
             "compare" => WhatIf::Compare(Some(Other::Branch(self.take("BRANCH", place)?))),
             _ => return self.question(name).map(WhatIf::Study),
@@ -189,12 +185,8 @@ impl fmt::Display for Question {
             Question::Decided { seeds, from, span, clause } => {
                 let span = flag("for", (*span != Time(0)).then(|| span.to_string()));
                 let from = flag("from", from.map(|from| from.to_string()));
-                write!(
-                    f,
-                    "decided{}{from}{span} {}",
-                    unusual(*seeds, SEEDS_PER_MOMENT),
-                    last(clause)
-                )
+                let seeds = unusual(*seeds, SEEDS_PER_MOMENT);
+                write!(f, "decided{seeds}{from}{span} {}", last(clause))
             }
             Question::Soak { rule, runs } => {
                 let rule =

@@ -2,7 +2,7 @@
 
 use super::{Fields, Level, LogWriter, Value, hashes, id, size, span, text};
 use crate::{
-    base::{Time, encoding::message},
+    base::{Time, encoding::message, quote::lossy},
     etcd::server::{
         AlarmMember, Method, Quota, Request, RpcError,
         storage::database::WARNING_APPLY_DURATION,
@@ -37,11 +37,8 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
         Alarm::QuotaExceeded { .. } => {
             let mut fields = quota_fields(writer.quota().0.max(0) as u64);
             fields.push(("error", text(RpcError::NoSpace.inner_text())));
-            writer.warn(
-                "etcdserver/server.go:2346",
-                "message exceeded backend quota; raising alarm",
-                fields,
-            );
+            let msg = "message exceeded backend quota; raising alarm";
+            writer.warn("etcdserver/server.go:2346", msg, fields);
         }
         Alarm::AlarmRaised { alarm, from } => {
             switched(writer, "etcdserver/apply.go:752", "alarm raised", alarm.name(), from)
@@ -51,11 +48,8 @@ pub(super) fn alarm(writer: &mut LogWriter<'_>, trace: &Alarm) {
         }
         Alarm::HealthFails { alarm, from } => {
             let alarm = message::text(&AlarmMember { member_id: from, alarm: alarm as i32 });
-            writer.warn(
-                "etcdhttp/health.go:219",
-                "serving /health false due to an alarm",
-                vec![("alarm", text(alarm))],
-            );
+            let fields = vec![("alarm", text(alarm))];
+            writer.warn("etcdhttp/health.go:219", "serving /health false due to an alarm", fields);
         }
         Alarm::ProbeFails { ref path, ref reason } => {
             let fields = vec![
@@ -93,11 +87,8 @@ pub(super) fn auth(writer: &mut LogWriter<'_>, trace: &Auth) {
         Auth::TokenUnknown => writer.warn("auth/store.go:1183", "invalid auth token", Vec::new()),
         Auth::LoginRefused { user, error } => {
             let fields = vec![("user", text(user)), ("error", text(error.inner_text()))];
-            writer.warn(
-                "etcdserver/v3_server.go:542",
-                "invalid authentication was requested",
-                fields,
-            );
+            let msg = "invalid authentication was requested";
+            writer.warn("etcdserver/v3_server.go:542", msg, fields);
         }
         Auth::TokenAssigned { .. } | Auth::TokenWaits { .. } => {}
     }
@@ -123,9 +114,7 @@ fn changed(writer: &mut LogWriter<'_>, request: &Request) {
     else {
         return;
     };
-    let values = message::texts(request.message())
-        .into_iter()
-        .map(|value| text(String::from_utf8_lossy(&value)));
+    let values = message::texts(request.message()).into_iter().map(|value| text(lossy(&value)));
     writer.info("auth/store.go", msg, names.iter().copied().zip(values).collect());
 }
 
@@ -153,10 +142,7 @@ pub(super) fn handled(writer: &mut LogWriter<'_>, method: Method, took: Time) {
     if took > Time::from_ms(300)
         && !["Watch", "LeaseKeepAlive", "Snapshot", "Health"].contains(&method.names().1)
     {
-        writer.warn(
-            "v3rpc/interceptor.go:197",
-            "request stats",
-            vec![("time spent", span(took)), ("response type", text(method))],
-        );
+        let fields = vec![("time spent", span(took)), ("response type", text(method))];
+        writer.warn("v3rpc/interceptor.go:197", "request stats", fields);
     }
 }

@@ -58,11 +58,8 @@ pub(super) fn missing(writer: &mut LogWriter<'_>, check: HashCheck, peer: NodeId
     ];
     writer.warn(CORRUPT, "failed hash kv request", fields);
     if check == HashCheck::Compaction && writer.release.names_corrupt_members() {
-        writer.warn(
-            CORRUPT,
-            "Skipped peer's hash",
-            vec![("peer-id", id(peer)), ("reason", text("no response"))],
-        );
+        let fields = vec![("peer-id", id(peer)), ("reason", text("no response"))];
+        writer.warn(CORRUPT, "Skipped peer's hash", fields);
     }
 }
 
@@ -94,11 +91,8 @@ pub(super) fn matched(
 fn compaction_compared(writer: &mut LogWriter<'_>, matched: &[NodeId], peers: u64) {
     if !writer.release.names_corrupt_members() {
         for peer in matched {
-            writer.info(
-                CORRUPT,
-                "successfully checked hash on follower",
-                vec![("peer-id", id(*peer))],
-            );
+            let fields = vec![("peer-id", id(*peer))];
+            writer.info(CORRUPT, "successfully checked hash on follower", fields);
         }
     }
     if matched.len() as u64 == peers {

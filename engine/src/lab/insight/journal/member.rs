@@ -34,12 +34,10 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Membership) {
                 through_raft(writer, *kind, *member);
             }
         }
-        ConfChangeInvalid { error, .. } => writer.log(
-            Level::Error,
-            SERVER,
-            "Validation on configuration change failed",
-            vec![("shouldApplyV3", Value::Bool(true)), ("error", text(error))],
-        ),
+        ConfChangeInvalid { error, .. } => {
+            let fields = vec![("shouldApplyV3", Value::Bool(true)), ("error", text(error))];
+            writer.log(Level::Error, SERVER, "Validation on configuration change failed", fields);
+        }
         RejectedRemoved { from, .. } => {
             let fields = vec![("local-member-id", writer.me()), ("removed-member-id", id(*from))];
             writer.warn(SERVER, "rejected Raft message from removed member", fields);
@@ -151,11 +149,10 @@ fn applied(
     let (me, cluster) = (("local-member-id", writer.me()), ("cluster-id", writer.cluster()));
     let (own, urls) = (member == writer.member, Value::Texts(peer_urls.to_vec()));
     match kind {
-        ConfChangeType::AddNode if promoted => writer.info(
-            CLUSTER,
-            "promote member",
-            vec![cluster, me, ("promoted-member-id", id(member))],
-        ),
+        ConfChangeType::AddNode if promoted => {
+            let fields = vec![cluster, me, ("promoted-member-id", id(member))];
+            writer.info(CLUSTER, "promote member", fields);
+        }
         ConfChangeType::AddNode | ConfChangeType::AddLearnerNode => {
             let added = ("added-peer-id", id(member));
             let fields = vec![cluster, me, added, ("added-peer-peer-urls", urls)];

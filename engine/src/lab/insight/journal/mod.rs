@@ -223,14 +223,8 @@ impl LogWriter<'_> {
 /// Returns the lines that etcd would log for one decision. Most decisions have none.
 pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogLine> {
     let (machine, member) = (trace.member, setting.member_at(trace.member, moment));
-    let mut writer = LogWriter {
-        setting,
-        machine,
-        member,
-        release: setting.release_at(machine, moment),
-        flags: setting.flags_at(machine, moment),
-        lines: Vec::new(),
-    };
+    let (release, flags) = (setting.release_at(machine, moment), setting.flags_at(machine, moment));
+    let mut writer = LogWriter { setting, machine, member, release, flags, lines: Vec::new() };
     match &trace.what {
         What::Server(trace) => server::log(&mut writer, trace),
         // clients have their own logs

@@ -36,11 +36,8 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Network) {
                 Peer::Member(_) => "peer",
             };
             let fields = vec![("server-name", text("")), ("error", text(error))];
-            writer.warn(
-                "embed/config_logging.go:170",
-                &format!("rejected connection on {endpoint} endpoint"),
-                fields,
-            );
+            let msg = format!("rejected connection on {endpoint} endpoint");
+            writer.warn("embed/config_logging.go:170", &msg, fields);
         }
         Network::ClusterIdMismatch { peer, theirs, ours } => {
             let fields = vec![

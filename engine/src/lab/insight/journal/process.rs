@@ -136,11 +136,8 @@ pub(super) fn log_stop(writer: &mut LogWriter<'_>, trace: &Stop) {
             } else {
                 "; local server is not leader"
             };
-            writer.info(
-                SERVER,
-                &format!("{trace}{why}"),
-                vec![me, ("current-leader-member-id", id(*lead))],
-            );
+            let fields = vec![me, ("current-leader-member-id", id(*lead))];
+            writer.info(SERVER, &format!("{trace}{why}"), fields);
         }
         Stop::HandOverFailed { error } => {
             writer.warn(SERVER, "leadership transfer failed", vec![me, ("error", text(error))])

@@ -78,38 +78,38 @@ pub(super) fn applying(writer: &mut LogWriter<'_>, index: Index, term: Term) {
 
 fn read(writer: &mut LogWriter<'_>, trace: &Read) {
     match trace {
-        Read::ReadIndexRetried { context } => writer.warn(
-            V3_SERVER,
-            "waiting for ReadIndex response took too long, retrying",
-            vec![
+        Read::ReadIndexRetried { context } => {
+            let fields = vec![
                 ("sent-request-id", Value::Number(*context)),
                 ("retry-timeout", span(READ_INDEX_RETRY)),
-            ],
-        ),
-        Read::ReadIndexTimedOut { timeout, .. } => writer.warn(
-            "etcdserver/v3_server.go:932",
-            "timed out waiting for read index response (local node might have slow network)",
-            vec![("timeout", span(*timeout))],
-        ),
+            ];
+            let msg = "waiting for ReadIndex response took too long, retrying";
+            writer.warn(V3_SERVER, msg, fields);
+        }
+        Read::ReadIndexTimedOut { timeout, .. } => {
+            let fields = vec![("timeout", span(*timeout))];
+            let msg =
+                "timed out waiting for read index response (local node might have slow network)";
+            writer.warn("etcdserver/v3_server.go:932", msg, fields);
+        }
         Read::RevokeIgnored { lead, error, .. } => {
             let me = Value::Number(writer.member);
             match error {
-                Some(error) => writer.warn(
-                    "etcdserver/server.go:1237",
-                    "Failed to check current member's leadership",
-                    vec![("error", text(error))],
-                ),
-                None => writer.warn(
-                    "etcdserver/server.go:1244",
-                    "Current member isn't a leader",
-                    vec![("local-member-id", me.clone()), ("new-lead", Value::Number(*lead))],
-                ),
+                Some(error) => {
+                    let fields = vec![("error", text(error))];
+                    let msg = "Failed to check current member's leadership";
+                    writer.warn("etcdserver/server.go:1237", msg, fields);
+                }
+                None => {
+                    let fields =
+                        vec![("local-member-id", me.clone()), ("new-lead", Value::Number(*lead))];
+                    let msg = "Current member isn't a leader";
+                    writer.warn("etcdserver/server.go:1244", msg, fields);
+                }
             }
-            writer.warn(
-                "etcdserver/server.go:1177",
-                "Ignore the lease revoking request because current member isn't a leader",
-                vec![("local-member-id", me)],
-            );
+            let fields = vec![("local-member-id", me)];
+            let msg = "Ignore the lease revoking request because current member isn't a leader";
+            writer.warn("etcdserver/server.go:1177", msg, fields);
         }
         Read::ReadIndexAsked { .. }
         | Read::ReadQueued { .. }
@@ -141,25 +141,23 @@ fn leader(writer: &mut LogWriter<'_>, trace: &Leader) {
                 fields,
             );
         }
-        Leader::LeaderMoveAsked { to } => writer.info(
-            "etcdserver/server.go:1503",
-            "leadership transfer starting",
-            vec![
+        Leader::LeaderMoveAsked { to } => {
+            let fields = vec![
                 ("local-member-id", me.clone()),
                 ("current-leader-member-id", me),
                 ("transferee-member-id", id(*to)),
-            ],
-        ),
-        Leader::LeaderMoved { to, done: true, took } => writer.info(
-            "etcdserver/server.go:1520",
-            "leadership transfer finished",
-            vec![
+            ];
+            writer.info("etcdserver/server.go:1503", "leadership transfer starting", fields);
+        }
+        Leader::LeaderMoved { to, done: true, took } => {
+            let fields = vec![
                 ("local-member-id", me.clone()),
                 ("old-leader-member-id", me),
                 ("new-leader-member-id", id(*to)),
                 ("took", span(*took)),
-            ],
-        ),
+            ];
+            writer.info("etcdserver/server.go:1520", "leadership transfer finished", fields);
+        }
         // only the client learns about this
         Leader::LeaderMoved { done: false, .. } => {}
     }

@@ -7,36 +7,30 @@ const SNAPSHOTTER: &str = "snap/snapshotter.go";
 
 pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
     match trace {
-        SnapshotTriggered { applied, last, count } => writer.info(
-            "etcdserver/server.go:1473",
-            "triggering snapshot",
-            vec![
+        SnapshotTriggered { applied, last, count } => {
+            let fields = vec![
                 ("local-member-id", writer.me()),
                 ("local-member-applied-index", Value::Number(*applied)),
                 ("local-member-snapshot-index", Value::Number(*last)),
                 ("local-member-snapshot-count", Value::Number(*count)),
-            ],
-        ),
-        SnapshotTaken { index } => writer.info(
-            "etcdserver/server.go:2493",
-            if writer.release.cuts_log_often() {
-                "saved snapshot to disk"
-            } else {
-                "saved snapshot"
-            },
-            vec![("snapshot-index", Value::Number(*index))],
-        ),
-        RaftLogCompacted { index, .. } => writer.log(
-            if writer.release.cuts_log_often() { Level::Debug } else { Level::Info },
-            "etcdserver/server.go:2523",
-            "compacted Raft logs",
-            vec![("compact-index", Value::Number(*index))],
-        ),
-        CompactionSkipped { .. } => writer.info(
-            "etcdserver/server.go",
-            "skip compaction since there is an inflight snapshot",
-            Vec::new(),
-        ),
+            ];
+            writer.info("etcdserver/server.go:1473", "triggering snapshot", fields);
+        }
+        SnapshotTaken { index } => {
+            let cuts_often = writer.release.cuts_log_often();
+            let msg = if cuts_often { "saved snapshot to disk" } else { "saved snapshot" };
+            let fields = vec![("snapshot-index", Value::Number(*index))];
+            writer.info("etcdserver/server.go:2493", msg, fields);
+        }
+        RaftLogCompacted { index, .. } => {
+            let level = if writer.release.cuts_log_often() { Level::Debug } else { Level::Info };
+            let fields = vec![("compact-index", Value::Number(*index))];
+            writer.log(level, "etcdserver/server.go:2523", "compacted Raft logs", fields);
+        }
+        CompactionSkipped { .. } => {
+            let msg = "skip compaction since there is an inflight snapshot";
+            writer.info("etcdserver/server.go", msg, Vec::new());
+        }
         Purged { path } => writer.info("fileutil/purge.go", "purged", vec![("path", text(path))]),
         SnapshotBroken { path, error } => {
             let (at, error) = (("path", text(path)), ("error", text(error)));
@@ -66,11 +60,10 @@ pub(super) fn log(writer: &mut LogWriter<'_>, trace: &Snapshot) {
                     writer.info("etcdserver/snapshot_merge.go:66", msg, Vec::new());
                     writer.info(sender, "sent database snapshot", fields);
                 }
-                true => writer.warn(
-                    "rafthttp/snapshot_sender.go",
-                    "failed to send database snapshot",
-                    fields,
-                ),
+                true => {
+                    let msg = "failed to send database snapshot";
+                    writer.warn("rafthttp/snapshot_sender.go", msg, fields);
+                }
             }
         }
         SnapshotReleased { to } => {

@@ -11,11 +11,10 @@ use crate::etcd::{
 pub(super) fn log_wal(writer: &mut LogWriter<'_>, trace: &wal::Trace) {
     use wal::Trace::*;
     match trace {
-        SlowSync { took } => writer.warn(
-            "wal/wal.go:805",
-            "slow fdatasync",
-            vec![("took", span(*took)), ("expected-duration", span(SLOW_SYNC))],
-        ),
+        SlowSync { took } => {
+            let fields = vec![("took", span(*took)), ("expected-duration", span(SLOW_SYNC))];
+            writer.warn("wal/wal.go:805", "slow fdatasync", fields);
+        }
         Cut { path } => {
             writer.info("wal/wal.go", "created a new WAL segment", vec![("path", text(path))]);
         }
@@ -95,15 +94,14 @@ pub(super) fn log_mvcc(writer: &mut LogWriter<'_>, trace: &mvcc::Trace) {
         CompactionScheduled { revision: at, .. } => {
             writer.info("mvcc/index.go:214", "compact tree index", vec![revision("revision", at)]);
         }
-        CompactionResumed { revision: at } => writer.info(
-            "mvcc/kvstore.go:432",
-            "resume scheduled compaction",
-            vec![
+        CompactionResumed { revision: at } => {
+            let fields = vec![
                 ("meta-bucket-name", text("meta")),
                 ("meta-bucket-name-key", text("scheduledCompactRev")),
                 revision("scheduled-compact-revision", at),
-            ],
-        ),
+            ];
+            writer.info("mvcc/kvstore.go:432", "resume scheduled compaction", fields);
+        }
         CompactionFinished { revision: at, hash, is_complete, sizes: of, took, .. } => {
             let hash_value = || ("hash", Value::Number(u64::from(hash.hash)));
             let mut fields =
@@ -111,20 +109,19 @@ pub(super) fn log_mvcc(writer: &mut LogWriter<'_>, trace: &mvcc::Trace) {
             fields.extend(sizes(of.0, of.1).split_off(1));
             writer.info("mvcc/kvstore_compaction.go:72", "finished scheduled compaction", fields);
             match is_complete {
-                true => writer.info(
-                    "mvcc/hash.go:151",
-                    "storing new hash",
-                    vec![
+                true => {
+                    let fields = vec![
                         hash_value(),
                         revision("revision", at),
                         ("compact-revision", Value::Signed(hash.compact_revision)),
-                    ],
-                ),
-                false => writer.info(
-                    "mvcc/kvstore.go:263",
-                    "previous compaction was interrupted, skip storing compaction hash value",
-                    Vec::new(),
-                ),
+                    ];
+                    writer.info("mvcc/hash.go:151", "storing new hash", fields);
+                }
+                false => {
+                    let msg =
+                        "previous compaction was interrupted, skip storing compaction hash value";
+                    writer.info("mvcc/kvstore.go:263", msg, Vec::new());
+                }
             }
         }
         KeyPut { .. }

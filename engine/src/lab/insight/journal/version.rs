@@ -42,11 +42,8 @@ pub(super) fn log_version(writer: &mut LogWriter<'_>, trace: &Version) {
                 ("prev-cluster-version", semver(*before)),
                 ("new-cluster-version", semver(*version)),
             ];
-            writer.info(
-                "apply/apply.go",
-                "Cluster version downgrade detected, forcing snapshot",
-                fields,
-            );
+            let msg = "Cluster version downgrade detected, forcing snapshot";
+            writer.info("apply/apply.go", msg, fields);
         }
         Version::V2Dropped { .. } => {
             writer.info("apply/apply.go", "dropping legacy v2 WAL request", Vec::new())
@@ -66,11 +63,8 @@ pub(super) fn log_version(writer: &mut LogWriter<'_>, trace: &Version) {
             writer.warn(MONITOR, "remotes server has mismatching etcd version", fields);
         }
         Version::Downgraded { target } => {
-            writer.info(
-                MONITOR,
-                "the cluster has been downgraded",
-                vec![("cluster-version", semver(*target))],
-            );
+            let fields = vec![("cluster-version", semver(*target))];
+            writer.info(MONITOR, "the cluster has been downgraded", fields);
         }
     }
 }
@@ -164,16 +158,14 @@ pub(super) fn log_row(writer: &mut LogWriter<'_>, trace: &Row) {
         Row::RowCorrected { member: of, by_snapshot: false } => {
             writer.info(CLUSTER, "Forcibly apply member promotion request in v3store", member(*of))
         }
-        Row::RowUnchecked { member: of } => writer.info(
-            CLUSTER,
-            "Detected member only in v3store but missing in v2store",
-            member(*of),
-        ),
-        Row::AttributesSkipped { member: of } => writer.warn(
-            CLUSTER,
-            "skipped attributes update of removed member",
-            vec![("local-member-id", writer.me()), ("updated-peer-id", id(*of))],
-        ),
+        Row::RowUnchecked { member: of } => {
+            let msg = "Detected member only in v3store but missing in v2store";
+            writer.info(CLUSTER, msg, member(*of));
+        }
+        Row::AttributesSkipped { member: of } => {
+            let fields = vec![("local-member-id", writer.me()), ("updated-peer-id", id(*of))];
+            writer.warn(CLUSTER, "skipped attributes update of removed member", fields);
+        }
         Row::ZombiesChecked { .. } => writer.info(CLUSTER, &trace.to_string(), Vec::new()),
         Row::ZombieRemoved { member: of } => {
             writer.warn(CLUSTER, "Removing zombie member from v3store", member(*of))

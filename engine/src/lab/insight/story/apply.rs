@@ -41,12 +41,10 @@ pub(super) fn add_steps(builder: &mut Builder<'_>, moment: MomentId, index: Inde
         return;
     }
     if !is_stored {
-        let words = [
-            text!("Applied, with no revision"),
-            text!("Entry {} is applied, but changes no key.", index),
-            text!("Only a change to a key makes a new revision."),
-        ];
-        builder.step(moment, Kind::Unchanged, words);
+        let title = text!("Applied, with no revision");
+        let headline = text!("Entry {} is applied, but changes no key.", index);
+        let text = text!("Only a change to a key makes a new revision.");
+        builder.step(moment, Kind::Unchanged, [title, headline, text]);
         return;
     }
     notified(builder, moment, &decisions);
@@ -195,14 +193,12 @@ pub(super) fn notified(builder: &mut Builder<'_>, moment: MomentId, decisions: &
     });
     let Some(client) = watcher else { return };
     builder.story.focus.watcher = Some(client);
-    let words = [
-        text!("An event for c{}", client),
-        text!("{} sends c{} the event.", me, client),
-        text!(
-            "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
-        ),
-    ];
-    builder.step(moment, Kind::Notified, words);
+    let title = text!("An event for c{}", client);
+    let headline = text!("{} sends c{} the event.", me, client);
+    let text = text!(
+        "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
+    );
+    builder.step(moment, Kind::Notified, [title, headline, text]);
 }
 
 /// Adds the steps of a compaction. Returns false if the entry isn't one.
@@ -210,45 +206,37 @@ fn compaction(builder: &mut Builder<'_>, moment: MomentId, decisions: &[&Trace])
     let line = |what: &&Trace| pick!(**what, Trace::Mvcc(mvcc::Trace::CompactionScheduled { revision, .. }) => revision);
     let Some(line) = decisions.iter().find_map(line) else { return false };
     builder.story.focus.revision = Some(line);
-    let words = [
-        text!("No reads before {}", line),
-        text!("Revisions before {} can't be read any more.", line),
-        text!("No key changes, so there's no new revision. What's left is cleaning up."),
-    ];
-    builder.step(moment, Kind::Line, words);
-    let words = [
-        text!("The key index is trimmed"),
-        text!("The key index forgets what no read can reach."),
-        text!(
-            "Generations that ended before {} go. Each living key keeps the value that it had at {}, however old, and all later ones.",
-            line,
-            line
-        ),
-    ];
-    builder.step(moment, Kind::Trimmed, words);
+    let title = text!("No reads before {}", line);
+    let headline = text!("Revisions before {} can't be read any more.", line);
+    let text = text!("No key changes, so there's no new revision. What's left is cleaning up.");
+    builder.step(moment, Kind::Line, [title, headline, text]);
+    let title = text!("The key index is trimmed");
+    let headline = text!("The key index forgets what no read can reach.");
+    let text = text!(
+        "Generations that ended before {} go. Each living key keeps the value that it had at {}, however old, and all later ones.",
+        line,
+        line
+    );
+    builder.step(moment, Kind::Trimmed, [title, headline, text]);
     let finished = find!(builder.since(moment), Trace::Mvcc(mvcc::Trace::CompactionFinished { revision, deleted, .. }) if revision == line => deleted);
     builder.story.over &= finished.is_some();
     let Some((finished, deleted)) = finished else { return true };
-    let words = [
-        text!("Rows are deleted"),
-        text!("The old rows are deleted: {} in all.", deleted),
-        text!(
-            "A row stays only if the key index still knows its revision. The log and the WAL aren't touched."
-        ),
-    ];
-    builder.step(finished, Kind::Swept, words);
+    let title = text!("Rows are deleted");
+    let headline = text!("The old rows are deleted: {} in all.", deleted);
+    let text = text!(
+        "A row stays only if the key index still knows its revision. The log and the WAL aren't touched."
+    );
+    builder.step(finished, Kind::Swept, [title, headline, text]);
     let txid = builder.during(finished).filter_map(|(_, what)| pick!(*what, Trace::Database(Database::BatchCommitting { txid, .. }) => txid)).last();
     let written = find!(builder.since(finished), Trace::Database(Database::BatchCommitted { txid: done, .. }) if Some(done) >= txid => ());
     builder.story.over &= written.is_some();
     if let Some((written, ())) = written {
-        let words = [
-            text!("The file doesn't shrink"),
-            text!("The file doesn't get smaller."),
-            text!(
-                "BoltDB keeps free pages and uses them for later writes. Only `defrag` gives them back."
-            ),
-        ];
-        builder.step(written, Kind::Pages, words);
+        let title = text!("The file doesn't shrink");
+        let headline = text!("The file doesn't get smaller.");
+        let text = text!(
+            "BoltDB keeps free pages and uses them for later writes. Only `defrag` gives them back."
+        );
+        builder.step(written, Kind::Pages, [title, headline, text]);
     }
     true
 }

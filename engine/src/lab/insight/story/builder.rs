@@ -27,7 +27,7 @@ impl<'a> Builder<'a> {
     /// Adds a step with its title, its headline and its text.
     pub fn step(&mut self, moment: MomentId, kind: Kind, words: [Text; 3]) -> &mut Step {
         let [title, headline, text] = words;
-        let at = self.timeline.moment(moment).map(|moment| moment.at).unwrap_or_default();
+        let at = self.timeline.time_of(moment);
         let (acks, details) = (Vec::new(), std::mem::take(&mut self.details));
         let step = Step { moment, at, kind, title, headline, text, acks, revision: None, details };
         self.story.steps.push_mut(step)
@@ -83,12 +83,10 @@ impl<'a> Builder<'a> {
 
     /// Adds the step in which a compaction has removed the revision that is wanted.
     pub fn too_old(&mut self, moment: MomentId, revision: i64, compacted: i64) {
-        let words = [
-            text!("Too old"),
-            text!("Revision {} is gone.", revision),
-            text!("A compaction has removed the history before revision {}.", compacted),
-        ];
-        self.step(moment, Kind::TooOld, words);
+        let title = text!("Too old");
+        let headline = text!("Revision {} is gone.", revision);
+        let text = text!("A compaction has removed the history before revision {}.", compacted);
+        self.step(moment, Kind::TooOld, [title, headline, text]);
     }
 
     /// Adds the step in which an error reaches the client. Returns false if the answer isn't an error.

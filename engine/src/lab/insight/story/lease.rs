@@ -17,20 +17,16 @@ pub(super) fn applied(builder: &mut Builder<'_>, moment: MomentId, decisions: &[
     let me = builder.story.member;
     let found = decisions.iter().find_map(|what| match **what {
         Trace::Lease(lease::Trace::Granted { id, ttl, .. }) => {
-            let words = [
-                text!("A lease for {} s", ttl),
-                text!("{} has a new lease, for {} seconds.", me, ttl),
-                text!("A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."),
-            ];
-            Some((id, Kind::Granted, words))
+            let title = text!("A lease for {} s", ttl);
+            let headline = text!("{} has a new lease, for {} seconds.", me, ttl);
+            let text = text!("A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down.");
+            Some((id, Kind::Granted, [title, headline, text]))
         }
         Trace::Lease(lease::Trace::Revoked { id, .. }) => {
-            let words = [
-                text!("The lease is gone"),
-                text!("The lease is gone, with all its keys."),
-                text!("For a watcher, that looks like any other delete. The event doesn't say that a lease has ended."),
-            ];
-            Some((id, Kind::Revoked, words))
+            let title = text!("The lease is gone");
+            let headline = text!("The lease is gone, with all its keys.");
+            let text = text!("For a watcher, that looks like any other delete. The event doesn't say that a lease has ended.");
+            Some((id, Kind::Revoked, [title, headline, text]))
         }
         _ => None,
     });
@@ -43,18 +39,16 @@ pub(super) fn applied(builder: &mut Builder<'_>, moment: MomentId, decisions: &[
 /// Adds the steps up to the moment at which the leader finds that a lease has expired.
 pub(super) fn expires(builder: &mut Builder<'_>, moment: MomentId, id: LeaseId) {
     let (me, details) = (builder.story.member, std::mem::take(&mut builder.details));
-    let at = builder.timeline.moment(moment).map(|moment| moment.at).unwrap_or_default();
+    let at = builder.timeline.time_of(moment);
     let earlier = builder.timeline.moments().partition_point(|it| it.at + BEFORE < at);
     countdown(builder, (earlier as MomentId).min(moment - 1), id);
     builder.details = details;
-    let words = [
-        text!("Expired, but the keys remain"),
-        text!("{} finds that the lease has expired.", me),
-        text!(
-            "It checks every 500 ms. The keys can still be read, because a clock alone never deletes anything."
-        ),
-    ];
-    builder.step(moment, Kind::Expired, words);
+    let title = text!("Expired, but the keys remain");
+    let headline = text!("{} finds that the lease has expired.", me);
+    let text = text!(
+        "It checks every 500 ms. The keys can still be read, because a clock alone never deletes anything."
+    );
+    builder.step(moment, Kind::Expired, [title, headline, text]);
 }
 
 /// Adds the step that shows the lease running out, if the member counts its time at that moment.
@@ -63,14 +57,12 @@ fn countdown(builder: &mut Builder<'_>, moment: MomentId, id: LeaseId) {
     let Some(server) = builder.server_at(moment) else { return };
     let Some(lease) = server.lessor().lookup(id).filter(|it| it.expiry.is_some()) else { return };
     builder.story.focus.keys = lease.keys.iter().take(KEYS).cloned().collect();
-    let words = [
-        text!("The lease runs down"),
-        text!("The lease's time is running out."),
-        text!(
-            "A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."
-        ),
-    ];
-    builder.step(moment, Kind::Countdown, words);
+    let title = text!("The lease runs down");
+    let headline = text!("The lease's time is running out.");
+    let text = text!(
+        "A lease is a timer: when it runs out, the keys that are attached to it are deleted. Only the leader counts down."
+    );
+    builder.step(moment, Kind::Countdown, [title, headline, text]);
 }
 
 /// Returns the story of the first keepalive of a command. It plays at the leader, wherever the client sends it.
@@ -89,20 +81,16 @@ pub(super) fn keep_alive(
     (builder.story.member, builder.story.over) = (me, true);
     builder.story.focus.request = Some(request.clone());
     countdown(&mut builder, id, lease);
-    let words = [
-        text!("A keepalive arrives"),
-        text!("Your keepalive reaches the leader."),
-        text!("A follower would pass it on, because it doesn't know how much time is left."),
-    ];
-    builder.step(moment, Kind::Arrives, words);
-    let words = [
-        text!("{} s again", ttl),
-        text!("The lease has its {} seconds again.", ttl),
-        text!(
-            "That's no entry, and nothing is written. A new leader simply gives every lease its full time."
-        ),
-    ];
-    builder.step(moment, Kind::Renewed, words);
+    let title = text!("A keepalive arrives");
+    let headline = text!("Your keepalive reaches the leader.");
+    let text = text!("A follower would pass it on, because it doesn't know how much time is left.");
+    builder.step(moment, Kind::Arrives, [title, headline, text]);
+    let title = text!("{} s again", ttl);
+    let headline = text!("The lease has its {} seconds again.", ttl);
+    let text = text!(
+        "That's no entry, and nothing is written. A new leader simply gives every lease its full time."
+    );
+    builder.step(moment, Kind::Renewed, [title, headline, text]);
     builder.end()
 }
 

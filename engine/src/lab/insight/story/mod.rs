@@ -167,17 +167,17 @@ fn of_disk(timeline: &Timeline, id: MomentId) -> Option<Story> {
     // the later decision of a moment is the rarer one
     timeline.moment(id)?.traces.iter().rev().find_map(|trace| {
         let mut builder = Builder::new(timeline, id, trace.member);
-        match &trace.what {
+        match trace.what {
             What::Machine(Machine::CrashLost { .. }) => crash::add_steps(&mut builder)?,
             What::Server(server::Trace::Wal(wal::Trace::Cut { .. })) => {
                 snapshot::segment(&mut builder)?;
             }
-            &What::Server(server::Trace::Snapshot(Snapshot::SnapshotTriggered {
+            What::Server(server::Trace::Snapshot(Snapshot::SnapshotTriggered {
                 applied,
                 count,
                 ..
             })) => snapshot::take(&mut builder, applied, count),
-            &What::Server(server::Trace::Snapshot(Snapshot::SnapshotSending {
+            What::Server(server::Trace::Snapshot(Snapshot::SnapshotSending {
                 to, index, ..
             })) => snapshot::send(&mut builder, to, index)?,
             _ => return None,

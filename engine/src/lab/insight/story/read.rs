@@ -71,60 +71,50 @@ fn confirms(builder: &mut Builder<'_>, step: &PathStep) {
     let (me, moment) = (builder.story.member, step.moment);
     match step.what {
         StepKind::Forwarded { leader, .. } => {
-            let words = [
-                text!("ReadIndex: {} asks {}", me, leader),
-                text!("{} asks the leader how far the log is committed.", me),
-                text!(
-                    "This is ReadIndex. Nothing is added to the log, and nothing is written to disk."
-                ),
-            ];
-            builder.step(moment, Kind::ReadIndex, words);
+            let title = text!("ReadIndex: {} asks {}", me, leader);
+            let headline = text!("{} asks the leader how far the log is committed.", me);
+            let text = text!(
+                "This is ReadIndex. Nothing is added to the log, and nothing is written to disk."
+            );
+            builder.step(moment, Kind::ReadIndex, [title, headline, text]);
         }
         StepKind::Held { leader, .. } => {
-            let words = [
-                text!("The leader is too new"),
-                text!("{} can't answer yet.", leader),
-                text!(
-                    "A new leader only knows how far the log is committed once it has committed an entry of its own."
-                ),
-            ];
-            builder.step(moment, Kind::Waits, words);
+            let title = text!("The leader is too new");
+            let headline = text!("{} can't answer yet.", leader);
+            let text = text!(
+                "A new leader only knows how far the log is committed once it has committed an entry of its own."
+            );
+            builder.step(moment, Kind::Waits, [title, headline, text]);
         }
         StepKind::Noted { leader, index, .. } => {
             builder.story.focus.index = Some(index);
-            let words = [
-                text!("Heartbeats go out"),
-                text!("{} checks that it's still the leader.", leader),
-                text!(
-                    "It notes its commit index, {}, as the read index. Then it sends everyone a heartbeat.",
-                    index
-                ),
-            ];
-            builder.step(moment, Kind::Heartbeats, words);
+            let title = text!("Heartbeats go out");
+            let headline = text!("{} checks that it's still the leader.", leader);
+            let text = text!(
+                "It notes its commit index, {}, as the read index. Then it sends everyone a heartbeat.",
+                index
+            );
+            builder.step(moment, Kind::Heartbeats, [title, headline, text]);
         }
         StepKind::Confirmed { leader, index, ref acks } => {
-            let words = [
-                text!("A majority still follows {}", leader),
-                text!("A majority still follows {}.", leader),
-                text!(
-                    "They are {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.",
-                    name_list(acks),
-                    index
-                ),
-            ];
-            builder.step(moment, Kind::Confirmed, words).acks = machines(acks);
+            let title = text!("A majority still follows {}", leader);
+            let headline = text!("A majority still follows {}.", leader);
+            let text = text!(
+                "They are {}. So there's no newer leader, and every confirmed write is in the log up to entry {}.",
+                name_list(acks),
+                index
+            );
+            builder.step(moment, Kind::Confirmed, [title, headline, text]).acks = machines(acks);
         }
         StepKind::Trusted { leader, index } => {
             builder.story.focus.index = Some(index);
-            let words = [
-                text!("No heartbeats"),
-                text!("{} trusts that it's still the leader.", leader),
-                text!(
-                    "It names its commit index, {}, without asking the others. If they've elected another leader, you may get an old value.",
-                    index
-                ),
-            ];
-            builder.step(moment, Kind::Trusted, words);
+            let title = text!("No heartbeats");
+            let headline = text!("{} trusts that it's still the leader.", leader);
+            let text = text!(
+                "It names its commit index, {}, without asking the others. If they've elected another leader, you may get an old value.",
+                index
+            );
+            builder.step(moment, Kind::Trusted, [title, headline, text]);
         }
         // the leader reads for this member, whose own store doesn't matter
         StepKind::Known { .. } if builder.has(Kind::PassedOn) => {}
@@ -161,37 +151,31 @@ fn in_other_modes(builder: &mut Builder<'_>, step: &PathStep) {
     match step.what {
         StepKind::Appended { leader, index } => {
             builder.story.focus.index = Some(index);
-            let words = [
-                text!("The read is entry {}", index),
-                text!("Your read becomes entry {}.", index),
-                text!(
-                    "In this mode, as before etcd 3.1, a read goes through the log. It costs as much as a write."
-                ),
-            ];
+            let title = text!("The read is entry {}", index);
+            let headline = text!("Your read becomes entry {}.", index);
+            let text = text!(
+                "In this mode, as before etcd 3.1, a read goes through the log. It costs as much as a write."
+            );
             let kind = if leader == me { Kind::Appended } else { Kind::PassedToLeader };
-            builder.step(moment, kind, words);
+            builder.step(moment, kind, [title, headline, text]);
             write::on_disk(builder, moment, index);
         }
         StepKind::Committed { leader, index, ref has } => {
             write::committed(builder, moment, leader, index, has);
         }
         StepKind::PassedOn { leader, .. } => {
-            let words = [
-                text!("{} passes it to {}", me, leader),
-                text!("{} passes it to the leader, {}.", me, leader),
-                text!(
-                    "In this mode, the leader answers every read. etcd doesn't do that, because the leader would have all the work."
-                ),
-            ];
-            builder.step(moment, Kind::PassedOn, words);
+            let title = text!("{} passes it to {}", me, leader);
+            let headline = text!("{} passes it to the leader, {}.", me, leader);
+            let text = text!(
+                "In this mode, the leader answers every read. etcd doesn't do that, because the leader would have all the work."
+            );
+            builder.step(moment, Kind::PassedOn, [title, headline, text]);
         }
         StepKind::HandedBack { leader, .. } => {
-            let words = [
-                text!("The leader's answer"),
-                text!("The value comes from {}'s store.", leader),
-                text!("{} only hands it on. Its own store isn't read.", me),
-            ];
-            builder.step(moment, Kind::HandedBack, words);
+            let title = text!("The leader's answer");
+            let headline = text!("The value comes from {}'s store.", leader);
+            let text = text!("{} only hands it on. Its own store isn't read.", me);
+            builder.step(moment, Kind::HandedBack, [title, headline, text]);
         }
         _ => {}
     }
@@ -200,12 +184,10 @@ fn in_other_modes(builder: &mut Builder<'_>, step: &PathStep) {
 /// Adds the step in which the member applies the entry that the read has waited for.
 fn caught_up(builder: &mut Builder<'_>, moment: MomentId, index: Index) {
     if builder.has(Kind::Behind) || builder.has(Kind::Committed) {
-        let words = [
-            text!("Entry {} is applied", index),
-            text!("Now {} has applied entry {}.", builder.story.member, index),
-            text!("So its store has every write that was confirmed before you asked."),
-        ];
-        builder.step(moment, Kind::CaughtUp, words);
+        let title = text!("Entry {} is applied", index);
+        let headline = text!("Now {} has applied entry {}.", builder.story.member, index);
+        let text = text!("So its store has every write that was confirmed before you asked.");
+        builder.step(moment, Kind::CaughtUp, [title, headline, text]);
     }
 }
 
@@ -240,15 +222,13 @@ fn look_up(builder: &mut Builder<'_>, moment: MomentId, range: &RangeRequest) {
     };
     builder.step(moment, Kind::Lookup, [text!("{} → revision {}", key, revision), headline, text]);
     if !range.count_only {
-        let words = [
-            text!("Revision {} → {}", revision, value),
-            text!("Revision {} holds {}.", revision, value),
-            text!(
-                "{} looks in the batch and in the database. Both are sorted by revision, not by key.",
-                builder.story.member
-            ),
-        ];
-        builder.step(moment, Kind::Fetch, words);
+        let title = text!("Revision {} → {}", revision, value);
+        let headline = text!("Revision {} holds {}.", revision, value);
+        let text = text!(
+            "{} looks in the batch and in the database. Both are sorted by revision, not by key.",
+            builder.story.member
+        );
+        builder.step(moment, Kind::Fetch, [title, headline, text]);
     }
 }
 

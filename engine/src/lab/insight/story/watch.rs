@@ -38,26 +38,22 @@ pub(super) fn story(
     let start = create.start_revision;
     if (1..=revision).contains(&start) {
         builder.story.focus.revision = Some(start);
-        let words = [
-            text!("Unsynced: it starts at {}", start),
-            text!("c{}'s watcher starts in the past.", client),
-            text!(
-                "It wants every change from revision {} on, and the store is at {}. So it's unsynced: it can't get new events before the old ones.",
-                start,
-                revision
-            ),
-        ];
-        builder.step(moment, Kind::Unsynced, words);
+        let title = text!("Unsynced: it starts at {}", start);
+        let headline = text!("c{}'s watcher starts in the past.", client);
+        let text = text!(
+            "It wants every change from revision {} on, and the store is at {}. So it's unsynced: it can't get new events before the old ones.",
+            start,
+            revision
+        );
+        builder.step(moment, Kind::Unsynced, [title, headline, text]);
         catch_up(&mut builder, client, moment);
     } else {
-        let words = [
-            text!("A synced watcher"),
-            text!("c{} starts to watch {}.", client, short(&create.key)),
-            text!(
-                "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
-            ),
-        ];
-        builder.step(moment, Kind::Watching, words);
+        let title = text!("A synced watcher");
+        let headline = text!("c{} starts to watch {}.", client, short(&create.key));
+        let text = text!(
+            "A watcher reports a key's changes to a client. This one is synced, so it gets each change as soon as it's applied."
+        );
+        builder.step(moment, Kind::Watching, [title, headline, text]);
         if !falls_behind(&mut builder, client, moment) {
             first_event(&mut builder, client, moment);
         }
@@ -113,12 +109,11 @@ fn received(builder: &mut Builder<'_>, sent: MomentId, client: ClientId) {
             && matches!(moment.event, Event::Deliver { to, kind: PacketKind::Push, .. } if to == Peer::Client(client))
     });
     let Some((_, moment)) = arrivals.last() else { return };
-    let words = [
-        text!("c{} has it", client),
-        text!("c{} has received what was sent.", client),
-        text!("It never had to ask again. The watcher stays, and waits for the next change."),
-    ];
-    builder.step(moment, Kind::Received, words);
+    let title = text!("c{} has it", client);
+    let headline = text!("c{} has received what was sent.", client);
+    let text =
+        text!("It never had to ask again. The watcher stays, and waits for the next change.");
+    builder.step(moment, Kind::Received, [title, headline, text]);
     builder.story.over = true;
 }
 
@@ -132,26 +127,22 @@ fn catch_up(builder: &mut Builder<'_>, client: ClientId, from: MomentId) {
     builder.story.focus.revision = Some(start);
     if start < compacted {
         builder.too_old(moment, start, compacted);
-        let words = [
-            text!("The watcher is cancelled"),
-            text!("c{}'s watcher is cancelled.", client),
-            text!(
-                "etcd never skips an event silently. The client has to read the keys again, and watch from the revision of that read."
-            ),
-        ];
-        builder.step(moment, Kind::Cancelled, words);
+        let title = text!("The watcher is cancelled");
+        let headline = text!("c{}'s watcher is cancelled.", client);
+        let text = text!(
+            "etcd never skips an event silently. The client has to read the keys again, and watch from the revision of that read."
+        );
+        builder.step(moment, Kind::Cancelled, [title, headline, text]);
         builder.story.over = true;
         return;
     }
-    let words = [
-        text!("Rows from {} on are read", start),
-        text!("A loop reads the old revisions for it."),
-        text!(
-            "It runs every 100 ms and reads every row from revision {} on. It doesn't use the key index.",
-            start
-        ),
-    ];
-    builder.step(moment, Kind::Scan, words);
+    let title = text!("Rows from {} on are read", start);
+    let headline = text!("A loop reads the old revisions for it.");
+    let text = text!(
+        "It runs every 100 ms and reads every row from revision {} on. It doesn't use the key index.",
+        start
+    );
+    builder.step(moment, Kind::Scan, [title, headline, text]);
     let sent = builder.during(moment).filter_map(|(_, what)| {
         pick!(*what, Trace::Watch(Watch::EventsSent { client: to, events, .. }) if to == Peer::Client(client) => events)
     });
@@ -169,23 +160,20 @@ fn catch_up(builder: &mut Builder<'_>, client: ClientId, from: MomentId) {
 }
 
 fn missed(builder: &mut Builder<'_>, moment: MomentId, client: ClientId, events: u64) {
-    let words = [
-        text!("Old events for c{}", client),
-        text!("c{} is sent the events that it missed: {} in all.", client, events),
-        text!("They come in the order of their revisions. Changes to other keys are left out."),
-    ];
-    builder.step(moment, Kind::Missed, words);
+    let title = text!("Old events for c{}", client);
+    let headline = text!("c{} is sent the events that it missed: {} in all.", client, events);
+    let text =
+        text!("They come in the order of their revisions. Changes to other keys are left out.");
+    builder.step(moment, Kind::Missed, [title, headline, text]);
 }
 
 fn resynced(builder: &mut Builder<'_>, moment: MomentId) {
-    let words = [
-        text!("Now it's synced"),
-        text!("Now the watcher is synced."),
-        text!(
-            "It has reached the newest revision. From here on, it gets each change as soon as it's applied."
-        ),
-    ];
-    builder.step(moment, Kind::Resynced, words);
+    let title = text!("Now it's synced");
+    let headline = text!("Now the watcher is synced.");
+    let text = text!(
+        "It has reached the newest revision. From here on, it gets each change as soon as it's applied."
+    );
+    builder.step(moment, Kind::Resynced, [title, headline, text]);
     builder.story.over = true;
 }
 
@@ -204,38 +192,30 @@ fn falls_behind(builder: &mut Builder<'_>, client: ClientId, from: MomentId) -> 
             .map(|act| act.moment)
     };
     if let Some(paused) = act(Action::PauseClient { client }).rfind(|paused| *paused < moment) {
-        let words = [
-            text!("c{} stops reading", client),
-            text!("c{} stops reading its events.", client),
-            text!(
-                "Writes go on. Their events first fill the connection, and then a buffer in the member."
-            ),
-        ];
-        builder.step(paused, Kind::Stalls, words);
+        let title = text!("c{} stops reading", client);
+        let headline = text!("c{} stops reading its events.", client);
+        let text = text!(
+            "Writes go on. Their events first fill the connection, and then a buffer in the member."
+        );
+        builder.step(paused, Kind::Stalls, [title, headline, text]);
     }
-    let words = [
-        text!("The buffer is full"),
-        text!("The buffer for c{} is full.", client),
-        text!(
-            "It holds {} responses. Writes must never wait for a watcher, so the next event has nowhere to go.",
-            QUEUE_MAX
-        ),
-    ];
-    builder.step(moment, Kind::Full, words);
-    let words = [
-        text!("A victim"),
-        text!("The watcher becomes a victim."),
-        text!("The event that didn't fit is kept for it. It gets no newer ones for now."),
-    ];
-    builder.step(moment, Kind::Victim, words);
+    let title = text!("The buffer is full");
+    let headline = text!("The buffer for c{} is full.", client);
+    let text = text!(
+        "It holds {} responses. Writes must never wait for a watcher, so the next event has nowhere to go.",
+        QUEUE_MAX
+    );
+    builder.step(moment, Kind::Full, [title, headline, text]);
+    let title = text!("A victim");
+    let headline = text!("The watcher becomes a victim.");
+    let text = text!("The event that didn't fit is kept for it. It gets no newer ones for now.");
+    builder.step(moment, Kind::Victim, [title, headline, text]);
     builder.story.focus.revision = state(builder, moment, client).map(|it| it.0.min_revision);
     if let Some(resumed) = act(Action::ResumeClient { client }).find(|resumed| *resumed > moment) {
-        let words = [
-            text!("c{} reads again", client),
-            text!("c{} reads again, so the buffer can empty.", client),
-            text!("Meanwhile, the store has moved on without the watcher."),
-        ];
-        builder.step(resumed, Kind::Resumes, words);
+        let title = text!("c{} reads again", client);
+        let headline = text!("c{} reads again, so the buffer can empty.", client);
+        let text = text!("Meanwhile, the store has moved on without the watcher.");
+        builder.step(resumed, Kind::Resumes, [title, headline, text]);
     }
     recovers(builder, client, slow.last().copied().unwrap_or(moment));
     true
@@ -252,14 +232,12 @@ fn recovers(builder: &mut Builder<'_>, client: ClientId, attempt: MomentId) {
     match states.find(|(_, (watcher, _))| !watcher.is_victim) {
         Some((moment, (_, true))) => resynced(builder, moment),
         Some((moment, (_, false))) => {
-            let words = [
-                text!("Now it's unsynced"),
-                text!("The kept event fits, and the watcher is unsynced."),
-                text!(
-                    "A loop tries that every 10 ms. The watcher is still behind, like one that starts in the past."
-                ),
-            ];
-            builder.step(moment, Kind::Retried, words);
+            let title = text!("Now it's unsynced");
+            let headline = text!("The kept event fits, and the watcher is unsynced.");
+            let text = text!(
+                "A loop tries that every 10 ms. The watcher is still behind, like one that starts in the past."
+            );
+            builder.step(moment, Kind::Retried, [title, headline, text]);
             catch_up(builder, client, moment);
         }
         None => {}

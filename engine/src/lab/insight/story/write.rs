@@ -41,12 +41,10 @@ fn of_entry(builder: &mut Builder<'_>, step: &PathStep) {
     let (me, moment) = (builder.story.member, step.moment);
     match step.what {
         StepKind::Arrived { .. } => {
-            let words = [
-                text!("Your request arrives"),
-                text!("Your request reaches {}.", me),
-                text!("{} checks it and keeps you waiting. Nothing is stored yet.", me),
-            ];
-            builder.step(moment, Kind::Arrives, words);
+            let title = text!("Your request arrives");
+            let headline = text!("Your request reaches {}.", me);
+            let text = text!("{} checks it and keeps you waiting. Nothing is stored yet.", me);
+            builder.step(moment, Kind::Arrives, [title, headline, text]);
         }
         StepKind::Expired { lease, .. } => lease::expires(builder, moment, lease),
         StepKind::Handed { request_id, .. } => builder.story.focus.request_id = Some(request_id),
@@ -55,14 +53,12 @@ fn of_entry(builder: &mut Builder<'_>, step: &PathStep) {
             committed(builder, moment, leader, index, has);
         }
         StepKind::Learned { index, .. } => {
-            let words = [
-                text!("{} learns of the commit", me),
-                text!("{} learns that entry {} is committed.", me, index),
-                text!(
-                    "Only the leader counts the copies, so a follower has to be told. Only now may it apply the entry."
-                ),
-            ];
-            builder.step(moment, Kind::Learned, words);
+            let title = text!("{} learns of the commit", me);
+            let headline = text!("{} learns that entry {} is committed.", me, index);
+            let text = text!(
+                "Only the leader counts the copies, so a follower has to be told. Only now may it apply the entry."
+            );
+            builder.step(moment, Kind::Learned, [title, headline, text]);
         }
         StepKind::Applied { index, .. } => apply::add_steps(builder, moment, index),
         StepKind::Replied { .. } if !builder.failed(moment) => answered(builder, moment),
@@ -79,15 +75,13 @@ pub(super) fn appended(
     let me = builder.story.member;
     builder.story.focus.index = Some(index);
     if leader != me {
-        let words = [
-            text!("{} passes it to {}", me, leader),
-            text!("{} passes it to the leader, {}.", me, leader),
-            text!(
-                "Only the leader decides the order. It adds the request to its log as entry {}.",
-                index
-            ),
-        ];
-        builder.step(moment, Kind::PassedToLeader, words);
+        let title = text!("{} passes it to {}", me, leader);
+        let headline = text!("{} passes it to the leader, {}.", me, leader);
+        let text = text!(
+            "Only the leader decides the order. It adds the request to its log as entry {}.",
+            index
+        );
+        builder.step(moment, Kind::PassedToLeader, [title, headline, text]);
         return;
     }
     let (headline, text) = match builder.story.focus.request {
@@ -104,11 +98,8 @@ pub(super) fn appended(
             ),
         ),
     };
-    builder.step(
-        moment,
-        Kind::Appended,
-        [text!("Entry {}, only in memory", index), headline, text],
-    );
+    let title = text!("Entry {}, only in memory", index);
+    builder.step(moment, Kind::Appended, [title, headline, text]);
 }
 
 pub(super) fn committed(
@@ -123,17 +114,15 @@ pub(super) fn committed(
     let votes = |id| voters.is_none_or(|voters| voters.contains(id));
     let has: Vec<Name> = has.iter().filter(|name| votes(name.id)).copied().collect();
     let all = world.machines().filter(|machine| votes(machine.member())).count().max(has.len());
-    let words = [
-        text!("{} of {}: committed", has.len(), all),
-        text!("{} of {} have confirmed it. It's committed.", has.len(), all),
-        text!(
-            "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",
-            leader,
-            name_list(&has),
-            index
-        ),
-    ];
-    builder.step(moment, Kind::Committed, words).acks = machines(&has);
+    let title = text!("{} of {}: committed", has.len(), all);
+    let headline = text!("{} of {} have confirmed it. It's committed.", has.len(), all);
+    let text = text!(
+        "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",
+        leader,
+        name_list(&has),
+        index
+    );
+    builder.step(moment, Kind::Committed, [title, headline, text]).acks = machines(&has);
 }
 
 fn answered(builder: &mut Builder<'_>, moment: MomentId) {
@@ -166,51 +155,41 @@ pub(super) fn on_disk(builder: &mut Builder<'_>, appended: MomentId, index: Inde
     };
     let accepted = find!(builder.during(saved), Trace::Raft(raft::Trace::Append(Append::AppendAccepted { .. })) => ());
     let sends = find!(builder.during(saved), Trace::Fsync(Fsync::SentBeforeFsync { .. }) => ());
-    let (kind, words) = match (accepted.is_some() || !builder.has(Kind::Appended), sends) {
-        (true, _) => (
-            Kind::Replicated,
-            [
-                text!("{} gets entry {}", me, index),
-                text!("Entry {} comes back to {}.", index, me),
-                text!(
-                    "The leader sends it to every follower. Each one adds it to its log and writes it to its write-ahead log, the WAL."
-                ),
-            ],
-        ),
-        (false, Some(_)) => (
-            Kind::Ready,
-            [
-                text!("Sent and written at once"),
-                text!("{} sends it and writes it, both at once.", me),
-                text!(
-                    "It goes to the followers and into the write-ahead log, the WAL. Raft hands both jobs to the server, in a bundle called Ready."
-                ),
-            ],
-        ),
-        (false, None) => (
-            Kind::Ready,
-            [
-                text!("Written to the WAL"),
-                text!("{} writes it to its write-ahead log, the WAL.", me),
-                text!(
-                    "Raft doesn't write by itself. It hands the job to the server, in a bundle called Ready."
-                ),
-            ],
-        ),
+    let is_replicated = accepted.is_some() || !builder.has(Kind::Appended);
+    let words = match (is_replicated, sends) {
+        (true, _) => [
+            text!("{} gets entry {}", me, index),
+            text!("Entry {} comes back to {}.", index, me),
+            text!(
+                "The leader sends it to every follower. Each one adds it to its log and writes it to its write-ahead log, the WAL."
+            ),
+        ],
+        (false, Some(_)) => [
+            text!("Sent and written at once"),
+            text!("{} sends it and writes it, both at once.", me),
+            text!(
+                "It goes to the followers and into the write-ahead log, the WAL. Raft hands both jobs to the server, in a bundle called Ready."
+            ),
+        ],
+        (false, None) => [
+            text!("Written to the WAL"),
+            text!("{} writes it to its write-ahead log, the WAL.", me),
+            text!(
+                "Raft doesn't write by itself. It hands the job to the server, in a bundle called Ready."
+            ),
+        ],
     };
-    builder.step(saved, kind, words);
+    builder.step(saved, if is_replicated { Kind::Replicated } else { Kind::Ready }, words);
     let synced = find!(builder.since(saved + 1), Trace::Fsync(Fsync::ReleasedByFsync { stable, .. }) if stable >= index => ());
     if let Some((synced, ())) = synced.filter(|(synced, ())| holds(builder, *synced, index)) {
-        let words = [
-            text!("On {}'s disk", me),
-            text!("{} has entry {} on disk.", me, index),
-            text!(
-                "The fsync has finished, so the entry would survive a crash of {}. Only now does this copy count towards a majority.",
-                me
-            ),
-        ];
+        let title = text!("On {}'s disk", me);
+        let headline = text!("{} has entry {} on disk.", me, index);
+        let text = text!(
+            "The fsync has finished, so the entry would survive a crash of {}. Only now does this copy count towards a majority.",
+            me
+        );
         // on a member that is its own majority, this is the moment of the commit, and comes before it
-        builder.step(synced, Kind::Synced, words);
+        builder.step(synced, Kind::Synced, [title, headline, text]);
         let steps = &mut builder.story.steps;
         let place = steps.iter().position(|step| step.moment == synced).unwrap_or_default();
         steps[place..].rotate_right(1);
@@ -231,33 +210,27 @@ fn replaced(builder: &mut Builder<'_>, appended: MomentId, index: Index) {
     let elected = find!(builder.everywhere(appended), Trace::Raft(raft::Trace::Role(Role::BecameLeader { id, term })) => (id, term));
     let Some((moment, (id, term))) = elected else { return };
     let leader = builder.timeline.world().name(id);
-    let words = [
-        text!("No majority"),
-        text!("Entry {} isn't committed.", index),
-        text!(
-            "The leader hasn't heard from a majority that has it. So nothing is applied, and you keep waiting."
-        ),
-    ];
-    builder.step(moment - 1, Kind::Unheard, words);
-    let words = [
-        text!("{} leads now", leader),
-        text!("{} is elected for term {}.", leader, term),
-        text!(
-            "A new leader keeps its own log. Where another member's log differs, the leader's entries replace it."
-        ),
-    ];
-    builder.step(moment, Kind::Elected, words);
+    let title = text!("No majority");
+    let headline = text!("Entry {} isn't committed.", index);
+    let text = text!(
+        "The leader hasn't heard from a majority that has it. So nothing is applied, and you keep waiting."
+    );
+    builder.step(moment - 1, Kind::Unheard, [title, headline, text]);
+    let title = text!("{} leads now", leader);
+    let headline = text!("{} is elected for term {}.", leader, term);
+    let text = text!(
+        "A new leader keeps its own log. Where another member's log differs, the leader's entries replace it."
+    );
+    builder.step(moment, Kind::Elected, [title, headline, text]);
     let dropped = find!(builder.since(moment), Trace::Raft(raft::Trace::Log(Log::ConflictFound { index: at, .. })) if at <= index => ());
     match dropped.filter(|(dropped, ())| holds(builder, dropped - 1, index)) {
         Some((dropped, ())) => {
-            let words = [
-                text!("Entry {} is replaced", index),
-                text!("{} drops your entry.", me),
-                text!(
-                    "The new leader has another one in its place. Yours was never committed, so no client got an OK for it."
-                ),
-            ];
-            builder.step(dropped, Kind::Dropped, words);
+            let title = text!("Entry {} is replaced", index);
+            let headline = text!("{} drops your entry.", me);
+            let text = text!(
+                "The new leader has another one in its place. Yours was never committed, so no client got an OK for it."
+            );
+            builder.step(dropped, Kind::Dropped, [title, headline, text]);
         }
         None => builder.story.over &= !builder.has(Kind::Appended),
     }

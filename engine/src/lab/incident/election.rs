@@ -36,12 +36,9 @@ fn losses(incident: &Incident) -> Vec<Loss<'_>> {
         let Some(next) = line.leader() else { continue };
         if line.term() > term {
             let last = missed[line.member].or(missed.iter().flatten().max().copied());
-            losses.extend(leader.map(|leader| Loss {
-                leader,
-                since,
-                missed: last,
-                elected: Some(at),
-            }));
+            if let Some(leader) = leader {
+                losses.push(Loss { leader, since, missed: last, elected: Some(at) });
+            }
             missed.fill(None);
             (leader, term, since) = (Some(next), line.term(), line.at);
         }
@@ -111,10 +108,8 @@ fn cause(incident: &Incident, loss: &Loss<'_>, noticed: usize) -> (Cause, Vec<us
     let about_leader = |range: &Range<usize>, kind: Kind| {
         find(range, &|line| line.kind == kind && line.peer() == loss.leader)
     };
-    let transfer =
-        find(&incident.between(shifted(at, -2).max(loss.since), shifted(at, 1)), &|line| {
-            line.kind == Kind::Transfer
-        });
+    let just_before = incident.between(shifted(at, -2).max(loss.since), shifted(at, 1));
+    let transfer = find(&just_before, &|line| line.kind == Kind::Transfer);
     // the leader's next lines show whether it's still the same process
     let next = find(&(noticed..lines.len()), &is_own);
     let awake =

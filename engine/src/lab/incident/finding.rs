@@ -63,14 +63,8 @@ impl Finding {
         lines: &[Line],
         evidence: Vec<usize>,
     ) -> Finding {
-        Finding {
-            cause,
-            member,
-            is_leader_lost: false,
-            at: lines[evidence[0]].at,
-            sentence,
-            evidence,
-        }
+        let at = lines[evidence[0]].at;
+        Finding { cause, member, is_leader_lost: false, at, sentence, evidence }
     }
 
     /// Returns a number that's lower for a more serious finding.

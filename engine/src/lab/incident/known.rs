@@ -54,18 +54,7 @@ impl<'a> Known<'a> {
             };
             let rule = columns.next();
             for wording in wordings.split(" | ") {
-                let parts: Vec<String> = wording
-                    .split(" & ")
-                    .map(|part| {
-                        let mark = |is_there, mark| if is_there { mark } else { "" };
-                        [
-                            mark(part.starts_with('^'), " ^"),
-                            &words(part),
-                            mark(part.ends_with('$'), "$ "),
-                        ]
-                        .concat()
-                    })
-                    .collect();
+                let parts: Vec<String> = wording.split(" & ").map(pattern).collect();
                 let key = parts.iter().flat_map(|it| it.split(' ')).max_by_key(|it| it.len());
                 let key = key.unwrap_or_default().into();
                 all.push(Wording { entry, kind, rule, weight, parts, key });
@@ -117,6 +106,13 @@ fn words(text: &str) -> String {
     let text = super::form::shortened(text, TEXT_BYTES_MAX).to_ascii_lowercase();
     let words = text.split(|sign: char| !sign.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
     words.fold(" ".into(), |all, word| all + word + " ")
+}
+
+/// Returns the words of one part of a wording, with its marks for the start and the end of a message.
+fn pattern(part: &str) -> String {
+    let start = if part.starts_with('^') { " ^" } else { "" };
+    let end = if part.ends_with('$') { "$ " } else { "" };
+    [start, &words(part), end].concat()
 }
 
 const TEXT_BYTES_MAX: usize = 3000;

@@ -144,10 +144,8 @@ impl Line {
     pub(super) fn own_name(&self) -> Option<&str> {
         let published = self.field("local-member-attributes").strip_prefix("{Name:");
         let started = self.whole("name").filter(|_| self.kind == Kind::Started);
-        published
-            .and_then(|rest| Some(rest.split_once(' ')?.0))
-            .or(started)
-            .filter(|it| !it.is_empty())
+        let published = published.and_then(|rest| Some(rest.split_once(' ')?.0));
+        published.or(started).filter(|it| !it.is_empty())
     }
 }
 

@@ -13,14 +13,12 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
     let mut groups: SmallMap<(usize, Option<usize>, &str), Vec<usize>> = SmallMap::new();
     for at in worrying(incident) {
         let line = &incident.lines[at];
-        let is_about_peer =
-            matches!(line.kind, Kind::PeerDown | Kind::PeerClosed | Kind::PeerSilent);
-        let subject = match is_about_peer {
-            true => (line.member, None, line.peer()),
-            false if matches!(line.kind, Kind::Warning | Kind::Unpublished) => {
-                (line.member, line.entry, "")
-            }
-            false => continue,
+        let subject = if matches!(line.kind, Kind::PeerDown | Kind::PeerClosed | Kind::PeerSilent) {
+            (line.member, None, line.peer())
+        } else if matches!(line.kind, Kind::Warning | Kind::Unpublished) {
+            (line.member, line.entry, "")
+        } else {
+            continue;
         };
         if groups.len() < GROUPS_MAX || groups.contains_key(&subject) {
             groups.get_or_default(subject).push(at);
@@ -29,12 +27,8 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
     let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
     sort_by_key(&mut groups, |lines| Reverse(lines.len()));
     let found = groups.iter().filter_map(|lines| finding(incident, lines)).take(FINDINGS_MAX);
-    found
-        .chain(
-            unexplained(incident)
-                .filter(|_| incident.findings.iter().all(|it| it.cause == Cause::Stopped)),
-        )
-        .collect()
+    let has_no_cause = incident.findings.iter().all(|it| it.cause == Cause::Stopped);
+    found.chain(unexplained(incident).filter(|_| has_no_cause)).collect()
 }
 
 /// Returns the warnings and errors, without those that every start and every shutdown has.
@@ -46,22 +40,18 @@ pub(super) fn worrying(incident: &Incident) -> Vec<usize> {
     let mut is_over = vec![false; incident.lines.len()];
     for (at, line) in incident.lines.iter().enumerate() {
         let start = &mut waiting[line.member];
-        let subject = if matches!(line.kind, Kind::Published | Kind::Unpublished) {
-            "self"
-        } else {
-            line.peer()
-        };
+        let is_about_itself = matches!(line.kind, Kind::Published | Kind::Unpublished);
+        let subject = if is_about_itself { "self" } else { line.peer() };
         if line.kind == Kind::Started {
             (*start, is_stopping[line.member]) = (Some(SmallMap::new()), false);
         } else if let Some(start) = start.as_mut().filter(|it| it.len() < GROUPS_MAX) {
             if matches!(line.kind, Kind::PeerActive | Kind::Published) {
                 let before = start.insert(subject, None).flatten().unwrap_or_default();
                 before.into_iter().for_each(|at| is_over[at] = true);
-            } else if matches!(line.kind, Kind::PeerDown | Kind::Unpublished) {
-                start
-                    .get_or_insert_with(subject, || Some(Vec::new()))
-                    .iter_mut()
-                    .for_each(|it| it.push(at));
+            } else if matches!(line.kind, Kind::PeerDown | Kind::Unpublished)
+                && let Some(lines) = start.get_or_insert_with(subject, || Some(Vec::new()))
+            {
+                lines.push(at);
             }
         }
         is_stopping[line.member] |= matches!(line.kind, Kind::Signal | Kind::Removed);

@@ -11,10 +11,7 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
         let Some(cause) = cause(line.kind).filter(|it| *it != Cause::Warned) else { continue };
         let is_about_peer = matches!(line.kind, Kind::PeerClosed | Kind::PeerSilent);
         let (member, name) = match is_about_peer {
-            true => {
-                let peer = line.peer();
-                (incident.member_with(peer), incident.name_of(peer))
-            }
+            true => (incident.member_with(line.peer()), incident.name_of(line.peer())),
             false => (Some(line.member), incident.members[line.member].name.clone()),
         };
         // every member logs an alarm

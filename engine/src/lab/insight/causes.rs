@@ -10,7 +10,7 @@ use crate::{
         trace::{Election, Role},
     },
     sim::{
-        Event, Moment, MomentId, PacketKind, Peer, clock_after,
+        Event, Moment, MomentId, PacketKind, Peer, Trace, clock_after,
         timeline::{Act, Timeline},
     },
 };
@@ -56,22 +56,22 @@ pub fn causes(timeline: &Timeline, id: MomentId) -> Vec<Cause> {
 
 /// Returns the silence behind a member's timeout, and the moment of the action that caused the silence.
 fn silence(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<(Cause, MomentId)> {
+    use MessageType::{App, AppResp, Heartbeat, HeartbeatResp};
     let Event::Tick { member } = moment.event else { return None };
-    let lost = moment.traces.iter().find_map(|trace| {
-        let raft = trace.raft()?;
-        pick!(raft, raft::Trace::Election(Election::ElectionTimeout { .. }) => Timeout::Follower)
-            .or(pick!(raft, raft::Trace::Role(Role::SteppedDown { .. }) => Timeout::Leader))
+    // a follower waits for its leader's messages, and a leader for the answers to them
+    let awaited = moment.traces.iter().filter_map(Trace::raft).find_map(|raft| {
+        let of_follower = pick!(raft,
+            raft::Trace::Election(Election::ElectionTimeout { .. }) => [App, Heartbeat]);
+        let of_leader =
+            pick!(raft, raft::Trace::Role(Role::SteppedDown { .. }) => [AppResp, HeartbeatResp]);
+        of_follower.or(of_leader)
     })?;
-    let resets_timer = |kind| match lost {
-        Timeout::Follower => matches!(kind, MessageType::App | MessageType::Heartbeat),
-        Timeout::Leader => matches!(kind, MessageType::AppResp | MessageType::HeartbeatResp),
-    };
     let first = id.saturating_sub(SEARCHED);
     let (last_arrival, of, sent) = (first..id).rev().find_map(|at| {
         let moment = timeline.moment(at)?;
         pick!(moment.event,
             Event::Deliver { from: Peer::Member(from), to, kind: PacketKind::Raft(kind), .. }
-                if to == Peer::Member(member) && resets_timer(kind) => (at, from, moment.cause))
+                if to == Peer::Member(member) && awaited.contains(&kind) => (at, from, moment.cause))
     })?;
     // messages in flight still arrived, so the action came after the last message was sent
     let acts = timeline.acts();
@@ -82,13 +82,6 @@ fn silence(timeline: &Timeline, id: MomentId, moment: &Moment) -> Option<(Cause,
     let since = timeline.moment(last_arrival)?.at;
     let silence = Some(Silence { member, of, since });
     Some((Cause { moment: last_arrival, silence }, action.moment))
-}
-
-/// Whose timeout it was: a follower's election timeout, or a leader's quorum check.
-#[derive(Clone, Copy)]
-enum Timeout {
-    Follower,
-    Leader,
 }
 
 /// Returns the action that stopped a member's clock, if the clock is still stopped. Such a member sends no heartbeats, but it

@@ -105,14 +105,10 @@ pub(super) fn fate(timeline: &Timeline, write: &PendingWrite<'_>) -> Option<Fate
         });
     }
     let brings = |message: &Message| message.entries.iter().any(is_it);
-    let flies = packets().any(|packet| {
-        matches!(&packet.body,
-        Body::Raft(message) if brings(message))
-    });
-    let mut servers = world.machines().filter_map(|machine| machine.server.as_ref());
+    let flies = packets().any(|it| matches!(&it.body, Body::Raft(message) if brings(message)));
     // after an error, the client may send the write again
     let is_repeated = waiting.is_some_and(|waiting| waiting.request.is_repeatable());
-    let comes = is_repeated || flies || servers.any(|server| is_inside(server, id, brings));
+    let comes = is_repeated || flies || world.servers().any(|server| is_inside(server, id, brings));
     Some(if comes { Fate::UnderWay } else { Fate::Lost { was: round.entry } })
 }
 

@@ -118,15 +118,8 @@ impl Faults {
             last.both = true;
             return self.found.len() - 1;
         }
-        self.found.push(Fault {
-            reach,
-            moment: act.moment,
-            from: act.at,
-            to: None,
-            action: act.action.clone(),
-            both: false,
-            left: broken,
-        });
+        let Act { moment, at: from, action } = act.clone();
+        self.found.push(Fault { reach, moment, from, to: None, action, both: false, left: broken });
         self.found.len() - 1
     }
 
@@ -162,11 +155,10 @@ fn broken(network: &Network, clocks: impl Iterator<Item = (MachineId, u32)>) -> 
 fn takes_over(action: &Action, what: Broken) -> bool {
     match what {
         Broken::Cut(Peer::Member(_), Peer::Member(_)) => matches!(action, Action::Partition { .. }),
-        Broken::Cut(..) | Broken::Held(..) => false,
+        Broken::Cut(..) | Broken::Held(..) | Broken::Paused(_) => false,
         Broken::Loss => matches!(action, Action::Loss { .. }),
         Broken::Copies => matches!(action, Action::Duplicate { .. }),
         Broken::Order => matches!(action, Action::Reorder { .. }),
-        Broken::Paused(_) => false,
         Broken::Clock(id) => matches!(action, Action::ClockRate { member, .. } if *member == id),
     }
 }

@@ -74,9 +74,8 @@ pub fn trial(world: &World, recipe: Recipe) -> [String; 2] {
         ],
         Recipe::Transfer => ["put bank-a/ann 100; put bank-b/ann 100", "{c2}{c3}run 2s"],
     };
-    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
     let (revision, name) =
-        (servers.map(|it| it.store().revision()).max().unwrap_or(1), recipe.name());
+        (world.servers().map(|it| it.store().revision()).max().unwrap_or(1), recipe.name());
     let both = |client| format!("{client}: program {name} a; {client}: program {name} b; ");
     // the compaction comes after two more writes
     let gaps =
@@ -142,11 +141,8 @@ fn judge(world: &World, program: &Running, rivals: &[&Running]) -> (Text, Text, 
                     .as_ref()
                     .is_some_and(|all| all.iter().find(|kv| kv.key == *key) != program.known(key))
             };
-            (
-                text!("I've moved {} to bob.", SUM),
-                listed(&now),
-                program.accounts().iter().any(has_changed),
-            )
+            let fails = program.accounts().iter().any(has_changed);
+            (text!("I've moved {} to bob.", SUM), listed(&now), fails)
         }
     }
 }
@@ -181,8 +177,7 @@ fn without_turn(line: Line) -> Option<Text> {
 
 /// Returns the keys with a prefix in the member that is furthest ahead, at a revision or now. `None` if that can't be read.
 fn read(world: &World, prefix: &[u8], revision: i64) -> Option<Vec<KeyValue>> {
-    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
-    let store = servers.max_by_key(|server| server.applied())?.store();
+    let store = world.servers().max_by_key(|server| server.applied())?.store();
     let (end, options) = (prefix_end(prefix), RangeOptions { revision, ..RangeOptions::default() });
     Some(store.read().range(KeyRange::Between(prefix, &end), options, &mut Sink::off()).ok()?.kvs)
 }
@@ -197,11 +192,8 @@ fn names(kvs: &[KeyValue]) -> Text {
 /// Returns the two newest keys with their values.
 fn listed(kvs: &[KeyValue]) -> Text {
     let is_shown = |kv: &&KeyValue| {
-        kvs.iter()
-            .filter(|it| (it.mod_revision, &it.key) > (kv.mod_revision, &kv.key))
-            .take(2)
-            .count()
-            < 2
+        let newer = kvs.iter().filter(|it| (it.mod_revision, &it.key) > (kv.mod_revision, &kv.key));
+        newer.take(2).count() < 2
     };
     let shown =
         kvs.iter().filter(is_shown).map(|kv| format!("{} = {}", lossy(&kv.key), lossy(&kv.value)));

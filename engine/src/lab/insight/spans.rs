@@ -216,9 +216,8 @@ impl Spans {
             }
             return;
         }
-        if let What::Server(server::Trace::Raft(raft::Trace::Membership(
-            Membership::SwitchedConfig { id, config },
-        ))) = &trace.what
+        if let Some(raft::Trace::Membership(Membership::SwitchedConfig { id, config })) =
+            trace.raft()
         {
             self.learns(member, moment, at, config.learners.contains(*id));
             return;
@@ -265,11 +264,9 @@ impl Spans {
     }
 
     fn learns(&mut self, member: MachineId, moment: MomentId, at: Time, learner: bool) {
-        let known = match learner {
-            true => !self.learners.insert(member),
-            false => !self.learners.remove(&member),
-        };
-        let Some(last) = self.last(member).filter(|_| !known) else { return };
+        let is_news =
+            if learner { self.learners.insert(member) } else { self.learners.remove(&member) };
+        let Some(last) = self.last(member).filter(|_| is_news) else { return };
         let state = as_learner(last.state, learner);
         self.push(member, Change { moment, at, state, learner, ..last });
     }
@@ -329,15 +326,8 @@ fn becomes(what: &What, last: Option<&Change>) -> Option<(MemberState, Term)> {
 
 /// Turns a follower without a vote into a learner, and a learner with a vote into a follower. Other states stay the same.
 fn as_learner(state: MemberState, learner: bool) -> MemberState {
-    match state {
-        MemberState::Follower | MemberState::Learner if learner => MemberState::Learner,
-        MemberState::Follower | MemberState::Learner => MemberState::Follower,
-        MemberState::PreCandidate
-        | MemberState::Candidate
-        | MemberState::Leader
-        | MemberState::Crashed
-        | MemberState::Removed => state,
-    }
+    let follower = if learner { MemberState::Learner } else { MemberState::Follower };
+    if matches!(state, MemberState::Follower | MemberState::Learner) { follower } else { state }
 }
 
 /// Most packets arrive within this time. Slower packets have a list of their own.

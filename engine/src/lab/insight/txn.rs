@@ -5,7 +5,7 @@ use super::Question;
 use crate::{
     base::Text,
     etcd::server::{self, trace::Apply},
-    sim::{Moment, What},
+    sim::Moment,
 };
 
 /// The branch that a transaction took.
@@ -20,16 +20,13 @@ pub enum TxnBranch {
 /// Returns the branches of the last transaction in these moments, followed by those of its nested transactions.
 pub fn last(moments: &[Moment]) -> Vec<TxnBranch> {
     let ways = |moment: &Moment| -> Vec<TxnBranch> {
-        let traces = moment.traces.iter();
-        traces.filter_map(|trace| way(&trace.what)).collect()
+        moment.traces.iter().filter_map(|trace| way(trace.server()?)).collect()
     };
     moments.iter().rev().map(ways).find(|ways| !ways.is_empty()).unwrap_or_default()
 }
 
-fn way(what: &What) -> Option<TxnBranch> {
-    let What::Server(server::Trace::Apply(Apply::TxnDecided { compares, failed })) = what else {
-        return None;
-    };
+fn way(what: &server::Trace) -> Option<TxnBranch> {
+    let server::Trace::Apply(Apply::TxnDecided { compares, failed }) = what else { return None };
     Some(match failed.as_deref() {
         None => TxnBranch::Then { compares: *compares },
         Some((compare, kv)) => {

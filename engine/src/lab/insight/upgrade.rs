@@ -38,7 +38,7 @@ pub struct MemberRelease {
 impl Upgrade {
     /// Finds the obstacles with a trial start from each member's disk, so it takes as long as reading their logs.
     pub fn new(world: &World) -> Upgrade {
-        let machines: Vec<&Machine> = world.serving().filter_map(|id| world.machine(id)).collect();
+        let machines: Vec<&Machine> = world.serving_machines().collect();
         let downgrade = world.cluster().and_then(|cluster| cluster.downgrade());
         let releases = || machines.iter().map(|machine| machine.release());
         let target = match (downgrade, releases().min(), releases().max()) {

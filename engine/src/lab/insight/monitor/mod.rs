@@ -293,8 +293,7 @@ fn covers(critical: &Alert, warning: &Alert) -> bool {
 
 /// Returns the alarms that are raised, each with the member that it names. The running member that has applied most knows them best.
 pub fn alarms(world: &World) -> Vec<(AlarmType, Name)> {
-    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
-    let raised = servers.max_by_key(|server| server.applied()).map(EtcdServer::alarms);
+    let raised = world.servers().max_by_key(|server| server.applied()).map(EtcdServer::alarms);
     let raised = raised.unwrap_or_default().into_iter();
     raised.filter_map(|one| Some((one.alarm_type()?, world.name(one.member_id)))).collect()
 }

@@ -191,10 +191,8 @@ pub fn method_is_stream(name: &str) -> bool {
 
 /// Checks the rate of failed proposals, and each method's share of failed requests.
 fn failures(target: &Target, report: Report) {
-    let (failed, seconds) = (
-        increase(target, LONGEST_WINDOW, Series::ProposalsFailed),
-        LONGEST_WINDOW.us() / 1_000_000,
-    );
+    let failed = increase(target, LONGEST_WINDOW, Series::ProposalsFailed);
+    let seconds = LONGEST_WINDOW.us() / 1_000_000;
     if failed.count() > 5 * seconds {
         let rate = failed.count() / seconds;
         report(AlertRule::FailedProposals, false, Subject::Member, rate, failed.moment());

@@ -70,15 +70,9 @@ fn step(trail: &mut Trail<'_>, sender: Sender, id: MomentId, moment: &Moment) ->
 fn links(trail: &mut Trail<'_>, answered: MomentId) {
     let timeline = trail.timeline;
     let arrived = trail.steps.last().map_or(trail.sent, |step| step.moment);
-    let mut chain = Vec::new();
-    let mut at = answered;
-    while at >= arrived && chain.len() < LINKS {
-        chain.push(at);
-        match timeline.moment(at).map(|moment| moment.cause).filter(|cause| *cause < at) {
-            Some(cause) => at = cause,
-            None => break,
-        }
-    }
+    let cause_of = |at: &MomentId| timeline.moment(*at).map(|it| it.cause).filter(|it| it < at);
+    let causes = std::iter::successors(Some(answered), cause_of);
+    let chain: Vec<MomentId> = causes.take_while(|at| *at >= arrived).take(LINKS).collect();
     for id in chain.into_iter().rev() {
         let Some(moment) = timeline.moment(id) else { continue };
         if let Some(trace) = weightiest(&moment.traces) {

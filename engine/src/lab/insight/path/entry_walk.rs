@@ -65,7 +65,7 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
     let waits = walk.waits();
     let handed = walk.shown.proposed.and_then(|id| walk.handed(id));
     let is_begun = handed.is_some_and(|step| !step.later);
-    let EntryWalk { trail, shown, sender, .. } = walk;
+    let EntryWalk { trail, shown, .. } = walk;
     let answered = |step: &PathStep| !step.later && matches!(step.what, StepKind::Replied { .. });
     let is_answered = trail.steps.iter().any(answered);
     let fate = sender.and_then(|Sender { client, number }| {
@@ -257,8 +257,7 @@ impl EntryWalk<'_> {
         let moments = timeline.moments().get(from as usize..).unwrap_or_default();
         let known = moments.iter().flat_map(|moment| &moment.traces).find_map(applied);
         known.or_else(|| {
-            let servers = timeline.world().machines().filter_map(|at| at.server.as_ref());
-            servers.into_iter().find_map(|server| {
+            timeline.world().servers().find_map(|server| {
                 let log = &server.raft().raft.raft_log;
                 let last = log.last_index();
                 let newest = (last.saturating_sub(ENTRIES)..=last).rev();
@@ -296,11 +295,11 @@ impl EntryWalk<'_> {
     fn answered(&mut self, id: MomentId, moment: &Moment, from: MachineId, leader: MachineId) {
         let Some(index) = self.index.filter(|_| !self.committed) else { return };
         let left = self.trail.timeline.moment(moment.cause);
-        let promises = |trace: &Trace| match trace.what {
-            What::Server(server::Trace::Fsync(of::Fsync::ReleasedByFsync { stable, .. })) => {
-                stable >= index
+        let promises = |trace: &Trace| match trace.server() {
+            Some(server::Trace::Fsync(of::Fsync::ReleasedByFsync { stable, .. })) => {
+                *stable >= index
             }
-            What::Server(server::Trace::Fsync(of::Fsync::AnsweredBeforeFsync { .. })) => true,
+            Some(server::Trace::Fsync(of::Fsync::AnsweredBeforeFsync { .. })) => true,
             _ => false,
         };
         let promised = left.is_some_and(|left| left.traces.iter().any(promises));
@@ -311,12 +310,8 @@ impl EntryWalk<'_> {
 
     /// Returns true if the lost message may have carried the write.
     fn lost(&self, moment: &Moment, from: Peer) -> bool {
-        let brought = match self.leader {
-            Some(leader) => from == Peer::Member(leader),
-            None => {
-                self.request_id.is_some() && from == Peer::Member(self.member.unwrap_or_default())
-            }
-        };
+        let proposer = self.request_id.map(|_| self.member.unwrap_or_default());
+        let brought = self.leader.or(proposer).map(Peer::Member) == Some(from);
         let since = self.trail.steps.last().map_or(0, |step| step.moment);
         brought && !self.committed && moment.cause >= since
     }

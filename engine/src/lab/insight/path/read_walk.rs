@@ -182,7 +182,7 @@ impl ReadWalk<'_> {
     /// Handles what the leader decides about the read index request that arrives at this moment.
     fn note(&mut self, id: MomentId, moment: &Moment, leader: MachineId) {
         for trace in moment.traces.iter().filter(|trace| trace.member == leader) {
-            if let What::Server(server::Trace::Raft(raft::Trace::Read(trace))) = &trace.what {
+            if let Some(raft::Trace::Read(trace)) = trace.raft() {
                 self.at_leader(id, moment, leader, trace);
             }
         }
@@ -329,8 +329,7 @@ impl ReadWalk<'_> {
             Trace::Read(Read::ReadWithoutLeader { term, .. })
                 if member == me && self.read_index_at.is_some() =>
             {
-                let term = *term;
-                self.trail.step(id, moment.at, StepKind::NoLeader { member, term });
+                self.trail.step(id, moment.at, StepKind::NoLeader { member, term: *term });
             }
             // the member is the leader itself, or the leader has held the read back until now
             Trace::Read(
@@ -375,8 +374,7 @@ impl ReadWalk<'_> {
                     && self.index.is_none()
                     && self.replying.is_none() =>
             {
-                let index = *index;
-                self.trail.after_cause(id, StepKind::Answered { member, index });
+                self.trail.after_cause(id, StepKind::Answered { member, index: *index });
             }
             _ => {}
         }

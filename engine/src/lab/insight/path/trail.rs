@@ -119,7 +119,7 @@ impl<'a> Trail<'a> {
 
     /// Returns the time of a moment.
     pub fn at(&self, moment: MomentId) -> Time {
-        self.timeline.moment(moment).map_or(Time(0), |moment| moment.at)
+        self.timeline.time_of(moment)
     }
 
     /// Returns the whole path. `waits` says why the path hasn't continued, if it's waiting at the playhead.
@@ -127,18 +127,9 @@ impl<'a> Trail<'a> {
         let Begun { id, at: from, what } = begun;
         let last = self.steps.last().map_or(from, |step| step.at);
         let now = self.timeline.now();
-        Path {
-            id,
-            what,
-            from,
-            to: if self.over { last } else { last.max(now) },
-            took: if self.over { last } else { now }.since(from),
-            over: self.over,
-            waits,
-            fate: None,
-            steps: self.steps,
-            round,
-        }
+        let Trail { steps, over, .. } = self;
+        let (to, until) = if over { (last, last) } else { (last.max(now), now) };
+        Path { id, what, from, to, took: until.since(from), over, waits, fate: None, steps, round }
     }
 }
 
@@ -155,13 +146,9 @@ pub(crate) fn store_steps(
     let mut written: Option<StepKind> = None;
     let is_next_entry =
         |what: &What| matches!(what, What::Server(server::Trace::Apply(of::Apply::Applied { .. })));
-    let mine = traces
-        .iter()
-        .take_while(|trace| !is_next_entry(&trace.what))
-        .filter(|trace| trace.member == member);
-    let whats: Vec<&server::Trace> =
-        mine.filter_map(|trace| pick!(&trace.what, What::Server(what) => what)).collect();
-    for what in &whats {
+    let of_entry = traces.iter().take_while(|trace| !is_next_entry(&trace.what));
+    let whats = of_entry.filter(|trace| trace.member == member).filter_map(Trace::server);
+    for what in whats.clone() {
         let (key, revision, deleted) = match what {
             server::Trace::Apply(of::Apply::TxnDecided { compares, failed }) => {
                 let (compares, held) = (*compares, failed.is_none());

@@ -56,8 +56,6 @@ pub struct Answer {
 
 /// Returns everything that can be asked now, the most pressing first.
 pub fn questions(world: &World) -> Vec<Question> {
-    let mut all = Vec::new();
-    let servers = || world.machines().filter_map(|machine| machine.server.as_ref());
     let reads = world.clients().flat_map(|client| {
         let reads = client.requests.values().filter(|waiting| is_linearizable(&waiting.request));
         reads.map(|waiting| Question::Read {
@@ -66,29 +64,19 @@ pub fn questions(world: &World) -> Vec<Question> {
             request: waiting.request.clone(),
         })
     });
-    all.extend(reads);
+    let mut all: Vec<Question> = reads.collect();
     // a leader that reaches no quorum doesn't count
     let leads = |server: &EtcdServer| {
         server.is_leader() && entry::lonely(world, &server.raft().raft).is_none()
     };
-    if servers().any(leads) {
-        let campaigns = |server: &EtcdServer| is_campaigning(&server.raft().raft);
-        let alone = world
-            .machines()
-            .filter(|it| it.server.as_ref().is_some_and(campaigns))
-            .map(|machine| machine.id);
-        all.extend(alone.map(|member| Question::Follows { member }));
+    if world.servers().any(leads) {
+        let alone = world.servers_by_machine().filter(|(_, it)| is_campaigning(&it.raft().raft));
+        all.extend(alone.map(|(member, _)| Question::Follows { member }));
     } else {
-        let terms = world.machines().filter_map(|machine| {
-            let server = machine.server.as_ref().filter(|server| server.is_leader())?;
-            Some((server.raft().raft.term, machine.id))
-        });
-        all.push(terms.max().map_or(Question::Leader, |(_, leader)| Question::Quorum { leader }));
+        all.push(world.leader().map_or(Question::Leader, |leader| Question::Quorum { leader }));
     }
-    for machine in world.machines() {
-        let leads = machine.server.as_ref().filter(|server| server.is_leader());
-        let Some(server) = leads else { continue };
-        let (leader, log) = (machine.id, &server.raft().raft.raft_log);
+    for (leader, server) in world.servers_by_machine().filter(|(_, server)| server.is_leader()) {
+        let log = &server.raft().raft.raft_log;
         let open = log.committed + 1..=log.last_index();
         all.extend(open.take(ENTRIES).map(|index| Question::Entry { leader, index }));
     }
@@ -100,7 +88,7 @@ pub fn questions(world: &World) -> Vec<Question> {
 
 /// Answers a question from everything that an observer sees.
 pub fn answer(world: &World, question: &Question) -> Answer {
-    let server = |id: &MachineId| world.machine(*id)?.server.as_ref();
+    let server = |id: &MachineId| world.server_at(*id);
     match question {
         Question::Leader => leader::no_leader(world),
         Question::Quorum { leader } => {
@@ -116,8 +104,7 @@ pub fn answer(world: &World, question: &Question) -> Answer {
         Question::Watch { client, id, number, .. } => watch::hears(world, *client, *id, *number),
         Question::Lease(id) => lease::lives(world, *id),
         Question::Txn { compare, found } => {
-            let (compare, found) = (compare.clone(), found.clone());
-            Answer { facts: vec![Fact::CompareFailed { compare, found }], ..Answer::default() }
+            Answer::of(Fact::CompareFailed { compare: compare.clone(), found: found.clone() })
         }
         Question::Read { client, id, .. } => {
             world.client(*client).map(|client| read::waits(world, client, *id)).unwrap_or_default()
@@ -126,6 +113,11 @@ pub fn answer(world: &World, question: &Question) -> Answer {
 }
 
 impl Answer {
+    /// Returns an answer that consists of one fact.
+    pub(super) fn of(fact: Fact) -> Answer {
+        Answer { facts: vec![fact], ..Answer::default() }
+    }
+
     /// Returns an answer with only a tally.
     pub(super) fn with_tally(
         world: &World,

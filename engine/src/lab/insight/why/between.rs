@@ -9,14 +9,16 @@ use crate::{
 
 /// Returns what keeps two members from exchanging messages, in either direction.
 pub fn stands_between(world: &World, from: NodeId, to: NodeId) -> Option<Missing> {
+    match (world.machine_of(from), world.machine_of(to), world.server_of(to)) {
+        (Some(a), Some(b), Some(_)) => blocks_link(world, Peer::Member(a), Peer::Member(b)),
+        _ => Some(Missing::Down),
+    }
+}
+
+/// Returns what keeps packets from getting from `a` to `b` and back.
+pub(super) fn blocks_link(world: &World, a: Peer, b: Peer) -> Option<Missing> {
     let network = world.network();
-    let (Some(a), Some(b)) = (world.machine_of(from), world.machine_of(to)) else {
-        return Some(Missing::Down);
-    };
-    let (a, b) = (Peer::Member(a), Peer::Member(b));
-    if world.server_of(to).is_none() {
-        Some(Missing::Down)
-    } else if network.is_cut(a, b) {
+    if network.is_cut(a, b) {
         Some(Missing::CutTo)
     } else if network.is_cut(b, a) {
         Some(Missing::CutFrom)

@@ -63,8 +63,7 @@ pub fn no_leader(world: &World) -> Answer {
     }
     let mut timers: Vec<(u64, Fact)> = Vec::new();
     // a removed member may still run for a moment
-    let gone = |id| world.cluster().is_some_and(|cluster| cluster.is_removed(id));
-    let may_lead = |raft: &Raft| raft.is_promotable() && !gone(raft.id);
+    let may_lead = |raft: &Raft| raft.is_promotable() && !world.is_removed(raft.id);
     let others = |raft: &Raft| may_lead(raft) && raft.role != Role::Leader;
     for (machine, raft) in up.iter().filter(|(_, raft)| others(raft)) {
         timers.extend(ticks_at_all(machine).then(|| timer(world, machine, raft)));
@@ -79,7 +78,7 @@ pub fn no_leader(world: &World) -> Answer {
 pub fn standing(world: &World, at: MachineId) -> Standing {
     let Some(machine) = world.machine(at) else { return Standing::Unknown };
     let member = machine.member();
-    if world.cluster().is_some_and(|cluster| cluster.is_removed(member)) {
+    if world.is_removed(member) {
         return Standing::Removed;
     }
     let Some(raft) = raft(machine) else { return Standing::Down };

@@ -20,24 +20,18 @@ pub fn waits(world: &World, client: &Client, request: RequestId) -> Answer {
     let mut answer = Answer::default();
     let Some(waiting) = client.requests.get(&request) else { return answer };
     if waiting.member == NOWHERE {
-        answer.facts.push(Fact::NotConnected { client: client.id });
-        return answer;
+        return Answer::of(Fact::NotConnected { client: client.id });
     }
     let (at, member) = (waiting.member, world.name_at(waiting.member));
     let (me, peer) = (Peer::Client(client.id), Peer::Member(at));
-    let Some(at) = world.machine(at).and_then(|machine| machine.server.as_ref()) else {
-        answer.facts.push(Fact::MemberDown { member });
-        return answer;
-    };
+    let Some(at) = world.server_at(at) else { return Answer::of(Fact::MemberDown { member }) };
     for packet in world.packets() {
         let ms = ms_until(world, packet.due);
         if packet.from == me && matches!(packet.body, Body::Request { id, .. } if id == request) {
-            answer.facts.push(Fact::RequestOnTheWay { member, ms });
-            return answer;
+            return Answer::of(Fact::RequestOnTheWay { member, ms });
         }
         if packet.to == me && matches!(packet.body, Body::Reply { id, .. } if id == request) {
-            answer.facts.push(Fact::ReplyOnTheWay { member, ms });
-            return answer;
+            return Answer::of(Fact::ReplyOnTheWay { member, ms });
         }
     }
     if world.network().is_cut(me, peer) || world.network().is_cut(peer, me) {
@@ -56,8 +50,7 @@ fn read_at(world: &World, at: &EtcdServer, caller: Peer, id: RequestId, answer: 
         return answer.facts.push(applies(world, at, *index));
     }
     if let Some((id, _)) = at.proposals().iter().find(|(_, proposal)| is_it(&proposal.waiter)) {
-        in_the_log(world, at, *id, answer);
-        return;
+        return in_the_log(world, at, *id, answer);
     }
     if let Some((id, forward)) = at.forwards().iter().find(|(_, it)| is_it(&it.waiter)) {
         return match forward.to {
@@ -81,8 +74,7 @@ fn read_at(world: &World, at: &EtcdServer, caller: Peer, id: RequestId, answer: 
 fn in_the_log(world: &World, at: &EtcdServer, id: u64, answer: &mut Answer) {
     let (member, leader) = (at.id(), at.raft().raft.lead);
     let Some(other) = world.server_of(leader).filter(|server| server.is_leader()) else {
-        add_unknown_leader(world, at, answer);
-        return;
+        return add_unknown_leader(world, at, answer);
     };
     let log = &other.raft().raft.raft_log;
     let mut open = at.applied() + 1..=log.last_index();
@@ -127,41 +119,34 @@ fn passed_on(world: &World, member: NodeId, leader: NodeId, id: u64, answer: &mu
 /// Adds that a member knows no leader and, if no member leads at all, why.
 fn add_unknown_leader(world: &World, at: &EtcdServer, answer: &mut Answer) {
     answer.facts.push(Fact::NoLeaderToAsk { member: world.name(at.id()), term: at.term() });
-    if !world.machines().filter_map(|m| m.server.as_ref()).any(EtcdServer::is_leader) {
+    if !world.servers().any(EtcdServer::is_leader) {
         answer.continue_with(no_leader(world));
     }
 }
 
 /// Adds where a member's read index request is.
 fn asking(world: &World, at: &EtcdServer, context: u64, answer: &mut Answer) {
-    let raft = &at.raft().raft;
-    let (member, leader) = (at.id(), raft.lead);
+    let (member, leader) = (at.id(), at.raft().raft.lead);
     if leader == 0 {
-        add_unknown_leader(world, at, answer);
-        return;
+        return add_unknown_leader(world, at, answer);
     }
     let is_it = |message: &Message| message.read_context() == Some(context);
     let (named, leads) = (world.name(member), world.name(leader));
-    let other = world.server_of(leader).filter(|server| server.is_leader());
-    let Some(other) = other.map(|server| &server.raft().raft) else {
-        answer.facts.push(Fact::NoLongerLeads { member: named, leader: leads });
-        return;
+    let Some(server) = world.server_of(leader).filter(|server| server.is_leader()) else {
+        return answer.facts.push(Fact::NoLongerLeads { member: named, leader: leads });
     };
+    let other = &server.raft().raft;
     if other.pending_reads.iter().any(is_it) {
         let committed = other.raft_log.committed;
         let of = other.raft_log.term_or_zero(committed);
         answer.facts.push(Fact::Held { leader: leads, term: other.term, committed, of });
-        if let Some(server) = world.server_of(leader) {
-            answer.continue_with(uncommitted(world, server, committed + 1));
-        }
-        return;
+        return answer.continue_with(uncommitted(world, server, committed + 1));
     }
     let waiting = other.read_only.unconfirmed.iter().zip(other.read_only.confirmed + 1..);
     let found = waiting.into_iter().find(|((message, _), _)| is_it(message));
     if let Some(((_, index), number)) = found {
         answer.facts.push(Fact::Round { leader: leads, index: *index });
-        round(world, other, number, answer);
-        return;
+        return round(world, other, number, answer);
     }
     let why = if let Some(ms) = on_the_way(world, member, leader, is_it) {
         Missing::OnTheWay { ms }

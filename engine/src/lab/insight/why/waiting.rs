@@ -27,10 +27,9 @@ pub enum Wait {
 /// Returns everything that's pending in a world. What clients wait for comes first.
 pub fn all(world: &World) -> Vec<Wait> {
     let mut waits = clients(world);
-    let servers = world.machines().filter_map(|m| Some((m.id, m.server.as_ref()?)));
-    waits.extend(servers.flat_map(|(member, server)| at_member(member, server)));
-    let gone = |id| world.cluster().is_some_and(|cluster| cluster.is_removed(id));
-    let down = world.machines().filter(|machine| !machine.is_up() && !gone(machine.member()));
+    waits.extend(world.servers_by_machine().flat_map(|(member, server)| at_member(member, server)));
+    let down =
+        world.machines().filter(|machine| !machine.is_up() && !world.is_removed(machine.member()));
     waits.extend(down.map(|machine| Wait::Down { member: machine.id }));
     waits
 }

@@ -1,14 +1,14 @@
 //! Explains why a watch gets no events.
 
-use super::between::ms_until;
+use super::between::{blocks_link, ms_until};
 use crate::{
-    base::NOWHERE,
+    base::{NOWHERE, quote::lossy},
     etcd::{
         etcdctl::watching::One,
         mvcc::{Watcher, WatcherId},
         server::{EtcdServer, WatchCreateRequest},
     },
-    lab::insight::{Answer, Fact, Missing, Question},
+    lab::insight::{Answer, Fact, Question},
     sim::{ClientId, Outstanding, Peer, RequestId, World},
 };
 
@@ -41,18 +41,11 @@ fn facts(world: &World, client: ClientId, waiting: &Outstanding, one: &One) -> V
         return vec![Fact::NotConnected { client }];
     }
     let (here, there) = (Peer::Client(client), Peer::Member(waiting.member));
-    let machine = world.machine(waiting.member);
     let member = world.name(world.member_at(waiting.member));
-    let Some(server) = machine.and_then(|machine| machine.server.as_ref()) else {
+    let Some(server) = world.server_at(waiting.member) else {
         return vec![Fact::MemberDown { member }];
     };
-    let network = world.network();
-    let link = [
-        (network.is_cut(here, there), Missing::CutTo),
-        (network.is_cut(there, here), Missing::CutFrom),
-        (network.is_held(here, there) || network.is_held(there, here), Missing::Held),
-    ];
-    if let Some((_, why)) = link.into_iter().find(|(stands_in_the_way, _)| *stands_in_the_way) {
+    if let Some(why) = blocks_link(world, here, there) {
         return vec![Fact::Missing { member, why }];
     }
     let on_its_way = world.packets().find(|packet| packet.to == here && packet.from == there);
@@ -61,15 +54,11 @@ fn facts(world: &World, client: ClientId, waiting: &Outstanding, one: &One) -> V
     }
     if one.watch_id.is_none() {
         let request = world.packets().find(|packet| packet.from == here && packet.to == there);
-        let fact = request.map_or(Fact::NotConnected { client }, |packet| Fact::RequestOnTheWay {
-            member,
-            ms: ms_until(world, packet.due),
-        });
-        return vec![fact];
+        let Some(packet) = request else { return vec![Fact::NotConnected { client }] };
+        return vec![Fact::RequestOnTheWay { member, ms: ms_until(world, packet.due) }];
     }
     let revision = server.store().revision();
-    let newest = world.machines().filter_map(|machine| machine.server.as_ref());
-    let newest = newest.map(|server| server.store().revision()).max().unwrap_or(revision);
+    let newest = world.servers().map(|server| server.store().revision()).max().unwrap_or(revision);
     let behind = (newest > revision).then_some(Fact::OldStore { member, revision, newest });
     let start = one.create.start_revision;
     let own = match watcher(server, client, waiting, one) {
@@ -92,20 +81,16 @@ fn watcher<'a>(
 ) -> Option<(WatcherId, &'a Watcher)> {
     let caller = Peer::Client(client);
     let watches = server.watches();
-    let mine = watches
-        .streams()
-        .find(|(_, stream)| stream.to.caller == caller && waiting.on_wire() == stream.to.request);
-    let (stream, _) = mine?;
+    let (stream, _) = watches.streams().find(|(_, it)| it.to.is(caller, waiting.on_wire()))?;
     let mut all = watches.watchable().watchers();
     all.find(|(_, it)| it.stream == stream && Some(it.watch_id) == one.watch_id)
 }
 
 /// Formats the keys of a watch: `a`, or a range such as `[a, b)`.
 fn keys(create: &WatchCreateRequest) -> String {
-    let text = |key: &[u8]| String::from_utf8_lossy(key).into_owned();
     match &*create.range_end {
-        [] => text(&create.key),
-        [0] => format!("[{}, ∞)", text(&create.key)),
-        end => format!("[{}, {})", text(&create.key), text(end)),
+        [] => lossy(&create.key),
+        [0] => format!("[{}, ∞)", lossy(&create.key)),
+        end => format!("[{}, {})", lossy(&create.key), lossy(end)),
     }
 }

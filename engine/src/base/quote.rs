@@ -43,6 +43,12 @@ pub fn printable(c: char) -> bool {
     format!("a{c}").escape_debug().count() == 2
 }
 
+/// Reads a number that was written with `%016x`, as in the names of etcd's files.
+pub(crate) fn parse_padded_hex(digits: &str) -> Option<u64> {
+    let plain = digits.len() == 16 && digits.bytes().all(|b| b.is_ascii_hexdigit());
+    u64::from_str_radix(digits, 16).ok().filter(|_| plain)
+}
+
 /// Returns the bytes as `\x66\x6f\x6f`.
 pub fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("\\x{byte:02x}")).collect()

@@ -46,10 +46,8 @@ impl Verdict {
         let list =
             |all: &[Text]| all.iter().cloned().reduce(|all, next| text!("{}; {}", all, next));
         let checked = list(&self.checked).map(|it| text!("Checked: {}.", it));
-        checked
-            .into_iter()
-            .chain(list(&self.unchecked).map(|it| text!("Not checked: {}.", it)))
-            .collect()
+        let unchecked = list(&self.unchecked).map(|it| text!("Not checked: {}.", it));
+        checked.into_iter().chain(unchecked).collect()
     }
 
     /// Returns the whole verdict, with a line for each sentence.

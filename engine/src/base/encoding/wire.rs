@@ -133,6 +133,9 @@ impl<'a> Value<'a> {
     }
 }
 
+/// A field's number and its value.
+type Field<'a> = Result<(u32, Value<'a>), WireError>;
+
 /// Reads the fields of one message in order: `(number, value)`.
 pub struct Fields<'a>(&'a [u8]);
 
@@ -140,6 +143,15 @@ impl<'a> Fields<'a> {
     /// Reads the fields of `message`.
     pub fn new(message: &'a [u8]) -> Fields<'a> {
         Fields(message)
+    }
+
+    /// Returns the offset, the length and the content of each field. An error covers the rest of the message.
+    pub(crate) fn located(message: &'a [u8]) -> impl Iterator<Item = (u64, u64, Field<'a>)> {
+        let mut fields = Fields::new(message);
+        std::iter::from_fn(move || {
+            let (before, field) = (fields.unread(), fields.next()?);
+            Some((message.len() as u64 - before, before - fields.unread(), field))
+        })
     }
 
     /// Returns the numbers of a packed list.

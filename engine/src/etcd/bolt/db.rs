@@ -100,13 +100,10 @@ impl Db {
         };
         let (mut pages, mut free, mut page) = (CowTree::default(), Vec::new(), FIRST_PAGE);
         while page < meta.high_water {
-            let count = match file.used.get(&page) {
-                Some(count) => *count,
-                None => {
-                    free.push(page);
-                    1
-                }
-            };
+            if !file.used.contains_key(&page) {
+                free.push(page);
+            }
+            let count = file.used.get(&page).copied().unwrap_or(1);
             pages.insert(page, at(page, count));
             page += count;
         }

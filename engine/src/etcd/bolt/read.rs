@@ -271,12 +271,9 @@ fn children_of<'a>(
     let (mut children, mut last) = (Vec::new(), None);
     for i in 0..usize::from(count) {
         let at = HEADER + i * ELEMENT;
-        let out_of_page = Error::OutOfPage { page };
-        let (Some(pos), Some(ksize), Some(child)) =
-            (u32_at(body, at), u32_at(body, at + 4), u64_at(body, at + 8))
-        else {
-            return Err(out_of_page);
-        };
+        let number = |n: usize| u32_at(body, at + 4 * n).ok_or(Error::OutOfPage { page });
+        let (pos, ksize) = (number(0)?, number(1)?);
+        let child = u64_at(body, at + 8).ok_or(Error::OutOfPage { page })?;
         let key = part(page, body, count, at as u64 + u64::from(pos), ksize)?;
         check_key(page, key, last, limits)?;
         last = Some(key);

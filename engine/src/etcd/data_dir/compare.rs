@@ -83,20 +83,13 @@ pub(super) fn missing(reports: &[Named<'_>]) -> Option<Text> {
     let commit = |it: &Report| it.log.as_ref().map(|log| log.commit);
     let known = reports.iter().filter_map(|(_, it)| Some((*it, &it.members.as_ref()?[1])));
     let (newest, members) = known.max_by_key(|(it, _)| commit(it))?;
-    let is_here = |id: &u64| {
-        reports.iter().any(|(_, it)| {
-            it.database.is_some() && it.log.as_ref().is_some_and(|log| log.node == *id)
-        })
-    };
+    let is_here =
+        |id: &u64| reports.iter().any(|(_, it)| it.database.is_some() && it.id() == Some(*id));
     let absent: Vec<u64> = members.keys().copied().filter(|id| !is_here(id)).collect();
     let (all, names) = (members.len(), newest.names(absent.iter().copied()));
+    let checked = all - absent.len();
     (!absent.is_empty()).then(|| {
-        text!(
-            "{} of {} members were checked. Files are missing for {}.",
-            all - absent.len(),
-            all,
-            names
-        )
+        text!("{} of {} members were checked. Files are missing for {}.", checked, all, names)
     })
 }
 

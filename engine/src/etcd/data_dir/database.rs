@@ -198,16 +198,11 @@ fn keys(store: &Store) -> (Amount, Amount, Vec<Key>) {
     let (mut kept, mut old) = (Amount::default(), Amount::default());
     let mut keys: BTreeMap<Bytes, Key> = BTreeMap::new();
     for (at, row) in store.backend().rows(Bucket::Key) {
-        let (Some((revision, tombstone)), Ok(kv)) =
-            (Revision::of_row_key(at), KeyValue::decode(row))
-        else {
-            continue;
-        };
+        let Some((revision, tombstone)) = Revision::of_row_key(at) else { continue };
+        let Ok(kv) = KeyValue::decode(row) else { continue };
         let one = Amount { rows: 1, bytes: (at.len() + row.len()) as u64 };
-        let index = store.key_index(&kv.key);
-        let stays = index.map(|index| index.kept(store.revision()));
-        let stays = stays.flatten() == Some(revision);
-        if stays {
+        let survivor = store.key_index(&kv.key).and_then(|index| index.kept(store.revision()));
+        if survivor == Some(revision) {
             kept.add(one)
         } else {
             old.add(one)
@@ -236,17 +231,20 @@ fn prefixes(keys: &[Key]) -> Vec<Prefix> {
         prefix.all.add(key.all);
     }
     let found = found.into_iter().map(|(prefix, of)| Prefix { prefix: prefix.into(), ..of });
-    let mut found: Vec<Prefix> = found.collect();
-    sort_by_key(&mut found, |prefix| std::cmp::Reverse(prefix.all.bytes));
-    found.truncate(LINES_MAX);
-    found
+    greatest(found.collect(), |prefix| prefix.all.bytes)
 }
 
 /// Returns the keys with the greatest values of `by`, greatest first.
 fn first(keys: &[Key], by: impl Fn(&Key) -> u64) -> Vec<Key> {
-    let mut order: Vec<&Key> = keys.iter().filter(|key| by(key) > 0).collect();
-    sort_by_key(&mut order, |key| std::cmp::Reverse(by(key)));
-    order.into_iter().take(LINES_MAX).cloned().collect()
+    let counted = keys.iter().filter(|key| by(key) > 0).collect();
+    greatest(counted, |key| by(key)).into_iter().cloned().collect()
+}
+
+/// Returns the [`LINES_MAX`] lines with the greatest values of `by`, greatest first.
+pub(super) fn greatest<T>(mut lines: Vec<T>, by: impl Fn(&T) -> u64) -> Vec<T> {
+    sort_by_key(&mut lines, |line| std::cmp::Reverse(by(line)));
+    lines.truncate(LINES_MAX);
+    lines
 }
 
 fn member(row: &[u8]) -> Option<MemberLine> {

@@ -46,14 +46,17 @@ impl Report {
         let database = files.get(snap::DB).map(|db| Database::read(db));
         let log = Log::read(files);
         let is_whole = log.as_ref().is_some_and(|log| log.is_whole);
-        let (start, members) =
-            is_whole.then(|| verdict::start_and_members(files, database.as_ref())).unzip();
+        let (start, members) = match is_whole.then(|| verdict::judge(files, database.as_ref())) {
+            Some(Ok((start, members))) => (Some(start), Some(members)),
+            Some(Err(why)) => (Some(Start::Refused(why)), None),
+            None => (None, None),
+        };
         let starts = matches!(start, Some(Start::Whole | Start::Repaired { .. }));
         let release = release_of(database.iter().flatten().next());
         let mut report = Report {
             files: files.iter().map(|(path, bytes)| (path.clone(), bytes.len() as u64)).collect(),
             next_start: None,
-            members: members.flatten(),
+            members,
             start,
             release,
             database,
@@ -69,16 +72,13 @@ impl Report {
 
     /// Returns the message with which etcd 3.5 refuses to start if the files are from a later release.
     pub fn refusal_by_3_5(&self) -> Option<&'static str> {
-        let Some(Ok(database)) = &self.database else { return None };
-        let version = ClusterVersion::from_semver(database.version.as_deref()?)?;
-        (version > V3_5_16.cluster_version)
+        (self.version()? > V3_5_16.cluster_version)
             .then_some("invalid downgrade; server version is lower than determined cluster version")
     }
 
     /// The number of committed log entries that the database hasn't applied yet. A start applies them.
     pub fn replayed(&self) -> Option<u64> {
-        let (Some(Ok(database)), Some(log)) = (&self.database, &self.log) else { return None };
-        Some(log.commit.saturating_sub(database.consistent.0))
+        Some(self.log.as_ref()?.commit.saturating_sub(self.readable()?.consistent.0))
     }
 }
 

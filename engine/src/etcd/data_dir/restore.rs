@@ -66,61 +66,52 @@ pub(super) fn obstacle(reports: &[Named<'_>]) -> Option<Text> {
     })
 }
 
+/// Says which of the trusted members to restore from.
+fn choose(trusted: &[&Named<'_>], missing: Option<&Text>) -> (Outcome, Text) {
+    let Some((name, best)) = trusted.iter().rev().max_by_key(|(_, it)| progress(it)) else {
+        let advice = text!("None of these members is safe to restore from. Use a backup.");
+        return (Outcome::Problem, advice);
+    };
+    let is_stranger =
+        |it: &Report| agreement(best, it).is_none() && (best.log.is_none() || it.log.is_none());
+    let doubt = if let Some((other, _)) = trusted.iter().find(|(_, it)| is_stranger(it)) {
+        text!(
+            "{} and {} have no revision in common, so nothing shows that one continues the other. Choose by the time at which they were saved.",
+            name,
+            other
+        )
+    } else if let Some(missing) = missing {
+        text!(
+            "{} Of the files here, {} has the most committed entries, but a missing member may have more.",
+            missing,
+            name
+        )
+    } else {
+        let advice =
+            text!("Restore from {}. No other intact member has more committed entries.", name);
+        return (Outcome::NothingFound, advice);
+    };
+    (Outcome::CantTell, doubt)
+}
+
 /// Returns the verdict. `differs` has a value for each report, and `missing` says which members aren't among them.
 pub(super) fn verdict(reports: &[Named<'_>], differs: &[bool], missing: Option<&Text>) -> Verdict {
     let those =
         |wanted: bool| reports.iter().zip(differs).filter(move |it| *it.1 == wanted).map(|it| it.0);
     let trusted: Vec<&Named<'_>> = those(false).filter(|(_, it)| is_usable(it)).collect();
-    let best = trusted.iter().rev().max_by_key(|(_, it)| progress(it));
-    let (outcome, sentence) = match (obstacle(reports), best, missing) {
-        (Some(obstacle), ..) => (Outcome::CantTell, obstacle),
-        (None, None, _) => (
-            Outcome::Problem,
-            text!("None of these members is safe to restore from. Use a backup."),
-        ),
-        (None, Some((name, best)), missing) => {
-            let is_stranger = |it: &Report| {
-                agreement(best, it).is_none() && (best.log.is_none() || it.log.is_none())
-            };
-            match (trusted.iter().find(|(_, it)| is_stranger(it)), missing) {
-                (Some((other, _)), _) => (
-                    Outcome::CantTell,
-                    text!(
-                        "{} and {} have no revision in common, so nothing shows that one continues the other. Choose by the time at which they were saved.",
-                        name,
-                        other
-                    ),
-                ),
-                (None, Some(missing)) => (
-                    Outcome::CantTell,
-                    text!(
-                        "{} Of the files here, {} has the most committed entries, but a missing member may have more.",
-                        missing,
-                        name
-                    ),
-                ),
-                (None, None) => (
-                    Outcome::NothingFound,
-                    text!(
-                        "Restore from {}. No other intact member has more committed entries.",
-                        name
-                    ),
-                ),
-            }
-        }
+    let (mut outcome, mut sentence) = match obstacle(reports) {
+        Some(obstacle) => (Outcome::CantTell, obstacle),
+        None => choose(&trusted, missing),
     };
     let outliers = those(true).map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
-    let (outcome, sentence) = match outliers.is_empty() {
-        true => (outcome, sentence),
-        false => (
-            Outcome::Problem,
-            text!(
-                "The databases should be the same, but the hash differs for {}. {}",
-                outliers,
-                sentence
-            ),
-        ),
-    };
+    if !outliers.is_empty() {
+        outcome = Outcome::Problem;
+        sentence = text!(
+            "The databases should be the same, but the hash differs for {}. {}",
+            outliers,
+            sentence
+        );
+    }
     let checked = texts![
         "the IDs of the cluster and its members",
         "the order of indexes and revisions",

@@ -90,7 +90,7 @@ impl Report {
         })
     }
 
-    fn id(&self) -> Option<NodeId> {
+    pub(super) fn id(&self) -> Option<NodeId> {
         self.log.as_ref().map(|log| log.node)
     }
 
@@ -141,13 +141,8 @@ pub(super) fn plan(all: &[Named<'_>], differs: bool, missing: Option<Text>) -> O
     } else if let Some(step) = oldest.step_to_3_5() {
         (Outcome::CantTell, step)
     } else if let Some((name, _)) = reports.iter().find(is_untried) {
-        (
-            Outcome::CantTell,
-            no_plan(text!(
-                "{} has another cluster version, or its trial start gave no answer.",
-                name
-            )),
-        )
+        let why = text!("{} has another cluster version, or its trial start gave no answer.", name);
+        (Outcome::CantTell, no_plan(why))
     } else {
         order(&reports, oldest)?
     };
@@ -218,8 +213,6 @@ fn order(reports: &[Named<'_>], oldest: &Report) -> Option<(Outcome, Text)> {
             order
         )
     };
-    Some((
-        if is_free { Outcome::NothingFound } else { Outcome::Problem },
-        text!("{} {}", first, then),
-    ))
+    let outcome = if is_free { Outcome::NothingFound } else { Outcome::Problem };
+    Some((outcome, text!("{} {}", first, then)))
 }

@@ -34,18 +34,11 @@ pub enum Start {
 
 /// Returns the verdict on files with a log.
 pub fn start(files: &Files, database: Option<&Result<Database, Text>>) -> Start {
-    start_and_members(files, database).0
+    judge(files, database).map_or_else(Start::Refused, |(start, _)| start)
 }
 
-/// Also returns Raft's members, as [`Report::members`](super::Report::members) has them.
-pub(super) fn start_and_members(
-    files: &Files,
-    database: Option<&Result<Database, Text>>,
-) -> (Start, Option<[Members; 2]>) {
-    judge(files, database).map_or_else(|why| (Start::Refused(why), None), |it| (it.0, Some(it.1)))
-}
-
-fn judge(
+/// Also returns Raft's members, as [`Report::members`](super::Report::members) has them. An error is the message of a refusal.
+pub(super) fn judge(
     files: &Files,
     database: Option<&Result<Database, Text>>,
 ) -> Result<(Start, [Members; 2]), Text> {
@@ -68,10 +61,8 @@ fn judge(
     });
     let applied = readable.map_or(0, |database| database.consistent.0);
     let state = newest.as_ref().map(|snapshot| &snapshot.metadata.conf_state);
-    Ok((
-        start,
-        [applied, commit.max(applied)].map(|index| membership::at(index, state, &found.entries)),
-    ))
+    let members_at = |index| membership::at(index, state, &found.entries);
+    Ok((start, [applied, commit.max(applied)].map(members_at)))
 }
 
 /// Checks that the database has everything up to the snapshot. Without a snapshot, the log builds a new database.

@@ -1,8 +1,8 @@
 //! Finds out who has been filling the database, from the last entries of the log. An entry's header has the user who sent it.
 
-use super::database::{LINES_MAX, prefix_len};
+use super::database::{greatest, prefix_len};
 use crate::{
-    base::{Bytes, SmallMap, order::sort_by_key},
+    base::{Bytes, SmallMap},
     etcd::{
         raft::message::Entry,
         server::{EntryData, Request, RequestOp},
@@ -41,10 +41,7 @@ pub(super) fn writers(entries: &[Entry]) -> Vec<Writer> {
         }
     }
     let found = found.into_iter().map(|((user, prefix), sums)| Writer { user, prefix, ..sums });
-    let mut found: Vec<Writer> = found.collect();
-    sort_by_key(&mut found, |writer| std::cmp::Reverse(writer.bytes));
-    found.truncate(LINES_MAX);
-    found
+    greatest(found.collect(), |writer| writer.bytes)
 }
 
 /// The number of entries at the end of the log that are looked at.

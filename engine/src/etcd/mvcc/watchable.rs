@@ -102,9 +102,7 @@ impl Watchable {
         {
             return Err(WatchError::EmptyRange);
         }
-        let Some(of) = self.streams.all.get_mut(&stream) else {
-            return Err(WatchError::EmptyRange);
-        };
+        let of = self.streams.all.get_mut(&stream).ok_or(WatchError::EmptyRange)?;
         let watch_id = match wish.watch_id {
             0 => {
                 while of.watchers.contains_key(&of.next_id) {

@@ -7,9 +7,10 @@ use crate::{
         Index, Term,
         encoding::{
             message,
-            wire::{Fields, Value, WireError, put_bytes, put_uint},
+            wire::{Fields, put_bytes, put_uint},
         },
         hash::sum::crc32c,
+        quote::parse_padded_hex,
     },
     etcd::raft::message::Snapshot,
 };
@@ -34,23 +35,17 @@ pub fn db_name(index: Index) -> String {
 /// Returns the term and the index in a snapshot's name.
 pub fn parse_name(name: &str) -> Option<(Term, Index)> {
     let (term, index) = name.strip_suffix(".snap")?.split_once('-')?;
-    Some((hex(term)?, hex(index)?))
+    Some((parse_padded_hex(term)?, parse_padded_hex(index)?))
 }
 
 /// Returns the index in the name of a database that came with a snapshot.
 pub fn parse_db_name(name: &str) -> Option<Index> {
-    hex(name.strip_suffix(".snap.db")?)
-}
-
-fn hex(digits: &str) -> Option<u64> {
-    let plain = digits.len() == 16 && digits.bytes().all(|b| b.is_ascii_hexdigit());
-    plain.then(|| u64::from_str_radix(digits, 16).ok()).flatten()
+    parse_padded_hex(name.strip_suffix(".snap.db")?)
 }
 
 /// Encodes a snapshot as the content of a file.
 pub fn encode(snapshot: &Snapshot) -> Vec<u8> {
-    let (mut data, mut out) = (Vec::new(), Vec::new());
-    message::put(&mut data, snapshot);
+    let (data, mut out) = (message::encode(snapshot), Vec::new());
     put_uint(&mut out, 1, u64::from(crc32c(0, &data)));
     put_bytes(&mut out, 2, &data);
     out
@@ -70,19 +65,12 @@ pub fn decode(bytes: &[u8]) -> Result<Snapshot, Error> {
 /// The same as for [`decode`], together with the offset at which the damaged part starts.
 pub fn locate(bytes: &[u8]) -> Result<Snapshot, (u64, Error)> {
     let (mut crc, mut data, mut data_at): (u32, &[u8], u64) = (0, &[], 0);
-    let mut fields = Fields::new(bytes);
-    loop {
-        let at = bytes.len() as u64 - fields.unread();
-        match fields.next().transpose().map_err(|error| (at, error.into()))? {
-            None => break,
-            Some((1, Value::Varint(n))) => crc = n as u32,
-            Some((2, Value::Bytes(bytes))) => (data, data_at) = (bytes, at),
-            Some((number @ (1 | 2), value)) => {
-                let field = if number == 1 { "Crc" } else { "Data" };
-                let error = WireError::WrongWireType { wire_type: value.wire_type(), field };
-                return Err((at, error.into()));
-            }
-            Some(_) => {}
+    for (at, _, field) in Fields::located(bytes) {
+        let damaged = |error| (at, Error::Wire(error));
+        match field.map_err(damaged)? {
+            (1, value) => crc = message::number("Crc", value).map_err(damaged)? as u32,
+            (2, value) => (data, data_at) = (message::bytes("Data", value).map_err(damaged)?, at),
+            _ => {}
         }
     }
     if data.is_empty() || crc == 0 {

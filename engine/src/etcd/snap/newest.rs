@@ -39,14 +39,10 @@ pub fn load_newest_available(
                 ops.push(DiskOp::Rename { from: path.clone(), to });
                 newest.broken.push((path.clone(), error));
             }
-            Ok(snapshot) => {
-                let metadata = &snapshot.metadata;
-                if known.contains(&(metadata.term, metadata.index)) {
-                    newest.snapshot = Some(snapshot);
-                    break;
-                }
-                newest.orphans.push(path.clone());
+            Ok(snapshot) if known.contains(&(snapshot.metadata.term, snapshot.metadata.index)) => {
+                return Newest { snapshot: Some(snapshot), ..newest };
             }
+            Ok(_) => newest.orphans.push(path.clone()),
         }
     }
     newest

@@ -140,13 +140,9 @@ fn view(rest: &[u8], offset: u64, decoded: Result<Decoded, WalError>) -> RecordV
 
 fn put_record_fields(view: &mut RecordView, message: &[u8]) {
     let start = view.offset + FRAME;
-    let mut fields = Fields::new(message);
-    loop {
-        let before = fields.unread();
-        let Some(Ok((number, value))) = fields.next() else { return };
-        let offset = start + message.len() as u64 - before;
-        let len = before - fields.unread();
-        let mut span = FieldSpan { name: "unknown", offset, len };
+    for (at, len, field) in Fields::located(message) {
+        let Ok((number, value)) = field else { return };
+        let mut span = FieldSpan { name: "unknown", offset: start + at, len };
         match number {
             1 => {
                 view.kind = Some(RecordType::from_number(value.uint() as i64));
@@ -177,18 +173,11 @@ fn put_data_fields(view: &mut RecordView, start: u64, data: &[u8]) {
         Some(RecordType::Snapshot) => &["index", "term", "conf_state"],
         Some(RecordType::Crc | RecordType::Unknown(_)) | None => &[],
     };
-    let mut fields = Fields::new(data);
-    loop {
-        let before = fields.unread();
-        let field = fields.next();
-        let offset = start + data.len() as u64 - before;
-        let Some(Ok((number, _))) = field else {
-            if before > 0 {
-                view.fields.push(FieldSpan { name: "unreadable", offset, len: before });
-            }
-            return;
+    for (at, len, field) in Fields::located(data) {
+        let name = match field {
+            Ok((number, _)) => names.get(number as usize - 1).copied().unwrap_or("unknown"),
+            Err(_) => "unreadable",
         };
-        let name = names.get(number as usize - 1).copied().unwrap_or("unknown");
-        view.fields.push(FieldSpan { name, offset, len: before - fields.unread() });
+        view.fields.push(FieldSpan { name, offset: start + at, len });
     }
 }

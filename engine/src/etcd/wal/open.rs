@@ -2,8 +2,8 @@
 //! `etcdserver/storage.go`: `readWAL`).
 
 use super::{
-    Decoded, Decoder, Held, Metadata, OpenError, ReadStage, Segment, Snapshot, Trace, Wal,
-    WalError, segment,
+    Decoded, Decoder, Held, Metadata, OpenError, ReadStage, RecordType, Segment, Snapshot, Trace,
+    Wal, WalError, segment,
 };
 use crate::{
     base::{DiskOp, Sink, encoding::message::decode},
@@ -240,10 +240,10 @@ fn whole_until(segment: &Segment) -> Option<u64> {
     let mut decoder = Decoder::new(&alone);
     loop {
         match decoder.next_record() {
-            Ok(Some(record)) => match Decoded::decode(&record) {
-                Ok(Decoded::Crc(crc)) => decoder.set_crc(crc).ok()?,
-                _ => continue,
-            },
+            Ok(Some(record)) if record.kind == RecordType::Crc => {
+                decoder.set_crc(record.crc).ok()?
+            }
+            Ok(Some(_)) => {}
             Ok(None) => return Some(segment.bytes.len() as u64),
             Err(error) if error.is_unexpected_eof() => return Some(decoder.offset()),
             Err(_) => return None,

@@ -29,10 +29,8 @@ pub fn rewrite(
     let (mut chain, mut out) = (Chain::default(), BTreeMap::new());
     for (at, segment) in all.iter().enumerate() {
         let path = path(segment.seq, segment.index);
-        match chain.segment(segment, at + 1 == all.len(), &mut change) {
-            Ok(bytes) => drop(out.insert(path, bytes)),
-            Err(error) => return Err((path, error)),
-        }
+        let bytes = chain.segment(segment, at + 1 == all.len(), &mut change);
+        out.insert(path.clone(), bytes.map_err(|error| (path, error))?);
     }
     Ok(out)
 }

@@ -2,7 +2,7 @@
 
 use super::record::{FRAME, frame_size};
 use super::{Record, RecordType, WalError};
-use crate::base::{Index, hash::sum::crc32c};
+use crate::base::{Index, hash::sum::crc32c, quote::parse_padded_hex};
 use std::collections::BTreeMap;
 
 /// The folder of the WAL in a member's data directory.
@@ -32,11 +32,7 @@ pub fn path(seq: u64, index: Index) -> String {
 /// Returns the number and the first index in a segment's name, or `None` if the file isn't a segment.
 pub fn parse_name(name: &str) -> Option<(u64, Index)> {
     let (seq, index) = name.strip_suffix(".wal")?.split_once('-')?;
-    let hex = |digits: &str| {
-        let plain = digits.len() == 16 && digits.bytes().all(|b| b.is_ascii_hexdigit());
-        plain.then(|| u64::from_str_radix(digits, 16).ok()).flatten()
-    };
-    Some((hex(seq)?, hex(index)?))
+    Some((parse_padded_hex(seq)?, parse_padded_hex(index)?))
 }
 
 /// Returns the segments in `files`, in order, and the names of the other files that etcd warns about.

@@ -31,6 +31,14 @@ impl<T> Sink<T> {
         }
     }
 
+    /// Lends `work` a sink for the reasons of one subject, and then takes them.
+    pub(crate) fn lend<U: Into<T>, R>(&mut self, work: impl FnOnce(&mut Sink<U>) -> R) -> R {
+        let mut reasons = Sink::new(self.on);
+        let result = work(&mut reasons);
+        self.give(&mut reasons);
+        result
+    }
+
     /// Takes all reasons so far.
     pub fn take(&mut self) -> Vec<T> {
         std::mem::take(&mut self.list)

@@ -6,7 +6,7 @@
 
 use super::{Applied, Cx, ReplyTo, Response, RpcError, Timer, TimerToken, api::messages::*};
 use crate::{
-    base::{Peer, RequestId, Sink, SmallMap, Time},
+    base::{Peer, RequestId, SmallMap, Time},
     etcd::lease::{self, Checkpoint, LeaseId, Lessor, primary::REVOKE_RATE},
 };
 
@@ -58,9 +58,7 @@ impl Leases {
             self.late.push((id, to));
             return (is_first && !is_expired).then_some(Checkpoint { id, remaining_ttl: 0 });
         }
-        let mut reasons = Sink::new(cx.out.traces.on);
-        let renewed = applied.lessor.renew(id, cx.clock, &mut reasons);
-        cx.out.traces.give(&mut reasons);
+        let renewed = cx.out.traces.lend(|reasons| applied.lessor.renew(id, cx.clock, reasons));
         match renewed {
             Ok(_) | Err(lease::Error::NotFound) => {
                 self.check_later(cx, &applied.lessor);
@@ -100,18 +98,14 @@ impl Leases {
         extend: Time,
         full_ttl: bool,
     ) -> Vec<(LeaseId, ReplyTo)> {
-        let mut reasons = Sink::new(cx.out.traces.on);
-        lessor.promote(cx.clock, extend, full_ttl, &mut reasons);
-        cx.out.traces.give(&mut reasons);
+        cx.out.traces.lend(|reasons| lessor.promote(cx.clock, extend, full_ttl, reasons));
         self.check_later(cx, lessor);
         std::mem::take(&mut self.late)
     }
 
     /// Demotes the lessor, because this member is no longer the leader. Returns the waiting renewals, to be forwarded.
     pub fn demote(&mut self, cx: &mut Cx<'_>, lessor: &mut Lessor) -> Vec<(LeaseId, ReplyTo)> {
-        let mut reasons = Sink::new(cx.out.traces.on);
-        lessor.demote(&mut reasons);
-        cx.out.traces.give(&mut reasons);
+        cx.out.traces.lend(|reasons| lessor.demote(reasons));
         cx.stop_timer(self.timer.take());
         std::mem::take(&mut self.late)
     }
@@ -130,13 +124,12 @@ impl Leases {
         lessor: &mut Lessor,
     ) -> (Vec<LeaseId>, Vec<Checkpoint>) {
         self.timer = None;
-        let mut reasons = Sink::new(cx.out.traces.on);
-        let expired = lessor.find_expired(cx.clock, REVOKE_RATE / 2, &mut reasons);
+        let expired =
+            cx.out.traces.lend(|reasons| lessor.find_expired(cx.clock, REVOKE_RATE / 2, reasons));
         let checkpoints = lessor.due_checkpoints(cx.clock);
         if !checkpoints.is_empty() {
-            reasons.push(|| lease::Trace::Checkpointed { leases: checkpoints.len() as u64 });
+            cx.trace(|| lease::Trace::Checkpointed { leases: checkpoints.len() as u64 });
         }
-        cx.out.traces.give(&mut reasons);
         (expired, checkpoints)
     }
 }

@@ -191,11 +191,10 @@ impl Proposer<'_> {
             self.proposals.end(cx, request_id);
             return Err(RpcError::ProposalDropped.into());
         }
-        if self.node.raft.role == Role::Leader {
-            let index = self.node.raft.raft_log.last_index();
-            if let Some(proposal) = self.proposals.waiting.get_mut(&request_id) {
-                proposal.index = index;
-            }
+        if self.node.raft.role == Role::Leader
+            && let Some(proposal) = self.proposals.waiting.get_mut(&request_id)
+        {
+            proposal.index = self.node.raft.raft_log.last_index();
         }
         Ok(())
     }

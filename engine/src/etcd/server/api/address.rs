@@ -27,9 +27,9 @@ pub fn machine_of_peer_url(url: &str) -> Option<MachineId> {
 /// Etcd's default port is 2380, which only leaves room for one member.
 const PEER_PORT_BASE: u64 = 23800;
 /// Etcd's default port is 2379.
-const CLIENT_PORT_BASE: u64 = 23790;
+pub(crate) const CLIENT_PORT_BASE: u64 = 23790;
 /// The highest machine number. There are enough ports for more, but a round limit is easier to remember.
-const NUMBER_MAX: u64 = 999;
+pub(crate) const NUMBER_MAX: u64 = 999;
 
 #[cfg(test)]
 mod tests {

@@ -41,10 +41,8 @@ impl HealthRequest {
     fn checks(&self, release: &Release) -> Option<Vec<&'static str>> {
         let is_root = |(root, _): &&(&str, _)| self.route().starts_with(root) && !self.at_peer_port;
         let (root, all) = PROBES.iter().find(is_root)?;
-        let mut all = all
-            .iter()
-            .copied()
-            .filter(|check| *check != NON_LEARNER || release.has_learner_check());
+        let is_known = |check: &&str| *check != NON_LEARNER || release.has_learner_check();
+        let mut all = all.iter().copied().filter(is_known);
         match &self.route()[root.len()..] {
             "" => Some(all.filter(|check| !self.has(&format!("exclude={check}"))).collect()),
             one => all.find(|check| one.strip_prefix('/') == Some(check)).map(|check| vec![check]),

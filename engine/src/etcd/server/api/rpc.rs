@@ -52,88 +52,66 @@ enum Retry {
 macro_rules! rpcs {
     (@command $verb:literal) => { $verb };
     (@command $verb:literal $command:literal) => { $command };
-    (
-        logged { $(
+    (@field) => { None };
+    (@field $number:literal $field:literal) => { Some(($number, $field)) };
+    ($(
+        $(#[$group_doc:meta])*
+        $group:ident { $(
             $(#[$doc:meta])*
-            $name:ident($request:ident) -> $response:ident,
-                $service:ident $who:ident $(($message:ident))?,
-                $verb:literal $(= $command:literal)? $retry:ident
-                $number:literal $field:literal;
+            $name:ident($request:ident) -> $response:ident, $service:ident $who:ident $(($message:ident))?,
+            $verb:literal $(= $command:literal)? $retry:ident $($number:literal $field:literal)?;
         )* }
-        served { $(
-            $(#[$served_doc:meta])*
-            $served:ident($served_request:ident) -> $served_response:ident,
-                $served_service:ident $served_who:ident $(($served_message:ident))?,
-                $served_verb:literal $(= $served_command:literal)? $served_retry:ident;
-        )* }
-    ) => {
+    )*) => {
         /// One call of etcd's gRPC services.
         #[derive(Clone, PartialEq, Eq, Hash, Debug)]
         pub enum Request {
-            $( $(#[$doc])* $name($request), )*
-            $( $(#[$served_doc])* $served($served_request), )*
+            $($( $(#[$doc])* $name($request), )*)*
         }
 
         /// The response to the [`Request`] of the same name.
         #[derive(Clone, PartialEq, Eq, Hash, Debug)]
         pub enum Response {
-            $( $(#[$doc])* $name($response), )*
-            $( $(#[$served_doc])* $served($served_response), )*
+            $($( $(#[$doc])* $name($response), )*)*
         }
 
         impl Request {
             const fn rpc(&self) -> Rpc {
                 match self {
-                    $( Request::$name(_) => Rpc {
+                    $($( Request::$name(_) => Rpc {
                         name: stringify!($request),
                         service: Service::$service,
                         verb: $verb,
                         command: rpcs!(@command $verb $($command)?),
                         retry: Retry::$retry,
-                        field: Some(($number, $field)),
-                    }, )*
-                    $( Request::$served(_) => Rpc {
-                        name: stringify!($served_request),
-                        service: Service::$served_service,
-                        verb: $served_verb,
-                        command: rpcs!(@command $served_verb $($served_command)?),
-                        retry: Retry::$served_retry,
-                        field: None,
-                    }, )*
+                        field: rpcs!(@field $($number $field)?),
+                    }, )*)*
                 }
             }
 
             /// Returns who may send the request while authentication is on.
             pub(crate) fn who(&self) -> Who<'_> {
                 match self {
-                    $( Request::$name { $(0: $message,)? .. } => Who::$who $(($message))?, )*
-                    $( Request::$served { $(0: $served_message,)? .. } =>
-                        Who::$served_who $(($served_message))?, )*
+                    $($( Request::$name { $(0: $message,)? .. } => Who::$who $(($message))?, )*)*
                 }
             }
 
             /// Returns the request's message.
             pub fn message(&self) -> &dyn Message {
                 match self {
-                    $( Request::$name(message) => message, )*
-                    $( Request::$served(message) => message, )*
+                    $($( Request::$name(message) => message, )*)*
                 }
             }
 
             /// Returns the request's message, so that it can be filled in.
             pub fn message_mut(&mut self) -> &mut dyn Message {
                 match self {
-                    $( Request::$name(message) => message, )*
-                    $( Request::$served(message) => message, )*
+                    $($( Request::$name(message) => message, )*)*
                 }
             }
 
             /// Returns an empty request of every kind.
             pub fn all() -> Vec<Request> {
-                vec![
-                    $( Request::$name($request::default()), )*
-                    $( Request::$served($served_request::default()), )*
-                ]
+                vec![$($( Request::$name($request::default()), )*)*]
             }
 
             /// Reads the request that has this field number in `InternalRaftRequest`. `read` fills in its message.
@@ -142,11 +120,11 @@ macro_rules! rpcs {
                 read: impl FnOnce(&'static str, &mut dyn Message) -> Result<(), WireError>,
             ) -> Result<Option<Request>, WireError> {
                 match number {
-                    $( $number => {
+                    $($($( $number => {
                         let mut message = $request::default();
                         read($field, &mut message)?;
                         Ok(Some(Request::$name(message)))
-                    } )*
+                    } )?)*)*
                     _ => Ok(None),
                 }
             }
@@ -156,32 +134,28 @@ macro_rules! rpcs {
             /// Returns the response header.
             pub fn header(&self) -> &ResponseHeader {
                 match self {
-                    $( Response::$name(message) => &message.header, )*
-                    $( Response::$served(message) => &message.header, )*
+                    $($( Response::$name(message) => &message.header, )*)*
                 }
             }
 
             /// Returns the response header, so that it can be filled in.
             pub fn header_mut(&mut self) -> &mut ResponseHeader {
                 match self {
-                    $( Response::$name(message) => &mut message.header, )*
-                    $( Response::$served(message) => &mut message.header, )*
+                    $($( Response::$name(message) => &mut message.header, )*)*
                 }
             }
 
             /// Returns the name of the message in `rpc.proto`.
             pub fn name(&self) -> &'static str {
                 match self {
-                    $( Response::$name(_) => stringify!($response), )*
-                    $( Response::$served(_) => stringify!($served_response), )*
+                    $($( Response::$name(_) => stringify!($response), )*)*
                 }
             }
 
             /// Returns the response's message.
             pub fn message(&self) -> &dyn Message {
                 match self {
-                    $( Response::$name(message) => message, )*
-                    $( Response::$served(message) => message, )*
+                    $($( Response::$name(message) => message, )*)*
                 }
             }
         }
@@ -190,23 +164,23 @@ macro_rules! rpcs {
             /// Returns `None` for the default value, which is no method.
             fn service(self) -> Option<Service> {
                 match self.0 {
-                    $( stringify!($request) => Some(Service::$service), )*
-                    $( stringify!($served_request) => Some(Service::$served_service), )*
+                    $($( stringify!($request) => Some(Service::$service), )*)*
                     RANGE_STREAM => Some(Service::KV),
                     _ => None,
                 }
             }
         }
 
-        /// A pattern that matches every request that goes through the log.
-        macro_rules! logged { () => { $( Request::$name(_) )|* }; }
-        /// A pattern that matches every request that is answered by the member that receives it.
-        macro_rules! served { () => { $( Request::$served(_) )|* }; }
-        pub(crate) use {logged, served};
+        $(
+            $(#[$group_doc])*
+            macro_rules! $group { () => { $( Request::$name(_) )|* }; }
+            pub(crate) use $group;
+        )*
     };
 }
 
 rpcs! {
+    /// A pattern that matches every request that goes through the log.
     logged {
         /// `KV.Range`. Only goes through the log if the read mode says so.
         Range(RangeRequest) -> RangeResponse, KV Reader(get), "get" Again 3 "range";
@@ -285,6 +259,7 @@ rpcs! {
         AuthRoleRevokePermission(AuthRoleRevokePermissionRequest) -> AuthRoleRevokePermissionResponse,
             Auth RootWhenApplied, "role" = "role revoke-permission" Once 1204 "auth_role_revoke_permission";
     }
+    /// A pattern that matches every request that is answered by the member that receives it.
     served {
         /// `Cluster.MemberAdd`
         MemberAdd(MemberAddRequest) -> MemberAddResponse, Cluster Root, "add" = "member add" Once;

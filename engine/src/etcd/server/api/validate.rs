@@ -142,12 +142,9 @@ struct Changes {
 }
 
 impl Changes {
-    fn deletes(&self, key: &Bytes) -> bool {
-        self.deletes.iter().any(|(from, to)| from <= key && key < to)
-    }
-
     fn put(&mut self, key: &Bytes) -> Result<(), RpcError> {
-        if self.deletes(key) || !self.puts.insert(key.clone()) {
+        let is_deleted = self.deletes.iter().any(|(from, to)| from <= key && key < to);
+        if is_deleted || !self.puts.insert(key.clone()) {
             return Err(RpcError::DuplicateKey);
         }
         Ok(())
@@ -169,12 +166,9 @@ fn changes(ops: &[RequestOp]) -> Result<Changes, RpcError> {
         let RequestOp::Txn(inner) = op else { continue };
         let (then, other) = (changes(&inner.success)?, changes(&inner.failure)?);
         then.puts.iter().try_for_each(|key| all.put(key))?;
-        for key in &other.puts {
-            // only one of the two paths runs
-            if all.deletes(key) || (all.puts.contains(key) && !then.puts.contains(key)) {
-                return Err(RpcError::DuplicateKey);
-            }
-            all.puts.insert(key.clone());
+        // only one of the two paths runs
+        for key in other.puts.iter().filter(|key| !then.puts.contains(*key)) {
+            all.put(key)?;
         }
         all.deletes.extend(then.deletes.into_iter().chain(other.deletes));
     }

@@ -34,7 +34,7 @@ pub(crate) struct Position {
 }
 
 /// The state that results from the applied entries.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, Default, Hash, Debug)]
 pub(crate) struct Applied {
     pub store: Store,
     /// The leases. Their remaining time isn't in the log, because only the leader keeps it.
@@ -66,22 +66,8 @@ pub(crate) struct Applied {
 impl Applied {
     /// Creates the state before any entry is applied.
     pub fn new(store: Store, leases: LessorConfig, quota: Quota) -> Applied {
-        Applied {
-            store,
-            lessor: Lessor::new(leases),
-            cluster: Cluster::default(),
-            v2: None,
-            max_learners: 1,
-            tokens: Tokens::default(),
-            links: Links::default(),
-            quota,
-            index: 0,
-            term: 0,
-            reported: Position::default(),
-            consistent: Position::default(),
-            revisions: SharedVec::new(),
-            first_revision: FIRST_REVISION,
-        }
+        let (lessor, first_revision) = (Lessor::new(leases), FIRST_REVISION);
+        Applied { store, lessor, max_learners: 1, quota, first_revision, ..Applied::default() }
     }
 
     /// Applies the request of the entry at `index`. If this creates a revision, the index is remembered for it.

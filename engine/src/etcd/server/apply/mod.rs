@@ -97,23 +97,8 @@ impl Reasons {
 /// # Errors
 /// The same errors as etcd's.
 pub fn apply(store: &mut Store, request: &Request) -> Result<Response, RpcError> {
-    let (lessor, reasons) = (&mut Lessor::default(), &mut Reasons::new(false));
-    let mut applier = Applier {
-        store,
-        lessor,
-        release: &V3_5_16,
-        keeps_checkpoints: false,
-        clock: Time(0),
-        need_result: true,
-        index: 0,
-        sender: &AuthInfo::default(),
-        tokens: &mut Tokens::default(),
-        links: &mut Links::default(),
-        quota: Quota::default(),
-        gates: Gates::default(),
-        reasons,
-        events: Vec::new(),
-    };
+    let (mut empty, mut reasons) = (applied::Applied::default(), Reasons::new(false));
+    let mut applier = Applier { store, ..empty.applier(&V3_5_16, Time(0), &mut reasons) };
     applier.backend(request).map_err(|failure| match failure {
         Failure::Refused(error) => error,
         Failure::Fatal(fatal) => panic!("{fatal}"),
@@ -226,7 +211,7 @@ impl Applier<'_> {
 pub(super) fn put(txn: &mut WriteTxn<'_>, request: &PutRequest) -> Result<PutResponse, Failure> {
     let mut before = None;
     if request.prev_kv || request.ignore_value || request.ignore_lease {
-        before = one_key(txn, request)?;
+        before = current(txn, KeyRange::One(&request.key))?.pop();
     }
     if (request.ignore_value || request.ignore_lease) && before.is_none() {
         return Err(RpcError::KeyNotFound.into());
@@ -239,10 +224,10 @@ pub(super) fn put(txn: &mut WriteTxn<'_>, request: &PutRequest) -> Result<PutRes
     Ok(PutResponse { header: ResponseHeader::at(revision), prev_kv })
 }
 
-fn one_key(txn: &mut WriteTxn<'_>, request: &PutRequest) -> Result<Option<KeyValue>, Failure> {
+/// Reads keys as they are at this point of a transaction.
+fn current(txn: &mut WriteTxn<'_>, range: KeyRange<'_>) -> Result<Vec<KeyValue>, Failure> {
     let (read, trace) = txn.read_traced();
-    let range = KeyRange::One(&request.key);
-    Ok(read.range(range, RangeOptions::default(), trace)?.kvs.pop())
+    Ok(read.range(range, RangeOptions::default(), trace)?.kvs)
 }
 
 /// Deletes keys within a transaction.
@@ -251,11 +236,7 @@ pub(super) fn delete_range(
     request: &DeleteRangeRequest,
 ) -> Result<DeleteRangeResponse, Failure> {
     let range = KeyRange::new(&request.key, &request.range_end);
-    let mut prev_kvs = Vec::new();
-    if request.prev_kv {
-        let (read, trace) = txn.read_traced();
-        prev_kvs = read.range(range, RangeOptions::default(), trace)?.kvs;
-    }
+    let prev_kvs = if request.prev_kv { current(txn, range)? } else { Vec::new() };
     let (deleted, revision) = txn.delete_range(range);
     Ok(DeleteRangeResponse { header: ResponseHeader::at(revision), deleted, prev_kvs })
 }

@@ -245,9 +245,9 @@ struct TxnPath {
 impl Applier<'_> {
     /// Applies a transaction.
     pub(crate) fn txn(&mut self, request: &TxnRequest) -> Result<TxnResponse, Failure> {
-        let read = self.store.read();
-        let way = decide(read, request, &mut self.reasons.decisions)?;
-        self.check(request, &way)?;
+        let (read, mut ops) = (self.store.read(), Vec::new());
+        let way = decide(read, request, &mut ops, &mut self.reasons.decisions)?;
+        self.check(&ops)?;
         if request.is_read_only() {
             let mut response = TxnResponse { succeeded: way.succeeded, ..Default::default() };
             for op in request.way(way.succeeded) {
@@ -266,9 +266,7 @@ impl Applier<'_> {
     }
 
     /// Checks that every operation on the path can succeed (etcd `checkRequests`).
-    fn check(&self, request: &TxnRequest, way: &TxnPath) -> Result<(), Failure> {
-        let mut ops = Vec::new();
-        on_the_way(request, way, &mut ops);
+    fn check(&self, ops: &[&RequestOp]) -> Result<(), Failure> {
         let mut reads = Ok(());
         for op in ops {
             if let RequestOp::Put(put) = op
@@ -303,23 +301,11 @@ impl Applier<'_> {
     }
 }
 
-/// Collects the operations on the chosen path, with those of nested transactions in their places.
-fn on_the_way<'a>(request: &'a TxnRequest, way: &TxnPath, ops: &mut Vec<&'a RequestOp>) {
-    let mut nested = way.nested.iter();
-    for op in request.way(way.succeeded) {
-        if let RequestOp::Txn(inner) = op
-            && let Some(way) = nested.next()
-        {
-            on_the_way(inner, way, ops);
-        } else {
-            ops.push(op);
-        }
-    }
-}
-
-fn decide(
+/// Chooses the path. Adds its operations to `ops`, with those of nested transactions in their places.
+fn decide<'a>(
     read: ReadTxn<'_>,
-    request: &TxnRequest,
+    request: &'a TxnRequest,
+    ops: &mut Vec<&'a RequestOp>,
     decisions: &mut Sink<trace::Apply>,
 ) -> Result<TxnPath, Failure> {
     let mut failed = None;
@@ -335,7 +321,9 @@ fn decide(
     let mut nested = Vec::new();
     for op in request.way(succeeded) {
         if let RequestOp::Txn(inner) = op {
-            nested.push(decide(read, inner, decisions)?);
+            nested.push(decide(read, inner, ops, decisions)?);
+        } else {
+            ops.push(op);
         }
     }
     Ok(TxnPath { succeeded, nested })
@@ -434,18 +422,16 @@ impl fmt::Display for Compare {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (sign, target) = self.words();
         let operand = match &self.operand {
-            None => String::from("0"),
-            Some(Operand::Value(value)) => {
-                return write!(f, "{target}({}) {sign} {}", quote::go(&self.key), quote::go(value));
-            }
+            None => quote::go(b"0"),
+            Some(Operand::Value(value)) => quote::go(value),
             Some(
                 Operand::Version(n)
                 | Operand::CreateRevision(n)
                 | Operand::ModRevision(n)
                 | Operand::Lease(n),
-            ) => n.to_string(),
+            ) => format!("\"{n}\""),
         };
-        write!(f, "{target}({}) {sign} \"{operand}\"", quote::go(&self.key))
+        write!(f, "{target}({}) {sign} {operand}", quote::go(&self.key))
     }
 }
 same_in_every_language!(Compare);

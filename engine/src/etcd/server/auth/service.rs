@@ -2,7 +2,7 @@
 
 use super::{AuthInfo, AuthStore, Token, Tokens};
 use crate::{
-    base::{Index, Rng, encoding::base64, hash::bcrypt},
+    base::{Index, Rng, encoding::base64, hash::bcrypt, quote::lossy},
     etcd::server::{
         Applied, AuthenticateRequest, Cx, Failure, GiveUp, Proposer, ReplyTo, Request, RpcError,
         Waiter, trace,
@@ -126,14 +126,10 @@ impl Proposer<'_> {
             });
             return Err(error.into());
         }
-        let (name, simple_token) =
-            (login.name.clone(), random_letters(cx).map(char::from).iter().collect());
+        let simple_token = lossy(&random_letters(cx));
         let checked = Box::new((store.revision(), login.clone()));
-        let request = Request::Authenticate(AuthenticateRequest {
-            name,
-            password: String::new(),
-            simple_token,
-        });
+        let (name, password) = (login.name.clone(), String::new());
+        let request = Request::Authenticate(AuthenticateRequest { name, password, simple_token });
         let request_id = self.propose(cx, to, &request)?;
         self.proposals.remember_login(request_id, checked);
         Ok(())

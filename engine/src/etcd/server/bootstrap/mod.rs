@@ -172,9 +172,7 @@ impl EtcdServer {
         (server.applied.index, server.applied.term) = (start.index, start.term);
         server.snapshots.last = start.index;
         server.snapshots.files = loaded.files;
-        for (index, db) in loaded.received {
-            server.snapshots.transfers.found(index, db);
-        }
+        server.snapshots.transfers.found(loaded.received);
         let mut reasons = Sink::new(out.traces.on);
         server.applied.restore_store((loaded.backend, release), now.1, &mut reasons)?;
         server.commits.committed = server.applied.consistent.index;

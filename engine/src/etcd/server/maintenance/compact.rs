@@ -5,7 +5,7 @@ use crate::{
     base::Time,
     etcd::{
         mvcc::{Batch, compaction::BATCH_LIMIT},
-        server::{Cx, Failpoint, Reasons, ReplyTo, Response, RpcError, Storage, Timer, TimerToken},
+        server::{Cx, Failpoint, ReplyTo, Response, RpcError, Storage, Timer, TimerToken},
     },
 };
 
@@ -46,10 +46,8 @@ impl Storage<'_> {
             return;
         }
         loop {
-            let mut reasons = Reasons::new(cx.out.traces.on);
-            let batch = self.applied.store.compact_batch(BATCH_LIMIT, cx.now, &mut reasons.store);
-            reasons.give(&mut cx.out.traces);
-            match batch {
+            let store = &mut self.applied.store;
+            match cx.out.traces.lend(|reasons| store.compact_batch(BATCH_LIMIT, cx.now, reasons)) {
                 Batch::Idle => return,
                 Batch::More => {
                     cx.reach(Failpoint::CompactBeforeCommitBatch);

@@ -52,14 +52,15 @@ pub(crate) fn status(cx: &Cx<'_>, applied: &Applied, node: &RawNode) -> Response
 pub(crate) fn hash(applied: &Applied) -> Response {
     let (backend, mut buckets) = (applied.store.backend(), Bucket::ALL);
     order::sort_by_key(&mut buckets, |bucket| bucket.name());
-    let hash = buckets.into_iter().fold(0, |hash, bucket| {
-        let rows = backend.rows(bucket).filter(|(key, _)| {
-            bucket != Bucket::Meta || ![&b"consistent_index"[..], b"term"].contains(&&***key)
-        });
-        rows.fold(crc32c(hash, bucket.name().as_bytes()), |hash, (key, row)| {
-            crc32c(crc32c(hash, key), row)
-        })
-    });
+    let mut hash = 0;
+    for bucket in buckets {
+        hash = crc32c(hash, bucket.name().as_bytes());
+        for (key, row) in backend.rows(bucket) {
+            if bucket != Bucket::Meta || !matches!(&**key, b"consistent_index" | b"term") {
+                hash = crc32c(crc32c(hash, key), row);
+            }
+        }
+    }
     Response::Hash(HashResponse { header: applied.header(), hash })
 }
 

@@ -98,32 +98,22 @@ impl Cluster {
 
     /// Checks that a change still makes sense (etcd `ValidateConfigurationChange`).
     pub fn validate(&self, change: &MemberChange, max_learners: u64) -> Result<(), RpcError> {
+        use MemberChange::{Added, Promoted, Removed, Updated};
         let id = change.member();
         if self.removed.contains(&id) {
             return Err(RpcError::MemberNotFound);
         }
-        let known = self.members.get(&id);
+        let is_known = self.members.contains_key(&id);
         let is_full = || self.learners().len() as u64 >= max_learners;
         match change {
-            MemberChange::Promoted(_) => match known {
-                None => Err(RpcError::MemberNotFound),
-                Some(member) if !member.is_learner => Err(RpcError::MemberNotLearner),
-                Some(_) => Ok(()),
-            },
-            MemberChange::Added(_) if known.is_some() => Err(RpcError::MemberExist),
-            MemberChange::Added(member) if self.has_peer_url(&member.peer_urls) => {
+            Added(_) if is_known => Err(RpcError::MemberExist),
+            Promoted(_) | Removed(_) | Updated(_) if !is_known => Err(RpcError::MemberNotFound),
+            Promoted(_) if !self.is_learner(id) => Err(RpcError::MemberNotLearner),
+            Added(member) | Updated(member) if self.others_have_peer_url(member) => {
                 Err(RpcError::PeerUrlExist)
             }
-            MemberChange::Added(member) if member.is_learner && is_full() => {
-                Err(RpcError::TooManyLearners)
-            }
-            MemberChange::Removed(_) | MemberChange::Updated(_) if known.is_none() => {
-                Err(RpcError::MemberNotFound)
-            }
-            MemberChange::Updated(member) if self.others_have_peer_url(member) => {
-                Err(RpcError::PeerUrlExist)
-            }
-            MemberChange::Added(_) | MemberChange::Removed(_) | MemberChange::Updated(_) => Ok(()),
+            Added(member) if member.is_learner && is_full() => Err(RpcError::TooManyLearners),
+            Added(_) | Promoted(_) | Removed(_) | Updated(_) => Ok(()),
         }
     }
 

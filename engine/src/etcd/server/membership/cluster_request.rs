@@ -12,6 +12,7 @@ use crate::{
             message::{self, Message, messages},
             wire::{self, Fields, Value, WireError},
         },
+        quote::lossy,
     },
     etcd::server::{Member, api::codec::RequestHeader},
 };
@@ -122,12 +123,9 @@ impl ClusterRequest {
         for (number, text) in [(METHOD, method), (PATH, &path), (VALUE, &value)] {
             wire::put_bytes(&mut out, number, text.as_bytes());
         }
-        for (number, empty) in REST {
-            match empty {
-                Empty::Zero => wire::put_uint(&mut out, number, 0),
-                Empty::Text => wire::put_bytes(&mut out, number, b""),
-            }
-        }
+        wire::put_uint(&mut out, DIR, 0);
+        wire::put_bytes(&mut out, PREV_VALUE, b"");
+        REST.into_iter().for_each(|number| wire::put_uint(&mut out, number, 0));
         Bytes::from(out)
     }
 
@@ -147,10 +145,9 @@ impl ClusterRequest {
                 _ => {}
             }
         }
-        let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
         let change = ClusterChange::parse(path, value).filter(|_| method == PUT.as_bytes());
         let change =
-            change.unwrap_or(ClusterChange::Other { method: text(method), path: text(path) });
+            change.unwrap_or(ClusterChange::Other { method: lossy(method), path: lossy(path) });
         Ok((!method.is_empty()).then_some(ClusterRequest { id, change, is_v2: true }))
     }
 
@@ -240,26 +237,10 @@ const METHOD: u32 = 2;
 const PATH: u32 = 3;
 const VALUE: u32 = 4;
 /// The fields that have no meaning here. Go writes them anyway.
-const REST: [(u32, Empty); 11] = [
-    (5, Empty::Zero),  // Dir
-    (6, Empty::Text),  // PrevValue
-    (7, Empty::Zero),  // PrevIndex
-    (9, Empty::Zero),  // Expiration
-    (10, Empty::Zero), // Wait
-    (11, Empty::Zero), // Since
-    (12, Empty::Zero), // Recursive
-    (13, Empty::Zero), // Sorted
-    (14, Empty::Zero), // Quorum
-    (15, Empty::Zero), // Time
-    (16, Empty::Zero), // Stream
-];
-
-/// How a field without a value is encoded.
-#[derive(Clone, Copy)]
-enum Empty {
-    Zero,
-    Text,
-}
+const DIR: u32 = 5;
+const PREV_VALUE: u32 = 6;
+/// `PrevIndex`, `Expiration`, `Wait`, `Since`, `Recursive`, `Sorted`, `Quorum`, `Time` and `Stream`.
+const REST: [u32; 9] = [7, 9, 10, 11, 12, 13, 14, 15, 16];
 
 #[cfg(test)]
 mod tests {

@@ -41,14 +41,8 @@ impl Member {
 
     /// Creates a member of a new cluster. It counts as started.
     pub fn initial(machine: MachineId) -> Member {
-        let peer_urls = vec![peer_url(machine)];
-        Member {
-            id: id_of(&peer_urls, TOKEN, None),
-            name: machine.to_string(),
-            peer_urls,
-            client_urls: vec![client_url(machine)],
-            is_learner: false,
-        }
+        let member = Member::founding(&machine.to_string(), vec![peer_url(machine)], TOKEN);
+        Member { client_urls: vec![client_url(machine)], ..member }
     }
 
     /// Creates a member that `--initial-cluster` names, in a cluster with this `--initial-cluster-token`.

@@ -59,15 +59,6 @@ impl Membership {
         (self.connections, self.refused) = (since, refused);
     }
 
-    /// Records that this process has applied the entry with its own name and addresses.
-    pub fn published(&mut self) {
-        self.is_published = true;
-    }
-
-    pub fn is_published(&self) -> bool {
-        self.is_published
-    }
-
     /// Returns true if this member was removed long enough ago to stop.
     pub fn must_stop(&self, now: Time) -> bool {
         self.removed_at.is_some_and(|at| now.since(at) >= STOP_DELAY)
@@ -128,11 +119,8 @@ impl Membership {
             enough(cx, action.clone(), new.id, cluster.ready_to_add())?;
         }
         let voters = cluster.voting_members().count() as u64;
-        let needed = if cx.release.adds_with_a_majority() {
-            voters.min(voters.div_ceil(2) + 1)
-        } else {
-            voters
-        };
+        let majority = voters.min(voters.div_ceil(2) + 1);
+        let needed = if cx.release.adds_with_a_majority() { majority } else { voters };
         self.healthy(cx, cluster, (action, new.id), needed)?;
         Ok(new.conf_change(match is_learner {
             true => ConfChangeType::AddLearnerNode,
@@ -150,7 +138,7 @@ impl Membership {
         if !cluster.is_learner(member) {
             enough(cx, MemberRequest::Remove, member, cluster.ready_to_remove(member))?;
             // An unreachable member isn't part of the active quorum, so removing it is safe.
-            if member == cx.id || self.connections.contains_key(&member) {
+            if member == cx.id || self.has_connection(member) {
                 let voters = cluster.voting_members().count() as u64;
                 // The quorum of the members that stay, plus the member that leaves.
                 let needed = 1 + voters.saturating_sub(1) / 2 + 1;

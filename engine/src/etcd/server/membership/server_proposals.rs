@@ -241,7 +241,7 @@ impl Proposer<'_> {
 impl EtcdServer {
     /// Returns true if this process serves clients.
     pub fn is_ready(&self) -> bool {
-        self.membership.is_published()
+        self.membership.is_published
     }
 
     /// Returns the server's own proposals, by request ID.
@@ -305,7 +305,7 @@ impl EtcdServer {
 
     /// Starts to serve clients, beginning with the requests that arrived early.
     fn serve(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
-        self.membership.published();
+        self.membership.is_published = true;
         let early = std::mem::take(&mut self.own.early);
         cx.trace(|| trace::Publish::ReadyToServe { waiting: early.len() as u64 });
         for (waiter, request) in early {

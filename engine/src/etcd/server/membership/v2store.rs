@@ -16,33 +16,19 @@ pub(crate) fn save<'a>(
     version: Option<ClusterVersion>,
     index: u64,
 ) -> String {
-    let dir = |path: &str, children: &[(String, String)]| node(path, None, children, index);
+    let dir = |path: &str, children: &[Node]| node(path, None, children, index);
+    let leaf = |path: &str, value: &str| node(path, Some(value), &[], index);
     let members = members.map(|member| {
         let path = format!("/0/members/{:x}", member.id);
-        let attribute = |name: &str, json: String| {
-            let path = format!("{path}/{name}");
-            (name.to_string(), node(&path, Some(&json), &[], index))
-        };
-        let attributes = attribute("attributes", member.attributes_json());
-        let raft_attributes = attribute("raftAttributes", member.raft_attributes_json());
-        (format!("{:x}", member.id), dir(&path, &[attributes, raft_attributes]))
+        let own = leaf(&format!("{path}/attributes"), &member.attributes_json());
+        let raft = leaf(&format!("{path}/raftAttributes"), &member.raft_attributes_json());
+        dir(&path, &[own, raft])
     });
-    let removed = removed.iter().map(|id| {
-        let path = format!("/0/removed_members/{id:x}");
-        (format!("{id:x}"), node(&path, Some(""), &[], index))
-    });
-    let members: Vec<_> = members.collect();
-    let removed: Vec<_> = removed.collect();
-    let mut cluster = vec![
-        ("members".to_string(), dir("/0/members", &members)),
-        ("removed_members".to_string(), dir("/0/removed_members", &removed)),
-    ];
-    if let Some(version) = version {
-        let leaf = node("/0/version", Some(&version.semver()), &[], index);
-        cluster.push(("version".to_string(), leaf));
-    }
-    let keys = ("1".to_string(), dir("/1", &[]));
-    let root = dir("/", &[("0".to_string(), dir("/0", &cluster)), keys]);
+    let removed = removed.iter().map(|id| leaf(&format!("/0/removed_members/{id:x}"), ""));
+    let (members, removed): (Vec<_>, Vec<_>) = (members.collect(), removed.collect());
+    let mut cluster = vec![dir("/0/members", &members), dir("/0/removed_members", &removed)];
+    cluster.extend(version.map(|version| leaf("/0/version", &version.semver())));
+    let (_, root) = dir("/", &[dir("/0", &cluster), dir("/1", &[])]);
     let mut store = Object::default();
     store.raw("Root", &root);
     store.raw("CurrentIndex", &index.to_string());
@@ -62,36 +48,36 @@ pub(crate) struct Loaded {
 /// Reads such a JSON text. Returns `None` if it's something else.
 pub(crate) fn load(text: &[u8]) -> Option<Loaded> {
     let json = Json::parse(text).ok()?;
-    let child = |node: &Json, name: &str| node.get("Children")?.get(name).cloned();
-    let ids = |node: Option<Json>| -> Vec<(NodeId, Json)> {
-        let Some(Json::Object(children)) = node.and_then(|node| node.get("Children").cloned())
-        else {
-            return Vec::new();
-        };
-        let id = |name: &str| NodeId::from_str_radix(name, 16).ok();
-        children.into_iter().filter_map(|(name, node)| Some((id(&name)?, node))).collect()
-    };
     let cluster = child(json.get("Root")?, "0")?;
-    let members = ids(child(&cluster, "members")).into_iter().map(|(id, node)| {
-        let leaf = |name: &str| -> Option<Json> {
-            Json::parse(child(&node, name)?.get("Value")?.text()?.as_bytes()).ok()
-        };
+    let members = by_id(child(cluster, "members")).map(|(id, node)| {
+        let leaf = |name| Json::parse(child(node, name)?.get("Value")?.text()?.as_bytes()).ok();
         let part = |name| leaf(name).map(|json| Member::from_value(&json).0).unwrap_or_default();
         let (Member { peer_urls, is_learner, .. }, own) =
             (part("raftAttributes"), part("attributes"));
         Member { id, peer_urls, is_learner, ..own }
     });
-    let removed = ids(child(&cluster, "removed_members")).into_iter().map(|(id, _)| id);
-    let version = child(&cluster, "version");
+    let removed = by_id(child(cluster, "removed_members")).map(|(id, _)| id);
+    let version = child(cluster, "version");
     let version = version.and_then(|node| ClusterVersion::from_semver(node.get("Value")?.text()?));
     Some(Loaded { members: members.collect(), removed: removed.collect(), version })
 }
 
+fn child<'a>(node: &'a Json, name: &str) -> Option<&'a Json> {
+    node.get("Children")?.get(name)
+}
+
+fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
+    pick!(node.get("Children"), Some(Json::Object(all)) => all).into_iter().flatten()
+}
+
+/// Returns the children whose names are member IDs.
+fn by_id(node: Option<&Json>) -> impl Iterator<Item = (NodeId, &Json)> {
+    let all = node.into_iter().flat_map(children);
+    all.filter_map(|(name, node)| Some((NodeId::from_str_radix(name, 16).ok()?, node)))
+}
+
 /// Returns true if the store has keys or users of etcd 2, and not only members (`IsMetaStoreOnly`).
 pub(crate) fn has_keys(text: &[u8]) -> bool {
-    fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
-        pick!(node.get("Children"), Some(Json::Object(all)) => all).into_iter().flatten()
-    }
     let has_content = |(name, node): (&String, &Json)| match name.as_str() {
         "0" => false,
         // the folders for users and roles stay after the last one is deleted
@@ -119,8 +105,11 @@ pub fn with_version(
 
 const VALUE: &str = "\"Value\":\"";
 
+/// The last part of a node's path, and the node's JSON.
+type Node = (String, String);
+
 /// Returns one node of the tree, with either a value or children.
-fn node(path: &str, value: Option<&str>, children: &[(String, String)], index: u64) -> String {
+fn node(path: &str, value: Option<&str>, children: &[Node], index: u64) -> Node {
     let mut object = Object::default();
     object.raw("Path", &quote(path));
     object.raw("CreatedIndex", &index.to_string());
@@ -130,7 +119,7 @@ fn node(path: &str, value: Option<&str>, children: &[(String, String)], index: u
     let mut under = Object::default();
     children.iter().for_each(|(name, json)| under.raw(name, json));
     object.raw("Children", &value.map_or_else(|| under.finish(), |_| "null".into()));
-    object.finish()
+    (path.rsplit('/').next().unwrap_or_default().into(), object.finish())
 }
 
 #[cfg(test)]

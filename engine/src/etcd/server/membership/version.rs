@@ -240,24 +240,21 @@ impl Proposer<'_> {
             (Some(_), _, running) => running.map(|_| RpcError::DowngradeInProcess),
         };
         let is_check = request.action == DowngradeRequest::VALIDATE;
-        let Some(error) = refusal else {
-            if is_check {
-                answer_downgrade(cx, self.applied, to);
-                return Ok(());
+        if let Some(error) = refusal {
+            if !is_check {
+                cx.trace(|| trace::Version::DowngradeRefused { error: error.clone() });
             }
+            // since 3.6 a cancellation that fails is only logged
+            if target.is_some() || !cx.release.leads_downgrades() {
+                return Err(error.into());
+            }
+        } else if !is_check {
             let (request_id, change) = (cx.next_id(), ClusterChange::Downgrade(target));
             let data = ClusterRequest { id: request_id, change, is_v2: false }.encode();
             let proposed = trace::Propose::Proposed { request_id, bytes: data.len() as u64 };
             let entry = Parked { request_id, entry_type: EntryType::Normal, data };
             return self.submit(cx, to, entry, proposed.into());
-        };
-        if !is_check {
-            cx.trace(|| trace::Version::DowngradeRefused { error: error.clone() });
         }
-        if target.is_some() || !cx.release.leads_downgrades() {
-            return Err(error.into());
-        }
-        // since 3.6 a cancellation that fails is only logged
         answer_downgrade(cx, self.applied, to);
         Ok(())
     }

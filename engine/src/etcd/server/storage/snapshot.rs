@@ -17,7 +17,7 @@ use super::snapshot_transfer::Transfers;
 use crate::{
     base::{Bytes, DiskOp, Index},
     etcd::{
-        raft::{ConfState, Snapshot, StorageError},
+        raft::{ConfState, Snapshot, SnapshotMetadata, StorageError},
         server::{Cx, Failpoint, Fatal, Storage, Write, trace},
         snap, wal,
     },
@@ -182,12 +182,8 @@ impl Storage<'_> {
 
 /// Returns the record of a snapshot for the write-ahead log.
 pub(crate) fn record_of(snapshot: &Snapshot) -> wal::Snapshot {
-    let metadata = &snapshot.metadata;
-    wal::Snapshot {
-        index: metadata.index,
-        term: metadata.term,
-        conf_state: Some(metadata.conf_state.clone()),
-    }
+    let SnapshotMetadata { conf_state, index, term } = snapshot.metadata.clone();
+    wal::Snapshot { index, term, conf_state: Some(conf_state) }
 }
 
 /// Writes a file with this content and replaces any existing one.

@@ -97,14 +97,14 @@ pub(crate) fn load(
         .collect();
     let backend = match &newest.snapshot {
         None => present(files)?.unwrap_or_else(|| new_database(ops)),
-        Some(snapshot) => recover(files, snapshot, &mut received, ops)?,
+        Some(snapshot) => {
+            let backend = recover(files, snapshot, &mut received, ops)?;
+            let SnapshotMetadata { index, term, .. } = snapshot.metadata;
+            let (consistent, sizes) = (schema::consistent_index(&backend).0, backend.sizes());
+            out.trace(|| trace::Snapshot::SnapshotLoaded { index, term, consistent, sizes });
+            backend
+        }
     };
-    if let Some(Snapshot { metadata, .. }) = &newest.snapshot {
-        let ((consistent, _), index, term) =
-            (schema::consistent_index(&backend), metadata.index, metadata.term);
-        let sizes = backend.sizes();
-        out.trace(|| trace::Snapshot::SnapshotLoaded { index, term, consistent, sizes });
-    }
     let storage = rows::storage_version(&backend);
     if release.has_storage_version() && storage > release.cluster_version {
         return Err(Refusal::StorageIsNewer { storage }.by(release));

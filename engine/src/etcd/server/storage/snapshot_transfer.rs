@@ -92,9 +92,9 @@ impl Transfers {
         older.into_keys().map(snap::db_name).collect()
     }
 
-    /// Adds a database that an earlier process of this member received.
-    pub(crate) fn found(&mut self, index: Index, db: Bytes) {
-        self.received.insert(index, db);
+    /// Takes over the databases that an earlier process of this member received.
+    pub(crate) fn found(&mut self, received: SmallMap<Index, Bytes>) {
+        self.received = received;
     }
 
     /// Takes `MsgSnap` out of raft's messages, because snapshots are sent separately.

@@ -95,6 +95,11 @@ pub fn quote_all(texts: &[String]) -> String {
 pub struct Object(Vec<String>);
 
 impl Object {
+    /// Adds fields whose values are texts, even empty ones.
+    pub(crate) fn quoted(&mut self, fields: &[(&str, &str)]) {
+        fields.iter().for_each(|(name, text)| self.raw(name, &quote(text)));
+    }
+
     /// Adds a field, whatever its value is. The value is already JSON.
     pub fn raw(&mut self, name: &str, json: &str) {
         self.0.push(format!("\"{name}\":{json}"));

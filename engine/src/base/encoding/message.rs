@@ -267,27 +267,36 @@ pub fn decode<M: Message + Default>(bytes: &[u8]) -> Result<M, WireError> {
 
 /// Returns the JSON that Go's `encoding/json` makes of a message.
 pub fn json(message: &dyn Message) -> String {
+    let object = json_object(message, |_, item| json_value(item)).finish();
+    match message.union() {
+        Some(name) => format!("{{\"{name}\":{object}}}"),
+        None => object,
+    }
+}
+
+/// Returns the fields of a message as an object. `write` turns each value into JSON.
+pub(crate) fn json_object(message: &dyn Message, write: fn(&Field, Item) -> String) -> Object {
     let mut object = Object::default();
     message.each_field(&mut |field| {
         let mut items = Vec::new();
-        each_item(message, &field, &mut |item| {
-            items.push(match item {
-                Item::Unsigned(n) => n.to_string(),
-                Item::Signed(n) => n.to_string(),
-                Item::Flag(is) => is.to_string(),
-                Item::Bytes(bytes) => format!("\"{}\"", base64::STANDARD.encode(bytes)),
-                Item::Text(text) => quote(text),
-                Item::Message(inner) => json(inner),
-            });
-        });
+        each_item(message, &field, &mut |item| items.push(write(&field, item)));
         match field.value.is_list() {
             true => object.list(field.name, &items),
             false => items.iter().for_each(|item| object.raw(field.name, item)),
         }
     });
-    match message.union() {
-        Some(name) => format!("{{\"{name}\":{}}}", object.finish()),
-        None => object.finish(),
+    object
+}
+
+/// Returns one value as Go's `encoding/json` writes it.
+pub(crate) fn json_value(item: Item<'_>) -> String {
+    match item {
+        Item::Unsigned(n) => n.to_string(),
+        Item::Signed(n) => n.to_string(),
+        Item::Flag(is) => is.to_string(),
+        Item::Bytes(bytes) => format!("\"{}\"", base64::STANDARD.encode(bytes)),
+        Item::Text(text) => quote(text),
+        Item::Message(inner) => json(inner),
     }
 }
 

@@ -59,10 +59,8 @@ pub(crate) fn line(
 ) -> String {
     let release = session.call().show.release;
     let mut object = Object::default();
-    object.raw("level", "\"warn\"");
-    object.raw("ts", &quote(&timestamp(now)));
     let logger = if session.is_health() { "client" } else { "etcd-client" };
-    object.raw("logger", &quote(logger));
+    object.quoted(&[("level", "warn"), ("ts", &timestamp(now)), ("logger", logger)]);
     let line = if release.logs_method() {
         68
     } else if release.logs_peer() {
@@ -105,13 +103,12 @@ pub(super) fn download(
     let is_new = release.prints_storage_version();
     let line =
         |level: &str, (file, lines): (&str, [u16; 2]), message: &str, fields: &[(&str, &str)]| {
-            let (time, caller) = (timestamp(now), format!("{file}:{}", lines[usize::from(is_new)]));
-            let logger = caller.starts_with("v3").then_some(("logger", "client"));
-            let head = [("level", level), ("ts", &time)].into_iter().chain(logger);
-            let all =
-                head.chain([("caller", &*caller), ("msg", message)]).chain(fields.iter().copied());
+            let caller = format!("{file}:{}", lines[usize::from(is_new)]);
             let mut object = Object::default();
-            all.for_each(|(name, value)| object.raw(name, &quote(value)));
+            object.quoted(&[("level", level), ("ts", &timestamp(now))]);
+            object.text("logger", if caller.starts_with("v3") { "client" } else { "" });
+            object.quoted(&[("caller", &caller), ("msg", message)]);
+            object.quoted(fields);
             object.finish() + "\n"
         };
     let (snapshot, client) = ("snapshot/v3_snapshot.go", &*source(release, "maintenance.go"));
@@ -126,15 +123,11 @@ pub(super) fn download(
             let size = humanize_bytes(saved.blob.len() as i64);
             let took = if is_new { "0s" } else { "now" };
             let fields = [at, ("size", &size), ("took", took), ("etcd-version", &saved.version)];
+            let fields = if is_new { &fields[..] } else { &fields[..3] };
             created
                 + &fetching
                 + &line("info", (client, [220, 302]), "completed snapshot read; closing", &[])
-                + &line(
-                    "info",
-                    (snapshot, [88, 111]),
-                    "fetched snapshot",
-                    &fields[..3 + usize::from(is_new)],
-                )
+                + &line("info", (snapshot, [88, 111]), "fetched snapshot", fields)
                 + &line("info", (snapshot, [97, 121]), "saved", &[("path", path)])
         }
         Err(error) => {

@@ -9,7 +9,7 @@
 //! One exchange stands for the handshakes of TCP and HTTP/2. Left out: resolving names, and TLS except for its failures. `keepalive` handles connections
 //! that fall silent.
 
-use super::{Client, ClientError, Cx, Timer, trace};
+use super::{Client, ClientError, Cx, Outstanding, Timer, trace};
 use crate::{
     base::{ClientId, MachineId, NOWHERE, RequestId, Rng, Time},
     etcd::{etcdctl::Via, transport::Body},
@@ -93,11 +93,6 @@ impl Channel {
         let failed =
             |c: &Connection| c.failures > 0 || c.state == ConnectionState::TransientFailure;
         self.connections.iter().all(failed)
-    }
-
-    /// How many endpoints there are.
-    pub(crate) fn len(&self) -> usize {
-        self.connections.len()
     }
 
     /// Picks the endpoint for the next attempt; `None` while no endpoint is ready.
@@ -217,11 +212,8 @@ impl Client {
         (_, command, via): ChannelId,
         member: MachineId,
     ) -> Vec<RequestId> {
-        let over = self
-            .requests
-            .values()
-            .filter(|it| it.member == member && it.command == Some((command, via)));
-        over.map(|waiting| waiting.id).collect()
+        let is_it = |it: &&Outstanding| it.member == member && it.command == Some((command, via));
+        self.requests.values().filter(is_it).map(|waiting| waiting.id).collect()
     }
 
     /// Sends the requests that were waiting for an endpoint.

@@ -4,7 +4,7 @@
 //! after `Unavailable`. A write may be sent again only if it was never delivered, or if the member's own deadline ended before it
 //! began the write (`client/v3/retry.go`, `isSafeRetryImmutableRPC`, `isSafeRetryMutableRPC`).
 
-use super::{Slot, Timer, channel::Channel, command::Running, relay::Origin, stream::Stream};
+use super::{Slot, Timer, command::Running, relay::Origin, stream::Stream};
 use crate::{
     base::{Bytes, ClientId, MachineId, NOWHERE, RequestId, SmallMap, Time},
     etcd::{
@@ -253,13 +253,9 @@ impl Client {
 
     /// How many endpoints there are for requests of this command.
     fn endpoints(&self, command: Option<(RequestId, Via)>) -> usize {
-        match command {
-            None => self.standing.endpoints.len(),
-            Some((command, via)) => {
-                let running = self.commands.get(&command);
-                running.and_then(|running| running.channels.get(&via)).map_or(0, Channel::len)
-            }
-        }
+        let Some((command, via)) = command else { return self.standing.endpoints.len() };
+        let channel = self.commands.get(&command).and_then(|running| running.channels.get(&via));
+        channel.map_or(0, |channel| channel.connections().len())
     }
 
     /// Handles an answer.
@@ -267,10 +263,9 @@ impl Client {
         let renews = result.as_ref().is_err_and(|error| self.drop_token(id, Some(error)));
         let Some(waiting) = self.requests.get(&id) else { return Next::Ignore };
         let endpoints = self.endpoints(waiting.command);
-        let call = waiting.command.and_then(|(command, _)| self.commands.get(&command)?.call());
         match result {
             // curl doesn't try again, and a real program decides that for itself
-            result if waiting.is_relayed() || call.is_some_and(|call| call.http.is_some()) => {
+            result if waiting.is_relayed() || self.is_curl(waiting.command) => {
                 self.finish(id, result.map_err(ClientError::Rpc))
             }
             Ok(Response::Authenticate(answer)) if waiting.command.is_none() => {

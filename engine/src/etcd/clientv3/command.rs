@@ -42,12 +42,17 @@ pub(crate) enum Work {
     Program(Box<Going>),
 }
 
-/// Returns a snapshot or the member's refusal, or `None` if no member has answered.
-fn downloaded(outcome: &Outcome) -> Option<Result<&SnapshotResponse, &RpcError>> {
+/// Returns the member's response or its refusal, or `None` if no member has answered.
+fn members_answer(outcome: &Outcome) -> Option<Result<&Response, &RpcError>> {
     match outcome {
-        Ok(response) => pick!(response, Response::Snapshot(saved) => Ok(saved)),
+        Ok(response) => Some(Ok(response)),
         Err(error) => pick!(error, ClientError::Rpc(error) => Err(error)),
     }
+}
+
+/// Does the same for a snapshot.
+fn downloaded(outcome: &Outcome) -> Option<Result<&SnapshotResponse, &RpcError>> {
+    members_answer(outcome)?.map(|it| pick!(it, Response::Snapshot(saved) => saved)).transpose()
 }
 
 impl Client {
@@ -93,6 +98,12 @@ impl Client {
             Running { work, since, channels: SmallMap::new(), login: Login::Done(None) };
         running.login = Login::new(running.call().and_then(|call| call.credentials.as_ref()));
         self.commands.insert(command, running);
+    }
+
+    /// Returns true for a request of curl. The gateway ends its stream after the first answer.
+    pub(super) fn is_curl(&self, command: Option<(RequestId, Via)>) -> bool {
+        let call = command.and_then(|(command, _)| self.commands.get(&command)?.call());
+        call.is_some_and(|call| call.http.is_some())
     }
 
     /// The work of a running command.
@@ -141,12 +152,8 @@ impl Client {
         let member = self.last_member.unwrap_or(NOWHERE);
         match &mut running.work {
             Work::Etcdctl(session) if let Some(http) = &session.call().http => {
-                let answer = outcome.as_ref().map_or_else(
-                    |error| pick!(error, ClientError::Rpc(error) => Err(error)),
-                    |it| Some(Ok(it)),
-                );
                 let release = cx.outside.release(member).unwrap_or(cx.release);
-                session.end_with(http.print(session.call(), release, answer));
+                session.end_with(http.print(session.call(), release, members_answer(&outcome)));
                 self.send_next(cx, command, Vec::new())
             }
             Work::Etcdctl(session) => {
@@ -154,14 +161,8 @@ impl Client {
                     (&session.call().file, downloaded(&outcome))
                 {
                     self.files.extend(saved.ok().map(|saved| (path.clone(), saved.blob.clone())));
-                    let release = session.call().show.release;
-                    session.log(attempt::download(
-                        release,
-                        cx.now,
-                        path,
-                        &session.target(via),
-                        saved,
-                    ));
+                    let (release, endpoint) = (session.call().show.release, session.target(via));
+                    session.log(attempt::download(release, cx.now, path, &endpoint, saved));
                 }
                 let (mut answer, call) = (text_for(session.call(), &outcome), session.call());
                 // a snapshot comes in small parts
@@ -255,10 +256,8 @@ impl Client {
         let requests: Vec<_> = requests.map(|it| (it.id, it.member, it.on_wire())).collect();
         for command in &ended {
             let written = self.commands.get(command).and_then(Running::written);
-            self.keep_output(
-                *command,
-                Printed { code: EXIT_KILLED, ..written.cloned().unwrap_or_default() },
-            );
+            let written = written.cloned().unwrap_or_default();
+            self.keep_output(*command, Printed { code: EXIT_KILLED, ..written });
         }
         for (id, member, on_wire) in requests {
             self.proceed(cx, id, |it| it.finish(id, Err(ClientError::Canceled)));
@@ -289,10 +288,6 @@ impl Client {
 pub(super) const EXIT_KILLED: u8 = 130;
 
 impl Running {
-    pub(super) fn is_curl(&self) -> bool {
-        matches!(&self.work, Work::Etcdctl(session) if session.call().http.is_some())
-    }
-
     /// The command that was typed; `None` for a load.
     pub fn call(&self) -> Option<&Call> {
         match &self.work {

@@ -22,10 +22,8 @@ impl Client {
         if !connection.is_watched && (keeps_running || deadline > connection.last_read + KEEPALIVE)
         {
             connection.is_watched = true;
-            cx.set_timer(
-                (connection.last_read + PING_AFTER).max(cx.now),
-                Timer::Ping { id, member },
-            );
+            let due = (connection.last_read + PING_AFTER).max(cx.now);
+            cx.set_timer(due, Timer::Ping { id, member });
         }
     }
 
@@ -44,10 +42,8 @@ impl Client {
             }
             let silent = cx.now.since(connection.last_read);
             let next = if silent < PING_AFTER { PING_AFTER } else { KEEPALIVE };
-            cx.set_timer(
-                (connection.last_read + next).max(cx.now + Time(1)),
-                Timer::Ping { id, member },
-            );
+            let due = (connection.last_read + next).max(cx.now + Time(1));
+            cx.set_timer(due, Timer::Ping { id, member });
         }
         false
     }

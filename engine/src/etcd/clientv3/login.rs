@@ -59,23 +59,17 @@ impl Client {
     /// Drops a command's token if its request has failed because of it, or if a stream is opened again. Returns true if the command
     /// can get a new one.
     pub(super) fn drop_token(&mut self, request: RequestId, error: Option<&RpcError>) -> bool {
-        let is_about_token = |error: &RpcError| {
-            matches!(
-                error,
-                RpcError::InvalidAuthToken | RpcError::AuthOldRevision | RpcError::UserEmpty
-            )
-        };
+        use RpcError::{AuthOldRevision, InvalidAuthToken, UserEmpty};
+        let is_about_token =
+            |error: &RpcError| matches!(error, InvalidAuthToken | AuthOldRevision | UserEmpty);
         let Some(waiting) = self.requests.get(&request) else { return false };
+        let Some((command, _)) = waiting.command else { return false };
         let is_due = error.map_or(waiting.request.is_stream(), is_about_token);
-        let Some((command, _)) =
-            waiting.command.filter(|(command, _)| is_due && self.password(*command).is_some())
-        else {
+        if !is_due || self.password(command).is_none() {
             return false;
-        };
-        if let Some(running) = self
-            .commands
-            .get_mut(&command)
-            .filter(|running| matches!(running.login, Login::Done(_)))
+        }
+        if let Some(running) = self.commands.get_mut(&command)
+            && let Login::Done(_) = running.login
         {
             running.login = Login::Needed;
         }
@@ -91,12 +85,8 @@ impl Client {
             let endpoints = session.machines();
             self.open(cx, command, Via::All, &endpoints);
         }
-        Some(self.begin(
-            cx,
-            Request::Authenticate(login),
-            Some((command, Via::All)),
-            cx.now + DIAL_TIMEOUT,
-        ))
+        let deadline = cx.now + DIAL_TIMEOUT;
+        Some(self.begin(cx, Request::Authenticate(login), Some((command, Via::All)), deadline))
     }
 
     /// Handles the end of a command's login. If authentication is off, the command continues without a token.

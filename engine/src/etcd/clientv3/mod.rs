@@ -19,7 +19,11 @@ pub mod trace;
 pub use channel::ChannelId;
 pub use client::{Client, ClientError, Outcome, Outstanding};
 
-use super::{etcdctl::program::Tag, server::Rules, transport::Body};
+use super::{
+    etcdctl::program::{ProgramEvent, Tag},
+    server::Rules,
+    transport::Body,
+};
 use crate::base::{ClientId, MachineId, Release, RequestId, Sink, Time};
 
 /// What a client needs besides its own state.
@@ -170,7 +174,11 @@ impl Client {
             Timer::Retry { request, .. } => self.send_again(cx, request),
             Timer::Dial { id, member } => self.dial(cx, id, member).map(|()| id.1),
             Timer::Load { number, .. } => self.send_load(cx, number),
-            Timer::Wake { command, tag, .. } => self.wake(cx, command, tag),
+            Timer::Wake { command, tag, .. } => {
+                self.going(command)?.wakes.remove(&tag);
+                self.notify_program(cx, command, ProgramEvent::Woken(tag));
+                Some(command)
+            }
         }
     }
 }

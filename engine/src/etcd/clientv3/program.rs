@@ -143,18 +143,6 @@ impl Client {
         self.notify_program(cx, command, ProgramEvent::Answer(tag, answer))
     }
 
-    /// Wakes a program whose pause is over.
-    pub(super) fn wake(
-        &mut self,
-        cx: &mut Cx<'_>,
-        command: RequestId,
-        tag: Tag,
-    ) -> Option<RequestId> {
-        self.going(command)?.wakes.remove(&tag);
-        self.notify_program(cx, command, ProgramEvent::Woken(tag));
-        Some(command)
-    }
-
     /// Handles Ctrl+C. A program that holds something, such as a lock, releases it first. Returns false if the command isn't a
     /// program.
     pub(super) fn interrupt(&mut self, cx: &mut Cx<'_>, command: RequestId) -> bool {

@@ -87,11 +87,6 @@ impl Client {
         id
     }
 
-    /// Returns true for a request of curl. The gateway ends its stream after the first answer.
-    fn is_curl(&self, command: Option<(RequestId, Via)>) -> bool {
-        command.and_then(|(id, _)| self.commands.get(&id)).is_some_and(|it| it.is_curl())
-    }
-
     pub(super) fn send(&mut self, cx: &mut Cx<'_>, id: RequestId, request: Request) {
         // if its time was up before it began, clientv3 sends nothing
         let can_go = |it: &&Outstanding| it.deadline > cx.now && it.member != NOWHERE;

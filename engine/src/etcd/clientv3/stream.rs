@@ -59,11 +59,8 @@ impl Stream {
     /// Resets the stream so that it can be opened again, perhaps at another member. Returns the request that resumes its watches,
     /// if it has any.
     pub(super) fn reset_for_reopening(&mut self) -> Option<Request> {
-        let mut watching = std::mem::take(&mut self.watching);
-        let again = watching.resume();
-        *self = Stream::default();
-        self.watching = watching;
-        again
+        *self = Stream { watching: std::mem::take(&mut self.watching), ..Stream::default() };
+        self.watching.resume()
     }
 }
 

@@ -126,19 +126,14 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
     let seconds = words
         .text("max-time")
         .and_then(|(text, _)| super::parse::value::span(&format!("{text}s")).ok());
+    let http = Http { refusal, fails: words.on("fail"), is_quiet, write_out, relayed: None };
     let mut call = Call {
         how: SendTo::Once,
         endpoints: vec![peer.unwrap_or_else(|| place(&endpoint, false))],
         named: vec![endpoint],
         timeout: Some(seconds.unwrap_or(MAX_TIME)),
         credentials: token(&words).map(Credentials::Token),
-        http: Some(Box::new(Http {
-            refusal,
-            fails: words.on("fail"),
-            is_quiet,
-            write_out,
-            relayed: None,
-        })),
+        http: Some(Box::new(http)),
         typed: Typed { words: [&["curl".into()], args].concat().into(), ..Typed::default() },
         ..Call::new(request)
     };
@@ -159,12 +154,8 @@ fn is_stream(path: &str) -> bool {
 const MAX_TIME: Time = Time::from_ms(10_000);
 
 fn token(words: &Words) -> Option<Token> {
-    let mut headers = words
-        .flags
-        .iter()
-        .filter(|(name, ..)| *name == "header")
-        .map(|(_, header, _)| lossy(header));
-    headers.find_map(|header| {
+    words.flags.iter().filter(|(name, ..)| *name == "header").find_map(|(_, header, _)| {
+        let header = lossy(header);
         let (name, value) = header.split_once(':')?;
         name.eq_ignore_ascii_case("authorization").then(|| Token::new(value.trim()))
     })
@@ -184,23 +175,23 @@ impl Http {
             (Some(_), Some(refusal)) => refusal.answer(release),
             (Some(answer), None) => gateway::answer(&call.request, answer, release),
         };
-        let (code, error) = match status {
-            0 => (
-                7,
-                format!(
-                    "Failed to connect to {}: Couldn't connect to server",
-                    super::dial::authority(&call.named.concat())
-                ),
-            ),
-            400.. if self.fails => (22, format!("The requested URL returned error: {status}")),
-            _ => (0, String::new()),
+        let failure = match status {
+            0 => {
+                let host = super::dial::authority(&call.named.concat());
+                Some((7, format!("Failed to connect to {host}: Couldn't connect to server")))
+            }
+            400.. if self.fails => {
+                Some((22, format!("The requested URL returned error: {status}")))
+            }
+            _ => None,
         };
-        if code != 0 {
+        if let Some((code, error)) = failure {
             printed.put(Stream::Err, format!("curl: ({code}) {error}\n"));
+            printed.code = code;
         } else if !self.is_quiet {
             printed.put(Stream::Out, body);
         }
         printed.put(Stream::Out, self.write_out.replace("%{http_code}", &format!("{status:03}")));
-        Printed { code, ..printed }
+        printed
     }
 }

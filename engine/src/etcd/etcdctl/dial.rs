@@ -6,7 +6,7 @@
 use super::{Call, Wrong, node, parse::value::meant_member};
 use crate::{
     base::{MachineId, NOWHERE, Text},
-    etcd::server::client_url,
+    etcd::server::api::address::{CLIENT_PORT_BASE, NUMBER_MAX},
 };
 
 /// Returns the machines that `--endpoints` leads to, with [`NOWHERE`] for endpoints that no member serves. If `each`
@@ -135,12 +135,8 @@ fn address(endpoint: &str) -> Result<(&str, &str), String> {
 }
 
 fn machine_at(port: &str) -> MachineId {
-    let base = client_url(MachineId(0)).rsplit(':').next().and_then(|port| port.parse().ok());
-    let number = port.parse::<u64>().ok().zip(base).and_then(|(port, base)| port.checked_sub(base));
-    match number {
-        Some(number @ 1..=999) => MachineId(number),
-        _ => NOWHERE,
-    }
+    let number = port.parse::<u64>().ok().and_then(|port| port.checked_sub(CLIENT_PORT_BASE));
+    number.filter(|number| (1..=NUMBER_MAX).contains(number)).map_or(NOWHERE, MachineId)
 }
 
 /// Returns true if a host is this machine. An empty host is, and so is the address of all interfaces.

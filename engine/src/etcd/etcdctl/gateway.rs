@@ -6,7 +6,7 @@ use crate::{
         Release,
         encoding::{
             base64::{STANDARD, URL},
-            json::{Json, Object, quote},
+            json::{Json, quote},
             message::{self, Item, Message},
             wire::Value,
         },
@@ -174,12 +174,8 @@ fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Refus
             .number_of(name)
             .or_else(|| message.number_of(&name.chars().map(snake).collect::<String>()));
         let Some(number @ 1..) = number else { continue };
-        for item in value
-            .list()
-            .unwrap_or(std::slice::from_ref(value))
-            .iter()
-            .filter(|item| **item != Json::Null)
-        {
+        let items = value.list().unwrap_or(std::slice::from_ref(value));
+        for item in items.iter().filter(|item| **item != Json::Null) {
             match message.field_mut(number).and_then(|(_, field)| field.message_mut()) {
                 Some(inner) => fill(inner, item, body)?,
                 None => set(message, number, item).map_err(|kind| {
@@ -209,10 +205,9 @@ fn set(message: &mut dyn Message, number: u32, json: &Json) -> Result<(), &'stat
     };
     let mut word = None;
     message.each_field(&mut |field| {
-        word = word.or(field
-            .words
-            .iter()
-            .position(|word| field.number == number && Some(*word) == json.text()));
+        if field.number == number {
+            word = field.words.iter().position(|word| Some(*word) == json.text());
+        }
     });
     let whole = match json {
         Json::Bool(is) => Some(u64::from(*is)),
@@ -254,45 +249,33 @@ fn streamed(request: &Request, answer: Result<&Response, &RpcError>, release: &R
         }
         Err(error) => error,
     };
-    let (status, mut body) = self::error(error, release);
-    if release.has_old_gateway() {
-        let (code, message) = (error.code() as u32, quote(&error.to_string()));
-        let name = match status {
-            400 => "Bad Request",
-            401 => "Unauthorized",
-            403 => "Forbidden",
-            503 => "Service Unavailable",
-            _ => "Internal Server Error",
-        };
-        body = format!(
-            r#"{{"grpc_code":{code},"http_code":{status},"message":{message},"http_status":"{name}"}}"#
-        );
+    let (status, body) = self::error(error, release);
+    if !release.has_old_gateway() {
+        return (status, format!("{{\"error\":{body}}}\n"));
     }
-    (status, format!("{{\"error\":{body}}}{}", if release.has_old_gateway() { "" } else { "\n" }))
+    let (code, message) = (error.code() as u32, quote(&error.to_string()));
+    let name = match status {
+        400 => "Bad Request",
+        401 => "Unauthorized",
+        403 => "Forbidden",
+        503 => "Service Unavailable",
+        _ => "Internal Server Error",
+    };
+    let body = format!(
+        r#"{{"grpc_code":{code},"http_code":{status},"message":{message},"http_status":"{name}"}}"#
+    );
+    (status, format!("{{\"error\":{body}}}"))
 }
 
 fn json(message: &dyn Message) -> String {
-    let mut object = Object::default();
-    message.each_field(&mut |field| {
-        let mut items = Vec::new();
-        field.value.each(&mut |item| {
-            items.push(match item {
-                Item::Signed(n) => quote(
-                    &field.words.get(n as usize).map_or(n.to_string(), |word| word.to_string()),
-                ),
-                // the only number of 32 bits
-                Item::Unsigned(n) if field.name == "hash" => n.to_string(),
-                Item::Unsigned(n) => quote(&n.to_string()),
-                Item::Flag(is) => is.to_string(),
-                Item::Bytes(bytes) => quote(&STANDARD.encode(bytes)),
-                Item::Text(text) => quote(text),
-                Item::Message(inner) => json(inner),
-            });
-        });
-        match field.value.is_list() {
-            true => object.list(field.name, &items),
-            false => items.iter().for_each(|item| object.raw(field.name, item)),
-        }
+    let object = message::json_object(message, |field, item| match item {
+        Item::Signed(n) if let Some(word) = field.words.get(n as usize) => quote(word),
+        Item::Signed(n) => quote(&n.to_string()),
+        // the only number of 32 bits
+        Item::Unsigned(n) if field.name == "hash" => n.to_string(),
+        Item::Unsigned(n) => quote(&n.to_string()),
+        Item::Flag(_) | Item::Bytes(_) | Item::Text(_) => message::json_value(item),
+        Item::Message(inner) => json(inner),
     });
     object.finish()
 }

@@ -23,12 +23,8 @@ pub fn notes_before(call: &Call, now: Time) -> Printed {
     printed.put(Stream::Lab, call.forwarded().unwrap_or_default());
     for setting in &call.settings {
         let message = "unrecognized environment variable";
-        let caller = if call.show.release.reads_api_variable() {
-            "flags/flag.go:93"
-        } else {
-            "flags/flag.go:94"
-        };
-        let object = line("warn", now, caller, message, setting);
+        let number = if call.show.release.reads_api_variable() { 93 } else { 94 };
+        let object = line("warn", now, &format!("flags/flag.go:{number}"), message, setting);
         printed.put(Stream::Log, object.finish() + "\n");
     }
     printed
@@ -36,10 +32,8 @@ pub fn notes_before(call: &Call, now: Time) -> Printed {
 
 fn line(level: &str, now: Time, caller: &str, message: &str, variable: &str) -> Object {
     let mut object = Object::default();
-    let fields = [("level", level), ("ts", &timestamp(now)), ("caller", caller), ("msg", message)];
-    for (name, text) in fields.into_iter().chain([("environment-variable", variable)]) {
-        object.raw(name, &quote(text));
-    }
+    object.quoted(&[("level", level), ("ts", &timestamp(now)), ("caller", caller)]);
+    object.quoted(&[("msg", message), ("environment-variable", variable)]);
     object
 }
 

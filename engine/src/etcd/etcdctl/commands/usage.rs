@@ -67,12 +67,10 @@ impl ArgError {
         let again = if repeats_errors(release, spec) { &error } else { "" };
         self.styled(ErrorStyle::Written(match is_cobras(release, spec) {
             true => vec![(Stream::Err, format!("{error}{}\n{again}", cobra::usage(release, spec)))],
-            false => {
-                vec![
-                    (Stream::Out, usage(release, spec)),
-                    (Stream::Err, format!("{error}\n{again}")),
-                ]
-            }
+            false => vec![
+                (Stream::Out, usage(release, spec)),
+                (Stream::Err, format!("{error}\n{again}")),
+            ],
         }))
     }
 }

@@ -168,22 +168,13 @@ impl DatabaseTask {
         log.opened(&self.path, timeout);
         // before 3.6 the database gets no logger
         if log.release.has_etcdutl_of_3_6() {
-            let fields =
-                [path.clone(), sizes("", before.0, None), sizes("-in-use", before.1, None)];
-            log.line((BACKEND, [0, 0, 522, 532]), "defragmenting", &fields.join(", "));
+            let old = [sizes("", before.0, None), sizes("-in-use", before.1, None)].join(", ");
+            log.line((BACKEND, [0, 0, 522, 532]), "defragmenting", &format!("{path}, {old}"));
             log.opened_at([0, 0, 574, 584], &self.path, timeout);
-            let took = "\"took\": \"0s\"".into();
-            let fields = [
-                path,
-                sizes("", after.0, Some(before.0)),
-                sizes("-in-use", after.1, Some(before.1)),
-                took,
-            ];
-            log.line(
-                (BACKEND, [0, 0, 592, 602]),
-                "finished defragmenting directory",
-                &fields.join(", "),
-            );
+            let total = sizes("", after.0, Some(before.0));
+            let in_use = sizes("-in-use", after.1, Some(before.1));
+            let fields = format!("{path}, {total}, {in_use}, \"took\": \"0s\"");
+            log.line((BACKEND, [0, 0, 592, 602]), "finished defragmenting directory", &fields);
         }
         file
     }
@@ -237,17 +228,11 @@ fn migrate(
             "normal migrate failed, trying with force",
             &format!("\"error\": {}", quote(&error)),
         );
-        match target > ClusterVersion::V3_5 {
-            true => log.line_at(
-                "warn",
-                (MIGRATE, FORCED.map(|line| line + 3)),
-                "forcefully set storage version",
-                &named,
-            ),
-            false => {
-                log.line_at("warn", (MIGRATE, FORCED), "forcefully cleared storage version", "")
-            }
-        }
+        let (lines, message, fields) = match target > ClusterVersion::V3_5 {
+            true => (FORCED.map(|line| line + 3), "forcefully set storage version", &*named),
+            false => (FORCED, "forcefully cleared storage version", ""),
+        };
+        log.line_at("warn", (MIGRATE, lines), message, fields);
         current = target;
     }
     while current != target {

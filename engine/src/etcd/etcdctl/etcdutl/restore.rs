@@ -48,14 +48,11 @@ impl RestoreTask {
             let message = "--mark-compacted required if --revision-bump > 0";
             return Err(refused(words.bad_args(message)));
         }
-        let flags = spec(command)
-            .iter()
-            .flat_map(|spec| spec.flags)
-            .map(|flag| {
-                let default = flag.default.trim_matches(['=', '"']);
-                (flag.name, words.text(flag.name).map_or(default.into(), |(text, _)| text))
-            })
-            .collect();
+        let mut flags = Vec::new();
+        for flag in spec(command).iter().flat_map(|spec| spec.flags) {
+            let default = flag.default.trim_matches(['=', '"']);
+            flags.push((flag.name, words.text(flag.name).map_or(default.into(), |(text, _)| text)));
+        }
         Ok(RestoreTask { path: lossy(path), notice: deprecated(command), flags })
     }
 

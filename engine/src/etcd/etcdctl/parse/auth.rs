@@ -216,12 +216,8 @@ fn range_text(key: &[u8], end: &[u8]) -> String {
 }
 
 fn permission_line(Permission { key, range_end, .. }: &Permission) -> String {
-    let prefix = if prefix_end(key) == *range_end {
-        format!(" (prefix {})", lossy(key))
-    } else {
-        String::new()
-    };
-    format!("\t{}{prefix}\n", range_text(key, range_end))
+    let prefix = (prefix_end(key) == *range_end).then(|| format!(" (prefix {})", lossy(key)));
+    format!("\t{}{}\n", range_text(key, range_end), prefix.unwrap_or_default())
 }
 
 /// `-w fields` for the service `Auth`, without the header; `None` if etcdctl has no fields for this response.
@@ -238,10 +234,8 @@ pub(crate) fn fields(response: &Response) -> Option<String> {
         return Some(role.perm.iter().map(one).collect());
     }
     if let Response::AuthRoleList(list) = response {
-        return Some(format!(
-            "\"Roles\" :{}\n",
-            list.roles.iter().map(|role| format!(" {}", go(role.as_bytes()))).collect::<String>()
-        ));
+        let roles = list.roles.iter().map(|role| format!(" {}", go(role.as_bytes())));
+        return Some(format!("\"Roles\" :{}\n", roles.collect::<String>()));
     }
     let has_none = matches!(
         response,

@@ -5,6 +5,7 @@
 
 use super::{
     go_int::{IntError, go_int, parse_uint},
+    near::{did_you_mean, nearest},
     value::{Wrong, client_timeout},
 };
 use crate::{
@@ -172,56 +173,40 @@ impl Words {
 
     /// Reads the flag at `at` and returns how many words it took.
     fn flag(&mut self, args: &[Vec<u8>], at: usize, known: &[Flag]) -> Result<usize, ArgError> {
+        let next = |missing: String| args.get(at + 1).ok_or_else(|| ArgError::new(at, 1, missing));
         if args[at].starts_with(b"--") {
             let (flag, inline) = long(&args[at], at, known)?;
             return match (inline, flag.takes) {
                 (Some(value), _) => self.set(flag, value, at).map(|()| 1),
-                (None, Takes::Bool) => self.set(flag, b"true".to_vec(), at).map(|()| 1),
+                (None, Takes::Bool) => self.set(flag, b"true", at).map(|()| 1),
                 (None, _) => {
-                    let missing = format!("flag needs an argument: --{}", flag.name);
-                    self.set_next(flag, args, at, missing)
+                    let value = next(format!("flag needs an argument: --{}", flag.name))?;
+                    self.set(flag, value, at + 1).map(|()| 2)
                 }
             };
         }
-        let mut letters = args[at][1..].to_vec();
+        let mut letters = &args[at][1..];
         while !letters.is_empty() {
-            let (flag, rest) = short(&letters, at, known)?;
-            letters = match (flag.takes, rest.as_slice()) {
+            let (flag, rest) = short(letters, at, known)?;
+            match (flag.takes, rest) {
                 (_, [b'=', value @ ..]) if !value.is_empty() => {
-                    return self.set(flag, value.to_vec(), at).map(|()| 1);
+                    return self.set(flag, value, at).map(|()| 1);
                 }
-                (Takes::Bool, rest) => {
-                    self.set(flag, b"true".to_vec(), at)?;
-                    rest.to_vec()
-                }
+                (Takes::Bool, _) => self.set(flag, b"true", at)?,
                 (_, []) => {
-                    let letters = lossy(&letters);
-                    let letter = flag.short.unwrap_or_default();
-                    let missing = format!("flag needs an argument: '{letter}' in -{letters}");
-                    return self.set_next(flag, args, at, missing);
+                    let (letter, letters) = (flag.short.unwrap_or_default(), lossy(letters));
+                    let value = next(format!("flag needs an argument: '{letter}' in -{letters}"))?;
+                    return self.set(flag, value, at + 1).map(|()| 2);
                 }
-                (_, value) => return self.set(flag, value.to_vec(), at).map(|()| 1),
-            };
+                (_, value) => return self.set(flag, value, at).map(|()| 1),
+            }
+            letters = rest;
         }
         Ok(1)
     }
 
-    /// Sets a flag to the word after it.
-    fn set_next(
-        &mut self,
-        flag: Flag,
-        args: &[Vec<u8>],
-        at: usize,
-        missing: String,
-    ) -> Result<usize, ArgError> {
-        match args.get(at + 1) {
-            Some(value) => self.set(flag, value.clone(), at + 1).map(|()| 2),
-            None => Err(ArgError::new(at, 1, missing)),
-        }
-    }
-
-    fn set(&mut self, flag: Flag, value: Vec<u8>, at: usize) -> Result<(), ArgError> {
-        let text = lossy(&value);
+    fn set(&mut self, flag: Flag, value: &[u8], at: usize) -> Result<(), ArgError> {
+        let text = lossy(value);
         let wrong = match flag.takes {
             Takes::Bool => switched(&text).err(),
             Takes::Number => whole(&text).err(),
@@ -230,15 +215,12 @@ impl Words {
             Takes::Text | Takes::OneOf(_) => None,
         };
         if let Some((why, remedy)) = wrong {
-            let name = match flag.short {
-                Some(short) => format!("-{short}, --{}", flag.name),
-                None => format!("--{}", flag.name),
-            };
-            let value = go(&value);
+            let short = flag.short.map(|short| format!("-{short}, ")).unwrap_or_default();
+            let (name, value) = (format!("{short}--{}", flag.name), go(value));
             let message = format!("invalid argument {value} for \"{name}\" flag: {why}");
             return Err(ArgError::new(at, 1, message).remedy(remedy));
         }
-        self.flags.push((flag.name, value, at));
+        self.flags.push((flag.name, value.to_vec(), at));
         Ok(())
     }
 
@@ -292,7 +274,7 @@ fn switched(text: &str) -> Result<bool, Wrong> {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(true),
         "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(false),
         _ => {
-            let why = format!("strconv.ParseBool: parsing {}: invalid syntax", go(text.as_bytes()));
+            let why = IntError::Syntax.message("ParseBool", text.as_bytes());
             Err((why.into(), text!("write true or false")))
         }
     }
@@ -331,34 +313,34 @@ pub fn next_word(args: &[Vec<u8>], from: usize, known: &[Flag]) -> usize {
 }
 
 /// Returns the flag that a word names, and the value if the word contains one.
-fn long(word: &[u8], at: usize, known: &[Flag]) -> Result<(Flag, Option<Vec<u8>>), ArgError> {
+fn long<'a>(
+    word: &'a [u8],
+    at: usize,
+    known: &[Flag],
+) -> Result<(Flag, Option<&'a [u8]>), ArgError> {
     let (name, value) = match word.iter().position(|&b| b == b'=') {
-        Some(i) => (&word[2..i.max(2)], Some(word[i + 1..].to_vec())),
+        Some(i) => (&word[2..i.max(2)], Some(&word[i + 1..])),
         None => (&word[2..], None),
     };
     let name = lossy(name);
     if name.is_empty() || name.starts_with('-') {
         return Err(ArgError::new(at, 1, format!("bad flag syntax: {}", lossy(word))));
     }
-    match known.iter().find(|f| f.name == name) {
-        Some(flag) => Ok((*flag, value)),
-        None => {
-            let near = super::near::nearest(&name, known.iter().map(|f| f.name));
-            let error = ArgError::new(at, 1, format!("unknown flag: --{name}"));
-            let error = ArgError { is_unknown_flag: true, ..error };
-            Err(error.remedy(
-                near.map(|n| super::near::did_you_mean(&format!("--{n}"))).unwrap_or_default(),
-            ))
-        }
+    if let Some(flag) = known.iter().find(|f| f.name == name) {
+        return Ok((*flag, value));
     }
+    let near = nearest(&name, known.iter().map(|f| f.name));
+    let remedy = near.map(|near| did_you_mean(&format!("--{near}"))).unwrap_or_default();
+    let error = ArgError::new(at, 1, format!("unknown flag: --{name}"));
+    Err(ArgError { is_unknown_flag: true, remedy, ..error })
 }
 
 /// Returns the flag that the first letter names, and the rest of the letters.
-fn short(letters: &[u8], at: usize, known: &[Flag]) -> Result<(Flag, Vec<u8>), ArgError> {
+fn short<'a>(letters: &'a [u8], at: usize, known: &[Flag]) -> Result<(Flag, &'a [u8]), ArgError> {
     let text = lossy(letters);
     let letter = text.chars().next().unwrap_or('-');
     match known.iter().find(|f| f.short == Some(letter)) {
-        Some(flag) => Ok((*flag, letters[letter.len_utf8()..].to_vec())),
+        Some(flag) => Ok((*flag, &letters[letter.len_utf8()..])),
         None => {
             let message = format!("unknown shorthand flag: '{letter}' in -{text}");
             Err(ArgError::new(at, 1, message)

@@ -28,17 +28,9 @@ pub fn go_int(word: &[u8], base: u32) -> Result<i64, String> {
 /// # Errors
 /// [`IntError`], the first that Go would report.
 pub fn parse_int(text: &str, base: u32) -> Result<i64, IntError> {
-    let (negative, digits) = match text.as_bytes() {
-        [b'-', ..] => (true, &text[1..]),
-        [b'+', ..] => (false, &text[1..]),
-        _ => (false, text),
-    };
-    let number = parse_uint(digits, base)?;
-    match negative {
-        true if number == 1 << 63 => Ok(i64::MIN),
-        true => i64::try_from(number).map(|n| -n).map_err(|_| IntError::Range),
-        false => i64::try_from(number).map_err(|_| IntError::Range),
-    }
+    let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
+    let number = i128::from(parse_uint(digits, base)?);
+    i64::try_from(if text.starts_with('-') { -number } else { number }).map_err(|_| IntError::Range)
 }
 
 /// Parses a 64-bit number without a sign. Otherwise works like `parse_int`.

@@ -94,7 +94,7 @@ pub(crate) fn watch(words: &Words) -> Result<Task, ArgError> {
     let (key, range_end) = match positional.as_slice() {
         [] if interactive => (Bytes::new(), Bytes::new()),
         [] => return Err(without_key(words, "bad number of arguments")),
-        [_, _, ..] if prefix && positional.len() == 2 => {
+        [_, _] if prefix => {
             return bad(words.words[1].0, "`range_end` and `--prefix` are mutually exclusive");
         }
         [key] if prefix && key.is_empty() => (FROM_KEY.into(), FROM_KEY.into()),

@@ -199,14 +199,9 @@ pub fn argify(release: &Release, line: &str, at: usize) -> Result<Vec<Vec<u8>>, 
             _ if first.is_whitespace() => None,
             _ => Some(rest.find(char::is_whitespace).unwrap_or(rest.len())),
         };
-        match end {
-            Some(end) => {
-                found.push(&rest[..end]);
-                rest = &rest[end..];
-            }
-            // skip whitespace, and quotes that aren't closed
-            None => rest = &rest[first.len_utf8()..],
-        }
+        found.extend(end.map(|end| &rest[..end]));
+        // skip whitespace, and quotes that aren't closed
+        rest = &rest[end.unwrap_or(first.len_utf8())..];
     }
     let count = found.len();
     let word = |word: &&str| match word.as_bytes() {

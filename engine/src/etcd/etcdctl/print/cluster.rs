@@ -99,16 +99,10 @@ fn status_row(release: &Release, (endpoint, status): &(String, StatusResponse)) 
             [size(status.db_size_in_use), format!("{}%", 100 - used), size(status.db_size_quota)];
         let DowngradeInfo { enabled, target_version } =
             status.downgrade_info.clone().unwrap_or_default();
-        let storage = std::slice::from_ref(&status.storage_version);
-        row = [
-            &row[..3],
-            storage,
-            &row[3..4],
-            &sizes,
-            &row[4..],
-            &[target_version, enabled.to_string()],
-        ]
-        .concat();
+        // the new columns follow the size, the version and the errors
+        row.splice(4..4, sizes);
+        row.insert(3, status.storage_version.clone());
+        row.extend([target_version, enabled.to_string()]);
     }
     row
 }
@@ -176,18 +170,12 @@ fn text_list(list: &[String]) -> String {
 }
 
 pub(super) fn member_fields(show: Show, member: &Member) -> String {
-    let mut out = format!(
-        "\"ID\" : {}\n\"Name\" : {}\n",
-        member_id(show, member.id),
-        go(member.name.as_bytes())
-    );
-    for url in &member.peer_urls {
-        out += &format!("\"PeerURL\" : {}\n", go(url.as_bytes()));
-    }
-    for url in &member.client_urls {
-        out += &format!("\"ClientURL\" : {}\n", go(url.as_bytes()));
-    }
-    out + &format!("\"IsLearner\" : {}\n\n", member.is_learner)
+    let text = |name, text: &String| (true, name, go(text.as_bytes()));
+    let mut fields = vec![(true, "ID", member_id(show, member.id)), text("Name", &member.name)];
+    fields.extend(member.peer_urls.iter().map(|url| text("PeerURL", url)));
+    fields.extend(member.client_urls.iter().map(|url| text("ClientURL", url)));
+    fields.push((true, "IsLearner", member.is_learner.to_string()));
+    some_fields(&fields) + "\n"
 }
 
 /// Prints the result of `endpoint status`.
@@ -206,25 +194,15 @@ pub(crate) fn status_list(
         endpoint_json(endpoint, "Status", &known)
     });
     let fields = list.iter().map(|status| status_fields(show, status)).collect();
-    let (storage, sizes, downgrade) = match is_new {
-        true => (
-            ",storage version",
-            ",in use,percentage not in use,quota",
-            ",downgrade target version,downgrade enabled",
-        ),
-        false => ("", "", ""),
-    };
-    let head = format!(
-        "endpoint,ID,version{storage},db size{sizes},is leader,is learner,raft term,raft index,raft applied index,errors{downgrade}"
-    );
-    in_format(show, &head, &rows, fields, endpoints_json(show, json))
+    let head = if is_new { STATUS_HEAD } else { OLD_STATUS_HEAD };
+    in_format(show, head, &rows, fields, endpoints_json(show, json))
 }
 
 /// Joins the answers of endpoints. Since 3.6 etcdctl has no list if there are none.
-fn endpoints_json(show: Show, mut answers: impl ExactSizeIterator<Item = String>) -> String {
+fn endpoints_json(show: Show, answers: impl ExactSizeIterator<Item = String>) -> String {
     match answers.len() {
         0 if show.release.dials_each_endpoint() => "null".into(),
-        _ => array(&mut answers),
+        _ => array(answers),
     }
 }
 
@@ -319,6 +297,9 @@ fn health_fields([endpoint, health, took, error]: &[String; 4]) -> String {
 }
 
 const MEMBER_HEAD: &str = "ID,Status,Name,Peer Addrs,Client Addrs,Is Learner";
+const OLD_STATUS_HEAD: &str = "endpoint,ID,version,db size,is leader,is learner,raft term,raft index,raft applied index,errors";
+const STATUS_HEAD: &str = "endpoint,ID,version,storage version,db size,in use,percentage not in use,quota,\
+    is leader,is learner,raft term,raft index,raft applied index,errors,downgrade target version,downgrade enabled";
 const HEALTH_HEAD: &str = "endpoint,health,took,error";
 const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
 

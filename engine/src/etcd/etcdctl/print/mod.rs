@@ -77,10 +77,8 @@ impl Call {
             }
             (Format::Json, Response::Alarm(it)) if self.disarms => {
                 let mut object = Object::default();
-                object.list(
-                    "alarms",
-                    &it.alarms.iter().map(|alarm| message::json(alarm)).collect::<Vec<_>>(),
-                );
+                let alarms: Vec<_> = it.alarms.iter().map(|alarm| message::json(alarm)).collect();
+                object.list("alarms", &alarms);
                 Ok(object.finish() + "\n")
             }
             (Format::Protobuf, Response::Alarm(it)) if self.disarms => {
@@ -197,15 +195,7 @@ fn nil_pointer() -> ShowError {
 /// Returns the error for `lease revoke -w protobuf`. etcdctl hands its printer this one response in a form that can't
 /// be encoded, and prints the response's fields as Go does.
 fn unmarshalled(header: &ResponseHeader) -> ShowError {
-    let ResponseHeader { cluster_id, member_id, revision, raft_term } = header;
-    let fields = [
-        ("cluster_id", *cluster_id),
-        ("member_id", *member_id),
-        ("revision", *revision as u64),
-        ("raft_term", *raft_term),
-    ];
-    let set = fields.iter().filter(|(_, value)| *value != 0);
-    let set: String = set.map(|(name, value)| format!("{name}:{value} ")).collect();
+    let set = message::text(header);
     let message =
         format!("marshal unsupported for type clientv3.LeaseRevokeResponse ({{{set} {{}} [] 0}})");
     ShowError::new(EXIT_BAD_FEATURE, message)
@@ -294,14 +284,11 @@ fn lease_field(show: Show, id: i64) -> String {
 }
 
 pub(super) fn header_fields(show: Show, header: &ResponseHeader) -> String {
+    let has_revision = header.revision > 0 || !show.release.prints_hex_fields();
     cluster::some_fields(&[
         (true, "ClusterID", member_id(show, header.cluster_id)),
         (true, "MemberID", member_id(show, header.member_id)),
-        (
-            header.revision > 0 || !show.release.prints_hex_fields(),
-            "Revision",
-            header.revision.to_string(),
-        ),
+        (has_revision, "Revision", header.revision.to_string()),
         (true, "RaftTerm", header.raft_term.to_string()),
     ])
 }

@@ -49,11 +49,7 @@ pub(super) fn as_response(op: &ResponseOp) -> Option<Response> {
 /// `-w json`: the response as Go's `encoding/json` writes it. For leases, clientv3 has its own structs.
 pub(crate) fn json(response: &Response) -> String {
     // Go writes the fields of the embedded header among those of the response
-    let (mut object, header) = (Object::default(), response.header());
-    object.number("cluster_id", header.cluster_id);
-    object.number("member_id", header.member_id);
-    object.number("revision", header.revision);
-    object.number("raft_term", header.raft_term);
+    let mut object = message::json_object(response.header(), |_, item| message::json_value(item));
     if let Response::LeaseGrant(r) = response {
         object.raw("ID", &r.id.to_string());
         object.raw("TTL", &r.ttl.to_string());

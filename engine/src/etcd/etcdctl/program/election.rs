@@ -1,11 +1,12 @@
 //! `elect`, after `concurrency/election.go`. An election is a lock whose key has a value that observers can read.
 
 use super::{
-    ClientEffect, Out, ProgramEvent, Tag,
-    mutex::created_at,
+    ClientEffect, Out, ProgramEvent, Tag, delete,
+    mutex::{created_at, found_by},
+    put,
     session::{Event, Session},
-    step,
-    wait_deletes::{Turn, WaitDeletes, first_created, watch_key},
+    step, txn,
+    wait_deletes::{self, Turn, first_created, watch_key},
     watch_keys,
 };
 use crate::{
@@ -18,8 +19,7 @@ use crate::{
         },
         mvcc::{EventKind, KeyValue},
         server::{
-            DeleteRangeRequest, PutRequest, RangeResponse, Request, RequestOp, Response,
-            ResponseHeader, ResponseOp, TxnRequest,
+            PutRequest, RangeResponse, Request, RequestOp, Response, ResponseHeader, TxnRequest,
         },
     },
 };
@@ -63,19 +63,19 @@ impl Campaign {
     pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         let mut effects = self.session.start(now);
         if self.session.lease != 0 {
-            effects.push(self.stand());
+            effects.extend(self.stand());
         }
         effects
     }
 
     /// Creates my key if it doesn't exist.
-    fn stand(&mut self) -> ClientEffect {
+    fn stand(&mut self) -> Vec<ClientEffect> {
         self.stage = CampaignStage::Stands;
-        ask(TxnRequest {
+        step(Request::Txn(TxnRequest {
             compare: vec![created_at(self.key(), 0)],
             success: vec![self.put()],
             failure: vec![RequestOp::Range(one(self.key()))],
-        })
+        }))
     }
 
     fn key(&self) -> Bytes {
@@ -83,26 +83,20 @@ impl Campaign {
     }
 
     fn put(&self) -> RequestOp {
-        RequestOp::Put(PutRequest {
-            key: self.key(),
-            value: self.proposal.as_str().into(),
-            lease: self.session.lease,
-            ..PutRequest::default()
-        })
+        RequestOp::Put(PutRequest { lease: self.session.lease, ..put(self.key(), &*self.proposal) })
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let mut effects = Vec::new();
-        match self.session.handle(&event, out.now, &mut effects) {
-            Event::Begun => effects.push(self.stand()),
+        match self.session.handle(&event, out.now) {
+            Event::Begun(renewals) => [renewals, self.stand()].concat(),
             Event::Done if matches!(self.stage, CampaignStage::Leads) => {
-                out.fail(EXIT_ERROR, "elect: session expired");
+                out.fail(EXIT_ERROR, "elect: session expired")
             }
-            Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
-            Event::Done | Event::Kept => {}
-            Event::Other => effects.extend(self.react(event, out)),
+            Event::Failed(error) => out.fail(EXIT_ERROR, &error),
+            Event::Done => Vec::new(),
+            Event::Kept(effects) => effects,
+            Event::Other => self.react(event, out),
         }
-        effects
     }
 
     fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
@@ -117,32 +111,28 @@ impl Campaign {
             }
             (CampaignStage::Stands, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
                 self.my_revision = done.header.revision;
-                let there = match done.responses.first() {
-                    Some(ResponseOp::Range(range)) => range.kvs.first(),
-                    _ => None,
-                };
-                if let Some(there) = there {
+                if let Some(there) = found_by(done, 0) {
                     self.my_revision = there.create_revision;
                     if *there.value != *self.proposal.as_bytes() {
                         self.stage = CampaignStage::Proclaims;
-                        return vec![ask(self.if_mine(self.put()))];
+                        return self.if_mine(self.put());
                     }
                 }
-                self.stage = CampaignStage::Waits;
-                self.turn().ask()
+                self.wait()
             }
             (CampaignStage::Proclaims, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(_)))) => {
-                self.stage = CampaignStage::Waits;
-                self.turn().ask()
+                self.wait()
             }
-            (CampaignStage::Waits, _) => match self.turn().handle(&event) {
-                Turn::Wait(effects) => effects,
-                Turn::Failed(error) => out.fail(EXIT_ERROR, &error),
-                Turn::Mine => {
-                    self.stage = CampaignStage::Shows;
-                    step(Request::Range(one(self.key())))
+            (CampaignStage::Waits, _) => {
+                match wait_deletes::handle(&self.prefix, self.my_revision, &event) {
+                    Turn::Wait(effects) => effects,
+                    Turn::Failed(error) => out.fail(EXIT_ERROR, &error),
+                    Turn::Mine => {
+                        self.stage = CampaignStage::Shows;
+                        step(Request::Range(one(self.key())))
+                    }
                 }
-            },
+            }
             (CampaignStage::Shows, ProgramEvent::Answer(Tag::Step, Ok(response))) => {
                 self.stage = CampaignStage::Leads;
                 out.print(response);
@@ -154,25 +144,20 @@ impl Campaign {
         }
     }
 
-    fn turn(&self) -> WaitDeletes {
-        WaitDeletes { prefix: self.prefix.clone(), max_create_revision: self.my_revision - 1 }
+    fn wait(&mut self) -> Vec<ClientEffect> {
+        self.stage = CampaignStage::Waits;
+        wait_deletes::ask(&self.prefix, self.my_revision)
     }
 
-    /// Returns a transaction that runs `op` only if the key is still the one that I created.
-    fn if_mine(&self, op: RequestOp) -> TxnRequest {
-        let compare = vec![created_at(self.key(), self.my_revision)];
-        TxnRequest { compare, success: vec![op], failure: Vec::new() }
+    /// Runs `op` only if the key is still the one that I created.
+    fn if_mine(&self, op: RequestOp) -> Vec<ClientEffect> {
+        step(txn(vec![created_at(self.key(), self.my_revision)], vec![op]))
     }
 
     fn resign(&mut self, code: u8) -> Vec<ClientEffect> {
         self.stage = CampaignStage::Resigns { code };
-        let delete = DeleteRangeRequest { key: self.key(), ..DeleteRangeRequest::default() };
-        vec![ask(self.if_mine(RequestOp::DeleteRange(delete)))]
+        self.if_mine(RequestOp::DeleteRange(delete(self.key())))
     }
-}
-
-fn ask(txn: TxnRequest) -> ClientEffect {
-    ClientEffect::Ask(Tag::Step, Request::Txn(txn))
 }
 
 /// `elect --listen`
@@ -194,14 +179,13 @@ impl Observe {
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let mut effects = Vec::new();
-        match self.session.handle(&event, out.now, &mut effects) {
-            Event::Begun => effects.extend(self.look()),
-            Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
-            Event::Done | Event::Kept => {}
-            Event::Other => effects.extend(self.react(&event, out)),
+        match self.session.handle(&event, out.now) {
+            Event::Begun(renewals) => [renewals, self.look()].concat(),
+            Event::Failed(error) => out.fail(EXIT_ERROR, &error),
+            Event::Done => Vec::new(),
+            Event::Kept(effects) => effects,
+            Event::Other => self.react(&event, out),
         }
-        effects
     }
 
     /// Requests the key that was created first. It belongs to the leader.

@@ -2,12 +2,13 @@
 //! call, and [`Running::after`] picks the next one from its result.
 
 use super::{
-    ClientEffect, ProgramEvent, Tag, all_keys,
+    ClientEffect, ProgramEvent, Tag, all_keys, delete,
     mutex::{Locking, Mutex, created_at},
+    put,
     renewals::{Renewals, Renewed},
     session::PAUSE,
-    step,
-    wait_deletes::{Turn, WaitDeletes, first_created},
+    step, txn,
+    wait_deletes::{self, Turn, first_created},
     watch_keys,
 };
 use crate::{
@@ -20,8 +21,8 @@ use crate::{
         lease::LeaseId,
         mvcc::{EventKind, KeyValue},
         server::{
-            Compare, DeleteRangeRequest, LeaseGrantRequest, LeaseRevokeRequest, Operand,
-            PutRequest, Request, RequestOp, Response, ResponseOp, RpcError, TxnRequest,
+            Compare, LeaseGrantRequest, LeaseRevokeRequest, Operand, PutRequest, Request,
+            RequestOp, Response, ResponseOp, RpcError,
         },
     },
 };
@@ -115,10 +116,8 @@ impl Running {
 
     pub(super) fn handle(&mut self, event: &ProgramEvent<'_>, now: Time) -> Vec<ClientEffect> {
         let mut effects = Vec::new();
-        let renewed =
-            self.renewals.as_ref().map(|it| it.handle(self.lease, event, now, &mut effects));
-        let next = match renewed {
-            Some(Renewed::Kept(_) | Renewed::Handled) => None,
+        let next = match self.renewals.as_ref().map(|it| it.handle(self.lease, event, now)) {
+            Some(Renewed::Kept(_, effects) | Renewed::Handled(effects)) => return effects,
             Some(Renewed::Lost) => {
                 self.renewals = None;
                 effects.push(ClientEffect::Stop(Tag::KeepAlive));
@@ -147,9 +146,11 @@ impl Running {
             },
             (Line::Campaign, ProgramEvent::Answer(_, Ok(Response::Txn(done)))) => {
                 self.revision = done.header.revision;
-                Turn::Wait(self.turn().ask())
+                Turn::Wait(wait_deletes::ask(&self.example.prefix(), self.revision))
             }
-            (Line::Campaign, _) => self.turn().handle(event),
+            (Line::Campaign, _) => {
+                wait_deletes::handle(&self.example.prefix(), self.revision, event)
+            }
             (Line::Watch, ProgramEvent::Streamed(Tag::Watch, Response::Watch(change))) => {
                 for event in &change.events {
                     self.known.retain(|kv| kv.key != event.kv.key);
@@ -300,10 +301,8 @@ impl Running {
             }
             Line::Revoke | Line::Close => {
                 self.renewals = None;
-                let mut effects =
-                    briefly(Request::LeaseRevoke(LeaseRevokeRequest { id: self.lease }));
-                effects.push(ClientEffect::Stop(Tag::KeepAlive));
-                effects
+                let revoke = briefly(Request::LeaseRevoke(LeaseRevokeRequest { id: self.lease }));
+                [revoke, vec![ClientEffect::Stop(Tag::KeepAlive)]].concat()
             }
             Line::Put => briefly(Request::Put(self.own_put())),
             Line::Renew => self.renew(now),
@@ -333,17 +332,11 @@ impl Running {
     }
 
     fn renew(&mut self, now: Time) -> Vec<ClientEffect> {
-        let (renewals, effects) = Renewals::start(self.lease, now);
-        self.renewals = Some(renewals);
-        effects
-    }
-
-    fn turn(&self) -> WaitDeletes {
-        WaitDeletes { prefix: self.example.prefix(), max_create_revision: self.revision - 1 }
+        self.renewals.get_or_insert_default().start(self.lease, now)
     }
 
     fn own_put(&self) -> PutRequest {
-        PutRequest { lease: self.lease, ..put(self.own_key(), &self.me) }
+        PutRequest { lease: self.lease, ..put(self.own_key(), &*self.me) }
     }
 
     fn put_if_created(&self, revision: i64) -> Request {
@@ -354,14 +347,14 @@ impl Running {
     fn write(&self) -> Request {
         let is_wrong = self.example.is_wrong();
         if self.example.recipe == Recipe::Lock {
-            let put = put(self.report(), &self.me);
+            let put = put(self.report(), &*self.me);
             return match is_wrong {
                 true => Request::Put(put),
                 false => txn(vec![self.mutex.is_owner()], vec![RequestOp::Put(put)]),
             };
         }
         if let (Recipe::Queue, Some(job)) = (self.example.recipe, self.known.first()) {
-            let take = DeleteRangeRequest { key: job.key.clone(), ..Default::default() };
+            let take = delete(job.key.clone());
             return match is_wrong {
                 true => Request::DeleteRange(take),
                 false => txn(vec![self.unchanged(&job.key)], vec![RequestOp::DeleteRange(take)]),
@@ -372,7 +365,7 @@ impl Running {
             let number = |kv: &KeyValue| str::from_utf8(&kv.value).ok()?.parse::<i64>().ok();
             let balance = self.known(&key).and_then(number).unwrap_or_default();
             compare.extend((!is_wrong).then(|| self.unchanged(&key)));
-            success.push(RequestOp::Put(put(key, &balance.saturating_add(sum).to_string())));
+            success.push(RequestOp::Put(put(key, &*balance.saturating_add(sum).to_string())));
         }
         txn(compare, success)
     }
@@ -381,14 +374,6 @@ impl Running {
         let operand = Some(Operand::ModRevision(self.known(key).map_or(0, |kv| kv.mod_revision)));
         Compare { target: MOD, key: key.clone(), operand, ..Compare::default() }
     }
-}
-
-fn put(key: Bytes, value: &str) -> PutRequest {
-    PutRequest { key, value: value.into(), ..PutRequest::default() }
-}
-
-fn txn(compare: Vec<Compare>, success: Vec<RequestOp>) -> Request {
-    Request::Txn(TxnRequest { compare, success, failure: Vec::new() })
 }
 
 /// The timer of `brief`, and its span.

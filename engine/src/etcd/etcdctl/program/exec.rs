@@ -8,7 +8,7 @@ use crate::{
         quote::{go, lossy},
     },
     etcd::{
-        etcdctl::{Call, Stream, exit::EXIT_ERROR, send_to::SendTo},
+        etcdctl::{Call, ShowError, Stream, exit::EXIT_ERROR, send_to::SendTo},
         server::{Request, Response},
     },
 };
@@ -99,14 +99,11 @@ pub(super) fn answered(
     out: &mut Out<'_>,
 ) -> u8 {
     let Some(call) = call(out.show.release, command) else { return EXIT_ERROR };
-    let (error, code) = match answer.map(|response| call.print(response)) {
-        Ok(Ok(text)) => {
-            out.put(Stream::Out, text);
-            return 0;
-        }
-        Ok(Err(error)) => (error.message, error.code),
-        Err(error) => (error, EXIT_ERROR),
-    };
-    out.error(&error);
-    code
+    let answer = answer.map_err(|error| ShowError::new(EXIT_ERROR, error));
+    let output = answer.and_then(|response| call.print(response));
+    match &output {
+        Ok(text) => out.put(Stream::Out, text.as_str()),
+        Err(error) => out.error(&error.message),
+    }
+    output.err().map_or(0, |error| error.code)
 }

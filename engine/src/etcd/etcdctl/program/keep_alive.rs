@@ -30,28 +30,26 @@ impl KeepAlive {
             let request = LeaseKeepAliveRequest { id: self.id, require_leader: false };
             return vec![ClientEffect::Ask(Tag::KeepAlive, Request::LeaseKeepAlive(request))];
         };
-        let (begun, effects) = Renewals::start(self.id, now);
-        *renewals = begun;
-        effects
+        renewals.start(self.id, now)
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         let Some(renewals) = &self.renewals else { return self.handle_once(&event, out) };
-        let mut effects = Vec::new();
-        match renewals.handle(self.id, &event, out.now, &mut effects) {
-            Renewed::Kept(answer) => out.print(answer),
+        match renewals.handle(self.id, &event, out.now) {
+            Renewed::Kept(answer, effects) => {
+                out.print(answer);
+                effects
+            }
             Renewed::Lost => {
                 if out.show.format == Format::Simple {
-                    out.put(
-                        Stream::Out,
-                        format!("lease {} expired or revoked.\n", lease_id(self.id)),
-                    );
+                    let id = lease_id(self.id);
+                    out.put(Stream::Out, format!("lease {id} expired or revoked.\n"));
                 }
-                out.end(0);
+                out.end(0)
             }
-            Renewed::Handled | Renewed::Other => {}
+            Renewed::Handled(effects) => effects,
+            Renewed::Other => Vec::new(),
         }
-        effects
     }
 
     fn handle_once(&self, event: &ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {

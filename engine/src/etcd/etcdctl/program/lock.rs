@@ -59,20 +59,19 @@ impl Lock {
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let mut effects = Vec::new();
-        match self.session.handle(&event, out.now, &mut effects) {
-            Event::Begun => {
+        match self.session.handle(&event, out.now) {
+            Event::Begun(renewals) => {
                 self.mutex = Mutex::new(&self.name, self.session.lease);
-                effects.extend(self.mutex.lock());
+                [renewals, self.mutex.lock()].concat()
             }
-            Event::Done if matches!(self.stage, LockStage::Holds) => {
-                out.fail(EXIT_ERROR, "session expired");
+            Event::Done if self.stage == LockStage::Holds => {
+                out.fail(EXIT_ERROR, "session expired")
             }
-            Event::Failed(error) => effects.extend(out.fail(EXIT_ERROR, &error)),
-            Event::Done | Event::Kept => {}
-            Event::Other => effects.extend(self.react(event, out)),
+            Event::Failed(error) => out.fail(EXIT_ERROR, &error),
+            Event::Done => Vec::new(),
+            Event::Kept(effects) => effects,
+            Event::Other => self.react(event, out),
         }
-        effects
     }
 
     fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {

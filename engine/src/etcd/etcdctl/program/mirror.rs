@@ -3,7 +3,7 @@
 //!
 //! There's only one cluster here, so the copies go to another prefix of the same cluster.
 
-use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, step, watch_keys};
+use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, delete, put, step, txn, watch_keys};
 use crate::{
     base::{Bytes, Time},
     etcd::{
@@ -58,8 +58,7 @@ impl Mirror {
                     update.events.chunk_by(|a, b| a.kv.mod_revision == b.kv.mod_revision)
                 {
                     let success = revision.iter().map(|event| self.change(event)).collect();
-                    self.writes
-                        .push_back(Request::Txn(TxnRequest { success, ..TxnRequest::default() }));
+                    self.writes.push_back(txn(Vec::new(), success));
                 }
                 self.total += update.events.len();
             }
@@ -76,18 +75,15 @@ impl Mirror {
     }
 
     fn copy(&self, kv: &KeyValue) -> PutRequest {
-        let key =
-            [&self.to[..], kv.key.strip_prefix(&self.from[..]).unwrap_or(&kv.key)].concat().into();
-        PutRequest { key, value: kv.value.clone(), ..PutRequest::default() }
+        let rest = kv.key.strip_prefix(&self.from[..]).unwrap_or(&kv.key);
+        put([&self.to[..], rest].concat().into(), kv.value.clone())
     }
 
     fn change(&self, event: &Event) -> RequestOp {
         let put = self.copy(&event.kv);
         match event.kind {
             EventKind::Put => RequestOp::Put(put),
-            EventKind::Delete => {
-                RequestOp::DeleteRange(DeleteRangeRequest { key: put.key, ..Default::default() })
-            }
+            EventKind::Delete => RequestOp::DeleteRange(delete(put.key)),
         }
     }
 }

@@ -29,7 +29,8 @@ use super::{Call, Printed, Show, ShowError, Stream, Task, parse::task::SESSION_T
 use crate::{
     base::{Bytes, Text, Time},
     etcd::server::{
-        RangeRequest, Request, Response, Rules, WatchCreateRequest, WatchRequest, WatchSay,
+        Compare, DeleteRangeRequest, PutRequest, RangeRequest, Request, RequestOp, Response, Rules,
+        TxnRequest, WatchCreateRequest, WatchRequest, WatchSay,
     },
 };
 use session::Session;
@@ -270,6 +271,19 @@ impl Program {
 pub(super) fn all_keys(prefix: &Bytes) -> RangeRequest {
     let key = if prefix.is_empty() { super::parse::kv::FROM_KEY.into() } else { prefix.clone() };
     RangeRequest { key, range_end: super::parse::kv::prefix_end(prefix), ..RangeRequest::default() }
+}
+
+fn put(key: Bytes, value: impl Into<Bytes>) -> PutRequest {
+    PutRequest { key, value: value.into(), ..PutRequest::default() }
+}
+
+fn delete(key: Bytes) -> DeleteRangeRequest {
+    DeleteRangeRequest { key, ..DeleteRangeRequest::default() }
+}
+
+/// Returns a transaction that does nothing if a comparison fails.
+fn txn(compare: Vec<Compare>, success: Vec<RequestOp>) -> Request {
+    Request::Txn(TxnRequest { compare, success, failure: Vec::new() })
 }
 
 /// Sends the request of a program's current step.

@@ -3,23 +3,24 @@
 //! its key is deleted, and the next client gets the lock.
 
 use super::{
-    ClientEffect, ProgramEvent, Tag, step,
-    wait_deletes::{Turn, WaitDeletes, first_created},
+    ClientEffect, ProgramEvent, Tag, delete, step,
+    wait_deletes::{self, Turn, first_created},
 };
 use crate::{
     base::Bytes,
     etcd::{
         etcdctl::parse::kv::one,
         lease::LeaseId,
+        mvcc::KeyValue,
         server::{
-            Compare, DeleteRangeRequest, Operand, PutRequest, Request, RequestOp, Response,
-            ResponseOp, TxnRequest,
+            Compare, Operand, PutRequest, Request, RequestOp, Response, ResponseOp, TxnRequest,
+            TxnResponse,
         },
     },
 };
 
 /// A client that waits for a lock or holds it.
-#[derive(Clone, PartialEq, Hash, Debug)]
+#[derive(Clone, Default, PartialEq, Hash, Debug)]
 pub(super) struct Mutex {
     prefix: String,
     lease: LeaseId,
@@ -29,9 +30,10 @@ pub(super) struct Mutex {
     stage: MutexStage,
 }
 
-#[derive(Clone, Copy, PartialEq, Hash, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Hash, Debug)]
 enum MutexStage {
     /// The request that creates my key, and reads who holds the lock, is under way.
+    #[default]
     Acquires,
     Waits,
     /// It's my turn. The client checks that my key still exists.
@@ -51,13 +53,7 @@ pub(super) enum Locking {
 impl Mutex {
     /// Creates a mutex with this name and the lease of a session.
     pub fn new(name: &str, lease: LeaseId) -> Mutex {
-        Mutex {
-            prefix: format!("{name}/"),
-            lease,
-            my_revision: 0,
-            header_revision: 0,
-            stage: MutexStage::Acquires,
-        }
+        Mutex { prefix: format!("{name}/"), lease, ..Mutex::default() }
     }
 
     /// Returns my key under the lock's name.
@@ -100,10 +96,7 @@ impl Mutex {
             (MutexStage::Acquires, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
                 self.my_revision = done.header.revision;
                 self.header_revision = self.my_revision;
-                let [mine, owner] = [0, 1].map(|at| match done.responses.get(at) {
-                    Some(ResponseOp::Range(range)) => range.kvs.first(),
-                    _ => None,
-                });
+                let (mine, owner) = (found_by(done, 0), found_by(done, 1));
                 if let Some(mine) = mine.filter(|_| !done.succeeded) {
                     self.my_revision = mine.create_revision;
                 }
@@ -111,16 +104,18 @@ impl Mutex {
                     return Locking::Mine;
                 }
                 self.stage = MutexStage::Waits;
-                Locking::Goes(self.turn().ask())
+                Locking::Goes(wait_deletes::ask(&self.prefix, self.my_revision))
             }
-            (MutexStage::Waits, _) => match self.turn().handle(event) {
-                Turn::Wait(effects) => Locking::Goes(effects),
-                Turn::Failed(error) => Locking::Broken(error),
-                Turn::Mine => {
-                    self.stage = MutexStage::Checks;
-                    Locking::Goes(self.read())
+            (MutexStage::Waits, _) => {
+                match wait_deletes::handle(&self.prefix, self.my_revision, event) {
+                    Turn::Wait(effects) => Locking::Goes(effects),
+                    Turn::Failed(error) => Locking::Broken(error),
+                    Turn::Mine => {
+                        self.stage = MutexStage::Checks;
+                        Locking::Goes(self.read())
+                    }
                 }
-            },
+            }
             (MutexStage::Checks, ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found)))) => {
                 self.header_revision = found.header.revision;
                 match found.kvs.is_empty() {
@@ -145,28 +140,24 @@ impl Mutex {
 
     /// Deletes my key. The lease isn't revoked but expires, as in etcdctl.
     pub fn unlock(&self) -> Vec<ClientEffect> {
-        let delete = DeleteRangeRequest { key: self.key(), ..DeleteRangeRequest::default() };
-        step(Request::DeleteRange(delete))
+        step(Request::DeleteRange(delete(self.key())))
     }
 
     /// Requests my key.
     pub fn read(&self) -> Vec<ClientEffect> {
         step(Request::Range(one(self.key())))
     }
-
-    fn turn(&self) -> WaitDeletes {
-        WaitDeletes { prefix: self.prefix.clone(), max_create_revision: self.my_revision - 1 }
-    }
 }
 
 /// Returns the condition that a key was created at this revision. Revision 0 means that the key doesn't exist.
 pub(super) fn created_at(key: Bytes, revision: i64) -> Compare {
-    Compare {
-        target: CREATE,
-        key,
-        operand: Some(Operand::CreateRevision(revision)),
-        ..Compare::default()
-    }
+    let operand = Some(Operand::CreateRevision(revision));
+    Compare { target: CREATE, key, operand, ..Compare::default() }
+}
+
+/// Returns the first key that an operation of a transaction has read.
+pub(super) fn found_by(done: &TxnResponse, operation: usize) -> Option<&KeyValue> {
+    pick!(done.responses.get(operation)?, ResponseOp::Range(range) => range.kvs.first())?
 }
 
 const CREATE: i32 = 1;

@@ -1,7 +1,7 @@
 //! `check perf`, after `etcdctl/ctlv3/command/check.go`. It has etcdctl's rates, sizes and limits. But etcdctl writes for a minute,
 //! which wouldn't fit into the recording, so this one writes for five seconds or 2000 keys.
 
-use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, step};
+use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, put, step};
 use crate::{
     base::{
         Bytes, SmallMap, Time,
@@ -13,8 +13,8 @@ use crate::{
             exit::{EXIT_ERROR, EXIT_INVALID_INPUT},
         },
         server::{
-            CompactionRequest, DefragmentRequest, DeleteRangeRequest, PutRequest, RangeRequest,
-            Request, Response,
+            CompactionRequest, DefragmentRequest, DeleteRangeRequest, RangeRequest, Request,
+            Response,
         },
     },
 };
@@ -117,7 +117,7 @@ impl CheckPerf {
             self.busy.insert(client, now);
             self.sent += 1;
             let key = [&self.prefix[..], format!("{:0256}", self.sent).as_bytes()].concat().into();
-            let put = PutRequest { key, value: vec![0; 1024].into(), ..PutRequest::default() };
+            let put = put(key, vec![0; 1024]);
             effects.push(ClientEffect::Ask(Tag::Client(client), Request::Put(put)));
         }
         effects
@@ -146,25 +146,16 @@ impl CheckPerf {
         text.extend(
             self.errors.iter().map(|(error, count)| format!("FAIL: ERROR({error}) -> {count}\n")),
         );
-        let checks = [
-            (
-                rate * 10 > self.rate * 9,
-                "PASS: Throughput is",
-                "FAIL: Throughput too low:",
-                format!("{} writes/s", rate + 1),
-            ),
-            (
-                slowest <= SECOND / 2,
-                "PASS: Slowest request took",
-                "Slowest request took too long:",
-                seconds(slowest),
-            ),
-            (deviation <= SECOND / 10, "PASS: Stddev is", "Stddev too high:", seconds(deviation)),
-        ];
-        text.extend(checks.iter().map(|(passes, good, bad, value)| {
-            format!("{} {value}\n", if *passes { good } else { bad })
-        }));
-        let passes = self.errors.is_empty() && checks.iter().all(|(passes, ..)| *passes);
+        let mut passes = self.errors.is_empty();
+        let mut check = |is_good: bool, good: &str, bad: &str, value: String| {
+            text += &format!("{} {value}\n", if is_good { good } else { bad });
+            passes &= is_good;
+        };
+        let (keeps_up, is_prompt) = (rate * 10 > self.rate * 9, slowest <= SECOND / 2);
+        let (rate, slowest) = (format!("{} writes/s", rate + 1), seconds(slowest));
+        check(keeps_up, "PASS: Throughput is", "FAIL: Throughput too low:", rate);
+        check(is_prompt, "PASS: Slowest request took", "Slowest request took too long:", slowest);
+        check(deviation <= SECOND / 10, "PASS: Stddev is", "Stddev too high:", seconds(deviation));
         out.put(Stream::Out, text + if passes { "PASS\n" } else { "FAIL\n" });
         out.end(if passes { 0 } else { EXIT_ERROR })
     }

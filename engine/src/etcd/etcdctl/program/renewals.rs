@@ -19,42 +19,35 @@ pub(super) struct Renewals {
 
 /// What an event means for the lease.
 pub(super) enum Renewed<'a> {
-    /// The lease was renewed by this response.
-    Kept(&'a Response),
+    /// The lease was renewed by this response. The actions set the next timers.
+    Kept(&'a Response, Vec<ClientEffect>),
     /// The lease has expired, or the client has to assume so.
     Lost,
     /// The event was about renewals, but nothing changes.
-    Handled,
+    Handled(Vec<ClientEffect>),
     Other,
 }
 
 impl Renewals {
-    pub fn start(lease: LeaseId, now: Time) -> (Renewals, Vec<ClientEffect>) {
-        let renewals = Renewals { since: now };
-        let deadline = ClientEffect::Wake(Tag::Deadline, renewals.next_look(now, FIRST_ANSWER));
-        (renewals, vec![ClientEffect::Ask(Tag::KeepAlive, request(lease)), deadline])
+    pub fn start(&mut self, lease: LeaseId, now: Time) -> Vec<ClientEffect> {
+        self.since = now;
+        let deadline = ClientEffect::Wake(Tag::Deadline, self.next_look(now, FIRST_ANSWER));
+        vec![ClientEffect::Ask(Tag::KeepAlive, request(lease)), deadline]
     }
 
-    pub fn handle<'a>(
-        &self,
-        lease: LeaseId,
-        event: &ProgramEvent<'a>,
-        now: Time,
-        effects: &mut Vec<ClientEffect>,
-    ) -> Renewed<'a> {
+    pub fn handle<'a>(&self, lease: LeaseId, event: &ProgramEvent<'a>, now: Time) -> Renewed<'a> {
         match event {
             ProgramEvent::Streamed(Tag::KeepAlive, answer @ Response::LeaseKeepAlive(kept)) => {
                 if kept.ttl <= 0 {
                     return Renewed::Lost;
                 }
                 let lives = Time(kept.ttl as u64 * SECOND);
-                effects.push(ClientEffect::Wake(Tag::KeepAlive, next_keep_alive(lives)));
-                effects.push(ClientEffect::Wake(Tag::Deadline, self.next_look(now, lives)));
-                Renewed::Kept(answer)
+                let renewal = ClientEffect::Wake(Tag::KeepAlive, next_keep_alive(lives));
+                let deadline = ClientEffect::Wake(Tag::Deadline, self.next_look(now, lives));
+                Renewed::Kept(answer, vec![renewal, deadline])
             }
             ProgramEvent::Woken(Tag::KeepAlive) => {
-                effects.push(ClientEffect::Say(Tag::KeepAlive, request(lease)));
-                Renewed::Handled
+                Renewed::Handled(vec![ClientEffect::Say(Tag::KeepAlive, request(lease))])
             }
             ProgramEvent::Woken(Tag::Deadline) | ProgramEvent::Answer(Tag::KeepAlive, _) => {
                 Renewed::Lost

@@ -3,12 +3,12 @@
 //! the service, a client watches the name as a prefix.
 
 use super::{
-    ClientEffect, Out, ProgramEvent, Tag,
+    ClientEffect, Out, ProgramEvent, Tag, put,
     session::{Event, Session},
     step,
 };
 use crate::{
-    base::{Bytes, Time, encoding::json::Object},
+    base::{Time, encoding::json::Object},
     etcd::server::{LeaseRevokeRequest, PutRequest, Request},
 };
 
@@ -30,19 +30,17 @@ impl Service {
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let mut effects = Vec::new();
-        match self.session.handle(&event, out.now, &mut effects) {
-            Event::Begun => effects.push(ClientEffect::Ask(Tag::Step, self.put())),
-            Event::Kept => {}
-            Event::Failed(_) => effects.extend(self.session.restart()),
-            Event::Done if self.leaves => {}
+        match self.session.handle(&event, out.now) {
+            Event::Begun(renewals) => [renewals, step(self.put())].concat(),
+            Event::Kept(effects) => effects,
+            Event::Failed(_) => self.session.restart(),
+            Event::Done if self.leaves => Vec::new(),
             Event::Done => {
                 out.note(text!("{} is gone: its lease has expired", self.key()));
-                effects.extend(self.session.restart());
+                self.session.restart()
             }
-            Event::Other => effects.extend(self.react(event, out)),
+            Event::Other => self.react(event, out),
         }
-        effects
     }
 
     fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
@@ -77,12 +75,7 @@ impl Service {
         value.raw("Op", "0");
         value.text("Addr", &self.address);
         value.raw("Metadata", "null");
-        let value = value.finish();
-        Request::Put(PutRequest {
-            key: Bytes::from(self.key().as_str()),
-            value: Bytes::from(value.as_str()),
-            lease: self.session.lease,
-            ..PutRequest::default()
-        })
+        let put = put(self.key().as_str().into(), value.finish().as_str());
+        Request::Put(PutRequest { lease: self.session.lease, ..put })
     }
 }

@@ -24,14 +24,14 @@ pub(super) struct Session {
 
 /// What an event means for the session.
 pub(super) enum Event {
-    /// The lease was granted.
-    Begun,
+    /// The lease was granted. These actions begin its renewals.
+    Begun(Vec<ClientEffect>),
     /// The lease is lost.
     Done,
     /// The lease couldn't be granted.
     Failed(String),
-    /// The event was only for the session.
-    Kept,
+    /// The event was only for the session, which wants these actions.
+    Kept(Vec<ClientEffect>),
     /// The event wasn't for the session.
     Other,
 }
@@ -44,7 +44,7 @@ impl Session {
 
     pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         if self.lease != 0 {
-            return self.renew(now);
+            return self.renewals.start(self.lease, now);
         }
         let grant = LeaseGrantRequest { ttl: self.ttl, id: 0 };
         step(Request::LeaseGrant(grant))
@@ -57,34 +57,22 @@ impl Session {
         stops.into_iter().chain([ClientEffect::Wake(Tag::Step, PAUSE)]).collect()
     }
 
-    /// Handles an event if it's for the session, and adds the actions that follow from it to `effects`.
-    pub fn handle(
-        &mut self,
-        event: &ProgramEvent<'_>,
-        now: Time,
-        effects: &mut Vec<ClientEffect>,
-    ) -> Event {
+    /// Handles an event if it's for the session.
+    pub fn handle(&mut self, event: &ProgramEvent<'_>, now: Time) -> Event {
         match (self.lease, event) {
             (0, ProgramEvent::Answer(Tag::Step, Ok(Response::LeaseGrant(granted)))) => {
                 self.lease = granted.id;
-                effects.extend(self.renew(now));
-                Event::Begun
+                Event::Begun(self.renewals.start(self.lease, now))
             }
             (0, ProgramEvent::Answer(Tag::Step, Err(error))) => Event::Failed(error.clone()),
             // the timer belongs to an earlier session
-            (0, ProgramEvent::Woken(Tag::Deadline)) => Event::Kept,
-            (lease, _) => match self.renewals.handle(lease, event, now, effects) {
-                Renewed::Kept(_) | Renewed::Handled => Event::Kept,
+            (0, ProgramEvent::Woken(Tag::Deadline)) => Event::Kept(Vec::new()),
+            (lease, _) => match self.renewals.handle(lease, event, now) {
+                Renewed::Kept(_, effects) | Renewed::Handled(effects) => Event::Kept(effects),
                 Renewed::Lost => Event::Done,
                 Renewed::Other => Event::Other,
             },
         }
-    }
-
-    fn renew(&mut self, now: Time) -> Vec<ClientEffect> {
-        let (renewals, effects) = Renewals::start(self.lease, now);
-        self.renewals = renewals;
-        effects
     }
 }
 

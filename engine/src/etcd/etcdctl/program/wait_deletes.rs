@@ -12,13 +12,6 @@ use crate::{
     },
 };
 
-/// Waits until all keys with a prefix that were created up to a revision are deleted.
-#[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub(super) struct WaitDeletes {
-    pub prefix: String,
-    pub max_create_revision: i64,
-}
-
 /// The result of one step of the wait.
 pub(super) enum Turn {
     /// It's my turn, because no earlier key is left.
@@ -28,39 +21,36 @@ pub(super) enum Turn {
     Failed(String),
 }
 
-impl WaitDeletes {
-    /// Requests the last key that was created before mine.
-    pub fn ask(&self) -> Vec<ClientEffect> {
-        let (sort_order, max_create_revision) = (DESCEND, self.max_create_revision);
-        let keys = first_created(&self.prefix);
-        step(Request::Range(RangeRequest { sort_order, max_create_revision, ..keys }))
-    }
+/// Requests the last key with this prefix that was created before mine.
+pub(super) fn ask(prefix: &str, my_revision: i64) -> Vec<ClientEffect> {
+    let (sort_order, max_create_revision) = (DESCEND, my_revision - 1);
+    step(Request::Range(RangeRequest { sort_order, max_create_revision, ..first_created(prefix) }))
+}
 
-    pub fn handle(&self, event: &ProgramEvent<'_>) -> Turn {
-        match event {
-            ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found))) => {
-                match found.kvs.first() {
-                    None => Turn::Mine,
-                    Some(before) => Turn::Wait(vec![watch_key(&before.key, found.header.revision)]),
-                }
+/// Waits until all keys with this prefix that were created before mine are deleted.
+pub(super) fn handle(prefix: &str, my_revision: i64, event: &ProgramEvent<'_>) -> Turn {
+    match event {
+        ProgramEvent::Answer(Tag::Step, Ok(Response::Range(found))) => match found.kvs.first() {
+            None => Turn::Mine,
+            Some(before) => Turn::Wait(vec![watch_key(&before.key, found.header.revision)]),
+        },
+        ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) => {
+            let is_gone = update.events.iter().any(|event| event.kind == EventKind::Delete);
+            if update.canceled {
+                Turn::Failed(RpcError::Compacted.to_string())
+            } else if is_gone {
+                let stop = vec![ClientEffect::Stop(Tag::Watch)];
+                Turn::Wait([stop, ask(prefix, my_revision)].concat())
+            } else {
+                Turn::Wait(Vec::new())
             }
-            ProgramEvent::Streamed(Tag::Watch, Response::Watch(update)) => {
-                let is_gone = update.events.iter().any(|event| event.kind == EventKind::Delete);
-                if update.canceled {
-                    Turn::Failed(RpcError::Compacted.to_string())
-                } else if is_gone {
-                    Turn::Wait([vec![ClientEffect::Stop(Tag::Watch)], self.ask()].concat())
-                } else {
-                    Turn::Wait(Vec::new())
-                }
-            }
-            ProgramEvent::Answer(_, Err(error)) => Turn::Failed(error.clone()),
-            ProgramEvent::Answer(..)
-            | ProgramEvent::Streamed(..)
-            | ProgramEvent::Woken(_)
-            | ProgramEvent::Interrupted
-            | ProgramEvent::Typed(_) => Turn::Wait(Vec::new()),
         }
+        ProgramEvent::Answer(_, Err(error)) => Turn::Failed(error.clone()),
+        ProgramEvent::Answer(..)
+        | ProgramEvent::Streamed(..)
+        | ProgramEvent::Woken(_)
+        | ProgramEvent::Interrupted
+        | ProgramEvent::Typed(_) => Turn::Wait(Vec::new()),
     }
 }
 

@@ -165,10 +165,6 @@ impl WatchCommand {
 
     /// Handles a line that was typed into `watch --interactive`.
     fn typed(&mut self, line: &str, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let complain = |out: &mut Out<'_>, why: &str| {
-            out.put(Stream::Err, format!("Invalid command {line} ({why})\n"));
-            Vec::new()
-        };
         if line == END_OF_INPUT {
             return out.fail(EXIT_INVALID_INPUT, "error reading watch request line: EOF");
         }
@@ -176,29 +172,27 @@ impl WatchCommand {
             Ok(args) => args,
             Err(error) => return out.fail(error.code, &error.message),
         };
-        match args.split_first() {
-            None => {
-                let why = "(watch and progress supported)";
-                out.put(Stream::Err, format!("Invalid command: {line} {why}\n"));
-                Vec::new()
-            }
+        let complaint = match args.split_first() {
+            None => format!("Invalid command: {line} (watch and progress supported)\n"),
             Some((verb, [])) if verb == b"watch" => {
-                complain(out, "command type or key is not provided")
+                format!("Invalid command {line} (command type or key is not provided)\n")
             }
             Some((verb, rest)) if verb == b"watch" => {
                 let flags = commands::spec("watch")
                     .map(|spec| spec.own_flags(out.show.release))
                     .unwrap_or_default();
                 let task = Words::parse(rest, &flags).and_then(|words| read(&words));
-                match task {
+                return match task {
                     Ok(Task::Watch { create, .. }) => self.send(WatchSay::Create(create)),
                     Ok(_) => Vec::new(),
                     Err(error) => out.fail(EXIT_BAD_ARGS, &error.message),
-                }
+                };
             }
-            Some((verb, _)) if verb == b"progress" => self.send(WatchSay::Progress),
-            Some(_) => complain(out, "only support watch"),
-        }
+            Some((verb, _)) if verb == b"progress" => return self.send(WatchSay::Progress),
+            Some(_) => format!("Invalid command {line} (only support watch)\n"),
+        };
+        out.put(Stream::Err, complaint);
+        Vec::new()
     }
 }
 

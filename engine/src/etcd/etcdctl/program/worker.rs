@@ -8,14 +8,15 @@
 use super::{
     ClientEffect, Out, ProgramEvent, Tag,
     mutex::{Locking, Mutex},
+    put,
     session::{Event, PAUSE, Session},
-    step,
+    step, txn,
 };
 use crate::{
     base::{Bytes, Time},
     etcd::{
         etcdctl::parse::kv::one,
-        server::{PutRequest, Request, RequestOp, Response, Rule, TxnRequest},
+        server::{Request, RequestOp, Response, Rule},
     },
 };
 
@@ -76,20 +77,20 @@ impl Worker {
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
-        let mut effects = Vec::new();
-        match self.session.handle(&event, out.now, &mut effects) {
-            Event::Begun => effects.extend(self.lock()),
-            Event::Failed(_) => effects.extend(self.restart()),
+        match self.session.handle(&event, out.now) {
+            Event::Begun(renewals) => [renewals, self.lock()].concat(),
+            Event::Failed(_) => self.restart(),
             // the answer to the current write shows whether the write succeeded
-            Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {}
+            Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {
+                Vec::new()
+            }
             Event::Done => {
                 out.note(text!("my lease has expired, so I've lost my place"));
-                effects.extend(self.restart());
+                self.restart()
             }
-            Event::Kept => {}
-            Event::Other => effects.extend(self.react(event, out)),
+            Event::Kept(effects) => effects,
+            Event::Other => self.react(event, out),
         }
-        effects
     }
 
     fn lock(&mut self) -> Vec<ClientEffect> {
@@ -157,14 +158,9 @@ impl Worker {
     }
 
     fn write(&self, fenced: bool) -> Request {
-        let value = Bytes::from((self.found.number + 1).to_string().as_str());
-        let put = PutRequest { key: self.key(), value, ..PutRequest::default() };
+        let put = put(self.key(), (self.found.number + 1).to_string().as_str());
         match fenced {
-            true => Request::Txn(TxnRequest {
-                compare: vec![self.mutex.is_owner()],
-                success: vec![RequestOp::Put(put)],
-                failure: Vec::new(),
-            }),
+            true => txn(vec![self.mutex.is_owner()], vec![RequestOp::Put(put)]),
             false => Request::Put(put),
         }
     }
@@ -175,22 +171,18 @@ impl Worker {
         out: &mut Out<'_>,
     ) -> Vec<ClientEffect> {
         let number = self.found.number + 1;
-        let revision = match answer {
-            Ok(Response::Txn(done)) => done.succeeded.then_some(done.header.revision),
-            Ok(response) => Some(response.header().revision),
+        match answer {
+            Ok(Response::Txn(done)) if !done.succeeded => {
+                out.note(text!("{} is refused: the lock isn't mine any more", number));
+            }
+            Ok(response) => {
+                let (lock, revision) = (self.name.clone(), response.header().revision);
+                self.written = Some(Written { lock, number, read: self.found.revision, revision });
+                out.note(text!("{} is written", number));
+            }
             Err(error) => {
                 out.note(text!("can't tell whether {} was written: {}", number, error));
                 return self.restart();
-            }
-        };
-        match revision {
-            Some(revision) => {
-                let (lock, read) = (self.name.clone(), self.found.revision);
-                self.written = Some(Written { lock, number, read, revision });
-                out.note(text!("{} is written", number));
-            }
-            None => {
-                out.note(text!("{} is refused: the lock isn't mine any more", number));
             }
         }
         self.stage = WorkerStage::Unlocks;

@@ -177,13 +177,8 @@ impl Session {
             (CallStage::Seek, Via::One(at)) => return self.leads(at, answer),
             (CallStage::Leader(from), _) => self.moved(from, answer),
             (CallStage::Once, _) if self.continues(&answer) => {
-                let next = |request: &Request| Ask {
-                    via,
-                    request: request.clone(),
-                    endpoints: self.machines(),
-                    anew: false,
-                };
-                return self.sequence.front().map(next).into_iter().collect();
+                let next = |request| Ask { via, request, endpoints: self.machines(), anew: false };
+                return self.sequence.front().cloned().map(next).into_iter().collect();
             }
             (CallStage::Once | CallStage::Each | CallStage::Health | CallStage::Seek, _) => {
                 self.once(answer)
@@ -251,11 +246,9 @@ impl Session {
         match answer {
             Ok(Response::MemberList(MemberListResponse { members, .. })) => {
                 let urls = members.iter().flat_map(|member| &member.client_urls);
-                let endpoint = |name: &String| {
-                    let id = place(name, false);
-                    Endpoint { name: name.clone(), id, took: None }
-                };
-                self.endpoints = urls.map(endpoint).collect();
+                let endpoint =
+                    |name: String| Endpoint { id: place(&name, false), name, took: None };
+                self.endpoints = urls.cloned().map(endpoint).collect();
                 self.stage = Session::of_each(&self.call);
                 return self.start();
             }
@@ -309,10 +302,8 @@ impl Session {
         let (name, first) = (endpoint.name.clone(), endpoint.took);
         let health = |took, error: &str| Health { endpoint: name, took, error: error.into() };
         // a read that is denied has still been through a quorum
-        let has_read = answer
-            .as_ref()
-            .err()
-            .is_none_or(|error| *error == RpcError::PermissionDenied.to_string());
+        let denied = RpcError::PermissionDenied.to_string();
+        let has_read = answer.as_ref().err().is_none_or(|error| *error == denied);
         self.healths.push(match (first, answer) {
             (None, _) if has_read => {
                 endpoint.took = Some(took);
@@ -338,8 +329,8 @@ impl Session {
 
     fn leads(&mut self, at: usize, answer: Result<&Response, String>) -> Vec<Ask> {
         match answer {
-            Ok(response) if leads(response) => {
-                self.stage = CallStage::Leader(response.header().member_id);
+            Ok(Response::Status(status)) if status.leader == status.header.member_id => {
+                self.stage = CallStage::Leader(status.leader);
                 self.one(at, self.call.request.clone(), false).into_iter().collect()
             }
             Ok(_) => self.next_in_row(at + 1),
@@ -419,12 +410,11 @@ impl Session {
         let answered = self.sequence.pop_front();
         match (answer, &answered) {
             (Ok(Response::Alarm(listed)), None) if self.call.disarms => {
-                let disarm = |it: &AlarmMember| AlarmRequest {
-                    action: AlarmRequest::DEACTIVATE,
-                    member_id: it.member_id,
-                    alarm: it.alarm,
-                };
-                self.sequence.extend(listed.alarms.iter().map(|it| Request::Alarm(disarm(it))));
+                let action = AlarmRequest::DEACTIVATE;
+                for &AlarmMember { member_id, alarm } in &listed.alarms {
+                    let disarm = AlarmRequest { action, member_id, alarm };
+                    self.sequence.push_back(Request::Alarm(disarm));
+                }
             }
             (Ok(Response::Alarm(cleared)), Some(_)) => {
                 self.disarmed.extend_from_slice(&cleared.alarms)
@@ -444,11 +434,8 @@ impl Session {
                 let name = pick!(&self.call.request, Request::AuthUserGet(get) => &*get.name)
                     .unwrap_or_default();
                 self.printed.put(Stream::Out, format!("User: {name}\n"));
-                self.sequence.extend(
-                    user.roles.iter().map(|role| {
-                        Request::AuthRoleGet(AuthRoleGetRequest { role: role.clone() })
-                    }),
-                );
+                let get = |role| Request::AuthRoleGet(AuthRoleGetRequest { role });
+                self.sequence.extend(user.roles.iter().cloned().map(get));
             }
             (Ok(role), Some(get @ Request::AuthRoleGet(_))) => {
                 self.printed.put(Stream::Out, "\n");
@@ -492,11 +479,6 @@ impl Session {
         let secure = self.call.encrypts || first.is_some_and(|first| is_secure(&first.name));
         last.map(|last| refusal(&last.address(), secure)).unwrap_or_default()
     }
-}
-
-/// Returns true if this is the status of the leader.
-fn leads(response: &Response) -> bool {
-    matches!(response, Response::Status(status) if status.leader == status.header.member_id)
 }
 
 impl Health {

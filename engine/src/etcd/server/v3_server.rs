@@ -18,6 +18,41 @@ use crate::{
     etcd::lease::LeaseId,
 };
 
+/// What a member does with a request once it has applied everything that the request has to see.
+enum AfterRead<'a> {
+    ReadKeys,
+    ListMembers,
+    Promote(NodeId),
+    Renew(LeaseId),
+    TimeToLive(&'a LeaseTimeToLiveRequest),
+    LogIn(&'a AuthenticateRequest),
+    Downgrade(&'a DowngradeRequest),
+    Health(&'a HealthRequest),
+}
+
+impl Request {
+    /// Returns `None` for a request that never waits for a read.
+    fn after_read(&self) -> Option<AfterRead<'_>> {
+        use Request::*;
+        Some(match self {
+            Range(_) | Txn(_) => AfterRead::ReadKeys,
+            MemberList(_) => AfterRead::ListMembers,
+            MemberPromote(promote) => AfterRead::Promote(promote.id),
+            LeaseKeepAlive(renewal) => AfterRead::Renew(renewal.id),
+            LeaseTimeToLive(lease) => AfterRead::TimeToLive(lease),
+            Authenticate(login) => AfterRead::LogIn(login),
+            Downgrade(downgrade) => AfterRead::Downgrade(downgrade),
+            Health(probe) => AfterRead::Health(probe),
+            #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
+            logged!() => return None,
+            MemberAdd(_) | MemberRemove(_) | MemberUpdate(_) | MoveLeader(_) | Status(_)
+            | Hash(_) | HashKV(_) | Defragment(_) | Snapshot(_) | LeaseLeases(_) | Watch(_) => {
+                return None;
+            }
+        })
+    }
+}
+
 impl EtcdServer {
     /// Handles a request from a client, or from a member that forwards a client's request.
     pub(super) fn request(
@@ -228,25 +263,30 @@ impl EtcdServer {
         needed: Index,
         linearizable: bool,
     ) -> Result<(), Failure> {
-        use Request::*;
         let applied = self.applied.index;
         let served = || trace::Read::ReadServed { applied, needed, linearizable };
-        let response = match request {
-            LeaseKeepAlive(renewal) => return Ok(self.renew(cx, (renewal.id, to))?),
-            MemberPromote(promote) => return self.promote_member(cx, to, request, promote.id),
-            Authenticate(login) => return self.proposer().log_in(cx, to, login),
-            Downgrade(downgrade) => return self.proposer().downgrade(cx, to, downgrade),
-            LeaseTimeToLive(lease) => lease::time_to_live(&self.applied, cx.clock, lease),
-            Health(probe) => Ok(probe.answer(cx, &self.applied, self.node.raft.lead)),
-            MemberList(_) => {
+        let response = match request.after_read() {
+            Some(AfterRead::Renew(id)) => return Ok(self.renew(cx, (id, to))?),
+            Some(AfterRead::Promote(id)) => return self.promote_member(cx, to, request, id),
+            Some(AfterRead::LogIn(login)) => return self.proposer().log_in(cx, to, login),
+            Some(AfterRead::Downgrade(downgrade)) => {
+                return self.proposer().downgrade(cx, to, downgrade);
+            }
+            Some(AfterRead::TimeToLive(lease)) => {
+                lease::time_to_live(&self.applied, cx.clock, lease)
+            }
+            Some(AfterRead::Health(probe)) => {
+                Ok(probe.answer(cx, &self.applied, self.node.raft.lead))
+            }
+            Some(AfterRead::ListMembers) => {
                 cx.trace(served);
                 Ok(membership::list(&self.applied.cluster))
             }
-            Range(_) | Txn(_) if self.defrag.is_under_way() => {
+            Some(AfterRead::ReadKeys) if self.defrag.is_under_way() => {
                 self.defrag.hold_read(cx, to, request, needed, linearizable);
                 return Ok(());
             }
-            Range(_) | Txn(_) => {
+            Some(AfterRead::ReadKeys) => {
                 self.applied.check_read(cx, to, request)?;
                 cx.trace(served);
                 warn_of_slow_read(cx, to, request);
@@ -256,13 +296,7 @@ impl EtcdServer {
                 reasons.give(&mut cx.out.traces);
                 refused(done)?
             }
-            // the other requests never wait for a read
-            #[allow(unreachable_patterns, reason = "some of them have arms of their own")]
-            logged!() => Err(RpcError::NotCapable),
-            MemberAdd(_) | MemberRemove(_) | MemberUpdate(_) | MoveLeader(_) | Status(_)
-            | Hash(_) | HashKV(_) | Defragment(_) | Snapshot(_) | LeaseLeases(_) | Watch(_) => {
-                Err(RpcError::NotCapable)
-            }
+            None => Err(RpcError::NotCapable),
         };
         cx.reply(to, response);
         Ok(())
@@ -275,16 +309,18 @@ impl EtcdServer {
         request: &Request,
         id: NodeId,
     ) -> Result<(), Failure> {
-        if self.is_leader() {
-            let (cluster, is_forwarded) = (&self.applied.cluster, !to.is_client());
-            let change = membership::promote(cx, cluster, &self.node, id, is_forwarded)?;
-            self.proposer().configure(cx, to, change)
-        } else if to.is_client() {
-            self.forwards.forward(cx, self.node.raft.lead, to, request.clone());
-            Ok(())
-        } else {
-            Err(RpcError::NotLeader.into())
+        match (self.is_leader(), to.caller) {
+            (true, _) => {
+                let (cluster, is_forwarded) = (&self.applied.cluster, !to.is_client());
+                let change = membership::promote(cx, cluster, &self.node, id, is_forwarded)?;
+                self.proposer().configure(cx, to, change)?;
+            }
+            (false, Peer::Member(_)) => return Err(RpcError::NotLeader.into()),
+            (false, Peer::Client(_)) => {
+                self.forwards.forward(cx, self.node.raft.lead, to, request.clone())
+            }
         }
+        Ok(())
     }
 
     pub(super) fn renew(

@@ -321,7 +321,7 @@ impl Browser {
             let axe = fs::read_to_string(&script).unwrap_or_else(|e| {
                 panic!("{}: {e}; `cargo xtask setup` fetches axe-core", script.display())
             });
-            self.eval(&format!("{axe};0")).await?;
+            self.eval(&format!("{axe};{CONFIGURE_AXE}")).await?;
         }
         let colours = "runOnly: ['color-contrast', 'link-in-text-block']";
         for (scheme, rules) in [(Scheme::Dark, colours), (Scheme::Light, "")] {
@@ -337,10 +337,16 @@ fn wants_shots() -> bool {
     env::var_os("SHOTS").is_some()
 }
 
+/// Leaves out work whose result isn't read: the HTML of each element, and the rules for minor findings.
+const CONFIGURE_AXE: &str = "axe.configure({
+    noHtml: true,
+    rules: axe._audit.rules.filter(rule => /minor|moderate/.test(rule.impact)).map(({ id }) => ({ id, enabled: false })),
+})";
+
 /// Finishes colour transitions, then returns a line for each serious or critical finding.
 const FIND_BARRIERS: &str = "(async () => {
     document.getAnimations().filter(one => one instanceof CSSTransition).forEach(one => one.finish());
-    const { violations } = await axe.run(document, { resultTypes: ['violations'], RULES });
+    const { violations } = await axe.run(document, { resultTypes: ['violations'], preload: false, RULES });
     return violations.filter(rule => rule.impact === 'serious' || rule.impact === 'critical')
         .flatMap(rule => rule.nodes.map(node => `${rule.id} (${rule.impact}): ${node.target} ${node.failureSummary}`));
 })()";

@@ -112,3 +112,12 @@ fn shipped_files_contain_no_build_paths() {
     }
     assert!(files > 5, "{files} files are no page");
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+#[should_panic(expected = "button-name (critical)")]
+async fn the_check_sees_a_barrier() {
+    let browser = Browser::start().await.unwrap();
+    browser.eval("document.body.innerHTML = '<button></button>'").await.unwrap();
+    browser.assert_no_barriers("a button without a name").await.unwrap();
+}

@@ -166,8 +166,9 @@ impl Plain<'_> {
             self.browser.eval(open).await?;
             self.look(&format!("{state}, {name}")).await?;
             for inside in INSIDE {
-                self.press(inside).await?;
-                self.look(&format!("{state}, {name}, {inside}")).await?;
+                if self.press(inside).await? {
+                    self.look(&format!("{state}, {name}, {inside}")).await?;
+                }
             }
         }
         for _ in 0..DECISIONS {
@@ -215,15 +216,17 @@ impl Plain<'_> {
         up(self.browser).await
     }
 
-    /// Clicks an element if it's there, and waits until the page is drawn.
-    async fn press(&mut self, selector: &str) -> Answer {
+    /// Clicks an element and waits until the page is drawn. Returns false if it isn't there.
+    async fn press(&mut self, selector: &str) -> Answer<bool> {
         let click = "?.dispatchEvent(new MouseEvent('click', { bubbles: true }))";
         let element = format!("document.querySelector({})", Value::from(selector));
-        if self.browser.eval(&format!("{element}{click} ?? false")).await? != false {
+        let is_there = !self.browser.eval(&format!("{element}{click}")).await?.is_null();
+        if is_there {
             self.pressed.insert(selector.to_string());
+            let frames = "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))";
+            self.browser.eval(frames).await?;
         }
-        let frames = "new Promise(f => requestAnimationFrame(() => requestAnimationFrame(f)))";
-        self.browser.eval(frames).await.map(drop)
+        Ok(is_there)
     }
 
     async fn look(&mut self, state: &str) -> Answer {

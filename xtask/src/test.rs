@@ -81,9 +81,9 @@ pub fn monkey(flags: &[String]) -> Outcome {
 fn run_all() -> Outcome {
     let mut report = Report::default();
     setup::wasm_target()?;
-    NATIVE.run(&[], &mut report);
-    // the page compiles on one core for minutes, and tests with a real etcd mostly wait
-    let others = || [ETCD, WEBASSEMBLY].iter().for_each(|part| part.run(&[], &mut report));
+    crate::step::run("compile the tests", cargo_for_all("test").arg("--no-run"))?;
+    // The page compiles on one core for minutes. Tests with a real etcd mostly wait, and the recorded answers need one core.
+    let others = || [ETCD, WEBASSEMBLY, NATIVE].iter().for_each(|part| part.run(&[], &mut report));
     match both(others, || page::dist(&[]).map(|()| size::check())).1 {
         Ok(size) => {
             report.check(size);

@@ -58,8 +58,6 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
             browser.until(&turned).await?;
         }
         assert!(steps > 3, "{title} has {steps} steps");
-        // otherwise every step would check the output of all earlier lessons again
-        browser.eval("window.lab.run('clear')").await?;
         reach(&browser, "Lessons", "Tab").await?;
         let read = format!(
             "[...document.querySelectorAll('.chapters button')]

@@ -117,7 +117,7 @@ fn shipped_files_contain_no_build_paths() {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 #[should_panic(expected = "button-name (critical)")]
 async fn the_check_sees_a_barrier() {
-    let browser = Browser::start().await.unwrap();
-    browser.eval("document.body.innerHTML = '<button></button>'").await.unwrap();
+    let (_site, browser) = e2e::lab::led(3, 7).await.unwrap();
+    browser.eval("document.body.append(document.createElement('button'))").await.unwrap();
     browser.assert_no_barriers("a button without a name").await.unwrap();
 }

@@ -37,3 +37,10 @@ pub async fn open_link(browser: &Browser, site: &Site, text: &str) -> Answer {
     browser.open(&format!("{}#s={}", site.url, code.trim_end_matches('='))).await?;
     browser.until(READY).await
 }
+
+/// Empties the terminal, without moving the focus. The hidden lines of earlier lessons make each look at the page slower.
+pub async fn clear_terminal(browser: &Browser) -> Answer {
+    let press = "document.querySelector('.prompt :is(input, textarea)')
+        .dispatchEvent(new KeyboardEvent('keydown', { key: 'l', ctrlKey: true, bubbles: true }))";
+    browser.eval(press).await.map(drop)
+}

@@ -58,6 +58,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
             browser.until(&turned).await?;
         }
         assert!(steps > 3, "{title} has {steps} steps");
+        e2e::lab::clear_terminal(&browser).await?;
         reach(&browser, "Lessons", "Tab").await?;
         let read = format!(
             "[...document.querySelectorAll('.chapters button')]

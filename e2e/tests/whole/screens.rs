@@ -5,7 +5,7 @@ use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
     course::written,
-    lab::{READY, run},
+    lab::{READY, clear_terminal, run},
     level::{PARTS, TOOLS, up, why},
     sight::{HALL, LEAST, SETTLED},
 };
@@ -107,6 +107,7 @@ impl Inspection {
                     self.look(&format!("{address}-result")).await?;
                 }
             }
+            clear_terminal(&self.browser).await?;
         }
         Ok(())
     }

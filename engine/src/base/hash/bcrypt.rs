@@ -2,13 +2,15 @@
 //! the passwords on an exported disk, and the users on a real disk can log in here.
 
 use crate::base::encoding::base64::BCRYPT;
+use std::sync::LazyLock;
 
 /// The cost of our hashes. etcd's default is 10, which is 64 times as slow. This is its lowest `--bcrypt-cost`.
 const COST: u32 = 4;
 /// A hash from a stranger's disk could cost days. Above this cost, no password matches.
 const COST_MAX: u32 = 14;
-/// Blowfish's initial state: the first 1042 words of the fractional part of π, big-endian.
-const PI: &[u8; 4 * WORDS] = include_bytes!("pi.bin");
+/// Blowfish's initial state. It's computed for the first password, because the page would have to download four kilobytes that
+/// can't be compressed.
+static PI: LazyLock<[u32; WORDS]> = LazyLock::new(fraction_of_pi);
 /// 18 round keys, then four tables of 256 words.
 const WORDS: usize = ROUND_KEYS + 4 * 256;
 const ROUND_KEYS: usize = 18;
@@ -32,8 +34,7 @@ pub fn matches(hash: &[u8], password: &[u8]) -> bool {
 
 fn salt_and_digest(password: &[u8], salt: &[u8], cost: u32) -> String {
     let key = [password, &[0]].concat();
-    let mut initial = words(PI);
-    let mut cipher = Blowfish(std::array::from_fn(|_| initial()));
+    let mut cipher = Blowfish(*PI);
     cipher.expand(&key, salt);
     for _ in 0..1u32 << cost {
         cipher.expand(&key, &[]);
@@ -51,6 +52,25 @@ fn salt_and_digest(password: &[u8], salt: &[u8], cost: u32) -> String {
 fn words(bytes: &[u8]) -> impl FnMut() -> u32 {
     let mut bytes = bytes.iter().cycle();
     move || bytes.by_ref().take(4).fold(0, |word, byte| word << 8 | u32::from(*byte))
+}
+
+/// Returns the first words behind the point, by Gosper's series: π = 3 + 1/60 × (8 + 6/168 × (13 + …)).
+fn fraction_of_pi() -> [u32; WORDS] {
+    // the whole number, the words that are wanted, and two for the errors of rounding
+    let mut words = [0_u64; WORDS + 3];
+    // Nine terms give one word, so the inner terms need fewer words.
+    for k in (1..9 * words.len() as u64).rev() {
+        let (times, by, mut rest) = (k * (2 * k - 1), 3 * (3 * k + 1) * (3 * k + 2), 0);
+        for word in &mut words[..WORDS + 3 - k as usize / 9] {
+            let sum = (rest << 32) + *word * times;
+            (*word, rest) = (sum / by, sum % by);
+        }
+        words[0] += 5 * k - 2;
+    }
+    for at in (1..words.len()).rev() {
+        words[at - 1] += words[at] >> 32;
+    }
+    std::array::from_fn(|at| words[at + 1] as u32)
 }
 
 struct Blowfish([u32; WORDS]);
@@ -82,6 +102,11 @@ impl Blowfish {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_initial_state_is_the_published_one() {
+        assert_eq!([PI[0], PI[ROUND_KEYS], PI[WORDS - 1]], [0x243f_6a88, 0xd131_0ba6, 0x3ac3_72e6]);
+    }
 
     #[test]
     fn a_published_hash_matches_its_password_only() {

@@ -41,7 +41,8 @@ impl std::error::Error for NotForOlder {}
 pub fn for_3_4(files: &Files) -> Result<Files, NotForOlder> {
     let mut log = wal::rewrite(files, entry)
         .map_err(|(path, error)| NotForOlder { path, reason: error.to_string() })?;
-    let file = |(path, bytes): (&String, &Vec<u8>)| {
+    let mut older = Files::new();
+    for (path, bytes) in files {
         let name = path.strip_prefix(snap::DIR).unwrap_or_default();
         let changed = match log.remove(path) {
             Some(segment) => Ok(segment),
@@ -50,9 +51,9 @@ pub fn for_3_4(files: &Files) -> Result<Files, NotForOlder> {
             None => Ok(bytes.clone()),
         };
         let changed = changed.map_err(|reason| NotForOlder { path: path.clone(), reason });
-        Ok((path.clone(), changed?))
-    };
-    files.iter().map(file).collect()
+        older.insert(path.clone(), changed?);
+    }
+    Ok(older)
 }
 
 /// Returns the new data of an entry that sets the version, or that an older server doesn't know. `None` if the entry can stay.

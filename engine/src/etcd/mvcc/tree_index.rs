@@ -1,7 +1,7 @@
 //! The index of all keys, after `mvcc/index.go`: a B-tree from user keys to their generations.
 
 use super::{KeyIndex, KeyRange, Revision, key_index::KeyVersion};
-use crate::base::{Bytes, CowTree};
+use crate::base::{Bytes, CowTree, order::gather};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -62,7 +62,7 @@ impl TreeIndex {
 
     /// Returns the revisions that count for the hash of the store at main revision `at` (etcd `treeIndex.Keep`).
     pub(super) fn keep(&self, at: i64) -> BTreeSet<Revision> {
-        self.iter().filter_map(|(_, key_index)| key_index.keep(at)).collect()
+        gather(self.iter().filter_map(|(_, key_index)| key_index.keep(at)))
     }
 
     /// Returns the generations of one key.

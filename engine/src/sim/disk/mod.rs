@@ -275,7 +275,7 @@ impl Disk {
 
     /// Reads all files whose path begins with `prefix`, as a starting process does.
     pub fn read_all(&self, prefix: &str) -> BTreeMap<String, Vec<u8>> {
-        self.paths(prefix).map(|path| (path.to_string(), self.read(path))).collect()
+        order::gather(self.paths(prefix).map(|path| (path.to_string(), self.read(path))))
     }
 
     /// How many sectors were changed and not synced. [`Torn`] can't keep more than that.

@@ -2,7 +2,11 @@
 //! The keys and leases come from the snapshot. The members are new, and their log begins with them.
 
 use crate::{
-    base::{Bytes, DiskOp, NodeId, Sink, Term, encoding::message::encode, order::sort_by_key},
+    base::{
+        Bytes, DiskOp, NodeId, Sink, Term,
+        encoding::message::encode,
+        order::{gather, sort_by_key},
+    },
     etcd::{
         backend::{Backend, Bucket, schema, split_sum},
         mvcc::Revision,
@@ -99,7 +103,7 @@ fn bump(backend: &mut Backend, amount: i64) -> i64 {
 fn with_members(mut backend: Backend, members: &[Member], index: u64) -> Bytes {
     let id = |member: &Member| Bytes::from(&*format!("{:x}", member.id));
     let rows = members.iter().map(|member| (id(member), Bytes::from(&*member.change_json())));
-    schema::set_rows(&mut backend, Bucket::Members, &rows.collect());
+    schema::set_rows(&mut backend, Bucket::Members, &gather(rows));
     schema::set_rows(&mut backend, Bucket::MembersRemoved, &BTreeMap::new());
     schema::reset_consistent_index(&mut backend, index, TERM);
     backend.commit();

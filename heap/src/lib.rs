@@ -25,7 +25,7 @@ pub struct Heap {
     open: [Cell<*mut Slab>; SMALL_MAX / STEP],
 }
 
-/// The start of a slab. Its blocks follow.
+/// The header of a slab. Its blocks lie before and behind it: see [`header_at`].
 #[repr(align(8))]
 struct Slab {
     /// The first free block. Each free block begins with the address of the next one.
@@ -91,8 +91,8 @@ unsafe impl GlobalAlloc for Heap {
             let Some(list) = self.list(layout.size(), layout.align()) else {
                 return System.dealloc(block, layout);
             };
-            let slab: *mut Slab =
-                ptr::with_exposed_provenance_mut(block.addr() & !(SLAB.align() - 1));
+            let start = block.addr() & !(SLAB.align() - 1);
+            let slab: *mut Slab = ptr::with_exposed_provenance_mut(start + header_at(start));
             if (*slab).free.is_null() {
                 ((*slab).previous, (*slab).next) = (null_mut(), list.replace(slab));
                 if let Some(next) = (*slab).next.as_mut() {
@@ -107,7 +107,7 @@ unsafe impl GlobalAlloc for Heap {
             // The last slab of a list stays. Otherwise one block that comes and goes would need a new slab each time.
             if (*slab).used == 0 && !(*slab).next.is_null() {
                 unlink(list, slab);
-                System.dealloc(slab.cast(), SLAB);
+                System.dealloc(slab.cast::<u8>().with_addr(start), SLAB);
             }
         }
     }
@@ -130,27 +130,34 @@ unsafe impl GlobalAlloc for Heap {
     }
 }
 
+/// Returns the offset of the header in the slab that starts at this address. With the same offset in all slabs, the headers would
+/// compete for the same few lines of the processor's cache.
+#[inline(always)]
+fn header_at(start: usize) -> usize {
+    start / SLAB.align() % 256 * 64
+}
+
 /// Returns a slab whose blocks are all free, or null if there's no memory left.
 #[cold]
 fn new_slab(block_size: usize) -> *mut Slab {
-    // SAFETY: the start and all blocks lie within the slab, at multiples of `STEP`, and a block has room for an address
+    // SAFETY: the header and the blocks lie apart within the slab, at multiples of `STEP`, and a block has room for an address
     unsafe {
         let start = with_spare_memory(|| System.alloc(SLAB));
-        if start.expose_provenance() != 0 {
-            let mut free = null_mut();
-            for at in (0..(SLAB.size() - size_of::<Slab>()) / block_size).rev() {
-                let block = start.add(size_of::<Slab>() + at * block_size);
+        if start.is_null() {
+            return null_mut();
+        }
+        let header = header_at(start.expose_provenance());
+        let mut free = null_mut();
+        for room in [header + size_of::<Slab>()..SLAB.size(), 0..header] {
+            for at in (0..room.len() / block_size).rev() {
+                let block = start.add(room.start + at * block_size);
                 block.cast::<*mut u8>().write(free);
                 free = block;
             }
-            start.cast::<Slab>().write(Slab {
-                free,
-                used: 0,
-                previous: null_mut(),
-                next: null_mut(),
-            });
         }
-        start.cast()
+        let slab = start.add(header).cast::<Slab>();
+        slab.write(Slab { free, used: 0, previous: null_mut(), next: null_mut() });
+        slab
     }
 }
 

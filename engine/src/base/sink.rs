@@ -24,11 +24,16 @@ impl<T> Sink<T> {
     }
 
     /// Creates the reason and keeps it, if reasons are wanted. The reason of a subject is converted into one of the whole.
-    #[inline]
+    #[inline(always)]
     pub fn push<U: Into<T>>(&mut self, make: impl FnOnce() -> U) {
         if self.on {
-            self.list.push(make().into());
+            self.keep(make);
         }
+    }
+
+    /// Apart from `push`, so that a reason that isn't wanted costs no call.
+    fn keep<U: Into<T>>(&mut self, make: impl FnOnce() -> U) {
+        self.list.push(make().into());
     }
 
     /// Lends `work` a sink for the reasons of one subject, and then takes them.

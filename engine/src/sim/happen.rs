@@ -38,6 +38,7 @@ impl World {
         Some(Event::Tick { member })
     }
 
+    #[inline(always)]
     pub(super) fn arrive(&mut self, packet: Box<Packet>) -> Option<Event> {
         let (id, from, to, kind) = (packet.id, packet.from, packet.to, packet.kind());
         if self.network.keeps_back(&packet) {
@@ -54,6 +55,7 @@ impl World {
     }
 
     /// Hands a packet to its receiver.
+    #[inline(always)]
     fn deliver(&mut self, packet: Packet) {
         let (from, to, kind, arrived) = (packet.from, packet.to, packet.kind(), self.now);
         let reply_to = |id, request: &Request, timeout, token| ReplyTo {

@@ -138,6 +138,10 @@ impl Queue {
 
     /// Returns the run in which a slot is or would be.
     fn run_of(&self, (at, number): Slot) -> usize {
+        // a new timeout is usually the latest event of all
+        if self.runs.back().is_some_and(|last| last.start <= (at, number)) {
+            return self.runs.len() - 1;
+        }
         let (mut run, mut left) = (0, self.runs.len());
         while left > 1 {
             let (Time(us), first) = self.runs[run + left / 2].start;
@@ -228,6 +232,7 @@ impl Queue {
     }
 
     /// Takes the next event, if it's due at or before `until`.
+    #[inline(always)]
     pub fn pop(&mut self, until: Time) -> Option<(Time, MomentId, Due)> {
         let events = &mut self.runs.front_mut()?.events;
         let Scheduled { slot, cause, due } = events.pop_front_if(|it| it.slot.0 <= until)?;

@@ -118,6 +118,7 @@ impl World {
     }
 
     /// Lets one due event happen; `None` if it no longer matters.
+    #[inline(always)]
     fn happen(&mut self, due: Due) -> Option<Event> {
         if let Some(Peer::Member(member)) = due.owner()
             && self.machine(member).is_some_and(Machine::is_paused)

@@ -3,6 +3,7 @@
 use std::fmt;
 
 /// Appends a base-128 varint.
+#[inline(always)]
 pub fn put_varint(out: &mut Vec<u8>, mut n: u64) {
     while n >= 0x80 {
         out.push(n as u8 | 0x80);
@@ -178,18 +179,17 @@ impl<'a> Fields<'a> {
 
     fn long_varint(&mut self) -> Result<u64, WireError> {
         let mut n = 0u64;
-        for shift in 0..10u32 {
-            let (&byte, rest) = self.0.split_first().ok_or(WireError::UnexpectedEof)?;
-            self.0 = rest;
-            if shift == 9 && byte > 1 {
+        for (at, &byte) in self.0.iter().enumerate() {
+            if at == 9 && byte > 1 {
                 return Err(WireError::IntOverflow);
             }
-            n |= u64::from(byte & 0x7f) << (7 * shift);
+            n |= u64::from(byte & 0x7f) << (7 * at);
             if byte < 0x80 {
+                self.0 = &self.0[at + 1..];
                 return Ok(n);
             }
         }
-        Err(WireError::IntOverflow)
+        Err(WireError::UnexpectedEof)
     }
 
     fn take(&mut self, n: u64) -> Result<&'a [u8], WireError> {
@@ -206,6 +206,7 @@ impl<'a> Fields<'a> {
         Ok(bytes.iter().rev().fold(0, |n, byte| n << 8 | u64::from(*byte)))
     }
 
+    #[inline(always)]
     fn field(&mut self) -> Result<(u32, Value<'a>), WireError> {
         let tag = self.varint()?;
         let number =

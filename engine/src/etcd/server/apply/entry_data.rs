@@ -32,15 +32,14 @@ impl EntryData {
         let data = &entry.data;
         match entry.entry_type {
             EntryType::Normal if data.is_empty() => Ok(EntryData::Empty),
-            EntryType::Normal => {
-                InternalRaftRequest::decode(data).map(EntryData::Request).or_else(|error| {
-                    // this may be a request from 3.6 or from the old store, which uses the same field numbers for other fields
-                    match ClusterRequest::decode_v3(data) {
-                        Ok(Some(request)) => Ok(EntryData::Cluster(request)),
-                        _ => ClusterRequest::decode(data)?.map(EntryData::Cluster).ok_or(error),
-                    }
-                })
-            }
+            EntryType::Normal => match InternalRaftRequest::decode(data) {
+                Ok(request) => Ok(EntryData::Request(request)),
+                // this may be a request from 3.6 or from the old store, which uses the same field numbers for other fields
+                Err(error) => match ClusterRequest::decode_v3(data) {
+                    Ok(Some(request)) => Ok(EntryData::Cluster(request)),
+                    _ => ClusterRequest::decode(data)?.map(EntryData::Cluster).ok_or(error),
+                },
+            },
             EntryType::ConfChange => {
                 decode(data).map(EntryData::ConfChange).map_err(CodecError::ConfChange)
             }

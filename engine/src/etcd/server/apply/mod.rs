@@ -148,6 +148,7 @@ impl Applier<'_> {
     }
 
     /// Changes the store in one transaction.
+    #[inline(always)]
     pub(super) fn write<T>(
         &mut self,
         change: impl FnOnce(&mut WriteTxn<'_>) -> Result<T, Failure>,

@@ -35,7 +35,7 @@ use std::rc::Rc;
 
 impl App {
     pub(super) fn change(&mut self, msg: Msg) {
-        if msg == Msg::Remember {
+        if matches!(msg, Msg::Remember) {
             return self.save_now(); // it borrows the lab itself
         }
         let lab = self.lab.clone();
@@ -181,7 +181,7 @@ impl App {
             },
             Msg::Share | Msg::Embed => match lab.to_link().map(|link| link + &self.look.place()) {
                 Err(why) => self.look.notice = Some(Notice { what: why, bad: true }),
-                Ok(link) if msg == Msg::Embed => {
+                Ok(link) if matches!(msg, Msg::Embed) => {
                     browser::share_frame(&link, self.look.words, &self.on)
                 }
                 Ok(link) => browser::share(&link, &self.on),

@@ -189,19 +189,19 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<App>, msg: Msg) -> bool {
-        if msg == Msg::Wake && self.advances_unseen() {
+        if matches!(msg, Msg::Wake) && self.advances_unseen() {
             return false;
         }
         if let Msg::Worker(msg) = msg {
             return self.workers.handle(msg, &mut self.lab.borrow_mut(), &self.on);
         }
-        if msg == Msg::Live(live::LiveMsg::Ask) {
+        if matches!(msg, Msg::Live(live::LiveMsg::Ask)) {
             let lab = self.lab.clone();
             self.change_live(live::LiveMsg::Ask, &mut lab.borrow_mut());
             return false;
         }
         let (then, studies) = (msg.then(), self.lab.borrow().studies);
-        if msg != Msg::Wake {
+        if !matches!(msg, Msg::Wake) {
             self.lab.borrow_mut().catch_up(dom::clock_ms());
         }
         let step = self.look.lessons.at();

@@ -49,7 +49,7 @@ impl Words {
     pub fn parse(code: &'static str, text: &str) -> Option<Words> {
         let (words, phrases) = text.split_once(PHRASES)?;
         let mut lines = other::Lines::parse(words);
-        let groups = Words::EN.0.groups.translated(&mut lines);
+        let groups = Words::EN.0.groups.translated(&mut lines, code == Words::EN.code());
         let rules = rules::Rules::parse(lines.rest()?);
         let phrases = Phrases::parse(Box::<str>::leak(phrases.into()));
         Some(Words(Box::leak(Box::new(Language { code, groups, rules, phrases }))))

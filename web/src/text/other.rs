@@ -161,8 +161,12 @@ macro_rules! groups {
                 vec![$( self.$name.all() ),*]
             }
 
-            pub fn translated(&self, from: &mut $crate::text::other::Lines) -> $Groups {
-                $Groups { $( $name: self.$name.translated(from), )* }
+            /// Returns the words of a loaded text. The English one has only the groups that the page lacks at first.
+            pub fn translated(&self, from: &mut $crate::text::other::Lines, is_english: bool) -> $Groups {
+                $Groups { $( $name: match is_english && <$Words>::LINES.is_empty() {
+                    true => self.$name.clone(),
+                    false => self.$name.translated(from),
+                }, )* }
             }
         }
     };

@@ -1,4 +1,4 @@
-//! Hands all English words to the build, which ships them as a text: see [`later`](super::words::later).
+//! Hands the English words that aren't in the program to the build, which ships them as a text: see [`later`](super::words::later).
 //!
 //! They travel in a section of the program, and `cargo xtask hook` takes it out. A native program could print them too, but the page
 //! and the engine would have to be compiled a second time for it.

@@ -100,6 +100,7 @@ impl Texts for &'static str {
         all.push(self);
     }
 
+    #[inline(never)]
     fn take(&mut self, from: &mut Lines) {
         *self = from.text();
     }
@@ -183,14 +184,16 @@ macro_rules! words {
             pub const SHAPE: $crate::text::words::Shape =
                 &[$( (stringify!($name), $crate::words!(@cases $wording), $crate::words!(@texts $wording)) ),*];
 
-            /// The English texts as the page loads them, one on each line.
-            pub const LINES: &str = concat!($( $crate::words!(@lines $wording) ),*);
+            /// The English texts as the page loads them, one on each line. It loads none that it has from the start.
+            pub const LINES: &str = match stringify!($when).as_bytes() {
+                b"later" => concat!($( $crate::words!(@lines $wording) ),*),
+                _ => "",
+            };
 
             /// Returns the same words in another language.
             pub fn translated(&self, from: &mut $crate::text::other::Lines) -> $Words {
                 let mut words = self.clone();
-                let texts: &mut [&mut dyn $crate::text::words::Texts] = &mut [$( &mut words.$name ),*];
-                texts.iter_mut().for_each(|texts| texts.take(from));
+                $( $crate::text::words::Texts::take(&mut words.$name, from); )*
                 words
             }
 
@@ -318,6 +321,7 @@ mod tests {
     }
 
     words! {
+        later:
         /// One word of each form.
         struct DemoWords {
             play: "Play";

@@ -178,13 +178,18 @@ pub fn take(msg: Msg, lab: &mut Lab, look: &mut Look, on: &Callback<Msg>) -> Opt
     };
     let is_at_end = open.done == open.story.steps.len();
     if matches!(msg, Msg::Forward | Msg::Back) {
-        change(if msg == Msg::Forward { StoryMsg::Next } else { StoryMsg::Back }, lab, look, on);
-    } else if msg == Msg::Toggle && look.inside.is_playing() {
+        change(
+            if matches!(msg, Msg::Forward) { StoryMsg::Next } else { StoryMsg::Back },
+            lab,
+            look,
+            on,
+        );
+    } else if matches!(msg, Msg::Toggle) && look.inside.is_playing() {
         look.inside.timer = None;
-    } else if msg == Msg::Toggle && is_free && is_at_end {
+    } else if matches!(msg, Msg::Toggle) && is_free && is_at_end {
         close(lab, look);
         lab.play();
-    } else if msg == Msg::Toggle && is_free && !lab.playback.playing {
+    } else if matches!(msg, Msg::Toggle) && is_free && !lab.playback.playing {
         look.inside.timer = Some(tick(0, on));
     } else {
         if matches!(

@@ -52,7 +52,7 @@ fn printed(what: &str, program: &mut Command) -> Outcome<Vec<String>> {
     Ok(figures)
 }
 
-/// Compiles the crate `bench` for Node.js, with the same optimisation as the page.
+/// Compiles the crate `bench` for Node.js, and repacks it, in the same way as the page.
 fn node_program(tools: &Tools) -> Outcome<std::path::PathBuf> {
     let mut build = cargo();
     build.args(["build", "--locked", "--profile", "page", "--package", "bench", "--target", WASM]);
@@ -63,7 +63,8 @@ fn node_program(tools: &Tools) -> Outcome<std::path::PathBuf> {
     bindgen.args(["--target=nodejs", &format!("--out-dir={}", out.display())]);
     bindgen.arg(target.join(WASM).join("page/bench.wasm"));
     run("glue for Node.js", &mut bindgen)?;
-    Ok(out.join("bench.js"))
+    let script = out.join("bench.js");
+    page::shipped::slim(&out.join("bench_bg.wasm"), &script).map(|()| script)
 }
 
 /// Returns true for a line like `name: value unit`.

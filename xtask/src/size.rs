@@ -6,9 +6,10 @@ use crate::{
 };
 use std::{fs, io, path::Path, process::Command};
 
-/// The most that program, glue and style may weigh together, in bytes after brotli. A second language and the texts of lessons
-/// don't count because the page loads them on demand. Nor do the shell for runbooks and the words of the panels.
-const BUDGET: usize = 1_380_000;
+/// The most that a visitor may download until the first put is shown inside a member, in bytes after brotli.
+const BUDGET: usize = 1_250_000;
+/// The ends of those files' names. `e2e/tests/whole/page.rs` checks that the page needs no others.
+const COUNTED: [&str; 5] = ["index.html", ".wasm", ".js", ".css", "words-en.txt"];
 
 /// One file of the page.
 struct Asset {
@@ -22,8 +23,8 @@ pub fn check() -> Outcome {
     let total = weigh()?;
     if total > BUDGET {
         return Err(format!(
-            "the download is {} bytes above the budget of {BUDGET}: make it smaller, or raise \
-             BUDGET in xtask/src/size.rs and say why",
+            "the download is {} bytes above the budget of {BUDGET}: docs/build.md says what \
+             keeps it small",
             total - BUDGET
         ));
     }
@@ -45,12 +46,12 @@ pub fn weigh() -> Outcome<usize> {
     Ok(total)
 }
 
-/// Measures program, glue and style in `dist`, the largest first.
+/// Measures the files that count in `dist`, the largest first.
 fn measure(dist: &Path) -> Outcome<Vec<Asset>> {
     let (brotli, mut assets) = (tool("brotli")?, vec![]);
     for entry in fs::read_dir(dist).map_err(|e| format!("dist/: {e}"))?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        if [".wasm", ".js", ".css"].iter().any(|end| name.ends_with(end)) {
+        if COUNTED.iter().any(|end| name.ends_with(end)) {
             let failed = |e| format!("{name}: {e}");
             let raw = entry.metadata().map_err(failed)?.len();
             let brotli = compressed(&brotli, &entry.path()).map_err(failed)?;

@@ -119,6 +119,8 @@ impl Part {
 
 /// Runs every test that needs neither a browser nor WebAssembly nor a real etcd.
 fn native(names: &[String]) -> Outcome<Command> {
+    // it runs the small programs of `repack`'s tests
+    setup::node()?;
     let mut tests = cargo_for_all("test");
     tests.args(["--no-fail-fast", "--"]).args(names);
     Ok(tests)

@@ -1,6 +1,6 @@
 //! The page as it's shipped, in a real browser. It starts, prints no errors, and connects to no other server.
 
-use e2e::{Browser, Site, Viewport, browser::Answer};
+use e2e::{Browser, Site, Viewport, browser::Answer, lab::led, story::type_line};
 
 /// The page is running when its heading has replaced the greeting of index.html.
 const RUNS: &str =
@@ -16,6 +16,22 @@ async fn the_page_starts_with_an_empty_console_and_no_request_to_another_site() 
     browser.assert_quiet().await?;
     let asked = browser.assert_only_asks(&site.url).await?;
     assert!(asked.iter().any(|url| url.ends_with(".wasm")), "{asked:?}");
+    Ok(())
+}
+
+/// `cargo xtask size` adds up these files.
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_first_put_inside_a_member_needs_only_the_files_of_the_budget() -> Answer {
+    let (site, browser) = led(3, 7).await?;
+    type_line(&browser, "put color blue").await?;
+    browser.eval("window.lab.run('run 1s'), location.hash = 'inside=n1'").await?;
+    browser.until("!!document.querySelector('.member-map .revision')").await?;
+    for url in browser.assert_only_asks(&site.url).await? {
+        let path = url.split(['?', '#']).next().unwrap_or_default();
+        let ends = ["/", ".wasm", ".js", ".css", "/words-en.txt"];
+        assert!(ends.iter().any(|end| path.ends_with(end)), "{url}");
+    }
     Ok(())
 }
 
@@ -117,7 +133,7 @@ fn shipped_files_contain_no_build_paths() {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 #[should_panic(expected = "button-name (critical)")]
 async fn the_check_sees_a_barrier() {
-    let (_site, browser) = e2e::lab::led(3, 7).await.unwrap();
+    let (_site, browser) = led(3, 7).await.unwrap();
     browser.eval("document.body.append(document.createElement('button'))").await.unwrap();
     browser.assert_no_barriers("a button without a name").await.unwrap();
 }

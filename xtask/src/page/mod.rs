@@ -1,8 +1,7 @@
 //! Builds and serves the page with trunk, and completes release builds with a hook.
 
 mod policy;
-mod repack;
-mod shipped;
+pub mod shipped;
 pub mod single;
 mod style;
 
@@ -54,7 +53,10 @@ fn compile() -> Outcome<Tools> {
     let mut page = cargo();
     page.args(["build", "--locked", "--package", "web", "--bin", "app"]);
     page.args(["--profile", "page", "--target", setup::WASM]).envs(build_id());
-    let others = || Tools::ready().and_then(|tools| crate::shell::text().map(|_| tools));
+    let others = || {
+        let tools = Tools::ready()?;
+        setup::tool("repack").and(crate::shell::text()).map(|_| tools)
+    };
     let (page, tools) = both(|| run("compile the page", &mut page), others);
     page.and(tools)
 }
@@ -112,13 +114,8 @@ fn slim(staging: &Path) -> Outcome<lessons::Text> {
             .map(|name| staging.join(name))
     };
     let (at, glue_at) = (place("_bg.wasm")?, place(".js")?);
-    let program = fs::read(&at).map_err(|e| format!("{}: {e}", at.display()))?;
-    let glue = fs::read_to_string(&glue_at).map_err(|e| format!("{}: {e}", glue_at.display()))?;
-    let english = lessons::english(&program)?;
-    let (program, glue) = shipped::slim(&program, &glue)?;
-    fs::write(&at, program).map_err(|e| format!("{}: {e}", at.display()))?;
-    fs::write(&glue_at, glue).map_err(|e| format!("{}: {e}", glue_at.display()))?;
-    Ok(english)
+    let english = lessons::english(&fs::read(&at).map_err(|e| format!("{}: {e}", at.display()))?)?;
+    shipped::slim(&at, &glue_at).map(|()| english)
 }
 
 /// Returns the value of a flag, written `--flag value` or `--flag=value`.

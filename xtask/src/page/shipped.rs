@@ -1,31 +1,43 @@
 //! Removes from the shipped program what only developers need.
 
-use super::repack::{import_name, repack};
-use crate::step::Outcome;
-use std::{env, fs, path::PathBuf};
+use crate::{setup::tool, step::Outcome};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
 
-/// Returns program and glue as visitors get them: repacked, and without the paths of libraries' sources on this machine, which
+/// Rewrites program and glue as visitors get them: repacked, and without the paths of libraries' sources on this machine, which
 /// are private.
-pub fn slim(program: &[u8], glue: &str) -> Outcome<(Vec<u8>, String)> {
-    let (mut program, imports) =
-        repack(program).map_err(|e| format!("the program can't be repacked: {e}"))?;
-    for folder in libraries() {
-        hide(&mut program, folder.as_os_str().as_encoded_bytes());
+pub fn slim(program: &Path, glue: &Path) -> Outcome {
+    let failed = |e| format!("{}: {e}", program.display());
+    let repacked = Command::new(tool("repack")?).arg(program).output().map_err(failed)?;
+    if !repacked.status.success() {
+        let why = String::from_utf8_lossy(&repacked.stderr);
+        return Err(format!("the program can't be repacked: {why}"));
     }
-    Ok((program, slim_glue(glue, &imports)?))
+    let mut bytes = fs::read(program).map_err(failed)?;
+    for folder in libraries() {
+        hide(&mut bytes, folder.as_os_str().as_encoded_bytes());
+    }
+    fs::write(program, bytes).map_err(failed)?;
+    let failed = |e| format!("{}: {e}", glue.display());
+    let imports = String::from_utf8_lossy(&repacked.stdout);
+    let text = slim_glue(&fs::read_to_string(glue).map_err(failed)?, &imports)?;
+    fs::write(glue, text).map_err(failed)
 }
 
-/// Removes indentation and comments, and gives the imports their new names.
-fn slim_glue(glue: &str, imports: &[String]) -> Outcome<String> {
+/// Removes indentation and comments, and gives the imports their new names. `imports` has the old ones, a line for each.
+fn slim_glue(glue: &str, imports: &str) -> Outcome<String> {
     let lines =
         glue.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
     let mut glue = lines.collect::<Vec<_>>().join("\n");
-    for (number, name) in imports.iter().enumerate() {
+    for (number, name) in imports.lines().enumerate() {
         let key = format!("\n{name}:");
         if !glue.contains(&key) {
             return Err(format!("the glue doesn't define the import {name}"));
         }
-        glue = glue.replace(&key, &format!("\n{}:", import_name(number)));
+        glue = glue.replace(&key, &format!("\nf{number}:"));
     }
     Ok(glue)
 }
@@ -61,10 +73,10 @@ mod tests {
 
     #[test]
     fn imports_have_the_same_names_in_program_and_glue() {
-        let imports = ["__wbg_now_aa", "__wbg_now_bb"].map(String::from);
+        let imports = "__wbg_now_aa\n__wbg_now_bb\n";
         let glue = "{\n  __wbg_now_bb: 1,\n  // why\n  __wbg_now_aa: __wbg_ptr }";
-        assert_eq!(slim_glue(glue, &imports).unwrap(), "{\nf1: 1,\nf0: __wbg_ptr }");
-        assert!(slim_glue("{}", &imports).is_err());
+        assert_eq!(slim_glue(glue, imports).unwrap(), "{\nf1: 1,\nf0: __wbg_ptr }");
+        assert!(slim_glue("{}", imports).is_err());
     }
 
     #[test]

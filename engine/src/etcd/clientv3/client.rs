@@ -31,7 +31,7 @@ pub struct Client {
     /// The last [`OUTCOMES_KEPT`] outcomes.
     outcomes: VecDeque<(RequestId, Outcome)>,
     /// Running etcdctl commands, by the ID of their first request.
-    pub(crate) commands: BTreeMap<RequestId, Running>,
+    pub(crate) commands: SmallMap<RequestId, Running>,
     /// The output of the last [`OUTCOMES_KEPT`] commands.
     pub(crate) printed: VecDeque<(RequestId, Printed)>,
     /// Files that the client's commands wrote, by name.
@@ -210,7 +210,7 @@ impl Client {
             next_request: 1,
             requests: BTreeMap::new(),
             outcomes: VecDeque::new(),
-            commands: BTreeMap::new(),
+            commands: SmallMap::new(),
             printed: VecDeque::new(),
             files: SmallMap::new(),
             last_member: None,

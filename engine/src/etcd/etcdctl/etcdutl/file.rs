@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     base::{
-        Release,
+        CowTree, Release,
         encoding::json::{Object, quote},
         quote::lossy,
         release::ClusterVersion,
@@ -24,7 +24,6 @@ use crate::{
         server::membership::rows,
     },
 };
-use std::collections::BTreeSet;
 
 /// What a command does with a file on the client's machine.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -114,12 +113,12 @@ fn status_text(show: Show, status: &SnapshotStatus, file: &[u8]) -> Result<Strin
 
 /// Counts the keys that aren't deleted at the last revision.
 fn count_keys(backend: &Backend) -> u64 {
-    let mut keys = BTreeSet::new();
+    let mut keys = CowTree::<_, _>::default();
     for (at, row) in backend.rows(Bucket::Key) {
-        let Ok(KeyValue { key, .. }) = KeyValue::decode(row) else { continue };
+        let Ok(KeyValue { key, lease, .. }) = KeyValue::decode(row) else { continue };
         match Revision::of_row_key(at) {
-            Some((_, true)) => keys.remove(&key),
-            _ => keys.insert(key),
+            Some((_, true)) => keys.remove(&*key),
+            _ => keys.insert(key, lease),
         };
     }
     keys.len() as u64

@@ -1,7 +1,7 @@
 //! Writes the compiled program again, so that it compresses better and runs faster. It still computes the same.
 //!
 //! Brotli finds more repetitions if equal code uses equal numbers for its `locals`, and if similar functions are close together
-//! (`order`). Some instructions can be `shorter`, and browsers are slow at short `copies`.
+//! (`order`). Some instructions can be `shorter`, and V8 is slow at short `copies`.
 
 mod copies;
 mod locals;

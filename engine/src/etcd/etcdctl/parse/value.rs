@@ -7,55 +7,65 @@ use crate::base::{MachineId, NodeId, Text, Time, quote};
 /// A message and a remedy.
 pub type Wrong = (Text, Text);
 
-/// Parses a duration such as `500ms`, `1.5s`, `20us` or `1m30s`. The syntax is that of Go's `time.ParseDuration`, but
-/// the result must be whole microseconds.
+/// Parses a duration such as `500ms`, `1.5s`, `20us` or `1m30s`. It must be whole microseconds, and not negative.
 pub fn span(text: &str) -> Result<Time, Wrong> {
-    let quoted = || quote::go(text.as_bytes());
-    let fault = |why: Text| (why, text!("write a time such as 500ms, 1.5s or 20us"));
-    let wrong = || fault(text!("time: invalid duration {}", quoted()));
-    if text == "0" {
-        return Ok(Time(0));
-    }
-    let (mut rest, mut total) = (text, 0u64);
-    while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
-        let number = &rest[..digits];
-        if !number.contains(|c: char| c.is_ascii_digit()) {
-            return Err(wrong());
-        }
-        rest = &rest[digits..];
-        let unit = rest.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(rest.len());
-        let scale = match &rest[..unit] {
-            "us" | "µs" => 1,
-            "ms" => 1000,
-            "s" => 1_000_000,
-            "m" => 60_000_000,
-            "h" => 3_600_000_000,
-            "" => return Err(fault(text!("time: missing unit in duration {}", quoted()))),
-            // Go accepts nanoseconds, but nothing here is shorter than a microsecond
-            "ns" => return Err(wrong()),
-            unknown => {
-                let unit = quote::go(unknown.as_bytes());
-                return Err(fault(text!("time: unknown unit {} in duration {}", unit, quoted())));
-            }
-        };
-        rest = &rest[unit..];
-        let part = scaled(number, scale).ok_or_else(wrong)?;
-        total = total.checked_add(part).ok_or_else(wrong)?;
-    }
-    if text.is_empty() { Err(wrong()) } else { Ok(Time(total)) }
+    let ns = nanoseconds(text)?;
+    let us = u64::try_from(ns / 1000).ok().filter(|_| ns % 1000 == 0);
+    us.map(Time).ok_or_else(|| invalid_duration(text))
 }
 
 /// Parses a client's timeout. A negative one means that the client doesn't wait at all, and so does one below a
 /// microsecond (`1ns`).
 pub fn client_timeout(text: &str) -> Result<Time, Wrong> {
-    if let Some(positive) = text.strip_prefix('-') {
-        return client_timeout(positive).map(|_| Time(0));
+    u64::try_from(nanoseconds(text)?.max(0) / 1000).map(Time).map_err(|_| invalid_duration(text))
+}
+
+/// Parses a duration with the syntax and the errors of Go's `time.ParseDuration`, but without its limit of 292 years.
+fn nanoseconds(text: &str) -> Result<i128, Wrong> {
+    fn digits(text: &str) -> (&str, &str) {
+        text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
     }
-    match text.strip_suffix("ns").map(str::parse::<u64>) {
-        Some(Ok(ns)) => Ok(Time(ns / 1000)),
-        _ => span(text),
+    let quoted = |text: &str| quote::go(text.as_bytes());
+    let (mut rest, mut total) = (text.strip_prefix(['-', '+']).unwrap_or(text), 0_i128);
+    if rest == "0" {
+        return Ok(0);
     }
+    loop {
+        let (whole, after) = digits(rest);
+        let (fraction, after) = digits(after.strip_prefix('.').unwrap_or(after));
+        let whole = if whole.is_empty() && !fraction.is_empty() { "0" } else { whole };
+        let whole: u64 = whole.parse().map_err(|_| invalid_duration(text))?;
+        let unit = after.split(|c: char| c.is_ascii_digit() || c == '.').next().unwrap_or(after);
+        let scale: u64 = match unit {
+            "ns" => 1,
+            // the micro sign, and the Greek letter that looks the same
+            "us" | "\u{b5}s" | "\u{3bc}s" => 1000,
+            "ms" => 1_000_000,
+            "s" => 1_000_000_000,
+            "m" => 60_000_000_000,
+            "h" => 3_600_000_000_000,
+            "" => return Err(no_time(text!("time: missing unit in duration {}", quoted(text)))),
+            _ => {
+                let why = text!("time: unknown unit {} in duration {}", quoted(unit), quoted(text));
+                return Err(no_time(why));
+            }
+        };
+        // from the last digit to the first, so that no number of digits overflows
+        let part = fraction.bytes().rfold(0, |sum, b| (sum + u64::from(b - b'0') * scale) / 10);
+        total = total.saturating_add(i128::from(whole) * i128::from(scale) + i128::from(part));
+        rest = &after[unit.len()..];
+        if rest.is_empty() {
+            return Ok(if text.starts_with('-') { -total } else { total });
+        }
+    }
+}
+
+fn invalid_duration(text: &str) -> Wrong {
+    no_time(text!("time: invalid duration {}", quote::go(text.as_bytes())))
+}
+
+fn no_time(why: Text) -> Wrong {
+    (why, text!("write a time such as 500ms, 1.5s or 20us"))
 }
 
 /// Returns `number` times `scale`, if that's a whole number.
@@ -137,12 +147,43 @@ mod tests {
         for (text, us) in cases {
             assert_eq!(span(text), Ok(Time(us)), "{text}");
         }
-        for text in ["", "5", "ms", "1.s", ".5s", "0.5us", "-1s", "1e3s", "99999999999999h", "1 s"]
+        for text in ["", "5", "ms", "1ns", "-1ns", "0.5us", "-1s", "1e3s", "99999999999999h", "1 s"]
         {
             assert!(span(text).is_err(), "{text}");
         }
         let time = Time(1_234_567);
         assert_eq!(span(&time.to_string()), Ok(time));
+    }
+
+    /// etcdctl 3.5.16 accepts the same texts, and has the same errors.
+    #[test]
+    fn timeouts_are_read_as_in_go() {
+        for (text, us) in [
+            (".5s", 500_000),
+            ("1.s", 1_000_000),
+            ("+1s", 1_000_000),
+            ("-1s", 0),
+            ("-0", 0),
+            ("2\u{3bc}s", 2),
+            ("1s500ns", 1_000_000),
+            ("0.5us", 0),
+            ("1.0000000000s", 1_000_000),
+            ("0.3333333333333h", 1_199_999_999),
+        ] {
+            assert_eq!(client_timeout(text), Ok(Time(us)), "{text}");
+        }
+        for (text, error) in [
+            ("1.5.5s", "missing unit in duration"),
+            ("1..s", "missing unit in duration"),
+            ("-1d", "unknown unit \"d\" in duration"),
+            ("--1s", "invalid duration"),
+            ("-soon", "invalid duration"),
+            (".s", "invalid duration"),
+            ("+", "invalid duration"),
+        ] {
+            let (message, _) = client_timeout(text).unwrap_err();
+            assert_eq!(message.to_string(), format!("time: {error} {text:?}"));
+        }
     }
 
     #[test]

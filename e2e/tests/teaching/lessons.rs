@@ -369,3 +369,20 @@ async fn a_link_leads_to_the_same_step() -> Answer {
     assert_eq!(elsewhere.eval("window.lab.digest()").await?, before.1);
     elsewhere.assert_quiet().await
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn no_line_ends_with_the_hyphens_of_a_flag() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.open(&format!("{}#lesson=06-reading.5", site.url)).await?;
+    let flag = "[...document.querySelectorAll('.lesson-text code')].find(it => it.textContent === '--consistency=s')";
+    browser.until(&format!("!!{flag}")).await?;
+    let lines = format!(
+        "Array.from({{ length: 200 }}, (_, more) => {{
+            {flag}.closest('p').style.width = `${{200 + more}}px`;
+            return new Set([...{flag}.getClientRects()].map(box => box.top)).size;
+        }})"
+    );
+    assert_eq!(browser.eval(&lines).await?, json!(vec![1; 200]));
+    Ok(())
+}

@@ -18,7 +18,7 @@ pub(super) fn still(pieces: &[Piece]) -> Html {
     let pieces = pieces.iter().map(|piece| match piece {
         Piece::Plain(text) => text.clone().into(),
         Piece::Strong(text) => html! { <strong>{ text.clone() }</strong> },
-        Piece::Code(text) => html! { <code translate="no">{ text.clone() }</code> },
+        Piece::Code(text) => code(text),
         Piece::Term { text, .. } => html! { <b translate="no">{ text.clone() }</b> },
     });
     html! { <span>{ for pieces }</span> }
@@ -37,13 +37,25 @@ fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
             Ok(Some(_)) => {
                 let (title, msg) = (words.lesson.run, Msg::Type(FIRST, text.clone()));
                 html! {
-                    <a class="command" href="#" {title} onclick={inline(on, msg)}><code translate="no">{ text.clone() }</code></a>
+                    <a class="command" href="#" {title} onclick={inline(on, msg)}>{ code(text) }</a>
                 }
             }
-            _ => html! { <code translate="no">{ text.clone() }</code> },
+            _ => code(text),
         },
         Piece::Term { text, of } => term(text, of, on),
     }
+}
+
+/// A command or a name. Browsers break lines after any hyphen, so those before a flag are tied to its first letter.
+fn code(text: &str) -> Html {
+    let words = text.split_inclusive(' ').map(|word| {
+        let hyphens = word.bytes().take_while(|byte| *byte == b'-').count();
+        match word.split_at_checked(hyphens + 1).filter(|_| hyphens > 0) {
+            Some((start, rest)) => html! { <><span class="tied">{ start }</span>{ rest }</> },
+            None => word.into(),
+        }
+    });
+    html! { <code translate="no">{ for words }</code> }
 }
 
 /// A term. If the stage or a panel shows its meaning, it lights up there. A click opens the member or the glossary entry.

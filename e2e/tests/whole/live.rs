@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::READY,
     level::{last_step, tap},
-    story::{click, type_line},
+    story::{choose, click, type_line},
 };
 use serde_json::Value;
 use std::{
@@ -102,7 +102,19 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
     );
     assert_eq!(browser.eval("!!document.querySelector('.notice.live')").await?, false);
     tap(&browser, "[title='Copy a link to this moment']").await?;
-    says(&browser, ".notice", "passwords and tokens").await
+    says(&browser, ".notice", "passwords and tokens").await?;
+    // no file lands on this machine
+    browser.eval("void (HTMLAnchorElement.prototype.click = () => {})").await?;
+    for (item, warning) in [
+        ("Save as a file", "This file has what your programs sent"),
+        ("Copy embed code", "This link has everything"),
+        ("Save as a lesson", "This file has what your programs sent"),
+    ] {
+        choose(&browser, item).await?;
+        says(&browser, ".notice", warning).await?;
+    }
+    choose(&browser, "QR code").await?;
+    says(&browser, "dialog", "passwords and tokens").await
 }
 
 #[tokio::test]

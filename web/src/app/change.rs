@@ -177,7 +177,10 @@ impl App {
             Msg::RemoveRun(id) => self.remove_run(id, lab),
             Msg::Save => match lab.to_share() {
                 Err(why) => self.look.notice = Some(Notice { what: why, bad: true }),
-                Ok(text) => browser::save(&text),
+                Ok(text) => {
+                    browser::save(&text);
+                    warn_of_secrets(lab, &mut self.look);
+                }
             },
             Msg::Share | Msg::Embed => match lab.to_link().map(|link| link + &self.look.place()) {
                 Err(why) => self.look.notice = Some(Notice { what: why, bad: true }),
@@ -186,7 +189,10 @@ impl App {
                 }
                 Ok(link) => browser::share(&link, &self.on),
             },
-            Msg::SaveLesson => browser::save_lesson(self.look.words, lab.timeline()),
+            Msg::SaveLesson => {
+                browser::save_lesson(self.look.words, lab.timeline());
+                warn_of_secrets(lab, &mut self.look);
+            }
             Msg::Keep(keep) => {
                 browser::keep(keep, lab.timeline(), &self.look.options.journal, &self.on);
             }
@@ -250,6 +256,13 @@ fn next_focus(
         }
         Level::Member | Level::Part(_) | Level::Tool(_) => ".crumbs [aria-current]".into(),
     })
+}
+
+/// Says so if the file that was just saved may have passwords in it.
+fn warn_of_secrets(lab: &Lab, look: &mut Look) {
+    if lab.has_real_messages() {
+        look.notice = Some(Notice { what: Noticed::SavedSecrets, bad: true });
+    }
 }
 
 /// Begins or ends a rehearsal. It has no packets to watch, so it runs in real time.

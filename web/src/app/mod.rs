@@ -443,8 +443,8 @@ impl App {
             twin: self.twin.clone().map(|twin| (twin, self.twin_layout.clone())),
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
             claim: lab.claim(&self.frame, excused),
-            has_real_messages: look.notice.is_some()
-                && lab.timeline().acts().iter().any(|act| act.action.relayed().is_some()),
+            has_real_messages: (look.notice.is_some() || look.dialog == Some(Dialog::Qr))
+                && lab.has_real_messages(),
             fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(lab, look),
         }

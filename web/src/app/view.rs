@@ -52,7 +52,7 @@ pub struct View<'a> {
     pub breakpoints: Vec<String>,
     /// The sentence above the cluster.
     pub claim: Claim,
-    /// A notice is shown, and the run has messages of real programs.
+    /// A notice or the QR code is shown, and the run has messages of real programs.
     pub has_real_messages: bool,
     /// Nothing has been done to this cluster yet.
     pub fresh: bool,

@@ -462,7 +462,7 @@ pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
         url.replace('&', "&amp;")
     );
     dom::copy(&frame.clone(), move |copied| {
-        let what = if copied { Noticed::Copied } else { Noticed::ByHand(frame) };
+        let what = if copied { Noticed::SharedFrame } else { Noticed::ByHand(frame) };
         on.emit(Msg::Notify(Notice { what, bad: !copied }));
     });
 }

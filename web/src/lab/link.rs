@@ -114,6 +114,12 @@ impl Lab {
         !self.timeline.acts().is_empty() || self.timeline.acts_in_all() > 0
     }
 
+    /// Returns true if any branch has messages of real programs, which may contain secrets.
+    pub fn has_real_messages(&self) -> bool {
+        let branches = 0..self.timeline.branches().len();
+        branches.flat_map(|at| self.timeline.own_acts(at)).any(|act| act.action.relayed().is_some())
+    }
+
     /// Returns the whole run, with its branches, as a text that can be opened again.
     ///
     /// # Errors

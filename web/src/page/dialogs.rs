@@ -69,7 +69,13 @@ fn qr(view: &View) -> Html {
     let page = &view.words.page;
     let code = view.link.as_ref().and_then(|link| ui::qr::code(link, page.qr));
     match code {
-        Some(code) => html! { <><p>{ page.qr_about }</p>{ code }</> },
+        Some(code) => html! {
+            <>
+                <p>{ page.qr_about }</p>
+                if view.has_real_messages { <p>{ page.shared_secrets }</p> }
+                { code }
+            </>
+        },
         None => html! { <p>{ page.qr_none }</p> },
     }
 }

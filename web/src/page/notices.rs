@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub(super) fn notice(view: &View, Notice { what, bad }: &Notice, on: &Callback<Msg>) -> Html {
     let page = &view.words.page;
     let url = if let Noticed::ByHand(url) = what { Some(url.clone()) } else { None };
-    let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere);
+    let is_link = matches!(what, Noticed::Shared | Noticed::SharedHere | Noticed::SharedFrame);
     let mut sentence = noticed(view.words, what);
     if is_link && view.twin.is_some() {
         sentence = format!("{sentence} {}", page.shared_alone);
@@ -122,7 +122,8 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::LiveFull => page.live_full.to_string(),
         Noticed::LiveGone => page.live_gone.to_string(),
         Noticed::NoWords => page.no_words.to_string(),
-        Noticed::Copied => page.copied.to_string(),
+        Noticed::Copied | Noticed::SharedFrame => page.copied.to_string(),
+        Noticed::SavedSecrets => page.saved_secrets.to_string(),
         Noticed::CopyFailed => page.copy_failed.to_string(),
         Noticed::Began => page.began.to_string(),
         Noticed::HasFiles => page.has_files.to_string(),

@@ -16,6 +16,7 @@ impl Notice {
             self.what,
             Noticed::Shared
                 | Noticed::SharedHere
+                | Noticed::SharedFrame
                 | Noticed::Copied
                 | Noticed::Began
                 | Noticed::Loaded(_)
@@ -30,6 +31,10 @@ pub enum Noticed {
     Shared,
     /// The copied link leads to a file on this computer.
     SharedHere,
+    /// The code of a frame was copied, with a link in it.
+    SharedFrame,
+    /// The saved file has messages of real programs.
+    SavedSecrets,
     /// The browser doesn't let the page copy this link, so the visitor has to do it.
     ByHand(String),
     /// A claim in a lesson that isn't true.

@@ -176,6 +176,7 @@ words! {
         /// After `shared`, while two runs are side by side.
         shared_alone: "It opens without the run beside yours. Use compare again there.";
         shared_secrets: "This link has everything that your programs sent, including any passwords and tokens.";
+        saved_secrets: "This file has what your programs sent, including any passwords and tokens.";
         not_kept: "Your browser has no room left for this run, so you’d lose it with this tab. Save it as a file, or remove earlier clusters.";
         no_storage: "Your browser doesn’t let this page store anything, so you’d lose this run with this tab. Save it as a file.";
         outdated(then: &str): "There’s a new version of this page, and some parts won’t load until you reload. {then}";

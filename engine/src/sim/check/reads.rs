@@ -71,9 +71,6 @@ impl Reads {
         if let Event::Deliver { to: Peer::Client(client), .. } = moment.event {
             self.end(world, client, moment.at, found);
         }
-        if let Event::Timeout { client, request } = moment.event {
-            self.open.remove(&(client, request));
-        }
         if let Event::Act { request: Some((client, _)), .. }
         | Event::Load { client, .. }
         | Event::Wake { client, .. }
@@ -82,15 +79,23 @@ impl Reads {
         {
             self.note_requests(world, client);
         }
+        if let Event::Timeout { client, request } = moment.event {
+            match world.client(client).and_then(|state| state.requests.get(&request)) {
+                Some(again) => self.begin_one(client, again),
+                None => drop(self.open.remove(&(client, request))),
+            }
+        }
     }
 
     /// Notes the requests that a client has just sent, if there are any.
     fn note_requests(&mut self, world: &World, client: ClientId) {
         let Some(state) = world.client(client) else { return };
-        for waiting in state.requests.values() {
-            if !self.open.contains_key(&(client, waiting.id)) {
-                self.begin_one(client, waiting);
+        // IDs only grow, so the new requests are the last ones. A busy client may have thousands of older ones.
+        for waiting in state.requests.values().rev() {
+            if self.open.contains_key(&(client, waiting.id)) {
+                break;
             }
+            self.begin_one(client, waiting);
         }
     }
 

@@ -67,7 +67,12 @@ pub fn written(bytes: &[u8]) -> usize {
 
 /// Returns the number of bytes that were written after `offset`, without the reserved zeros at the end.
 pub(super) fn written_after(bytes: &[u8], offset: u64) -> u64 {
-    bytes[offset as usize..].iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1)
+    let mut rest = &bytes[offset as usize..];
+    // a real segment has up to 64 MB of zeros, which is too much to compare byte by byte
+    while let Some(before) = rest.strip_suffix(&[0; 256]) {
+        rest = before;
+    }
+    rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1)
 }
 
 /// Reads records one after another, across all segments.

@@ -436,3 +436,13 @@ proptest! {
         let _ = open(&files, &Snapshot::default(), &mut Vec::new());
     }
 }
+
+#[test]
+fn the_written_part_ends_at_the_last_byte_that_is_not_zero() {
+    assert_eq!(super::segment::written_after(&[0; 600], 0), 0);
+    for last in 0..600 {
+        let mut bytes = [0; 600];
+        bytes[last] = 1;
+        assert_eq!(super::segment::written_after(&bytes, 8), (last as u64 + 1).saturating_sub(8));
+    }
+}

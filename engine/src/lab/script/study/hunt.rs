@@ -43,23 +43,34 @@ impl Plan {
 
     /// Returns the run if it breaks a promise.
     pub fn play(&self) -> Option<Failure> {
-        self.play_and_count().map(|(failure, _)| failure)
+        self.finish(self.start()).map(|(failure, _)| failure)
     }
 
-    /// Also returns how many moves were made before the promise broke.
-    fn play_and_count(&self) -> Option<(Failure, usize)> {
+    /// Returns the run before its first move.
+    fn start(&self) -> Hunt {
         let replay = Replay::new(&self.scenario, Clause::Broken(true), 0);
         let rng = Rng::stream(0, "move", 0);
-        let (mut hunt, mut made) = (Hunt { replay, rng, now: Time(0), acts: Vec::new() }, 0);
+        let mut hunt = Hunt { replay, rng, now: Time(0), acts: Vec::new(), made: 0 };
         hunt.wait_for_leader();
-        while let Some((make, seed)) = self.moves.get(made).filter(|_| !hunt.replay.holds()) {
-            hunt.rng = Rng::stream(*seed, "move", 0);
-            make(&mut hunt);
-            made += 1;
-        }
+        hunt
+    }
+
+    /// Makes the next move. Returns false if there's none, or if a promise is already broken.
+    fn step(&self, hunt: &mut Hunt) -> bool {
+        let next = self.moves.get(hunt.made).filter(|_| !hunt.replay.holds());
+        let Some((make, seed)) = next else { return false };
+        hunt.rng = Rng::stream(*seed, "move", 0);
+        make(hunt);
+        hunt.made += 1;
+        true
+    }
+
+    /// Makes the remaining moves. If a promise breaks, it returns the run and the number of moves until then.
+    fn finish(&self, mut hunt: Hunt) -> Option<(Failure, usize)> {
+        while self.step(&mut hunt) {}
         hunt.pass(3_000);
         let (scenario, violation) = (self.scenario.clone(), hunt.replay.violation?);
-        Some((Failure { scenario, acts: hunt.acts, violation }, made))
+        Some((Failure { scenario, acts: hunt.acts, violation }, hunt.made))
     }
 
     /// Returns the smallest run that breaks the same promise, if the plan breaks one.
@@ -67,7 +78,7 @@ impl Plan {
     /// Moves are dropped before actions are. An action names a member and a time, so it loses its effect when an earlier election
     /// ends differently. A move follows the new leader.
     pub fn shrink(mut self) -> Option<Failure> {
-        let (mut failure, made) = self.play_and_count()?;
+        let (mut failure, made) = self.finish(self.start())?;
         self.moves.truncate(made);
         while let Some(shorter) = self.shorter(&failure) {
             (self, failure) = shorter;
@@ -80,12 +91,19 @@ impl Plan {
         let count = self.moves.len();
         // the more moves are left, the more there is to gain
         for luck in 0..2 * count as u64 {
+            let mut whole = self.clone();
+            whole.scenario.seed += luck;
+            // a shorter plan plays the same up to its first dropped move, so it continues from there
+            let (mut hunt, mut before) = (whole.start(), Vec::new());
             for chunk in (0..=count.max(1).ilog2()).rev().map(|power| 1 << power) {
                 for first in (0..count).step_by(chunk) {
-                    let mut plan = self.clone();
-                    plan.scenario.seed += luck;
+                    while before.len() <= first {
+                        before.push(hunt.clone());
+                        whole.step(&mut hunt);
+                    }
+                    let mut plan = whole.clone();
                     plan.moves.drain(first..count.min(first + chunk));
-                    if let Some((other, made)) = plan.play_and_count()
+                    if let Some((other, made)) = plan.finish(before[first].clone())
                         && other.violation.property == failure.violation.property
                     {
                         plan.moves.truncate(made);
@@ -114,11 +132,14 @@ const MOVES: [Move; 10] = [
     Hunt::work,
 ];
 
+#[derive(Clone)]
 struct Hunt {
     replay: Replay,
     rng: Rng,
     now: Time,
     acts: Vec<Act>,
+    /// The number of moves so far.
+    made: usize,
 }
 
 impl Hunt {

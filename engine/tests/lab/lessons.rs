@@ -133,3 +133,24 @@ fn a_violation_from_an_earlier_scene_is_not_reported_again() {
     };
     assert_eq!([0, 1, 2, 3, 4].map(is_news), [false, true, false, false, false]);
 }
+
+/// A lesson by a stranger can't keep the page busy, because work that records nothing uses up the room as well.
+#[test]
+fn no_lesson_lasts_for_ever() {
+    let long = "lab: cluster 9; run until leader; run 50s\n".to_string();
+    let lines = |line: &str| format!("lab: {}\n", [line; 4000].join("; "));
+    for work in [
+        "lab: run 1h\n".to_string(),
+        "expect: logged nobody\n".repeat(4000),
+        lines("why"),
+        lines("crash n2; restart n2"),
+        lines("seek 0; run 50s"),
+        lines("cluster 3"),
+    ] {
+        let text = format!("---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## A\n{long}{work}");
+        let lesson = read("a", &text).expect("a lesson");
+        let found = play::untrue(&lesson);
+        assert!(found.len() == 1 && found[0].contains("too much"), "{found:?}");
+        assert!(play::at(&lesson, 0).is_full() || work.starts_with("expect"), "{}", &work[..20]);
+    }
+}

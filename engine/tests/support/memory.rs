@@ -22,7 +22,10 @@ fn count(bytes: i64) {
     // a thread that is ending still frees memory
     let _ = IN_USE.try_with(|in_use| {
         in_use.set(in_use.get() + bytes);
-        let _ = MOST.try_with(|most| most.set(most.get().max(in_use.get())));
+        // not with `max`, which isn't inlined here and would take 3% of the tests' time
+        if in_use.get() > MOST.get() {
+            MOST.set(in_use.get());
+        }
     });
 }
 

@@ -260,7 +260,7 @@ fn next_focus(
 
 /// Says so if the file that was just saved may have passwords in it.
 fn warn_of_secrets(lab: &Lab, look: &mut Look) {
-    if lab.has_real_messages() {
+    if crate::lab::link::has_real_messages(lab) {
         look.notice = Some(Notice { what: Noticed::SavedSecrets, bad: true });
     }
 }

@@ -444,7 +444,7 @@ impl App {
             breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
             claim: lab.claim(&self.frame, excused),
             has_real_messages: (look.notice.is_some() || look.dialog == Some(Dialog::Qr))
-                && lab.has_real_messages(),
+                && lab::link::has_real_messages(lab),
             fresh: !lab.has_actions(),
             rehearsal: self.slots.rehearsal(lab, look),
         }

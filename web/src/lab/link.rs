@@ -108,16 +108,16 @@ const KNOWN: &str = " --endpoints=n1 --consistency=s --prefix --rev= --lease= --
  put greeting hello put color blue put color red put a 1\netcdscope 3\ncluster 3 --seed=\ncluster 5 --seed=\n@\
 \nseek  of \nend 1 ";
 
+/// Returns true if any branch has messages of real programs, which may contain secrets.
+pub fn has_real_messages(lab: &Lab) -> bool {
+    let branches = 0..lab.timeline.branches().len();
+    branches.flat_map(|at| lab.timeline.own_acts(at)).any(|act| act.action.relayed().is_some())
+}
+
 impl Lab {
     /// Returns true if something was done to this cluster.
     pub fn has_actions(&self) -> bool {
         !self.timeline.acts().is_empty() || self.timeline.acts_in_all() > 0
-    }
-
-    /// Returns true if any branch has messages of real programs, which may contain secrets.
-    pub fn has_real_messages(&self) -> bool {
-        let branches = 0..self.timeline.branches().len();
-        branches.flat_map(|at| self.timeline.own_acts(at)).any(|act| act.action.relayed().is_some())
     }
 
     /// Returns the whole run, with its branches, as a text that can be opened again.

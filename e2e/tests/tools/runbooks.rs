@@ -38,8 +38,8 @@ async fn a_full_database_is_shown_everywhere_and_the_runbook_repairs_it() -> Ans
     let (_site, browser) = led(3, 7).await?;
     pane(&browser, "terminal").await?;
     let lines: Vec<&str> = NO_SPACE.lines().collect();
-    // The alarm can come one value of 1 MiB before the quota. With the runbook's own 16 MiB that's at 94%, and the alert needs 95%.
-    run(&browser, &format!("cluster 1 --quota-backend-bytes={}", 25 << 20)).await?;
+    // The database grows by whole MiB, and may stop at 15. The alert needs 95% of the quota, so that's 15.5 MiB here, not 16.
+    run(&browser, "cluster 1 --quota-backend-bytes=16252928").await?;
     run(&browser, "run until leader").await?;
     browser.eval("window.lab.play()").await?;
 

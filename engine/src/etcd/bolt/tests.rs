@@ -172,3 +172,54 @@ fn overlapping_values_cannot_blow_up_a_small_file() {
     }
     assert!(matches!(read(&bytes), Err(Error::OutOfPage { .. })));
 }
+
+#[test]
+fn a_damaged_tree_is_refused_at_the_damaged_page() {
+    let good = file(300, 20);
+    let first = |flags: u8| good.chunks(4096).position(|page| page[8] == flags).unwrap() as u64;
+    let (branch, leaf) = (first(1), first(2));
+    let error = |page: u64, at: usize, new: &[u8]| {
+        let mut bytes = good.clone();
+        bytes[page as usize * 4096 + at..][..new.len()].copy_from_slice(new);
+        read(&bytes).unwrap_err()
+    };
+    // the count, then the first child
+    assert_eq!(error(branch, 10, &[0, 0]), Error::EmptyBranch { page: branch });
+    assert_eq!(error(branch, 24, &branch.to_le_bytes()), Error::PageTwice { page: branch });
+    // the length of the second key, which then comes before the first
+    assert_eq!(error(leaf, 40, &[3]), Error::KeyOrder { page: leaf });
+    assert_eq!(error(leaf, 40, &[0]), Error::EmptyKey { page: leaf });
+}
+
+/// Reads a file whose root is page 2 and whose freelist is page 3. Nothing uses the pages 4 and 5.
+fn read_with_freelist(count: u16, elements: &[u64]) -> Result<(), Error> {
+    let mut bytes = file(1, 10);
+    bytes.extend([&3u64.to_le_bytes()[..], &[0x10, 0], &count.to_le_bytes(), &[0; 4]].concat());
+    bytes.extend(elements.iter().flat_map(|page| page.to_le_bytes()));
+    bytes.resize(6 * 4096, 0);
+    with_meta(&mut bytes, |body| {
+        body[32..40].copy_from_slice(&3u64.to_le_bytes());
+        body[40..48].copy_from_slice(&6u64.to_le_bytes());
+    });
+    read(&bytes).map(drop)
+}
+
+#[test]
+fn a_freelist_has_only_unused_pages_of_the_file_in_ascending_order() {
+    let damaged = Err(Error::FreeList { page: 3 });
+    for (pages, expected) in [
+        (&[][..], Ok(())),
+        (&[4, 5], Ok(())),
+        (&[2, 4], Err(Error::FreeInUse { page: 2 })),
+        (&[3], Err(Error::FreeInUse { page: 3 })),
+        (&[1], damaged.clone()),
+        (&[5, 4], damaged.clone()),
+        (&[4, 4], damaged.clone()),
+        (&[4, 6], damaged.clone()),
+    ] {
+        assert_eq!(read_with_freelist(pages.len() as u16, pages), expected, "{pages:?}");
+        let long = [&[pages.len() as u64], pages].concat();
+        assert_eq!(read_with_freelist(u16::MAX, &long), expected, "{pages:?} after their count");
+    }
+    assert_eq!(read_with_freelist(u16::MAX, &[u64::MAX, 4]), damaged);
+}

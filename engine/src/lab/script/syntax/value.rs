@@ -39,7 +39,7 @@ pub fn per_mille(text: &str) -> Result<u32, Wrong> {
 
 /// Parses the speed of a clock, such as `90%` or `102.5%`, into thousandths.
 pub fn rate(text: &str) -> Result<u32, Wrong> {
-    let rate = text.strip_suffix('%').and_then(|n| scaled(n, 10)).map(|n| n as u32);
+    let rate = text.strip_suffix('%').and_then(|n| u32::try_from(scaled(n, 10)?).ok());
     let rate = if text == "0" { Some(0) } else { rate };
     rate.filter(|rate| *rate == 0 || CLOCK_RATES.contains(rate)).ok_or_else(|| {
         let remedy =
@@ -188,5 +188,11 @@ mod tests {
         assert!(per_mille("0.01%").is_err());
         assert_eq!((rate("90%"), rate("200%")), (Ok(900), Ok(2000)));
         assert!(rate("49.9%").is_err() && rate("201%").is_err() && rate("1").is_err());
+    }
+
+    #[test]
+    fn a_huge_clock_rate_is_refused() {
+        // in 32 bits, these would be 0% and 100%
+        assert_eq!(["429496729.6%", "429496829.6%"].map(|text| rate(text).ok()), [None, None]);
     }
 }

@@ -2,11 +2,15 @@
 
 use engine::{
     base::MachineId,
+    etcd::{
+        etcdctl::Call,
+        server::{PutRequest, Request},
+    },
     lab::{
         insight::story::{Kind, Story},
         script::run::run_line,
     },
-    sim::{Scenario, timeline::Timeline},
+    sim::{Action, Scenario, timeline::Timeline},
 };
 
 /// Runs `before`, `line` and `after` in a cluster that n3 leads, and returns the story that `line` begins.
@@ -84,4 +88,42 @@ fn a_story_that_is_under_way_has_only_the_steps_that_have_happened() {
     let story = story("isolate n3", "request c1 put a 1 --endpoints=n3", "run 100ms");
     assert_eq!(kinds(&story), [Kind::Arrives, Kind::Appended, Kind::Ready, Kind::Synced]);
     assert!(!story.over && story.waits.is_some());
+}
+
+#[test]
+fn a_request_that_has_not_arrived_plays_in_the_member_that_it_is_for() {
+    let other = "put b 1 --endpoints=n3";
+    for fault in ["crash n2", "pause n2"] {
+        for (line, after) in [("put a 1 --endpoints=n2", ""), ("get a --endpoints=n2", other)] {
+            let story = story(&format!("{other}; {fault}"), line, after);
+            assert_eq!(story.member, MachineId(2), "{fault}; {line}; {after}");
+        }
+    }
+}
+
+#[test]
+fn a_request_for_a_machine_that_does_not_exist_plays_in_the_first_member() {
+    let story = story("put b 1 --endpoints=n3", "put a 1 --endpoints=127.0.0.1:1", "");
+    assert_eq!(story.member, MachineId(1));
+}
+
+#[test]
+fn a_story_is_in_its_member_from_the_moment_at_which_the_request_is_sent() {
+    let (n2, n3) = (MachineId(2), MachineId(3));
+    let mut timeline = Timeline::new(Scenario::new(3, 1));
+    assert!(run_line(&mut timeline, "run until leader; crash n1; put b 1 --endpoints=n3").ok);
+    let request = Request::Put(PutRequest { key: "a".into(), ..PutRequest::default() });
+    let call = Call { endpoints: vec![MachineId(1), n2], ..Call::new(request.clone()) };
+    for (action, member) in [
+        (Action::Call { client: 1, call: Box::new(call) }, n2),
+        (Action::Request { client: 1, request, endpoints: vec![n3], timeout: None }, n3),
+    ] {
+        timeline.act(action).expect("it's allowed");
+        let begun = timeline.head();
+        while timeline.world().client(1).and_then(|it| it.last_member()) != Some(member) {
+            timeline.step();
+            assert!(timeline.head() < begun + 1000, "nothing is sent to {member}");
+        }
+        assert_eq!(Story::at(&timeline, begun).map(|story| story.member), Some(member));
+    }
 }

@@ -21,7 +21,9 @@ use crate::{
     },
     sim::{
         Action, Body, ClientId, Moment, MomentId, Packet, PacketId, Peer, RequestId, Trace, What,
-        World, timeline::Timeline,
+        World,
+        timeline::{Act, Timeline},
+        trace::Client,
     },
 };
 pub use step::{PathStep, StepKind};
@@ -130,9 +132,13 @@ pub fn begun_at(timeline: &Timeline, id: MomentId) -> Option<Begun> {
     request_at(timeline, id).or_else(|| by_itself(id, timeline.moment(id)?))
 }
 
-fn request_at(timeline: &Timeline, id: MomentId) -> Option<Begun> {
+fn act_at(timeline: &Timeline, id: MomentId) -> Option<&Act> {
     let acts = timeline.acts();
-    let act = &acts[acts.binary_search_by_key(&id, |act| act.moment).ok()?];
+    acts.get(acts.binary_search_by_key(&id, |act| act.moment).ok()?)
+}
+
+fn request_at(timeline: &Timeline, id: MomentId) -> Option<Begun> {
+    let act = act_at(timeline, id)?;
     if matches!(&act.action, Action::Call { call, .. } if call.task.is_some()) {
         return None; // a task sends several requests, one after the other
     }
@@ -182,15 +188,30 @@ pub fn follow(timeline: &Timeline, begun: Begun) -> Path {
 /// Returns the member that a path goes through. Until a member has the request, that's the one that the client will try.
 pub(super) fn member(timeline: &Timeline, path: &Path) -> MachineId {
     match path.what {
-        Followed::Request { client, .. } => {
+        Followed::Request { .. } => {
+            let steps = || path.steps.iter().rev().map(|step| &step.what);
             let arrived =
-                |step: &PathStep| pick!(step.what, StepKind::Arrived { member, .. } => member);
-            let endpoint = || timeline.world().client(client)?.last_member();
-            path.steps.iter().rev().find_map(arrived).or_else(endpoint).unwrap_or(MachineId(1))
+                steps().find_map(|it| pick!(*it, StepKind::Arrived { member, .. } => member));
+            let connected =
+                steps().find_map(|it| pick!(*it, StepKind::Connected { member, .. } => member));
+            arrived
+                .or(connected)
+                .or_else(|| first_endpoint(timeline, path.id))
+                .unwrap_or(MachineId(1))
         }
         Followed::Events { member, .. } => member,
         Followed::Expiry { leader, .. } => leader,
     }
+}
+
+/// Returns where the request that began at this moment goes first. A command of etcdctl has to connect before it sends anything.
+fn first_endpoint(timeline: &Timeline, id: MomentId) -> Option<MachineId> {
+    let sent =
+        |it: &Trace| pick!(it.what, What::Client(Client::RequestSent { member, .. }) => member);
+    timeline.moment(id)?.traces.iter().find_map(sent).or_else(|| {
+        let Action::Call { call, .. } = &act_at(timeline, id)?.action else { return None };
+        call.endpoints.iter().copied().find(|id| timeline.world().machine(*id).is_some())
+    })
 }
 
 impl Path {

@@ -4,7 +4,7 @@ use engine::{
     base::{MachineId, Time},
     etcd::{
         raft::MessageType,
-        server::{PutRequest, RangeRequest, Request},
+        server::{LeaseGrantRequest, PutRequest, RangeRequest, Request},
     },
     sim::{Action, Due, Event, PacketKind, Peer, Scenario, World},
 };
@@ -159,4 +159,24 @@ fn raft_does_not_tick_while_the_leader_saves_and_keeps_one_pending_tick() {
     let [(true, 750, 2), later @ ..] = beating.as_slice() else { panic!("{beating:?}") };
     assert!(later.iter().all(|(done, ms, sent)| !done && *ms > 750 && *sent == 2), "{later:?}");
     assert!((2..=3).contains(&later.len()), "then as ever: {later:?}");
+}
+
+#[test]
+fn a_leader_revokes_at_most_500_expired_leases_every_half_second() {
+    let (mut world, _) = World::new(&Scenario::new(1, SEED), true);
+    while world.advance(Time::from_ms(5_000)).is_some() {}
+    for id in 1..=1100 {
+        let request = Request::LeaseGrant(LeaseGrantRequest { id, ttl: 5 });
+        act(&mut world, Action::Request { client: 1, request, endpoints: vec![], timeout: None });
+    }
+    let (mut times, mut counts) = (Vec::new(), Vec::new());
+    while let Some(moment) = world.advance(Time::from_ms(20_000)) {
+        let expired = moment.traces.iter().filter(|it| it.what.variant() == "Expired").count();
+        if expired > 0 {
+            times.push(moment.at);
+            counts.push(expired);
+        }
+    }
+    assert_eq!(counts, [500, 500, 100]);
+    assert_eq!(times[2].since(times[0]), Time::from_ms(1000));
 }

@@ -374,15 +374,17 @@ async fn a_link_leads_to_the_same_step() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn no_line_ends_with_the_hyphens_of_a_flag() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.open(&format!("{}#lesson=06-reading.5", site.url)).await?;
-    let flag = "[...document.querySelectorAll('.lesson-text code')].find(it => it.textContent === '--consistency=s')";
-    browser.until(&format!("!!{flag}")).await?;
+    let flag = "[...document.querySelectorAll(':is(.lesson-text, .printed) p code')].find(it => it.textContent === '--consistency=s')";
     let lines = format!(
         "Array.from({{ length: 200 }}, (_, more) => {{
             {flag}.closest('p').style.width = `${{200 + more}}px`;
             return new Set([...{flag}.getClientRects()].map(box => box.top)).size;
         }})"
     );
-    assert_eq!(browser.eval(&lines).await?, json!(vec![1; 200]));
+    for address in ["#lesson=06-reading.5", "lessons/en/06-reading.html"] {
+        browser.open(&format!("{}{address}", site.url)).await?;
+        browser.until(&format!("!!{flag}")).await?;
+        assert_eq!(browser.eval(&lines).await?, json!(vec![1; 200]), "{address}");
+    }
     Ok(())
 }

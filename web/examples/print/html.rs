@@ -1,5 +1,7 @@
 //! A page without script.
 
+use web::ui::prose::split_flag;
+
 /// The text of a page, to which more is added.
 pub struct Page {
     text: String,
@@ -32,4 +34,15 @@ impl Page {
 /// Escapes text for HTML.
 pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// Returns the HTML of a command or a name within a sentence.
+pub fn inline_code(text: &str) -> String {
+    let words = text.split_inclusive(' ').map(|word| match split_flag(word) {
+        Some((start, rest)) => {
+            format!("<span class=\"tied\">{}</span>{}", escape(start), escape(rest))
+        }
+        None => escape(word),
+    });
+    format!("<code>{}</code>", words.collect::<String>())
 }

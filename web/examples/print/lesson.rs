@@ -1,6 +1,6 @@
 //! Prints a lesson for paper: questions appear where they're asked, and the answers at the end.
 
-use crate::html::{Page, escape};
+use crate::html::{Page, escape, inline_code};
 use engine::{
     base::Time,
     etcd::etcdctl::example::{Example, Side},
@@ -103,7 +103,7 @@ fn inline(pieces: &[Piece]) -> String {
     let pieces = pieces.iter().map(|piece| match piece {
         Piece::Plain(text) => escape(text),
         Piece::Strong(text) => format!("<strong>{}</strong>", escape(text)),
-        Piece::Code(text) => format!("<code>{}</code>", escape(text)),
+        Piece::Code(text) => inline_code(text),
         Piece::Term { text, .. } => escape(text),
     });
     pieces.collect()

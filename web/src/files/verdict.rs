@@ -1,6 +1,6 @@
 //! A verdict on the visitor's own files or logs. Its basis is always right below it.
 
-use crate::text::Words;
+use crate::{text::Words, ui::prose};
 use engine::base::{Outcome, Verdict};
 use yew::prelude::*;
 
@@ -25,9 +25,5 @@ pub(super) fn verdict(words: Words, verdict: &Verdict, class: &'static str, lead
 
 /// Shows the parts of a sentence between backticks as code.
 pub(super) fn with_code(sentence: &str) -> Html {
-    let part = |(at, part): (usize, &str)| match at % 2 {
-        0 => Html::from(part),
-        _ => html! { <code translate="no">{ part }</code> },
-    };
-    sentence.split('`').enumerate().map(part).collect()
+    prose::with_code(sentence, |plain| plain.into())
 }

@@ -6,6 +6,7 @@ use crate::{
     levels::cluster::signs::message,
     present::scrollback::FIRST,
     text::Words,
+    ui::prose::code,
 };
 use engine::{
     etcd::etcdctl::parse::value::node,
@@ -44,18 +45,6 @@ fn piece(words: Words, piece: &Piece, on: &Callback<Msg>) -> Html {
         },
         Piece::Term { text, of } => term(text, of, on),
     }
-}
-
-/// A command or a name. Browsers break lines after any hyphen, so those before a flag are tied to its first letter.
-fn code(text: &str) -> Html {
-    let words = text.split_inclusive(' ').map(|word| {
-        let hyphens = word.bytes().take_while(|byte| *byte == b'-').count();
-        match word.split_at_checked(hyphens + 1).filter(|_| hyphens > 0) {
-            Some((start, rest)) => html! { <><span class="tied">{ start }</span>{ rest }</> },
-            None => word.into(),
-        }
-    });
-    html! { <code translate="no">{ for words }</code> }
 }
 
 /// A term. If the stage or a panel shows its meaning, it lights up there. A click opens the member or the glossary entry.

@@ -12,7 +12,7 @@ use crate::{
     lab::Lab,
     present::cluster::frame::Frame,
     text::{Span, Words},
-    ui::{icon, send},
+    ui::{icon, prose, send},
 };
 use engine::lab::insight::kubernetes;
 use engine::{
@@ -51,11 +51,7 @@ pub fn headline(look: &Look, frame: &Frame) -> Html {
 
 /// A sentence of the engine. Keys and values stand between backticks.
 fn sentence(text: &str) -> Html {
-    let parts = text.split('`').enumerate().map(|(at, part)| match at % 2 {
-        0 => html! { { part.replace('\'', "’") } },
-        _ => html! { <code translate="no">{ part }</code> },
-    });
-    parts.collect()
+    prose::with_code(text, |plain| plain.replace('\'', "’").into())
 }
 
 /// The column below the prompt.

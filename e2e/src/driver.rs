@@ -1,6 +1,6 @@
 //! A WebDriver process on a port of its own.
 
-use crate::{display::Display, engine::Engine};
+use crate::{display::Display, engine::Engine, scratch::Scratch};
 use std::{
     io::{BufRead, BufReader, Read, Write},
     net::{TcpListener, TcpStream},
@@ -19,6 +19,8 @@ pub struct Driver {
     pub engine: Engine,
     /// The display of a browser that has no headless mode. It ends after the driver.
     _display: Option<Display>,
+    /// Holds the browser's profile, because the driver is killed before it can delete that.
+    _scratch: Scratch,
 }
 
 /// The number of attempts to start a driver.
@@ -42,6 +44,8 @@ impl Driver {
     fn try_start(engine: Engine) -> Result<Driver, String> {
         let program = engine.driver();
         let mut command = Command::new(&program);
+        let scratch = Scratch::create();
+        command.env("TMPDIR", &*scratch);
         let display = (engine == Engine::WebKit).then(Display::start);
         if let Some(display) = &display {
             command.env("DISPLAY", &display.name).env("GDK_BACKEND", "x11");
@@ -73,7 +77,7 @@ impl Driver {
             return Err(format!("{program:?} named no port and ended with {status:?}"));
         };
         let url = format!("http://127.0.0.1:{port}");
-        Ok(Driver { process, port, url, engine, _display: display })
+        Ok(Driver { process, port, url, engine, _display: display, _scratch: scratch })
     }
 
     /// Closes the browser of a session. An error is only printed, because the test is over.

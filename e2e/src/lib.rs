@@ -1,7 +1,7 @@
 //! The tools of the tests in `tests/`, which run the whole page in real browsers.
 //!
 //! [`Site`] serves `dist/` on this machine as a strict web server would. [`Browser`] is a Chromium with an empty profile, driven
-//! through its WebDriver, that records every request and every message in the console. `tests/engines.rs` starts Firefox and
+//! through its WebDriver, that records every request and every message in the console. `tests/whole/engines.rs` starts Firefox and
 //! WebKitGTK instead.
 //!
 //! `cargo xtask test` builds `dist/` and runs these tests. They're marked `#[ignore]` because a plain `cargo test` can't know
@@ -17,6 +17,7 @@ pub mod keys;
 pub mod lab;
 pub mod level;
 pub mod pseudo;
+pub mod scratch;
 pub mod sight;
 pub mod site;
 pub mod story;

@@ -5,6 +5,7 @@ use e2e::{
     browser::{Answer, Browser},
     lab::{led, run},
     level::show,
+    scratch::Scratch,
 };
 use serde_json::Value;
 use std::{
@@ -17,7 +18,7 @@ use std::{
 
 /// A real etcd in a folder of its own. Dropping it stops the process and deletes the folder.
 struct Etcd {
-    folder: PathBuf,
+    folder: Scratch,
     process: Child,
     endpoint: String,
 }
@@ -26,7 +27,6 @@ impl Drop for Etcd {
     fn drop(&mut self) {
         let _ = self.process.kill();
         let _ = self.process.wait();
-        let _ = fs::remove_dir_all(&self.folder);
     }
 }
 
@@ -48,13 +48,12 @@ fn tar(folder: &Path, args: &[&str]) {
 impl Etcd {
     /// Starts from an archive of the data directory `n1.etcd`.
     fn from_archive(archive: &[u8]) -> Etcd {
-        let folder = env::temp_dir().join(format!("etcdscope-files-{}", std::process::id()));
-        fs::create_dir_all(&folder).expect("a folder");
+        let folder = Scratch::create();
         fs::write(folder.join("n1.tar"), archive).expect("room for it");
         tar(&folder, &["xf", "n1.tar"]);
         let [endpoint, peers] = free_urls();
         let mut etcd = Command::new(program("ETCD_3_5"));
-        etcd.current_dir(&folder).args(["--name=n1", "--data-dir=n1.etcd", "--force-new-cluster"]);
+        etcd.current_dir(&*folder).args(["--name=n1", "--data-dir=n1.etcd", "--force-new-cluster"]);
         etcd.args(["--listen-client-urls", &endpoint, "--advertise-client-urls", &endpoint]);
         etcd.args(["--listen-peer-urls", &peers]).stderr(Stdio::null());
         let process = etcd.spawn().expect("etcd starts");

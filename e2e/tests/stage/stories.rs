@@ -4,9 +4,10 @@ use e2e::{
     Browser, Viewport,
     browser::Answer,
     lab::{led, run},
-    level::{act, enter, up},
+    level::{act, enter, member, up},
     story::{FATE, click, cluster, fate, lost_write, pane, reach, type_line},
 };
+use serde_json::json;
 use thirtyfour::{By, Key};
 
 /// Write, crash the leader, write again. What happened to my write, and may I repeat it?
@@ -230,5 +231,20 @@ async fn a_new_cluster_keeps_the_old_one_and_idle_time_can_be_skipped() -> Answe
     browser.until("window.lab.state().members.length === 5").await?;
     let value = browser.eval("window.lab.run('get precious --print-value-only').text").await?;
     assert_eq!(value, "work");
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_request_that_never_arrives_is_not_drawn_in_the_member() -> Answer {
+    let (_site, browser) = led(3, 1).await?;
+    run(&browser, "put b 1 --endpoints=n3; isolate c1").await?;
+    member(&browser, 2).await?;
+    type_line(&browser, "put a 1").await?;
+    browser.until("!!document.querySelector('.story-steps [aria-current]')").await?;
+    let shown = "['.member-map .title.number', '.member-map .data.yours', '.story-steps span', '.story-steps small']
+        .map(it => document.querySelector(it)?.textContent.replace(/\\.\\d+/, ''))";
+    assert_eq!(browser.eval(shown).await?, json!(["n2", null, "No answer", "5 s"]));
+    browser.shot("story-never-arrived").await?;
     browser.assert_quiet().await
 }

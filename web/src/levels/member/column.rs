@@ -111,7 +111,7 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
             if let Some(step) = step.filter(|_| look.inside.shows_why) {
                 { why(lab, open, step, on) }
             } else {
-                <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(words, open, at, on)) }</Steps>
+                <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(lab, open, at, on)) }</Steps>
             }
             if is_at_end || !lab.timeline().in_the_past() {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
@@ -153,10 +153,12 @@ fn Steps(StepsProps { done, name, children }: &StepsProps) -> Html {
     html! { <ol class="story-steps" aria-label={*name} ref={list}>{ children.clone() }</ol> }
 }
 
-fn row(words: Words, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
+fn row(lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
     let steps = &open.story.steps;
     let (step, is_now) = (&steps[at], at + 1 == open.done);
-    let after = step.at.since(steps[0].at);
+    // times count from a request's arrival, or from its beginning if it never arrived
+    let begun = lab.timeline().moment(open.story.id).filter(|_| steps[0].kind == Kind::GaveUp);
+    let after = step.at.since(begun.map_or(steps[0].at, |moment| moment.at));
     // steps that share a moment share one time
     let time =
         (at == 0 || steps[at - 1].at != step.at).then(|| match after < Time::from_ms(1000) {
@@ -166,7 +168,7 @@ fn row(words: Words, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
     html! {
         <li class={(at < open.done).then_some("done")}>
             <button aria-current={is_now.then_some("step")} onclick={send(on, Msg::Story(StoryMsg::Go(at)))}>
-                <i>{ at + 1 }</i><span>{ sentence(&words.title(step)) }</span><small>{ time }</small>
+                <i>{ at + 1 }</i><span>{ sentence(&lab.words.title(step)) }</span><small>{ time }</small>
             </button>
         </li>
     }

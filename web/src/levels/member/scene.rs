@@ -170,7 +170,8 @@ impl Scene<'_> {
             if matches!(kind, Kind::Answered | Kind::Renewed) {
                 state = Some(text.answered);
             } else if kind == Kind::GaveUp {
-                state = Some(text.no_answer);
+                // without an earlier step, the request never got here
+                state = state.and(Some(text.no_answer));
             } else if kind == Kind::Refused {
                 state = Some(text.failed);
             } else if kind != Kind::Countdown {

@@ -64,6 +64,8 @@ const FLAGS: &[&str] = &[
     "--disable-sync",
     "--disable-dev-shm-usage",
     "--hide-scrollbars",
+    // The browser ends when this pipe to its driver closes. The driver only kills what it started, which may be a script.
+    "--remote-debugging-pipe",
     // Chromium ignores changes of the address after 200 in ten seconds, and a fast machine visits the lessons' steps faster than that
     "--disable-ipc-flooding-protection",
 ];

@@ -231,7 +231,6 @@ pub fn browser() -> Outcome {
 /// Returns Debian's headless Chromium if it's installed, because the tests take half the time in it. Otherwise they run in the
 /// browser that the WebDriver finds, or in the one that CHROME names.
 pub fn headless_shell() -> Option<&'static str> {
-    // not the one on PATH, which is a script that ends before its browser does
     let shell = "/usr/lib/chromium/chromium-headless-shell";
     let is_chosen = ["CHROME", "CHROMEDRIVER"].iter().any(|name| env::var_os(name).is_some());
     (!is_chosen && Path::new(shell).is_file()).then_some(shell)

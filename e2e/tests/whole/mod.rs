@@ -1,5 +1,7 @@
 //! What holds for the whole page, whatever it shows.
 
+#[cfg(unix)]
+mod cleanup;
 mod engines;
 mod kept;
 mod live;

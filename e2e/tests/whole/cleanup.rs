@@ -1,0 +1,36 @@
+//! A test leaves no browser behind. One that goes on playing the page would slow down every later test and figure.
+
+use e2e::{Browser, browser::Answer, scratch::Scratch};
+use serde_json::json;
+use std::{env, fs, os::unix::fs::PermissionsExt, process::Command, time::Duration};
+
+/// Any short test that starts a browser.
+const TEST: &str = "whole::screens::the_check_sees_each_kind_of_fault";
+
+/// Starts the browser as a child, which survives when the driver kills the script.
+const SCRIPT: &str = "#!/bin/sh\n(\"$REAL_CHROME\" \"$@\"; touch \"$ENDED\") &\nwait\n";
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_browser_that_a_script_starts_ends_with_its_test() -> Answer {
+    let line = Browser::start().await?.cdp("Browser.getBrowserCommandLine", json!({})).await?;
+    let chrome = line["arguments"][0].as_str().expect("a command line begins with its program");
+    let folder = Scratch::create();
+    let (script, ended) = (folder.join("chrome"), folder.join("ended"));
+    fs::write(&script, SCRIPT)?;
+    fs::set_permissions(&script, fs::Permissions::from_mode(0o700))?;
+
+    let mut test = Command::new(env::current_exe()?);
+    test.env("CHROME", script).env("REAL_CHROME", chrome).env("ENDED", &ended);
+    let output = test.args(["--ignored", "--exact", TEST]).output()?;
+    let printed = String::from_utf8_lossy(&output.stdout);
+    assert!(printed.contains(" 1 passed"), "{printed}");
+
+    for _ in 0..300 {
+        if ended.exists() {
+            return Ok(());
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    panic!("the browser is still running")
+}

@@ -204,6 +204,7 @@ impl Component for App {
         if !matches!(msg, Msg::Wake) {
             self.lab.borrow_mut().catch_up(dom::clock_ms());
         }
+        let was_playing = self.lab.borrow().playback.playing;
         let step = self.look.lessons.at();
         self.change(msg);
         if self.look.lessons.open.is_some() && self.look.lessons.at() != step {
@@ -223,6 +224,10 @@ impl Component for App {
         match then {
             Then::Redraw => self.redraw(),
             Then::Wake | Then::Keep => self.wake(),
+        }
+        // any message may have started the clock, and only a timer keeps it going
+        if self.lab.borrow().playback.playing && !was_playing && self.opening.is_none() {
+            self.advance();
         }
         // closing a story may have brought the live cluster back
         self.keep_up_with_live();

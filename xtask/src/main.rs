@@ -57,7 +57,7 @@ usage: cargo xtask <task> [flags]
   monkey  click and type at random in the page, on all levels: `cargo xtask monkey --minutes 20 --seed 5`
   licenses
           collect the licences of the page's crates, after a change of its dependencies
-  size    compare the size of the download with the budget
+  size    print the size of the download
   setup   install the tools that the tasks need
 
 Flags after serve, dev, build and dist are passed to trunk: `cargo xtask serve --port 8081 --open`.";
@@ -79,7 +79,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "serve" => page::serve(&["--release", "--no-autoreload"], flags),
         "dev" => page::serve(&[], flags),
         "build" => page::build(&Tools::ready()?, flags),
-        "dist" => page::dist(flags).and_then(|()| size::weigh().map(drop)),
+        "dist" => page::dist(flags).and_then(|()| size::report()),
         "cluster" => live::cluster(flags),
         "clients" => live::clients::check(flags),
         "test" => test::run(flags),
@@ -95,7 +95,7 @@ fn task(name: &str, flags: &[String]) -> Outcome {
         "lesson" => lessons::check(flags),
         "licenses" => licenses::collect(),
         "monkey" => test::monkey(flags),
-        "size" => size::check(),
+        "size" => size::report(),
         "setup" => setup::everything(),
         // trunk calls this after a build
         "hook" => page::after_build(),

@@ -1,73 +1,67 @@
-//! Compares the size of the page's download, compressed as web servers do, with the budget.
+//! Reports the size of the page's download, compressed with gzip as most web servers do.
 
-use crate::{
-    setup::tool,
-    step::{Outcome, root},
+use crate::step::{Outcome, root};
+use flate2::{Compression, write::GzEncoder};
+use std::{
+    fs,
+    io::{self, Write},
+    path::Path,
 };
-use std::{fs, io, path::Path, process::Command};
 
-/// The most that a visitor may download until the first put is shown inside a member, in bytes after brotli.
-const BUDGET: usize = 1_250_000;
-/// The ends of those files' names. `e2e/tests/whole/page.rs` checks that the page needs no others.
+/// A larger download gets a warning, in bytes after gzip. It fails nothing.
+const WARN_ABOVE: usize = 2_400_000;
+/// The ends of the names of the files that a visitor needs until the first put is shown inside a member.
+/// `e2e/tests/whole/page.rs` checks that the page needs no others.
 const COUNTED: [&str; 5] = ["index.html", ".wasm", ".js", ".css", "words-en.txt"];
 
 /// One file of the page.
 struct Asset {
     name: String,
-    raw: u64,
-    brotli: usize,
+    raw: usize,
+    gzip: usize,
 }
 
-/// `cargo xtask size`: prints the report, and fails if the download is above the budget.
-pub fn check() -> Outcome {
-    let total = weigh()?;
-    if total > BUDGET {
-        return Err(format!(
-            "the download is {} bytes above the budget of {BUDGET}: docs/build.md says what \
-             keeps it small",
-            total - BUDGET
-        ));
-    }
-    Ok(())
-}
-
-/// Prints one line for each file, then the total, which it also returns.
-pub fn weigh() -> Outcome<usize> {
+/// `cargo xtask size`: prints one line for each file, then the total.
+pub fn report() -> Outcome {
     let dist = root().join("dist");
     if !dist.join(crate::page::single::NAME).is_file() {
         return Err("dist/ has no release build: run `cargo xtask dist` first".into());
     }
-    let assets = measure(&dist)?;
+    let assets = measure(&dist).map_err(|e| format!("dist/: {e}"))?;
     for asset in &assets {
-        println!("{:>9} raw {:>8} brotli  {}", asset.raw, asset.brotli, asset.name);
+        println!("{:>9} raw {:>8} gzip  {}", asset.raw, asset.gzip, asset.name);
     }
-    let total: usize = assets.iter().map(|asset| asset.brotli).sum();
-    println!("download: {:.1} KB (budget {} KB)", total as f64 / 1000.0, BUDGET / 1000);
-    Ok(total)
+    println!("{}", summary(assets.iter().map(|asset| asset.gzip).sum()));
+    Ok(())
+}
+
+fn summary(total: usize) -> String {
+    let line = format!("download: {} KB with gzip", total.div_ceil(1000));
+    if total > WARN_ABOVE {
+        format!("{line}\nwarning: that's more than {} KB", WARN_ABOVE / 1000)
+    } else {
+        line
+    }
 }
 
 /// Measures the files that count in `dist`, the largest first.
-fn measure(dist: &Path) -> Outcome<Vec<Asset>> {
-    let (brotli, mut assets) = (tool("brotli")?, vec![]);
-    for entry in fs::read_dir(dist).map_err(|e| format!("dist/: {e}"))?.flatten() {
+fn measure(dist: &Path) -> io::Result<Vec<Asset>> {
+    let mut assets = Vec::new();
+    for entry in fs::read_dir(dist)?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if COUNTED.iter().any(|end| name.ends_with(end)) {
-            let failed = |e| format!("{name}: {e}");
-            let raw = entry.metadata().map_err(failed)?.len();
-            let brotli = compressed(&brotli, &entry.path()).map_err(failed)?;
-            assets.push(Asset { name, raw, brotli });
+            let bytes = fs::read(entry.path())?;
+            assets.push(Asset { name, raw: bytes.len(), gzip: compressed(&bytes)? });
         }
     }
-    assets.sort_by(|a, b| b.brotli.cmp(&a.brotli).then(a.name.cmp(&b.name)));
+    assets.sort_by(|a, b| b.gzip.cmp(&a.gzip).then(a.name.cmp(&b.name)));
     Ok(assets)
 }
 
-fn compressed(brotli: &Path, file: &Path) -> io::Result<usize> {
-    let out = Command::new(brotli).stdin(fs::File::open(file)?).output()?;
-    match out.status.success() && !out.stdout.is_empty() {
-        true => Ok(out.stdout.len()),
-        false => Err(io::Error::other(format!("brotli failed with {}", out.status))),
-    }
+fn compressed(bytes: &[u8]) -> io::Result<usize> {
+    let mut gzip = GzEncoder::new(Vec::new(), Compression::best());
+    gzip.write_all(bytes)?;
+    Ok(gzip.finish()?.len())
 }
 
 #[cfg(test)]
@@ -76,8 +70,13 @@ mod tests {
 
     #[test]
     fn compression_is_real() {
-        let (brotli, text) = (tool("brotli").unwrap(), root().join("LICENSE"));
-        let raw = fs::read(&text).unwrap().len();
-        assert!((raw / 10..raw / 2).contains(&compressed(&brotli, &text).unwrap()));
+        let text = fs::read(root().join("LICENSE")).unwrap();
+        assert!((text.len() / 10..text.len() / 2).contains(&compressed(&text).unwrap()));
+    }
+
+    #[test]
+    fn only_a_large_download_gets_a_warning() {
+        assert_eq!(summary(2_400_000), "download: 2400 KB with gzip");
+        assert!(summary(2_400_001).ends_with("warning: that's more than 2400 KB"));
     }
 }

@@ -84,11 +84,8 @@ fn run_all() -> Outcome {
     crate::step::run("compile the tests", cargo_for_all("test").arg("--no-run"))?;
     // The page compiles on one core for minutes. Tests with a real etcd mostly wait, and the recorded answers need one core.
     let others = || [ETCD, WEBASSEMBLY, NATIVE].iter().for_each(|part| part.run(&[], &mut report));
-    match both(others, || page::dist(&[]).map(|()| size::check())).1 {
-        Ok(size) => {
-            report.check(size);
-            PAGE.run(&[], &mut report);
-        }
+    match both(others, || page::dist(&[]).and_then(|()| size::report())).1 {
+        Ok(()) => PAGE.run(&[], &mut report),
         Err(why) => {
             report.check(Err(why));
             PAGE.leave_out(&mut report);

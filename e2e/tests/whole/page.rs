@@ -22,7 +22,7 @@ async fn the_page_starts_with_an_empty_console_and_no_request_to_another_site() 
 /// `cargo xtask size` adds up these files.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_first_put_inside_a_member_needs_only_the_files_of_the_budget() -> Answer {
+async fn the_first_put_inside_a_member_needs_only_the_counted_files() -> Answer {
     let (site, browser) = led(3, 7).await?;
     type_line(&browser, "put color blue").await?;
     browser.eval("window.lab.run('run 1s'), location.hash = 'inside=n1'").await?;

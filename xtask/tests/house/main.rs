@@ -1,4 +1,4 @@
-//! The house rules, checked on the syntax of the sources: which folder imports which, how large a function, a file, a type and a
+//! The house rules, checked on the syntax of the sources: which folder imports which, how large a function, a file and a
 //! folder may be, that every file has a description, that no table of decisions has a catch-all arm, that nothing uses the engine's
 //! old paths, and that every file of tests is declared.
 

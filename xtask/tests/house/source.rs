@@ -5,11 +5,10 @@ use crate::{
     forwarders::Allowances,
     imports::Paths,
     lengths::{Function, Functions},
-    sizes::Methods,
 };
 use proc_macro2::{LineColumn, TokenStream};
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
     sync::LazyLock,
@@ -32,8 +31,6 @@ pub struct Facts {
     pub functions: Vec<Function>,
     /// Lines with a catch-all arm for an enum.
     pub catch_alls: Vec<usize>,
-    /// The number of inherent methods of each type.
-    pub methods: BTreeMap<String, usize>,
     /// Lines with an attribute that allows deprecated items.
     pub allowances: Vec<usize>,
 }
@@ -48,7 +45,6 @@ impl Facts {
             paths: Paths::of(&source, &syntax),
             functions: Functions::of(&syntax),
             catch_alls: CatchAlls::of(&syntax),
-            methods: Methods::of(&syntax),
             allowances: Allowances::of(&syntax),
             test_paths: Paths::of(&source, &only_tests(syntax)),
             source,

@@ -9,8 +9,8 @@ use engine::{
 use std::rc::Rc;
 use web::{
     explain::rule::Rule,
-    files::{IncidentLook, Opened, found},
     text::Words,
+    views::files::{IncidentLook, Opened, found},
 };
 use yew::prelude::*;
 

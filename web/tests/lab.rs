@@ -6,11 +6,14 @@ use engine::{
     sim::Scenario,
 };
 use web::{
-    app::msg::PauseWhen,
-    lab::{Lab, playback::SPEEDS},
-    present::{
-        cluster::news::News,
-        scrollback::{FIRST, LineKind},
+    state::{
+        lab::{
+            Lab,
+            news::News,
+            playback::SPEEDS,
+            scrollback::{FIRST, LineKind},
+        },
+        msg::PauseWhen,
     },
     text::Words,
 };

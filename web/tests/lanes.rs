@@ -10,18 +10,19 @@ use engine::{
     sim::{Loss, PacketKind, Peer, Scenario, timeline::Timeline},
 };
 use web::{
-    lanes::{
+    present::{
+        cluster::path::path,
+        lanes::{Asks, End, LINES_MAX, LanesView, Line},
+        tools::inspect::Options,
+    },
+    state::look::window::Window,
+    text::Words,
+    views::lanes::{
         Lanes, LanesProps, Scene,
         detail::Detail,
         picture::{Geometry, Shape, breadth, draw},
         svg,
     },
-    present::{
-        cluster::path::path,
-        lanes::{Asks, End, LINES_MAX, LanesView, Line, Window},
-        tools::inspect::Options,
-    },
-    text::Words,
 };
 
 const WORDS: Words = Words::EN;

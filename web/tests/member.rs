@@ -6,16 +6,18 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use web::{
-    lab::{Lab, newest},
-    levels::member::{
+    state::{
+        ideas::{GROUPS, Idea, Own, make},
+        lab::{Lab, newest},
+    },
+    text::Words,
+    views::member::{
         canvas::{Form, Shape, Tag},
         geometry::{Area, Geometry, Rect},
-        ideas::{GROUPS, Idea, Own, make},
         kinds::{KINDS, staging},
         reader::Reader,
         scene::Picture,
     },
-    text::Words,
 };
 
 /// The stage at 1440×900, 1280×720, 1024×768 on a phone, and in a lecture hall below a headline and beside a bet.

@@ -1,7 +1,10 @@
 //! Lines that need the shell, typed into a terminal and sent by a script.
 
 use engine::sim::{Scenario, timeline::Timeline};
-use web::{lab::Lab, present::scrollback::FIRST, text::Words};
+use web::{
+    state::lab::{Lab, scrollback::FIRST},
+    text::Words,
+};
 
 fn led() -> Lab {
     let mut lab = Lab::paused(Words::EN, Timeline::new(Scenario::new(3, 7)));

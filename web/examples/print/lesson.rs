@@ -13,23 +13,23 @@ use engine::{
 };
 use std::rc::Rc;
 use web::{
-    lanes::svg,
-    levels::{
-        Level,
+    present::{
+        closeup::wal_index::WalIndex,
+        cluster,
+        lanes::{Asks, LanesView},
+        tools::inspect::Choice,
+    },
+    state::look::{level::Level, window::Window},
+    text::Words,
+    views::{
         closeup::{self, Source, sheet::Sheet},
         cluster::{
             StageProps,
             geometry::{Layout, Room},
             picture,
         },
+        lanes::svg,
     },
-    present::{
-        closeup::wal_index::WalIndex,
-        cluster,
-        lanes::{Asks, LanesView, Window},
-        tools::inspect::Choice,
-    },
-    text::Words,
 };
 use yew::prelude::*;
 

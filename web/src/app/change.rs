@@ -2,26 +2,28 @@
 
 use super::App;
 use crate::{
-    app::{
-        look::Look,
+    browser::{self, dom},
+    present::{cluster::frame::Standing, tools::why::Because},
+    state::{
+        lab::{
+            self, Lab,
+            playback::{DEFAULT_SPEED, REAL_TIME},
+            scrollback::LineKind,
+        },
+        look::{
+            Look,
+            level::Level,
+            notice::{Notice, Noticed, Source},
+            panes::Width,
+        },
         msg::{Dialog, Msg, Pane, Selection},
     },
-    browser::{self, dom},
-    files::{self, is_lesson},
-    lab::{
-        self, Lab,
-        playback::{DEFAULT_SPEED, REAL_TIME},
+    views::{
+        files::{self, is_lesson},
+        lesson::{self, LessonMsg, Lessons},
+        member::following,
+        tour,
     },
-    lesson::{self, LessonMsg, Lessons},
-    levels::{Level, member::following},
-    page::panes::Width,
-    present::{
-        cluster::frame::Standing,
-        notice::{Notice, Noticed, Source},
-        scrollback::LineKind,
-        tools::why::Because,
-    },
-    tour,
 };
 use engine::{
     base::MachineId,
@@ -260,7 +262,7 @@ fn next_focus(
 
 /// Says so if the file that was just saved may have passwords in it.
 fn warn_of_secrets(lab: &Lab, look: &mut Look) {
-    if crate::lab::link::has_real_messages(lab) {
+    if crate::state::lab::link::has_real_messages(lab) {
         look.notice = Some(Notice { what: Noticed::SavedSecrets, bad: true });
     }
 }

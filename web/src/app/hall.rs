@@ -1,8 +1,8 @@
 //! The lecture hall: presentation mode enlarges the page until it's as large as a slide. `static/styles/hall.css` has the layout.
 
 use crate::{
-    browser::{address, dom, embed},
-    page::panes::Width,
+    browser::{dom, embed},
+    state::{address, look::panes::Width},
 };
 
 /// What the page was last set to.

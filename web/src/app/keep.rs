@@ -2,10 +2,12 @@
 
 use super::App;
 use crate::{
-    app::msg::Msg,
     browser::{dom, kept, panic},
-    lab::Lab,
-    present::notice::{Notice, Noticed},
+    state::{
+        lab::Lab,
+        look::notice::{Notice, Noticed},
+        msg::Msg,
+    },
 };
 use engine::lab::script::share::BYTES_MAX;
 use gloo_timers::callback::Timeout;

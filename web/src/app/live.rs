@@ -3,12 +3,14 @@
 
 use super::App;
 use crate::{
-    app::msg::Msg,
-    browser::{address, dom, loaded},
-    lab::Lab,
-    lesson,
-    levels::member::following,
-    present::notice::{Notice, Noticed},
+    browser::{dom, loaded},
+    state::{
+        address,
+        lab::Lab,
+        look::notice::{Notice, Noticed},
+        msg::Msg,
+    },
+    views::{lesson, member::following},
 };
 use engine::lab::script::share;
 use gloo_timers::callback::Timeout;

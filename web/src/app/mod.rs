@@ -1,11 +1,8 @@
 //! The application: the component that holds the page's state. A [`Msg`] comes in, the lab changes, and a [`View`] goes out.
-//! Between two moments the application does nothing: packets move by themselves (see [`crate::levels::cluster::packets`]), and a timer
+//! Between two moments the application does nothing: packets move by themselves (see [`crate::views::cluster::packets`]), and a timer
 //! wakes it when the next event is due.
 
 pub mod live;
-pub(crate) mod look;
-pub mod msg;
-pub mod view;
 
 mod change;
 mod hall;
@@ -13,41 +10,40 @@ mod keep;
 mod open;
 
 use crate::{
-    app::{
-        look::Look,
-        msg::{Dialog, Msg, Selection, Then},
-        view::View,
-    },
     browser::{
-        self, address, dom,
+        self, dom,
         embed::{self, LessonPlace},
         js, kept, language, loaded,
         workers::Workers,
     },
-    files,
-    lab::{self, Lab, runs::Kept},
-    lanes::{Lanes, LanesLook, Scene},
-    lesson::{self, LessonMsg},
-    levels::{
-        Level, Tool,
+    present::{
+        branches::{BranchesView, TwinView},
+        cluster::{frame::Frame, path},
+    },
+    state::{
+        address,
+        lab::{self, Lab, runs::Kept},
+        look::{
+            Look,
+            level::{Level, Tool},
+            notice::{Notice, Source},
+            panes::{Panes, Width},
+        },
+        msg::{Dialog, Msg, Selection, Then},
+    },
+    text::Words,
+    views::{
         cluster::{
             geometry::Layout,
             packets::{Clock, Packets},
         },
+        files,
+        lanes::{Lanes, LanesLook, Scene},
+        lesson::{self, LessonMsg},
         member::{self, following},
+        page::{self, Places, slots::Slots, view::View},
+        tour,
     },
-    page::{
-        self, Places,
-        panes::{Panes, Width},
-        slots::Slots,
-    },
-    present::{
-        branches::{BranchesView, TwinView},
-        cluster::{frame::Frame, path},
-        notice::{Notice, Source},
-    },
-    text::Words,
-    tour,
 };
 use engine::{
     base::MachineId,

@@ -3,13 +3,18 @@
 
 use super::App;
 use crate::{
-    app::msg::Msg,
-    browser::{self, address, language},
-    lab::{Lab, link},
-    lesson,
-    levels::{Level, member::following},
-    page::panes::Panes,
-    present::notice::{Notice, Noticed, Source, Torn},
+    browser::{self, language},
+    state::{
+        address,
+        lab::{Lab, link},
+        look::{
+            level::Level,
+            notice::{Notice, Noticed, Source, Torn},
+            panes::Panes,
+        },
+        msg::Msg,
+    },
+    views::{lesson, member::following},
 };
 use engine::{
     base::ToText,

@@ -5,9 +5,9 @@
 //! It receives the reader's place: `{ etcdscope: { lesson, step, steps, moment, last } }`.
 
 use crate::{
-    app::msg::Msg,
-    browser::{address, dom},
-    lesson::LessonMsg,
+    browser::dom,
+    state::{address, msg::Msg},
+    views::lesson::LessonMsg,
 };
 use gloo_events::EventListener;
 use js_sys::Reflect;

@@ -5,9 +5,8 @@
 //! the lab directly, and the message that follows only makes the page redraw.
 
 use crate::{
-    app::msg::Msg,
-    lab::Lab,
     present::cluster::frame::{Role, Standing},
+    state::{lab::Lab, msg::Msg},
 };
 use engine::base::Name;
 use serde::Serialize;

@@ -5,7 +5,7 @@
 
 use crate::{
     browser::dom,
-    lab::{
+    state::lab::{
         link::{pack_to_keep, unpack_kept},
         runs::{Kept, Run},
     },

@@ -12,7 +12,7 @@ pub const ALL: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文
 
 /// Returns the language that the page opens in. If that can't be loaded, it's English.
 pub async fn first() -> Words {
-    let hash = crate::browser::address::fragment();
+    let hash = crate::state::address::fragment();
     load(in_link(&hash).or_else(stored).unwrap_or_else(preferred)).await.unwrap_or(Words::EN)
 }
 
@@ -82,7 +82,7 @@ const PLACE: &str = "&lang=";
 pub fn remember(words: Words) {
     dom::store(KEY, short(words.code()));
     // the visitor's choice replaces the language in the link
-    let link = crate::browser::address::fragment();
+    let link = crate::state::address::fragment();
     if in_link(&link).is_some() {
         dom::set_fragment(&without(&link));
     }

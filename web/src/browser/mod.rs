@@ -1,30 +1,32 @@
 //! Connects the page to the browser: keys, pasted and dropped files, the stage's size, the theme, the language, the address and
 //! the clipboard.
 
-pub mod address;
 pub mod dom;
 pub(crate) mod embed;
+pub mod files;
 pub mod js;
 pub(crate) mod kept;
 pub mod language;
 pub(crate) mod loaded;
-pub(crate) mod memory;
 pub mod panic;
 pub(crate) mod shell_module;
 pub mod workers;
 
 use crate::{
-    app::msg::{Dialog, FilesMsg, Keep, Msg, Pane, Selection, Theme},
-    files::only_text,
-    lab::{Lab, link},
-    lesson::LessonMsg,
-    levels::{Level, cluster::geometry::Room, member::following::StoryMsg},
-    present::{
-        notice::{Notice, Noticed},
-        tools::journal::{JournalOptions, whole},
+    browser::files::Given,
+    present::tools::journal::{JournalOptions, whole},
+    state::{
+        lab::{Lab, link},
+        look::{
+            level::Level,
+            notice::{Notice, Noticed},
+        },
+        msg::{Dialog, FilesMsg, Keep, Msg, Pane, Selection, Theme},
     },
-    reading::{self, Given},
     text::Words,
+    views::{
+        cluster::geometry::Room, files::only_text, lesson::LessonMsg, member::following::StoryMsg,
+    },
 };
 use engine::{
     etcd::etcdctl::parse::value::node,
@@ -149,7 +151,7 @@ fn dropped(on: &Callback<Msg>) -> EventListener {
             |data: &web_sys::DataTransfer| data.files().is_some_and(|it| it.length() > 0);
         let Some(data) = data.filter(has_files) else { return };
         let on = on.clone();
-        reading::read_dropped(&data, move |given| on.emit(opened(given)));
+        files::read_dropped(&data, move |given| on.emit(opened(given)));
     })
 }
 
@@ -168,13 +170,13 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
         let is_field = event.target().is_some_and(|it| it.has_type::<web_sys::HtmlInputElement>());
         if data.files().is_some_and(|files| files.length() > 0) {
             let on = on.clone();
-            reading::read_dropped(&data, move |given| on.emit(opened(given)));
+            files::read_dropped(&data, move |given| on.emit(opened(given)));
         } else if let Some(text) = link::pasted(&whole) {
             on.emit(Msg::Load(String::new(), text));
         } else if (!is_field || whole.trim().contains(['\n', '\r']))
             && engine::lab::incident::is_log(whole.as_bytes())
         {
-            on.emit(crate::files::pasted(&whole));
+            on.emit(crate::views::files::pasted(&whole));
         } else {
             return;
         }
@@ -186,7 +188,7 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
 /// Lets the visitor choose files or a folder to open.
 pub fn choose(folder: bool, on: &Callback<Msg>) {
     let on = on.clone();
-    reading::choose(folder, move |given| on.emit(opened(given)));
+    files::choose(folder, move |given| on.emit(opened(given)));
 }
 
 /// Returns the message for opened files. A single run or lesson is opened, and other files are listed.

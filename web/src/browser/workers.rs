@@ -1,7 +1,10 @@
 //! Does the work of a study in Web Workers, so that the page stays fluid. Each worker runs the page's own program, which then only
 //! answers batches. If the browser refuses workers, the page answers one batch at a time between its frames.
 
-use crate::{app::msg::Msg, browser::dom, lab::Lab};
+use crate::{
+    browser::dom,
+    state::{lab::Lab, msg::Msg},
+};
 use engine::lab::script::study::{self, Batch};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;

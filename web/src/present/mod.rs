@@ -7,8 +7,6 @@ pub mod cluster;
 pub mod entry;
 pub mod lanes;
 pub mod member;
-pub mod notice;
-pub mod scrollback;
 pub mod suggest;
 pub mod tools;
 

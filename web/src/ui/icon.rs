@@ -1,6 +1,6 @@
 //! Icons as paths, so that they look the same on every system. They're decoration: each button also has a name.
 
-use crate::{app::msg::Pane, levels::cluster::member::CROWN, present::cluster::frame::Role};
+use crate::{present::cluster::frame::Role, state::msg::Pane, views::cluster::member::CROWN};
 use yew::prelude::*;
 
 fn icon(d: &'static str, filled: bool) -> Html {

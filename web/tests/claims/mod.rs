@@ -10,12 +10,11 @@ use engine::{
 use oracle::{elections, judge};
 use std::collections::BTreeMap;
 use web::{
-    lab::Lab,
     present::{
         cluster::headline::{Claim, Headline, Sent, Writes},
-        scrollback::FIRST,
         tools::why::{Because, Principle},
     },
+    state::lab::{Lab, scrollback::FIRST},
     text::Words,
 };
 

@@ -14,15 +14,6 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use web::{
-    lab::Lab,
-    levels::{
-        Part,
-        closeup::{
-            Detail, Source,
-            sheet::{LEAST, Sheet},
-        },
-        member::{canvas::Form, geometry::Rect},
-    },
     present::{
         closeup::{
             pages::{CrashState, Database, MetaState},
@@ -31,7 +22,15 @@ use web::{
         },
         tools::inspect::Choice,
     },
+    state::{lab::Lab, look::level::Part},
     text::Words,
+    views::{
+        closeup::{
+            Detail, Source,
+            sheet::{LEAST, Sheet},
+        },
+        member::{canvas::Form, geometry::Rect},
+    },
 };
 
 /// The least room, a phone, the hall, and two laptops.

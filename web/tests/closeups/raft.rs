@@ -12,7 +12,7 @@ use engine::{
     },
 };
 use std::rc::Rc;
-use web::{levels::closeup::raft_details, text::Words};
+use web::{text::Words, views::closeup::raft_details};
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {

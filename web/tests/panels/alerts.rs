@@ -22,9 +22,6 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 use web::{
-    inspect::{Panel, Seen, Tab},
-    lab::Lab,
-    levels::cluster::member::spoken,
     present::{
         cluster::{
             frame,
@@ -32,7 +29,12 @@ use web::{
         },
         tools::inspect::{Options, Read},
     },
+    state::lab::Lab,
     text::Words,
+    views::{
+        cluster::member::spoken,
+        tools::{Panel, Seen, Tab},
+    },
 };
 
 fn panel(timeline: &Timeline) -> String {

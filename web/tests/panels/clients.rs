@@ -7,17 +7,14 @@ use engine::{
 };
 use std::rc::Rc;
 use web::{
-    inspect::{Panel, Tab},
-    lab::Lab,
-    present::{
-        scrollback::FIRST,
-        tools::{
-            clients::{ClientsView, Hinder, Work},
-            inspect::Options,
-            metrics::{Measure, MetricsView, Stretch},
-        },
+    present::tools::{
+        clients::{ClientsView, Hinder, Work},
+        inspect::Options,
+        metrics::{Measure, MetricsView, Stretch},
     },
+    state::lab::{Lab, scrollback::FIRST},
     text::Words,
+    views::tools::{Panel, Tab},
 };
 
 #[test]

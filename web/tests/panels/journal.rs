@@ -10,11 +10,11 @@ use engine::{
     sim::{Moment, Scenario, timeline::Timeline},
 };
 use web::{
-    inspect::{Panel, Tab},
     present::tools::{
         inspect::{Options, Read},
         journal::{JournalOptions, whole},
     },
+    views::tools::{Panel, Tab},
 };
 
 /// Runs a cluster whose leader needs 1.1 s for a disk write while a client reads.

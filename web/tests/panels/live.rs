@@ -9,9 +9,9 @@ use engine::{
 use std::rc::Rc;
 use web::{
     explain,
-    inspect::{Panel, Tab},
     present::tools::{inspect::Options, why::WhyView},
     text::Words,
+    views::tools::{Panel, Tab},
 };
 
 const WORDS: Words = Words::EN;

@@ -28,17 +28,22 @@ use web::{
         compare::{Compared, Operand, Value},
         rule::{Rule, sources},
     },
-    inspect::{Panel, Tab},
     present::{
-        cluster::{frame::Role, news::News},
-        scrollback::{FIRST, LineKind, Owed, Scrollback},
+        cluster::frame::Role,
         tools::{
             inspect::{Header, Options},
             why::{Cause, Happened, WhyView},
         },
     },
-    terminal::{Terminals, TerminalsProps},
+    state::lab::{
+        news::News,
+        scrollback::{FIRST, LineKind, Owed, Scrollback},
+    },
     text::Words,
+    views::{
+        terminal::{Terminals, TerminalsProps},
+        tools::{Panel, Tab},
+    },
 };
 use yew::Callback;
 

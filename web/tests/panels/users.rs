@@ -7,8 +7,8 @@ use engine::{
 };
 use std::rc::Rc;
 use web::{
-    inspect::{Panel, Tab},
     present::tools::{inspect::Options, users::UsersView},
+    views::tools::{Panel, Tab},
 };
 
 fn panel(timeline: &mut Timeline, member: MachineId) -> (UsersView, String) {

@@ -6,12 +6,12 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use web::{
-    inspect::{Inspector, InspectorProps, Panel, Tab},
     present::{
         cluster::frame::Role,
         tools::inspect::{Header, Options},
     },
     text::Words,
+    views::tools::{Inspector, InspectorProps, Panel, Tab},
 };
 use yew::{Callback, LocalServerRenderer};
 

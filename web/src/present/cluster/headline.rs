@@ -1,8 +1,8 @@
 //! The sentence above the cluster: what just happened, or how the cluster is doing. Each is a claim about the engine, and
 //! `tests/claims/mod.rs` checks it. Where the page can't be sure, it chooses a sentence that says less.
 
-use super::{frame::Frame, news::News};
-use crate::timeline::Mark;
+use super::frame::Frame;
+use crate::{state::lab::news::News, views::timeline::Mark};
 use engine::{
     base::{Index, MachineId, NONE, Time},
     etcd::{

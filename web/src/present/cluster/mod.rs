@@ -5,7 +5,6 @@ pub mod group;
 pub mod headline;
 pub(crate) mod members;
 pub mod message;
-pub mod news;
 pub mod path;
 
 use engine::{

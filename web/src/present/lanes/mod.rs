@@ -2,8 +2,8 @@
 //! happens in one window of time. Only the moments of that window are read. What came before it is
 //! taken from [`Spans`], so a recording of a million moments costs no more than one of a thousand.
 
-pub mod window;
-
+use super::cluster::message::Class;
+use crate::state::look::window::Window;
 use engine::{
     base::{
         Term, Time,
@@ -27,9 +27,6 @@ use engine::{
         timeline::Timeline, trace::Network,
     },
 };
-pub use window::Window;
-
-use super::cluster::message::Class;
 
 /// Everything that happens in one window of time.
 #[derive(Clone, Default, PartialEq, Debug)]

@@ -7,11 +7,9 @@ use crate::{
         compare::{Compared, Operand, Value},
         rule::Rule,
     },
-    present::cluster::{
-        headline::{Headline, Sent, Writes},
-        news::News,
-    },
-    timeline::Mark,
+    present::cluster::headline::{Headline, Sent, Writes},
+    state::lab::news::News,
+    views::timeline::Mark,
 };
 use engine::{
     base::{Index, MachineId, NOWHERE, Name, Names, Time},

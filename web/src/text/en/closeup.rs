@@ -1,6 +1,6 @@
 //! The close-ups: their questions and answers, and the names in their pictures.
 
-use crate::{levels::Part, text::Span, words};
+use crate::{state::look::level::Part, text::Span, words};
 use engine::{
     base::{Index, MachineId, Name, Term},
     etcd::raft::ProgressState,

@@ -1,6 +1,6 @@
 //! The ways between the levels, and the frame around the panels.
 
-use crate::{inspect::Tab, levels::Part, words};
+use crate::{state::look::level::Part, views::tools::Tab, words};
 
 words! {
     /// The ways between the levels, and the frame around the panels.

@@ -1,6 +1,6 @@
 //! The map of a member, and the stories that play on it. The steps' own sentences are the engine's.
 
-use crate::{levels::member::ideas::Idea, words};
+use crate::{state::ideas::Idea, words};
 use engine::base::MachineId;
 
 words! {

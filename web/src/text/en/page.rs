@@ -1,7 +1,7 @@
 //! The frame of the page: header, messages, dialogs, panes.
 
 use crate::{
-    app::msg::{Pane, Theme},
+    state::msg::{Pane, Theme},
     words,
 };
 use engine::{

@@ -1,0 +1,316 @@
+//! How the lab deals with time: playing, pausing and going back.
+
+use super::{Lab, playback};
+use crate::state::{
+    lab::{
+        news::News,
+        scrollback::{Block, LineKind},
+    },
+    msg::PauseWhen,
+};
+use engine::{
+    base::Time,
+    lab::{insight::story::Story, script},
+    sim::MomentId,
+};
+
+impl Lab {
+    /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
+    /// call this again, or `None` if it's paused and no line has work left. `busy` returns true when it's time to stop early, and
+    /// the number is then 0.
+    pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
+        let played = self.play_until(room_ms, &busy);
+        let was_waiting = !self.pending.parked.is_empty();
+        // a line that has continued may have started a request, which is due before the time that we had
+        let worked = self.work(&busy).or(was_waiting.then_some(FRAME_MS));
+        played.into_iter().chain(worked).reduce(f64::min)
+    }
+
+    fn play_until(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
+        if !self.playback.playing {
+            return None;
+        }
+        let before = self.timeline.cursor();
+        let target = self.playback.target(room_ms, self.timeline.now());
+        let mut late = false;
+        while self.timeline.step_until(target).is_some() {
+            let pause = self.should_pause();
+            self.answer_now();
+            if pause {
+                self.pause();
+            }
+            if self.end_rush() || self.end_replay() || pause {
+                break;
+            }
+            if self.timeline.cursor().is_multiple_of(8) && busy() {
+                late = true;
+                self.playback.owe(room_ms, self.timeline.now(), OWED_MS);
+                break;
+            }
+        }
+        if self.timeline.is_out_of_room() {
+            self.stop_full();
+        }
+        if self.playback.playing && !late && target < Time(u64::MAX) {
+            self.timeline.advance(target);
+        }
+        self.passed(before);
+        // at a live cluster's present, the next part that's fed wakes the page
+        if !self.playback.playing || self.timeline.is_full() {
+            return None;
+        }
+        let due = self.timeline.next_at().unwrap_or_default();
+        Some(if late { 0.0 } else { self.playback.until(room_ms, due).max(FRAME_MS) })
+    }
+
+    /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last
+    /// woke.
+    pub fn catch_up(&mut self, room_ms: f64) {
+        if self.playback.playing && self.playback.rate().is_finite() {
+            let target = self.playback.target(room_ms, self.timeline.now());
+            // events that are due are left to `wake`
+            let due = self.timeline.next_at().unwrap_or(target);
+            self.timeline.advance(target.min(Time(due.us().saturating_sub(1))));
+        }
+    }
+
+    pub fn play(&mut self) {
+        // what's true at the start doesn't stop time
+        self.session.breakpoints.hit(&self.timeline);
+        self.playback.playing = true;
+        self.playback.paused_by = None;
+        self.playback.jump();
+    }
+
+    pub fn pause(&mut self) {
+        self.playback.playing = false;
+        (self.playback.rush, self.playback.replay, self.playback.is_live) = (None, None, false);
+        self.playback.jump();
+    }
+
+    /// Runs at full speed until the answer of this block is there, then returns to the previous speed, or pauses if it was
+    /// paused.
+    pub fn run_to_answer(&mut self, block: Block) {
+        let stop = !self.playback.playing;
+        self.play();
+        self.playback.rush = Some((block, stop));
+    }
+
+    /// Ends the rush started by `run_to_answer` if the answer is there.
+    fn end_rush(&mut self) -> bool {
+        let Some((block, stop)) = self.playback.rush else { return false };
+        if self.pending.waiting.iter().any(|under_way| under_way.block == block) {
+            return false;
+        }
+        self.playback.rush = None;
+        self.playback.jump();
+        if stop {
+            self.pause();
+        }
+        true
+    }
+
+    /// Replays the recording from the playhead to the moment `end` within `ms` milliseconds and stops there.
+    pub fn replay(&mut self, end: MomentId, ms: f64) {
+        let Some(until) = self.timeline.moment(end).map(|moment| moment.at) else { return };
+        let span = until.since(self.timeline.now()).us() as f64 / 1000.0;
+        self.play();
+        self.playback.replay = Some((end, (span / ms).max(SLOWEST)));
+    }
+
+    /// Pauses and returns true if the replay has reached its end.
+    fn end_replay(&mut self) -> bool {
+        let is_over = self.playback.replay.is_some_and(|(end, _)| self.timeline.cursor() >= end);
+        if is_over {
+            self.pause();
+        }
+        is_over
+    }
+
+    /// Pauses because the recording is full. This happens before the page runs out of memory.
+    fn stop_full(&mut self) {
+        self.pause();
+        self.news = Some(News::Full { moments: self.timeline.cursor() });
+    }
+
+    /// Goes one moment forward.
+    pub fn forward(&mut self) {
+        self.pause();
+        let before = self.timeline.cursor();
+        self.timeline.step();
+        self.passed(before);
+    }
+
+    /// Lets one moment pass. Returns false if there is none, or if time has to stop there.
+    pub(super) fn step_or_stop(&mut self) -> bool {
+        let before = self.timeline.cursor();
+        let goes_on = self.timeline.step_until(Time(u64::MAX)).is_some() && !self.should_pause();
+        self.passed(before);
+        goes_on
+    }
+
+    /// Returns the story that began at a moment. If it isn't over, time first runs until it is, or for some seconds.
+    pub fn run_story(&mut self, began: MomentId) -> Option<Story> {
+        let mut story = Story::at(&self.timeline, began)?;
+        for span in AHEAD_MS {
+            if story.over {
+                break;
+            }
+            self.seek(self.timeline.head());
+            let (before, until) =
+                (self.timeline.cursor(), self.timeline.now() + Time::from_ms(span));
+            while self.timeline.cursor() - before < AHEAD_MOMENTS
+                && self.timeline.step_until(until).is_some()
+            {
+                self.answer_now();
+            }
+            self.watch = self.timeline.watch();
+            self.passed(before);
+            story = Story::at(&self.timeline, began)?;
+        }
+        Some(story)
+    }
+
+    /// Goes one moment back.
+    pub fn back(&mut self) {
+        self.seek(self.timeline.cursor().saturating_sub(1));
+    }
+
+    /// Moves the playhead to a moment and pauses.
+    pub fn seek(&mut self, moment: MomentId) {
+        self.pause();
+        self.timeline.seek(moment);
+        self.settle(|_, _| true);
+    }
+
+    /// Pauses at a moment that has just passed. Later moments are forgotten if the visitor did nothing in them, because they'll
+    /// happen again.
+    pub fn stop_at(&mut self, moment: MomentId) {
+        self.seek(moment);
+        self.timeline.forget_later();
+        self.watch = self.timeline.watch();
+        self.passed(moment);
+    }
+
+    /// Moves the playhead to a time and pauses.
+    pub fn seek_time(&mut self, at: Time) {
+        self.pause();
+        self.timeline.seek_time(at);
+        self.settle(|_, _| true);
+    }
+
+    pub fn set_speed(&mut self, speed: usize) {
+        self.playback.speed = speed.min(playback::SPEEDS.len() - 1);
+        self.playback.is_live = false;
+        self.playback.jump();
+    }
+
+    /// Returns true if playback should pause at this moment.
+    fn should_pause(&mut self) -> bool {
+        if self.timeline.is_newly_broken_since(&self.watch) {
+            self.watch = self.timeline.watch();
+            return true;
+        }
+        if self.hits_breakpoint() {
+            return true;
+        }
+        let when = self.playback.pause_when;
+        let pause = self.is_now(when);
+        if pause {
+            self.playback.paused_by = Some(when);
+        }
+        pause
+    }
+
+    /// Returns true if time has to stop for a breakpoint or for `pause when`. The terminal reports it.
+    pub(super) fn hits_breakpoint(&mut self) -> bool {
+        let (session, timeline) = (&mut self.session, &self.timeline);
+        let hit =
+            session.breakpoints.hit(timeline).map(|clause| script::run::stopped(timeline, &clause));
+        let paused = session
+            .pause_when
+            .hit(timeline)
+            .map(|clause| format!("{}: {clause}", timeline.now()).into());
+        hit.or(paused)
+            .map(|text| self.scrollback.push(LineKind::Output, text, Some(timeline.cursor())))
+            .is_some()
+    }
+
+    /// Returns true if the event that the visitor chose to pause at happens at this very moment.
+    fn is_now(&mut self, when: PauseWhen) -> bool {
+        match when {
+            PauseWhen::Never => false,
+            PauseWhen::Answered => {
+                let Some(moment) = self.timeline.moment(self.timeline.cursor()) else {
+                    return false;
+                };
+                let waiting = self.pending.waiting.iter().map(|under_way| &under_way.waiting);
+                let mut ended = waiting.filter(|waiting| waiting.ended_in(moment));
+                ended.any(|waiting| script::run::is_finished(&self.timeline, waiting))
+            }
+            PauseWhen::LeaderElected | PauseWhen::Crashed | PauseWhen::Dropped => {
+                self.marks.update(&self.timeline);
+                let cursor = self.timeline.cursor();
+                let mark = self.marks.last_in(cursor.saturating_sub(1), cursor);
+                mark.is_some_and(|mark| {
+                    matches!(
+                        (when, &mark.what),
+                        (PauseWhen::LeaderElected, News::Elected { .. })
+                            | (PauseWhen::Crashed, News::Crashed { .. })
+                            | (PauseWhen::Dropped, News::Dropped { .. })
+                    )
+                })
+            }
+        }
+    }
+}
+
+/// The shortest time between two frames.
+pub const FRAME_MS: f64 = 40.0;
+/// After a delay, such as a slow frame, time catches up by at most this many real milliseconds.
+const OWED_MS: f64 = 200.0;
+/// The lowest replay speed. A replay of no time at all still needs a speed above zero.
+const SLOWEST: f64 = 0.001;
+/// Time runs ahead for a story in these stretches of milliseconds, which together outlast a client's timeout.
+const AHEAD_MS: [u64; 6] = [150, 150, 200, 500, 2000, 3000];
+/// The most moments in one such stretch.
+const AHEAD_MOMENTS: MomentId = 10_000;
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        state::{lab::Lab, msg::PauseWhen},
+        text::Words,
+    };
+    use engine::sim::{Action, Scenario};
+
+    #[test]
+    fn pausing_on_a_crash_ignores_other_faults() {
+        let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+        let run = "run until leader; latency 5ms 6ms; campaign n2; clock n2 90%; cut n1 n2; pause n1; \
+            run 100ms; crash n3; run 100ms";
+        assert!(lab.run_to_end(run).ok);
+        lab.seek(0);
+        lab.playback.pause_when = PauseWhen::Crashed;
+        lab.play();
+        let paused = (0..5_000).any(|tick| {
+            _ = lab.wake(100.0 * f64::from(tick), || false);
+            !lab.playback.playing
+        });
+        let (cursor, acts) = (lab.timeline().cursor(), lab.timeline().acts());
+        let here = acts.iter().find(|act| act.moment == cursor).map(|act| &act.action);
+        assert!(paused && matches!(here, Some(Action::Crash { .. })), "{here:?}");
+    }
+
+    #[test]
+    fn a_replay_of_no_time_ends() {
+        let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+        let _ = lab.run_to_end("run until leader; cut n1 -> n2; cut n1 -> n3");
+        let end = lab.timeline().cursor();
+        lab.seek(end - 1);
+        lab.replay(end, 4000.0);
+        assert!((1.0 / lab.playback.rate()).is_finite() && lab.playback.rate() >= 0.001);
+        (0..50).for_each(|tick| _ = lab.wake(100.0 * f64::from(tick), || false));
+        assert_eq!((lab.timeline().cursor(), lab.playback.playing), (end, false));
+    }
+}

@@ -1,0 +1,184 @@
+//! The commands that have begun and aren't over. Some wait for the cluster's answer, and some have given way to the page. Each
+//! holds the commands that were typed behind it.
+
+use super::{
+    playback::Playback,
+    shell::Shells,
+    typed::{Typed, is_run, parse},
+};
+use crate::state::lab::scrollback::{Block, Owed};
+use engine::{
+    base::{NOWHERE, Time},
+    etcd::etcdctl::Task,
+    lab::script::{self, Command, ParseError, run::Waiting},
+    sim::{Action, MomentId, timeline::Timeline},
+};
+
+/// The unfinished commands of all terminals. They end with their cluster.
+#[derive(Default)]
+pub(super) struct Pending {
+    pub waiting: Vec<UnderWay>,
+    pub parked: Vec<Parked>,
+}
+
+/// A command that waits for its answer.
+pub(super) struct UnderWay {
+    pub waiting: Waiting,
+    pub then: Typed,
+    /// The block in which the answer appears, and the command line that begins it.
+    pub block: Block,
+    pub line: String,
+    pub typed: bool,
+    /// For a command that is still running: the line with its output so far, and the length of that output.
+    pub live: Option<(u64, usize)>,
+}
+
+/// Commands that have given way.
+pub(super) struct Parked {
+    pub then: Typed,
+    pub block: Block,
+    pub rest: Rest,
+    /// The recording and the moment at which they stopped.
+    pub record_id: u32,
+    pub moment: MomentId,
+}
+
+/// What is left to do before the next command.
+#[derive(Clone, Copy)]
+pub(super) enum Rest {
+    Nothing,
+    RunUntil(Time),
+    /// The shell needs the answer of the study with this number.
+    Study(u32),
+}
+
+impl UnderWay {
+    /// Returns the command that does what Ctrl+C does.
+    pub fn cancellation(&self) -> Command {
+        let Waiting { client, command, .. } = self.waiting;
+        Command::Act(Action::Cancel { client, command: Some(command) })
+    }
+}
+
+impl Parked {
+    fn owed(&self) -> Owed {
+        let (block, then) = (self.block, self.then.lines.iter().flatten().cloned().collect());
+        Owed {
+            block,
+            member: None,
+            left: None,
+            load: None,
+            keeps_running: true,
+            has_turn: None,
+            then,
+        }
+    }
+}
+
+impl Pending {
+    /// Appends commands to the last ones in the same terminal that they have to wait for. Returns false if they may start now.
+    pub fn enqueue(
+        &mut self,
+        commands: &mut Typed,
+        shells: &Shells,
+        timeline: &Timeline,
+        is_paused: bool,
+    ) -> bool {
+        let needs_shell =
+            |line: &String| shells.is_needed(timeline.world(), commands.terminal, line);
+        // a parked shell lets actions on the cluster pass, because it may never end
+        let waits = commands.lines.iter().flatten().any(needs_shell);
+        let mut parked = self.parked.iter_mut().map(|parked| &mut parked.then);
+        if let Some(ahead) =
+            parked.rfind(|it| it.terminal == commands.terminal && (waits || it.job.is_none()))
+        {
+            ahead.lines.append(&mut commands.lines);
+            return true;
+        }
+        // another client is another program, so it doesn't wait for this one's answer
+        let first =
+            commands.lines.front().and_then(|line| parse(timeline, line.as_ref().ok()?).ok()?);
+        let client =
+            first.and_then(|it| it.actions().first()?.client()).unwrap_or(script::TERMINAL);
+        let ahead = self.waiting.iter().rposition(|UnderWay { waiting, then, .. }| {
+            let is_free = waiting.keeps_running && script::jobs::is_standing(timeline, waiting);
+            let is_busy = is_paused && waiting.client == client && !is_free;
+            then.terminal == commands.terminal && (!then.is_empty() || is_busy)
+        });
+        let Some(ahead) = ahead else { return false };
+        // a fault right after a single request still meets it on its way
+        let is_strict = is_paused && !self.waiting[ahead].then.is_empty();
+        let waits = |line: &Result<String, ParseError>| {
+            let Ok(line) = line else { return false };
+            needs_shell(line)
+                || parse(timeline, line).ok().flatten().is_some_and(|command| {
+                    let is_cancel = matches!(command, Command::Act(Action::Cancel { .. }));
+                    matches!(command, Command::Call { .. } | Command::Load { .. })
+                        || is_strict && (command.is_action() && !is_cancel || is_run(&command))
+                })
+        };
+        let waits = match is_paused {
+            true => commands.lines.front().is_some_and(waits),
+            false => !commands.lines.is_empty() && commands.lines.iter().all(waits),
+        };
+        if waits {
+            self.waiting[ahead].then.lines.append(&mut commands.lines);
+        }
+        waits
+    }
+
+    /// Returns the block in which the line of this block is working now. A loop may have moved on since the page was drawn.
+    pub fn current_block(&self, drawn: Block) -> Block {
+        let waiting = self.waiting.iter().map(|it| (it.block, it.then.job.is_some()));
+        let all = waiting.chain(self.parked.iter().map(|it| (it.block, true)));
+        let mut current = drawn;
+        for (block, is_long) in all {
+            if block == drawn {
+                return drawn;
+            }
+            if is_long && block.terminal == drawn.terminal && block.line > drawn.line {
+                current = block;
+            }
+        }
+        current
+    }
+
+    /// Returns the answers that the terminals wait for, oldest first.
+    pub fn owed(&self, timeline: &Timeline, playback: &Playback) -> Vec<Owed> {
+        let world = timeline.world();
+        let owed = self.waiting.iter().map(|UnderWay { waiting, block, then, .. }| {
+            let client = world.client(waiting.client);
+            let request = client.and_then(|client| client.requests_of(waiting.command).last());
+            let mut commands = client.into_iter().flat_map(|client| client.commands());
+            let command = commands.find(|(command, _)| *command == waiting.command);
+            let running = command.map(|(_, running)| running);
+            let load = running.and_then(|running| Some(running.load()?.progress()));
+            let has_turn = running.and_then(|running| match &running.call()?.task {
+                Some(Task::Lock { .. } | Task::Campaign { .. }) => {
+                    Some(!running.printed()?.stdout().is_empty())
+                }
+                _ => None,
+            });
+            // each request of a load has its own deadline
+            let request = request.filter(|_| load.is_none());
+            let keeps_running = waiting.keeps_running;
+            Owed {
+                load,
+                block: *block,
+                member: request.map(|request| request.member).filter(|member| *member != NOWHERE),
+                left: request
+                    .filter(|_| !keeps_running)
+                    .map(|request| request.deadline.since(timeline.now()))
+                    .filter(|left| *left < FOR_EVER)
+                    .map(|left| playback.countdown(left)),
+                keeps_running,
+                has_turn,
+                then: then.lines.iter().flatten().cloned().collect(),
+            }
+        });
+        owed.chain(self.parked.iter().map(Parked::owed)).collect()
+    }
+}
+
+/// A request with a longer deadline effectively waits until it's cancelled.
+const FOR_EVER: Time = Time::from_ms(3_600_000);

@@ -1,0 +1,166 @@
+//! What the lab prints in the terminals: commands, answers and mistakes, each in its block.
+
+use super::{
+    pending::UnderWay,
+    typed::{UNDO, last_act},
+};
+use crate::state::lab::{
+    news::News,
+    scrollback::{Block, LineKind, Scrollback, TerminalId},
+};
+use engine::{
+    base::{Text, ToText},
+    etcd::{
+        etcdctl::Stream,
+        server::{RangeRequest, Request, Response},
+    },
+    lab::{
+        insight::path::begun_at,
+        script::{
+            self, hint,
+            run::{Output, Waiting},
+            syntax::print,
+        },
+    },
+    sim::{MomentId, timeline::Timeline},
+    text,
+};
+
+/// Writes into the terminals. It reads the run, and can't change it.
+pub(super) struct Printer<'a> {
+    pub timeline: &'a Timeline,
+    pub scrollback: &'a mut Scrollback,
+    /// Typed lines that may be questions, with their blocks.
+    pub questions: &'a mut Vec<(Block, String)>,
+}
+
+impl Printer<'_> {
+    /// Begins a block with a command.
+    pub fn echo(&mut self, terminal: TerminalId, line: &str, typed: bool) -> Block {
+        let kind = if typed { LineKind::Command { mistake: None } } else { LineKind::Echo };
+        self.scrollback.push_in(terminal, kind, line, Some(self.timeline.cursor()))
+    }
+
+    /// Prints what was typed and marks the mistake in it.
+    pub fn point_at(&mut self, terminal: TerminalId, mistake: &script::ParseError) {
+        let block = self.echo(terminal, &mistake.line, true);
+        self.scrollback.mark(block, mistake.span.clone());
+        let instead = mistake.instead();
+        // a mistyped command has its correction, but a single word may also be a term
+        let is_word = instead.is_none() || !mistake.line.trim().contains(' ');
+        if mistake.message.starts_with("unknown command") && is_word || is_question(&mistake.line) {
+            self.questions.push((block, mistake.line.clone()));
+        }
+        let mut mistake = mistake.clone();
+        if instead.is_some() {
+            // the remedy becomes a button
+            mistake.remedy = Text::default();
+        }
+        let (kind, text) = match mistake.printed() {
+            Some(printed) => {
+                let (parts, exit) = (mistake.parts(), printed.code);
+                (LineKind::Printed { parts, exit }, printed.shown())
+            }
+            None => (LineKind::Error, mistake.explain()),
+        };
+        self.scrollback.answer(block, kind, text, None);
+        if let Some(line) = instead {
+            self.scrollback.answer(block, LineKind::Instead, line, None);
+        }
+    }
+
+    /// Lists the actions after a moment, but only the last ones if there are more than `most`.
+    pub fn list_actions(&mut self, after: MomentId, most: usize) {
+        let acts = self.timeline.acts();
+        let first = acts.partition_point(|act| act.moment <= after);
+        (first.max(acts.len().saturating_sub(most))..acts.len())
+            .for_each(|at| self.list_action(at));
+    }
+
+    /// Lists the action with this index.
+    pub fn list_action(&mut self, at: usize) {
+        let (act, kind) = (&self.timeline.acts()[at], LineKind::Command { mistake: None });
+        let block = self.scrollback.push(kind, print::readable(&act.action), Some(act.moment));
+        self.scrollback.date(block, act.moment, begun_at(self.timeline, act.moment).is_some());
+    }
+
+    pub fn print(&mut self, output: &Output, block: Block) {
+        let moment = Some(self.timeline.cursor());
+        let text = output.to_text();
+        let kind = match &output.printed {
+            Some(printed) if printed.parts.is_empty() && output.ok => LineKind::Output,
+            Some(printed) => {
+                let broken = output.broken().into_iter();
+                let broken = broken.map(|line| (Stream::Lab, line + "\n"));
+                let parts = printed.parts.iter().cloned().chain(broken).collect();
+                LineKind::Printed { parts, exit: printed.code }
+            }
+            None if output.ok => LineKind::Output,
+            None => LineKind::Error,
+        };
+        if kind != LineKind::Output || !text.is_empty() {
+            self.scrollback.answer(block, kind, text, moment);
+        }
+    }
+
+    /// Adds a remark to an answer if there is something surprising that etcdctl doesn't mention.
+    pub fn add_remark(
+        &mut self,
+        UnderWay { waiting, line, .. }: &UnderWay,
+        output: &Output,
+        block: Block,
+    ) {
+        if let Some(news) = self.stale(waiting, block) {
+            self.scrollback.answer(block, LineKind::Note(news), "", None);
+            return;
+        }
+        let silent = output.ok && output.text.is_empty();
+        let exchange = self.exchange(waiting, block).filter(|_| silent);
+        let hint = exchange.and_then(|(_, response)| hint::of_silence(response));
+        if let Some(hint) = hint.or_else(|| hint::of_line(line)) {
+            self.scrollback.answer(block, LineKind::Hint(hint), "", None);
+        }
+    }
+
+    /// Returns a command's request and its response.
+    fn exchange(&self, waiting: &Waiting, block: Block) -> Option<(&Request, &Response)> {
+        let begun = self.scrollback.began(block)?;
+        let acts = self.timeline.acts();
+        let act = &acts[acts.binary_search_by_key(&begun, |act| act.moment).ok()?];
+        let outcome = self.timeline.outcome(waiting.client, waiting.command)?;
+        act.action.request().zip(outcome.as_ref().ok())
+    }
+
+    /// Returns news if a serializable read was stale: the member answered from its own store and was behind. Neither the member
+    /// nor etcdctl reports this.
+    fn stale(&self, waiting: &Waiting, block: Block) -> Option<News> {
+        let (Request::Range(RangeRequest { serializable: true, .. }), Response::Range(found)) =
+            self.exchange(waiting, block)?
+        else {
+            return None;
+        };
+        let (world, revision) = (self.timeline.world(), found.header.revision);
+        let servers = world.machines().filter_map(|machine| machine.server.as_ref());
+        let newest = servers.map(|server| server.store().revision()).max()?;
+        let member = world.machine_of(found.header.member_id)?;
+        (revision < newest).then_some(News::Stale { member, revision, newest })
+    }
+
+    /// Prints what a line is about to undo, if it's `undo`.
+    pub fn note_undo(&mut self, line: &str, block: Block) {
+        let Some(act) = last_act(self.timeline).filter(|_| line.trim() == UNDO) else { return };
+        let note = text!(
+            "# back to before `{}`; another command replaces it, and Play repeats it",
+            print::readable(&act.action)
+        );
+        self.scrollback.answer(block, LineKind::Output, note, None);
+    }
+}
+
+/// Returns true if a line that is no command looks like a question.
+fn is_question(line: &str) -> bool {
+    let line = line.trim().to_ascii_lowercase();
+    let asks =
+        ["why ", "what", "how ", "who", "when ", "where"].iter().any(|it| line.starts_with(it));
+    asks || line.ends_with(['?', '？'])
+}

@@ -1,0 +1,56 @@
+//! The seven close-ups. Each is one picture of a member's part that answers one question, in the marks of the member's map.
+//!
+//! A part has one file, which draws onto a [`Sheet`]: plain values that a test can check without a browser. `view` shows a sheet.
+
+mod database;
+mod details;
+mod key_index;
+mod leases;
+mod log;
+mod raft;
+pub mod sheet;
+mod view;
+mod wal;
+mod watchers;
+
+use crate::{
+    present::{closeup::wal_index::WalIndex, tools::inspect::Choice},
+    state::look::level::Part,
+    text::Words,
+};
+pub use details::{Detail, of_raft as raft_details};
+use engine::sim::{Machine, timeline::Timeline};
+use sheet::Sheet;
+pub use view::{Placement, facts, headline, picture, room, stage};
+
+/// What a close-up is drawn from.
+pub struct Source<'a> {
+    pub words: Words,
+    pub timeline: &'a Timeline,
+    pub machine: &'a Machine,
+    pub choice: &'a Choice,
+}
+
+impl Source<'_> {
+    /// Draws a part in a room of this size. `index` remembers where the WAL's records begin.
+    pub fn draw(&self, part: Part, size: (i32, i32), index: &mut WalIndex) -> Sheet {
+        let mut sheet = Sheet::new(self.words, size);
+        match (part, self.machine.server.as_ref()) {
+            (Part::Log, _) => log::draw(&mut sheet, self),
+            (Part::Wal, _) => wal::draw(&mut sheet, self, index),
+            (Part::Database, _) => database::draw(&mut sheet, self),
+            (Part::Raft, Some(server)) => raft::draw(&mut sheet, self, server),
+            (Part::KeyIndex, Some(server)) => key_index::draw(&mut sheet, self, server.store()),
+            (Part::Watchers, Some(server)) => watchers::draw(&mut sheet, self, server),
+            (Part::Leases, Some(server)) => leases::draw(&mut sheet, self, server),
+            // these parts are in the memory of the process
+            (Part::Raft | Part::KeyIndex | Part::Watchers | Part::Leases, None) => {
+                sheet
+                    .set_answer(self.words.story.down(self.machine.id), self.words.story.down_more);
+                sheet.only(self.words.inspect.down);
+            }
+        }
+        sheet.outline(self.machine.server.as_ref().map(|server| server.term()));
+        sheet
+    }
+}

@@ -1,0 +1,154 @@
+//! Shows a close-up: its picture or its tables on the stage, its answer as the headline, and its numbers in the column.
+
+use super::{
+    Detail,
+    sheet::{Hit, LEAST, Sheet},
+};
+use crate::{
+    present::tools::inspect::{Choice, Options},
+    state::{
+        look::level::Part,
+        msg::{Keep, Msg},
+    },
+    ui::{
+        save::Save,
+        send,
+        table::{plain, scrolling},
+    },
+    views::member::svg,
+};
+use engine::base::MachineId;
+use yew::prelude::*;
+
+/// Returns the size to draw in, and the percentage by which it's enlarged. A large stage gets larger type, not only more room.
+pub fn room((width, height): (u32, u32)) -> ((i32, i32), i32) {
+    let (width, height) = (width as i32 - MARGIN, height as i32 - HEAD - MARGIN / 2);
+    let percent = (width * 100 / 700).min(height * 100 / 450).clamp(100, 130);
+    let size = (width * 100 / percent, height * 100 / percent);
+    ((size.0.clamp(LEAST.0, 1100), size.1.clamp(LEAST.1, 600)), percent)
+}
+
+pub fn headline(sheet: &Sheet) -> Html {
+    html! { <><h1>{ &sheet.answer }</h1><p class="more">{ &sheet.more }</p></> }
+}
+
+pub fn facts(sheet: &Sheet) -> Html {
+    let rows = sheet.facts.iter().map(|(name, means, value)| {
+        html! { <tr><th scope="row">{ *name }</th><td>{ *means }</td><td translate="no">{ value }</td></tr> }
+    });
+    html! { if !sheet.facts.is_empty() { <table class="part-facts"><tbody>{ for rows }</tbody></table> } }
+}
+
+/// Which close-up is on the stage, and how it's shown.
+pub struct Placement {
+    pub part: Part,
+    pub member: MachineId,
+    /// How much the sheet is enlarged.
+    pub percent: i32,
+    /// A lesson, the tour or a rehearsal has the headline.
+    pub is_guided: bool,
+}
+
+/// The close-up with its line above it: the question, or the answer if the column has another headline.
+pub fn stage(
+    sheet: &Sheet,
+    Placement { part, member, percent, is_guided }: Placement,
+    details: Option<Vec<Detail>>,
+    options: &Options,
+    on: &Callback<Msg>,
+) -> Html {
+    let (words, is_table) = (sheet.words, details.is_some());
+    let name = words.inspect.part(part);
+    let switch = send(on, Msg::InspectAt(Options { tables: !is_table, ..options.clone() }));
+    let options = options.clone();
+    let choose = on.reform(move |choice| Msg::InspectAt(Options { choice, ..options.clone() }));
+    let body = match &details {
+        Some(details) => details.iter().map(|it| detail(it, name)).collect(),
+        None => picture(sheet, percent, &choose),
+    };
+    html! {
+        <section class="close-up" data-close-up={part.name()}>
+            <header>
+                if is_guided {
+                    <h2>{ &sheet.answer }</h2>
+                } else {
+                    <h2>{ name }<span>{ words.closeup.question(part) }</span></h2>
+                }
+                if !is_table {
+                    <Save title={words.storage.save} of=".part-picture" name={part.name()} />
+                } else if part == Part::Wal {
+                    <button class="quiet" id="wal-copy" title={words.wal.copy_title}
+                        onclick={send(on, Msg::Keep(Keep::CopyWal(member)))}>{ words.wal.copy }</button>
+                }
+                <button class="quiet" id="close-up-form" onclick={switch}>
+                    { if is_table { words.inspect.as_picture } else { words.inspect.as_table } }
+                </button>
+            </header>
+            <div key={format!("{} {is_table}", part.name())} class={if is_table { "details" } else { "drawn" }}
+                role="region" aria-label={name} tabindex={is_table.then_some("0")}>{ body }</div>
+        </section>
+    }
+}
+
+fn detail(detail: &Detail, name: &str) -> Html {
+    match detail {
+        Detail::Title(title) => html! { <h3>{ title }</h3> },
+        Detail::Line(line) => html! { <p>{ line }</p> },
+        Detail::Printed(text) => html! { <pre translate="no">{ text }</pre> },
+        Detail::Table(columns, rows) => {
+            let cells =
+                |row: &[String]| row.iter().map(|it| html! { <td>{ it }</td> }).collect::<Html>();
+            let rows = rows.iter().map(|row| html! { <tr translate="no">{ cells(row) }</tr> });
+            scrolling(name, "figures", &plain(columns), rows)
+        }
+    }
+}
+
+/// The picture. Its places can be clicked, dragged over, or reached with Tab; the arrow keys move along its axis.
+pub fn picture(sheet: &Sheet, percent: i32, choose: &Callback<Choice>) -> Html {
+    let (below, above) = sheet.shapes.split_at(sheet.below);
+    let (steps, step) = (sheet.steps.clone(), choose.clone());
+    let onkeydown = move |event: KeyboardEvent| {
+        let side = ["ArrowLeft", "ArrowRight"].iter().position(|key| *key == event.key());
+        if let Some((steps, side)) = steps.as_ref().zip(side) {
+            event.prevent_default();
+            event.stop_propagation();
+            step.emit(steps[side].clone());
+        }
+    };
+    let [width, height] = [sheet.width, sheet.height].map(|it| (it * percent / 100).to_string());
+    html! {
+        <svg class="part-picture drawing" role="group" aria-label={sheet.answer.clone()} {width} {height}
+            viewBox={format!("0 0 {} {}", sheet.width, sheet.height)} {onkeydown}>
+            <g>{ for below.iter().map(svg::shape) }</g>
+            <g>{ for sheet.ways.iter().map(svg::way) }</g>
+            <g>{ for above.iter().map(svg::shape) }</g>
+            <g>{ for sheet.hits.iter().map(|it| hit(it, choose)) }</g>
+        </svg>
+    }
+}
+
+fn hit(Hit { rect, name, to }: &Hit, choose: &Callback<Choice>) -> Html {
+    let to = to.clone();
+    let click = choose.reform(move |()| to.clone());
+    let enter = click.filter_reform(|it: KeyboardEvent| (it.key() == "Enter").then_some(()));
+    let drag = click.filter_reform(|it: PointerEvent| (it.buttons() == 1).then_some(()));
+    html! {
+        <g role="button" tabindex="0" aria-label={name.clone()} data-verbatim="aria-label"
+            onclick={click.reform(drop)} onkeydown={move |it| _ = enter.emit(it)}
+            onpointerover={move |it| _ = drag.emit(it)} onpointerdown={release}>
+            { svg::rect(*rect, 4, "hit".into()) }
+        </g>
+    }
+}
+
+/// A finger is bound to the place that it touched first, and would never be over another one.
+fn release(event: PointerEvent) {
+    _ = event
+        .target_unchecked_into::<web_sys::Element>()
+        .release_pointer_capture(event.pointer_id());
+}
+
+/// The height of the line above the picture, and the room beside it, as in `static/styles/levels/close-up.css`.
+const HEAD: i32 = 44;
+const MARGIN: i32 = 16;

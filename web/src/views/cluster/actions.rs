@@ -1,0 +1,238 @@
+//! The bar of buttons for the selected thing. Each button is a command of the command language.
+
+use super::member::state_word;
+use crate::{
+    present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
+    state::msg::{Msg, Selection},
+    text::{Span, Words, size},
+    ui::{icon, send},
+};
+use engine::{
+    base::Time,
+    etcd::{
+        etcdctl::Call,
+        server::{
+            ClusterState, MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, PutRequest,
+            RangeRequest, Request,
+        },
+    },
+    lab::script::{Command, LinkAction, TERMINAL},
+    sim::{Action, Peer},
+};
+use yew::prelude::*;
+
+/// One action: the button's label and its command.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ActionButton {
+    pub label: &'static str,
+    pub command: Command,
+}
+
+/// The selected thing in words, and the actions for it.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Offer {
+    pub title: String,
+    /// A member's ID as etcdctl expects it. Empty for anything else.
+    pub id: String,
+    pub detail: String,
+    pub actions: Vec<ActionButton>,
+}
+
+/// Returns the actions for a selection, or `None` if nothing is selected.
+pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer> {
+    match selection {
+        Selection::Nothing => None,
+        Selection::Member(id) => frame.member(id).map(|view| of_member(words, frame, view)),
+        Selection::Link(a, b) => of_link(words, frame, a, b),
+        Selection::Packet(id) => {
+            let gone = Offer {
+                title: String::new(),
+                id: String::new(),
+                detail: words.stage.gone.to_string(),
+                actions: Vec::new(),
+            };
+            Some(frame.packet(id).map_or(gone, |packet| of_packet(words, frame, packet)))
+        }
+        Selection::Client(id) => {
+            let client = frame.clients.iter().find(|client| client.id == id)?;
+            let title = words.stage.client(id);
+            let mut detail = match (&client.waits, &client.last) {
+                (None, None) => words.stage.asks_any.to_string(),
+                _ => words.stage.endpoint(client.endpoint),
+            };
+            if let Some(request) = &client.waits {
+                detail = format!("{detail} · {}", words.stage.asks(request));
+            }
+            let (me, member) = (Peer::Client(id), Peer::Member(client.endpoint));
+            let (label, action) = match client.paused {
+                true => (words.stage.resume, Action::ResumeClient { client: id }),
+                false => (words.stage.pause, Action::PauseClient { client: id }),
+            };
+            let mut actions = vec![ActionButton { label, command: Command::Act(action) }];
+            actions.extend(link_actions(words, frame, me, member));
+            Some(Offer { title, id: String::new(), detail, actions })
+        }
+    }
+}
+
+fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
+    let member = view.id;
+    let act = |label, action| ActionButton { label, command: Command::Act(action) };
+    // sends the request to this member only, even if it isn't the leader
+    let ask_here = |label, request| {
+        let call = Box::new(Call { endpoints: vec![member], ..Call::new(request) });
+        ActionButton { label, command: Command::Call { client: TERMINAL, call } }
+    };
+    let ask = |label, request| ActionButton { label, command: Command::send(request) };
+    let stage = &words.stage;
+    let up = view.role != Role::Crashed;
+    let mut actions = match view.standing {
+        Standing::Awaited => vec![act(stage.start, Action::Start { member })],
+        Standing::Member | Standing::Removed if view.paused => vec![
+            act(stage.resume, Action::Resume { member }),
+            act(stage.crash, Action::Crash { member }),
+        ],
+        Standing::Member | Standing::Removed if up => vec![
+            act(stage.crash, Action::Crash { member }),
+            match frame.is_isolated(member) {
+                true => act(stage.heal_all, Action::Heal),
+                false => act(stage.isolate, Action::Isolate { member }),
+            },
+        ],
+        Standing::Member | Standing::Removed => vec![
+            act(stage.restart, Action::Restart { member }),
+            act(stage.wipe, Action::Wipe { member, state: ClusterState::Existing }),
+        ],
+    };
+    if up && !view.paused && view.role != Role::Leader && !view.learner {
+        actions.push(act(stage.campaign, Action::Campaign { member }));
+        if view.standing == Standing::Member {
+            let request = MoveLeaderRequest { target_id: view.member };
+            actions.push(ask(stage.lead, Request::MoveLeader(request)));
+        }
+    }
+    if up && view.standing == Standing::Member {
+        let (key, value) = ("color".into(), "red".into());
+        let put = PutRequest { key, value, ..PutRequest::default() };
+        let get = RangeRequest { key: "color".into(), ..RangeRequest::default() };
+        actions.push(ask_here(stage.write_here, Request::Put(put)));
+        actions.push(ask_here(stage.read_here, Request::Range(get)));
+    }
+    if view.learner {
+        let request = MemberPromoteRequest { id: view.member };
+        actions.push(ask(stage.promote, Request::MemberPromote(request)));
+    }
+    if view.standing != Standing::Removed {
+        let request = MemberRemoveRequest { id: view.member };
+        actions.push(ask(stage.remove, Request::MemberRemove(request)));
+    }
+    let detail = match (&view.crash, up) {
+        (Some(crash), _) => crash.clone(),
+        (None, false) => state_word(words, view).to_string(),
+        (None, true) => {
+            let term = stage.term(view.term);
+            format!("{} · {term}", state_word(words, view))
+        }
+    };
+    Offer { title: view.id.to_string(), id: format!("{:x}", view.member), detail, actions }
+}
+
+fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
+    let link = frame.link(a, b)?;
+    let (from, to) = (link.a.to_string(), link.b.to_string());
+    let state = match (link.cut_ab, link.cut_ba, link.held) {
+        (true, true, _) => words.stage.cut_state.to_string(),
+        (true, false, _) => words.stage.cut_one_way(&from, &to),
+        (false, true, _) => words.stage.cut_one_way(&to, &from),
+        (false, false, true) => words.stage.held_state.to_string(),
+        (false, false, false) => String::new(),
+    };
+    let actions = link_actions(words, frame, link.a, link.b);
+    Some(Offer { title: format!("{from} – {to}"), id: String::new(), detail: state, actions })
+}
+
+fn link_actions(words: Words, frame: &Frame, a: Peer, b: Peer) -> Vec<ActionButton> {
+    let link = frame.link(a, b);
+    let action = |label, what| ActionButton { label, command: Command::link(what, a, b) };
+    let cut = link.is_some_and(|link| link.cut_ab || link.cut_ba);
+    let held = link.is_some_and(|link| link.held);
+    let stage = &words.stage;
+    vec![
+        if cut { action(stage.mend, LinkAction::Mend) } else { action(stage.cut, LinkAction::Cut) },
+        if held {
+            action(stage.release, LinkAction::Release)
+        } else {
+            action(stage.hold, LinkAction::Hold)
+        },
+    ]
+}
+
+fn of_packet(words: Words, frame: &Frame, packet: &PacketView) -> Offer {
+    let (from, to) = (packet.from.to_string(), packet.to.to_string());
+    let left = packet.due.since(frame.now);
+    let (paper, meaning) = words.signs.message(packet.class);
+    let mut detail = format!("{paper}: {meaning} · {from} → {to}");
+    if packet.held {
+        detail = format!("{detail} · {}", words.stage.held_state);
+    } else {
+        detail = format!("{detail} · {}", words.stage.arrives_in(Span(left)));
+    }
+    if packet.carries > 0 {
+        let arrived = words.stage.arrived(&size(packet.arrived(frame.now)), &size(packet.carries));
+        detail = format!("{detail} · {arrived}");
+    }
+    let (drop, delay) =
+        (Action::Drop { packet: packet.id }, Action::Delay { packet: packet.id, by: DELAY });
+    let actions = vec![
+        ActionButton { label: words.stage.drop, command: Command::Act(drop) },
+        ActionButton { label: words.stage.delay, command: Command::Act(delay) },
+    ];
+    let title = format!("{} {}", packet.name, packet.brief).trim().to_string();
+    Offer { title, id: String::new(), detail, actions }
+}
+
+/// How much a click delays a packet.
+const DELAY: Time = Time::from_ms(50);
+
+#[derive(Properties, PartialEq)]
+pub struct ActionBarProps {
+    pub words: Words,
+    pub offer: Offer,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub fn ActionBar(props: &ActionBarProps) -> Html {
+    let ActionBarProps { words, offer, on } = props;
+    let buttons = offer.actions.iter().map(|action| {
+        let line = action.command.to_string();
+        let onclick = send(on, Msg::Run(action.command.clone()));
+        html! {
+            <button key={line.clone()} class="action" title={line} data-verbatim="title" {onclick}>
+                { action.label }
+            </button>
+        }
+    });
+    let let_go = send(on, Msg::Select(Selection::Nothing));
+    let label = words.stage.actions(&offer.title);
+    html! {
+        <div class="actions" role="toolbar" aria-label={label}>
+            <span class="what"><b translate="no">{ &offer.title }</b>{ " " }<span>{ &offer.detail }</span>
+                if !offer.id.is_empty() { { " " }<code translate="no">{ &offer.id }</code> }
+            </span>
+            <span class="parts">{ for buttons }</span>
+            { icon::button(words.stage.deselect, icon::cross(), let_go) }
+        </div>
+    }
+}
+
+/// A button that runs a command. Its tooltip shows the command as you would type it.
+pub fn command_button(
+    class: &'static str,
+    label: Html,
+    command: Command,
+    on: &Callback<Msg>,
+) -> Html {
+    let (title, onclick) = (command.to_string(), send(on, Msg::Run(command)));
+    html! { <button {class} {title} data-verbatim="title" {onclick}>{ label }</button> }
+}

@@ -1,0 +1,120 @@
+//! The visitor's own logs: what happened and the lines that show it, then the lanes and the journal of all members.
+
+use super::{incident_journal, incident_lanes::lanes, verdict::verdict};
+use crate::{
+    state::msg::{FilesMsg, Msg},
+    text::Words,
+    views::lesson::Table,
+};
+use engine::lab::{
+    incident::{Finding, Incident},
+    insight::journal::Level,
+};
+use yew::prelude::*;
+
+/// The part of the logs that's shown. Lines are given by their indexes.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct IncidentLook {
+    /// The line in the middle of the lanes.
+    pub chosen: usize,
+    /// True if the chosen line shows its rule.
+    pub is_explained: bool,
+    /// The lanes show this many seconds before and after the chosen line, or everything.
+    pub seconds: Option<u64>,
+    /// The journal begins at this line, or at the first one after it that passes the filters.
+    pub from: usize,
+    /// The journal's filters. `None` stands for all members.
+    pub member: Option<usize>,
+    pub level: Level,
+    pub text: String,
+}
+
+impl IncidentLook {
+    /// Looks at the most serious finding, or at everything if there is none.
+    pub fn new(incident: &Incident) -> IncidentLook {
+        let first = incident.findings.first().and_then(|finding| finding.evidence.first());
+        let chosen = first.copied().unwrap_or(0);
+        IncidentLook { chosen, from: chosen, seconds: first.map(|_| 10), ..IncidentLook::default() }
+    }
+}
+
+/// What every part of the view needs.
+#[derive(Clone, Copy)]
+pub(super) struct Shown<'a> {
+    pub words: Words,
+    pub incident: &'a Incident,
+    pub look: &'a IncidentLook,
+    pub on: &'a Callback<Msg>,
+}
+
+impl Shown<'_> {
+    /// Returns a callback that changes the look.
+    pub fn change<E>(&self, change: impl Fn(&mut IncidentLook, E) + 'static) -> Callback<E> {
+        let (look, on) = (self.look.clone(), self.on.clone());
+        Callback::from(move |event| {
+            let mut look = look.clone();
+            change(&mut look, event);
+            on.emit(Msg::Files(FilesMsg::Logs(look)));
+        })
+    }
+
+    /// Returns a callback that chooses a line, or closes its rule if that's open. With `moves`, the journal begins at the line.
+    pub fn choose(&self, line: usize, moves: bool) -> Callback<MouseEvent> {
+        self.change(move |look, _| {
+            look.is_explained = look.chosen != line || !look.is_explained;
+            look.chosen = line;
+            if moves {
+                look.from = line;
+            }
+        })
+    }
+
+    /// A list to choose from. `set` gets the index of the chosen name.
+    pub fn select(
+        &self,
+        label: &'static str,
+        names: Vec<String>,
+        chosen: Option<usize>,
+        set: fn(&mut IncidentLook, usize),
+    ) -> Html {
+        let onchange = self.change(move |look, event: Event| {
+            let value = event.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
+            set(look, value.parse().unwrap_or(0));
+        });
+        let options = names.into_iter().enumerate().map(|(at, name)| {
+            html! { <option value={at.to_string()} selected={chosen == Some(at)}>{ name }</option> }
+        });
+        html! { <select aria-label={label} {onchange}>{ for options }</select> }
+    }
+}
+
+/// Shows the logs of a cluster.
+pub fn incident(
+    words: Words,
+    incident: &Incident,
+    look: &IncidentLook,
+    on: &Callback<Msg>,
+) -> Html {
+    let (shown, text) = (Shown { words, incident, look, on }, &words.files);
+    let card =
+        |entry: Option<usize>, is_open| Some(Table::get(words)?.card(words, entry?, is_open, on));
+    let evidence = |it: &Finding, is_open| {
+        html! { <>{ incident_journal::list(shown, &it.evidence, true) }{ card(incident.entry_of(it), is_open) }</> }
+    };
+    let others = incident.findings.iter().skip(1).map(|finding| {
+        html! { <><p>{ words.engine(&finding.sentence) }</p>{ evidence(finding, false) }</> }
+    });
+    let stray = || card(incident.stray.as_ref().map(|(_, entry)| *entry), true);
+    html! {
+        <section class="incident">
+            { verdict(words, &incident.verdict(), "verdict", Html::default()) }
+            { incident.findings.first().map(|it| evidence(it, true)).or_else(stray) }
+            if others.len() > 0 {
+                <details><summary>{ text.more_findings(others.len()) }</summary>{ for others }</details>
+            }
+            { lanes(shown) }
+            <p class="remark">{ text.clocks }</p>
+            { incident_journal::journal(shown) }
+        </section>
+    }
+}

@@ -1,0 +1,151 @@
+//! The catalogue: the course, the collections of experiments, messages and terms, and a search.
+
+use super::{
+    LessonMsg, Lessons,
+    course::Course,
+    progress::{self, Progress},
+    results::{entry, results},
+};
+use crate::{
+    browser::{dom, language},
+    state::msg::{Dialog, Msg},
+    text::Words,
+    ui::{send, set},
+};
+use engine::lab::lesson::{Lesson, course::CLASS};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The content of the dialog. With `asks`, the visitor came to ask something, so the search field has the focus.
+pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    if lessons.lost {
+        let again = send(on, Msg::Lesson(LessonMsg::Load));
+        return html! {
+            <p role="alert">{ text.lost }{ " " }<button onclick={again}>{ text.again }</button></p>
+        };
+    }
+    let query = if asks { lessons.query.clone() } else { String::new() };
+    match &lessons.all {
+        None => html! { <p role="status">{ text.loading }</p> },
+        Some(all) => html! { <Catalogue {words} all={all.clone()} {asks} {query} {on} /> },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct CatalogueProps {
+    words: Words,
+    all: Rc<Vec<Rc<Lesson>>>,
+    asks: bool,
+    /// The text that the search begins with.
+    query: String,
+    on: Callback<Msg>,
+}
+
+#[component]
+fn Catalogue(CatalogueProps { words, all, asks, query, on }: &CatalogueProps) -> Html {
+    let (text, sought) = (&words.lesson, use_state(|| query.clone()));
+    use_effect_with(*asks, |asks| {
+        if *asks {
+            dom::focus("dialog .seek");
+        }
+    });
+    let oninput = {
+        let sought = sought.clone();
+        Callback::from(move |event: InputEvent| {
+            sought.set(event.target_unchecked_into::<HtmlInputElement>().value());
+        })
+    };
+    let (shelf, progress) = (use_state(|| None::<String>), use_state(Progress::load));
+    let is_searching = !sought.trim().is_empty();
+    let seek = html! {
+        <input type="text" role="searchbox" class="seek" value={(*sought).clone()} {oninput}
+            aria-label={text.search} placeholder={text.search} />
+    };
+    let course = Course { words: *words, all, progress: &progress, on };
+    let shown = match all.iter().find(|lesson| Some(&lesson.name) == shelf.as_ref()) {
+        _ if is_searching => results(*words, all, &sought, on),
+        _ if *asks => html! {
+            <p><button onclick={send(on, Msg::Dialog(Some(Dialog::Files)))}>{ text.ask_files }</button></p>
+        },
+        Some(collection) => entries(*words, all, collection, on),
+        None => course.contents(),
+    };
+    if *asks {
+        return html! { <div class="library">{ seek }{ shown }</div> };
+    }
+    html! {
+        <div class={classes!("syllabus", is_searching.then_some("searching"))}>
+            <aside>
+                <h3>{ text.motto }</h3>
+                <p>{ text.about }</p>
+                { course.way_on() }
+                { seek }
+                { shelves(*words, all, &shelf) }
+                { extras(*words, &progress) }
+            </aside>
+            <div class="library">{ shown }</div>
+        </div>
+    }
+}
+
+/// The buttons that choose between the lessons and each collection.
+fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<String>>) -> Html {
+    let collections = all.iter().filter(|lesson| lesson.is_collection());
+    let collections =
+        collections.map(|it| (Some(it.name.clone()), it.title.clone(), it.steps.len()));
+    let lessons = all.iter().filter(|lesson| !lesson.apart).count();
+    let first = std::iter::once((None, words.lesson.all.to_string(), lessons));
+    let shelves = first.chain(collections).map(|(name, title, count)| {
+        let is_open = **shelf == name;
+        html! {
+            <button class="shelf" aria-pressed={is_open.to_string()} onclick={set(shelf, name)}>
+                { title }<small>{ count }</small>
+            </button>
+        }
+    });
+    html! { <div class="shelves">{ shelves.collect::<Html>() }</div> }
+}
+
+/// The ways to the class and to the pages on paper, and the button that forgets the reader's progress.
+fn extras(words: Words, progress: &UseStateHandle<Progress>) -> Html {
+    let text = &words.lesson;
+    let class =
+        format!("#lesson={CLASS}{}&{}", language::place(words), crate::state::address::HALL);
+    let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
+    if **progress != Progress::default() {
+        let progress = progress.clone();
+        let onclick = Callback::from(move |_| {
+            progress::forget();
+            progress.set(Progress::default());
+        });
+        links.push(html! { <button class="link" {onclick}>{ text.forget }</button> });
+    }
+    let pages = [(CLASS, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
+    links.extend(
+        pages
+            .iter()
+            .filter(|_| dom::has_folder())
+            .map(|(name, label)| on_paper(words, name, label)),
+    );
+    html! { <p class="row">{ links }</p> }
+}
+
+/// A link to a page without scripts, which is in the same folder as this page.
+pub(super) fn on_paper(words: Words, name: &str, label: &'static str) -> Html {
+    let href = format!("lessons/{}/{name}.html", language::short(words.code()));
+    html! { <a {href} target="_blank" rel="noopener">{ label }</a> }
+}
+
+/// The entries of a collection: experiments, messages or terms.
+fn entries(words: Words, all: &[Rc<Lesson>], collection: &Rc<Lesson>, on: &Callback<Msg>) -> Html {
+    let entries = (0..collection.steps.len()).map(
+        |at| html! { <li key={at}>{ entry(words, all, collection, at, None, false, on) }</li> },
+    );
+    html! { <ul class="catalogue">{ for entries }</ul> }
+}
+
+pub(super) fn open(lesson: &Rc<Lesson>, step: usize, on: &Callback<Msg>) -> Callback<MouseEvent> {
+    send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), step)))
+}

@@ -1,0 +1,306 @@
+//! The lesson panel next to the stage. It shows one step with its text, question and goal. The buttons for other steps never
+//! move.
+
+use super::{
+    LessonMsg, Lessons, Reading,
+    catalogue::on_paper,
+    demo::Demo,
+    pieces::{paragraph, still},
+};
+use crate::{
+    browser::{dom, embed},
+    state::msg::{Dialog, Msg},
+    text::Words,
+    ui::{icon, send},
+};
+use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+struct PanelProps {
+    words: Words,
+    reading: Reading,
+    /// The term that is explained below the text.
+    term: Option<(Rc<Lesson>, usize)>,
+    /// The title of the next lesson.
+    next: Option<String>,
+    on: Callback<Msg>,
+}
+
+/// The open lesson, if there is one.
+pub fn panel(words: Words, lessons: &Lessons, on: &Callback<Msg>) -> Html {
+    let Some(reading) = lessons.open.clone() else { return Html::default() };
+    let term = lessons.term.clone();
+    let next = lessons.next().map(|lesson| lesson.title.clone());
+    html! { <div class="lesson-place"><Panel {words} {reading} {term} {next} {on} /></div> }
+}
+
+#[component]
+fn Panel(props: &PanelProps) -> Html {
+    let PanelProps { words, reading, term, next, on } = props;
+    let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
+    let page = use_node_ref();
+    use_effect_with((reading.step, reading.came.is_some(), reading.is_done(), reading.hint), {
+        let page = page.clone();
+        move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
+    });
+    use_effect_with(term.is_some(), {
+        let page = page.clone();
+        move |_| page.cast().iter().for_each(keep_keyboard)
+    });
+    // in our own collections, readers look up a single step instead of reading one after the other
+    let is_looked_up = lesson.is_collection() && reading.is_ours;
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    html! {
+        <section class={classes!("lesson", reading.shows_text.then_some("shows-text"), step.tells_story().then_some("tells-story"))} aria-label={lesson.title.clone()}>
+            <header>
+                <b>{ lesson.title.clone() }</b>
+                if !is_looked_up { { place(*words, reading) } }
+                { icon::button(text.to_step, icon::again(), emit(LessonMsg::Again)) }
+                { icon::button(text.leave, icon::cross(), emit(LessonMsg::Leave)) }
+            </header>
+            <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
+                <h2>{ step.title.clone() }</h2>
+                <div class="prose" tabindex="0">
+                    { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
+                </div>
+                // absent parts still take their place in the list, so that Yew keeps the others as they are
+                { step.demo.clone().map(|script| figure(*words, reading, script, on)).unwrap_or_default() }
+                { step.predict.as_ref().map(|it| predict(*words, reading, it, on)).unwrap_or_default() }
+                { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
+                { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
+                { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
+                if let Some(next) = next.as_ref().filter(|_| reading.step + 1 == lesson.steps.len() || lesson.is_free(reading.step)) {
+                    <button class="door next-lesson" onclick={emit(LessonMsg::Next)}>
+                        <b>{ text.next_lesson }</b>{ " " }<span>{ next }</span>{ icon::arrow() }
+                    </button>
+                }
+            </div>
+            { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
+            { if is_looked_up { ways_back(*words, on) } else { ways_on(*words, reading, on) } }
+        </section>
+    }
+}
+
+/// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
+fn figure(
+    words: Words,
+    reading: &Reading,
+    script: engine::lab::lesson::Demo,
+    on: &Callback<Msg>,
+) -> Html {
+    let lesson = reading.lesson.clone();
+    let caption = paragraph(words, &script.caption, on);
+    html! {
+        <details key={format!("{} {}", lesson.name, reading.step)}>
+            <summary>{ words.lesson.demo }</summary>
+            <figure><Demo {words} {lesson} {script} /><figcaption>{ caption }</figcaption></figure>
+        </details>
+    }
+}
+
+/// The box for operators.
+fn real_life(words: Words, it: &RealLife, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    let part = |name: &'static str, pieces: &Paragraph| {
+        html! { <><dt>{ name }</dt><dd>{ paragraph(words, pieces, on) }</dd></> }
+    };
+    html! {
+        <section class="card-in real-life" aria-label={text.real_life}>
+            <h3>{ text.real_life }</h3>
+            <dl>
+                { part(text.symptom, &it.symptom) }
+                { part(text.first_command, &it.command) }
+                { part(text.fix, &it.fix) }
+            </dl>
+            <a href={it.link.clone()} target="_blank" rel="noopener noreferrer">{ text.read_on }</a>
+        </section>
+    }
+}
+
+/// The number of the step, and the minutes that are left.
+fn place(words: Words, reading: &Reading) -> Html {
+    let (text, all) = (&words.lesson, reading.lesson.steps.len());
+    let left = (reading.lesson.minutes * (all - reading.step) as u64).div_ceil(all as u64);
+    html! {
+        <small>
+            { text.place(reading.step + 1, all) }
+            <span class="left">
+                { " · " }{ text.left(left) }
+                if dom::has_folder() && reading.is_ours {
+                    { " · " }{ on_paper(words, &reading.lesson.name, text.on_paper) }
+                }
+            </span>
+        </small>
+    }
+}
+
+/// The buttons: back, one for each step, and next.
+fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    let dots = reading.lesson.steps.iter().enumerate().map(|(at, step)| {
+        let label = text.step(at + 1, &step.title);
+        let current = (at == reading.step).then_some("step");
+        html! {
+            <button class="dot" title={label.clone()} aria-label={label} aria-current={current}
+                onclick={emit(LessonMsg::Go(at))}></button>
+        }
+    });
+    let is_last = reading.step + 1 == reading.lesson.steps.len();
+    html! {
+        <nav>
+            <button disabled={reading.step == 0} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
+            <span class="dots">{ for dots }</span>
+            <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
+                { text.text }
+            </button>
+            <button class="primary" disabled={is_last && embed::is_on()} onclick={emit(LessonMsg::On)}>
+                { if is_last { text.finish } else { text.next } }
+            </button>
+        </nav>
+    }
+}
+
+/// The buttons of a step that was looked up: all lessons, or back to where the reader was.
+fn ways_back(words: Words, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    html! {
+        <nav>
+            <button onclick={send(on, Msg::Dialog(Some(Dialog::Lessons)))}>{ text.all }</button>
+            <button class="primary" onclick={send(on, Msg::Lesson(LessonMsg::Leave))}>
+                { text.done_here }
+            </button>
+        </nav>
+    }
+}
+
+/// Explains a term below the text in which it occurs.
+fn meaning(words: Words, lesson: &Rc<Lesson>, at: usize, on: &Callback<Msg>) -> Html {
+    let (text, step) = (&words.lesson, &lesson.steps[at]);
+    let show = send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), at)));
+    html! {
+        <aside class="meaning" role="status">
+            { icon::button(text.close_term, icon::cross(), send(on, Msg::Lesson(LessonMsg::Term(None)))) }
+            <h3>{ step.title.clone() }</h3>
+            { for step.text.iter().map(|pieces| paragraph(words, pieces, on)) }
+            <button class="quiet" onclick={show}>{ text.show_term }</button>
+        </aside>
+    }
+}
+
+/// Scrolls to the card that changed. Without one, a step has just opened, so its text scrolls to the top and gets the focus.
+fn turned(page: &NodeRef, came: bool, is_goal: bool) {
+    let Some(page) = page.cast::<HtmlElement>() else { return };
+    let card = match (came, is_goal) {
+        (_, true) => page.query_selector(".goal"),
+        (true, false) => page.query_selector(".predict"),
+        (false, false) => Ok(None),
+    };
+    let card = card.ok().flatten().and_then(|card| card.dyn_into::<HtmlElement>().ok());
+    // a hint is at the end of its card
+    let hint = card.as_ref().and_then(|card| card.query_selector(".hint").ok()?);
+    let hidden = |card: &HtmlElement| (card.offset_height() - page.client_height()).max(0);
+    let top = |card: &HtmlElement| card.offset_top() + hint.map_or(0, |_| hidden(card));
+    page.set_scroll_top(card.as_ref().map_or(0, top));
+    if card.is_none() {
+        let _ = page.focus();
+    }
+    keep_keyboard(&page);
+}
+
+/// Moves the focus to the text if the focused element has disappeared.
+fn keep_keyboard(page: &HtmlElement) {
+    let lost = dom::document().active_element().is_none_or(|element| element.tag_name() == "BODY");
+    if lost {
+        let _ = page.focus();
+    }
+}
+
+fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
+        let bet = reading.bet == Some(at);
+        let came = reading.came.as_ref().map(|came| came[at]);
+        let class = classes!(
+            "choice-row",
+            bet.then_some("bet"),
+            match came {
+                None => None,
+                Some(true) => Some("true"),
+                Some(false) => Some("false"),
+            }
+        );
+        let onclick = send(on, Msg::Lesson(LessonMsg::Bet(at)));
+        // explain only the answers that came true and the one that the reader chose
+        let after = came.filter(|came| *came || bet).map(|_| paragraph(words, &choice.after, on));
+        html! {
+            <li {class}>
+                <button aria-pressed={bet.to_string()} disabled={came.is_some() || reading.is_shown()} {onclick}>
+                    { still(&choice.text) }
+                    <small>
+                        if came == Some(true) { { icon::tick() }{ text.so } }
+                        else if bet { { text.bet } }
+                    </small>
+                </button>
+                { after }
+            </li>
+        }
+    });
+    html! {
+        <section class="card-in predict" aria-label={text.predict}>
+            <h3>{ still(&predict.question) }</h3>
+            <ul>{ for choices }</ul>
+            if reading.came.is_none() {
+                <button class="see primary" onclick={send(on, Msg::Lesson(LessonMsg::See))}>
+                    { if reading.is_shown() { text.skip } else { text.see } }
+                </button>
+            }
+        </section>
+    }
+}
+
+fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Html {
+    let text = &words.lesson;
+    let reached = reading.reached.iter().filter(|reached| **reached).count();
+    let done = reading.is_done();
+    let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
+        let done = reading.reached.get(at) == Some(&true);
+        html! {
+            <li class={classes!(done.then_some("done"))}>
+                { if done { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
+                { still(pieces) }
+            </li>
+        }
+    });
+    let all = goal.marks.len();
+    let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
+    html! {
+        <section class={classes!("card-in", "goal", done.then_some("done"))}
+            aria-label={text.goal}>
+            <h3>{ still(&goal.text) }</h3>
+            <ul>{ for marks }</ul>
+            <p role="status">{ text.done(reached, all) }</p>
+            if reading.is_solved { <p class="waits shown">{ text.was_shown }</p> }
+            if reading.waits { <p class="waits">{ text.stopped }</p> }
+            if !done {
+                // a copy for an exam has neither hint nor solution
+                if reading.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }
+                else if !goal.hint.is_empty() {
+                    <button class="quiet" onclick={emit(LessonMsg::Hint)}>{ text.hint }</button>
+                }
+                if !goal.solution.is_empty() {
+                    <button class="quiet" onclick={emit(LessonMsg::Solve)}>{ text.solution }</button>
+                }
+            } else {
+                { for goal.after.iter().map(|pieces| paragraph(words, pieces, on)) }
+                <button class="quiet" title={text.answer_hint} onclick={send(on, Msg::Share)}>
+                    { text.answer }
+                </button>
+            }
+        </section>
+    }
+}

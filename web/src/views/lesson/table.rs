@@ -1,0 +1,61 @@
+//! The table of known messages, for the visitor's own logs. It comes with the lessons, so it isn't part of the first download.
+
+use super::{load::lessons, results::entry};
+use crate::{browser::language, state::msg::Msg, text::Words};
+use engine::lab::{incident::Known, lesson::Lesson};
+use std::{cell::RefCell, rc::Rc};
+use yew::prelude::*;
+
+/// The table in one language.
+pub struct Table {
+    pub known: Known<'static>,
+    all: Vec<Rc<Lesson>>,
+    messages: Rc<Lesson>,
+}
+
+/// The name of the collection that is the table.
+pub(super) const MESSAGES: &str = "messages";
+
+/// Returns the wordings of a collection's entries.
+pub(super) fn known(messages: &Lesson) -> Known<'_> {
+    let patterns = messages
+        .steps
+        .iter()
+        .map(|step| step.advice.iter().flat_map(|it| &it.says).map(String::as_str));
+    Known::new(patterns)
+}
+
+impl Table {
+    /// Returns the table, or `None` if it can't be loaded. The first time, the page stands still until it's there.
+    pub fn get(words: Words) -> Option<&'static Table> {
+        thread_local!(static LOADED: RefCell<Vec<(&'static str, &'static Table)>> = const { RefCell::new(Vec::new()) });
+        LOADED.with_borrow_mut(|loaded| {
+            let language = language::short(words.code());
+            if let Some((_, table)) = loaded.iter().find(|(of, _)| *of == language) {
+                return Some(*table);
+            }
+            let all = lessons(&text(language)?);
+            let messages = all.iter().find(|it| it.name == MESSAGES)?.clone();
+            let known = known(Box::leak(Box::new(messages.clone())));
+            let table = &*Box::leak(Box::new(Table { known, all, messages }));
+            loaded.push((language, table));
+            Some(table)
+        })
+    }
+
+    /// Shows an entry as a card.
+    pub fn card(&self, words: Words, at: usize, is_open: bool, on: &Callback<Msg>) -> Html {
+        entry(words, &self.all, &self.messages, at, None, is_open, on)
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+fn text(language: &str) -> Option<String> {
+    crate::browser::loaded::text_now(&format!("lessons-{language}"), "md")
+}
+
+/// Outside a browser there's only the table itself, in English.
+#[cfg(not(target_arch = "wasm32"))]
+fn text(_: &str) -> Option<String> {
+    Some(format!("=== {MESSAGES}\n{}", engine::lab::incident::known::TABLE))
+}

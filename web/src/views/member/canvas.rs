@@ -1,0 +1,289 @@
+//! The shapes that the map is made of, as plain values with their places. A test can check them without a browser.
+
+use super::geometry::{Area, Geometry, Half, Rect, Y};
+use crate::{present::member::Label, views::cluster::member::term_class};
+use engine::base::{Term, text::width};
+
+/// One box, line or text.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Shape {
+    pub area: Area,
+    /// For a text, this is an estimate that holds for wide typefaces too.
+    pub rect: Rect,
+    pub form: Form,
+    /// Its classes in `static/styles/levels/member.css`.
+    pub class: &'static str,
+    /// The class of its term's colour.
+    pub term: &'static str,
+    pub tag: Tag,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Form {
+    /// A box, and the radius of its corners.
+    Box(i32),
+    /// From the top left of the rectangle to its bottom right.
+    Line,
+    Cross,
+    Tick,
+    Text(String, Anchor),
+}
+
+/// The point of a text that stays in place if it's narrower than estimated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Anchor {
+    Start,
+    Middle,
+    End,
+}
+
+/// What a step can light within an area.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tag {
+    /// The area's name, a rail or a limit. It's never lit.
+    Name,
+    Plain,
+    /// What is followed.
+    Mine,
+    /// What else a step can be about: the leader's row, the newest segment, the followed key, the rows before a compaction.
+    Other,
+}
+
+/// Collects shapes. `area`, `tag` and `term` apply to those that are added next.
+#[derive(Clone, PartialEq)]
+pub struct Canvas<G = Geometry> {
+    /// The map's measures. A close-up has none.
+    pub geometry: G,
+    pub shapes: Vec<Shape>,
+    pub area: Area,
+    pub tag: Tag,
+    pub term: &'static str,
+}
+
+impl Canvas {
+    pub fn y(&self, row: Y) -> i32 {
+        self.geometry.y(row)
+    }
+
+    /// Begins an area with its name in the gutter, and a second line if that fits. An empty area has only a pale name.
+    pub fn begin(
+        &mut self,
+        area: Area,
+        half: Half,
+        y: i32,
+        (name, more): (&str, &str),
+        is_empty: bool,
+    ) {
+        (self.area, self.tag, self.term) = (area, Tag::Name, "");
+        let has_more = !is_empty && !more.is_empty() && text_width(more, "note") <= half.names();
+        let class = if is_empty { "name empty" } else { "name" };
+        self.text(half.gutter, if has_more { y - 8 } else { y }, Anchor::Start, name, class);
+        if has_more {
+            self.text(half.gutter, y + 9, Anchor::Start, more, "note");
+        }
+        self.tag = Tag::Plain;
+    }
+
+    /// A hairline under the columns of a half.
+    pub fn rail(&mut self, half: Half, y: i32) {
+        let tag = std::mem::replace(&mut self.tag, Tag::Name);
+        self.add(Rect::between(half.start, half.end, y, 0), Form::Line, "rail");
+        self.tag = tag;
+    }
+}
+
+impl<G> Canvas<G> {
+    pub fn new(geometry: G) -> Canvas<G> {
+        Canvas { geometry, shapes: Vec::new(), area: Area::Frame, tag: Tag::Name, term: "" }
+    }
+
+    /// Tags the next shapes as followed, or as plain.
+    pub fn mine(&mut self, is_mine: bool) {
+        self.tag = if is_mine { Tag::Mine } else { Tag::Plain };
+    }
+
+    pub fn of_term(&mut self, term: Term) {
+        self.term = term_class(term);
+    }
+
+    pub fn add(&mut self, rect: Rect, form: Form, class: &'static str) {
+        self.shapes.push(Shape {
+            area: self.area,
+            rect,
+            form,
+            class,
+            term: self.term,
+            tag: self.tag,
+        });
+    }
+
+    pub fn boxed(&mut self, rect: Rect, radius: i32, class: &'static str) {
+        self.add(rect, Form::Box(radius), class);
+    }
+
+    pub fn dot(&mut self, x: i32, y: i32, class: &'static str) {
+        self.boxed(Rect::around(x, y, 12, 12), 6, class);
+    }
+
+    /// Adds a text with its middle at `y`, and returns its place.
+    pub fn text(
+        &mut self,
+        x: i32,
+        y: i32,
+        anchor: Anchor,
+        text: &str,
+        class: &'static str,
+    ) -> Rect {
+        let width = text_width(text, class);
+        let left = match anchor {
+            Anchor::Start => x,
+            Anchor::Middle => x - width / 2,
+            Anchor::End => x - width,
+        };
+        let rect = Rect::between(left, left + width, y, 12);
+        if !text.is_empty() {
+            self.add(rect, Form::Text(text.into(), anchor), class);
+        }
+        rect
+    }
+
+    /// A box with one line of text in its middle.
+    pub fn plate(
+        &mut self,
+        rect: Rect,
+        radius: i32,
+        class: &'static str,
+        text: &str,
+        ink: &'static str,
+    ) {
+        self.boxed(rect, radius, class);
+        self.text(rect.x(), rect.y(), Anchor::Middle, text, ink);
+    }
+
+    /// A bar that is filled to `part` of `whole`.
+    pub fn gauge(&mut self, bar: Rect, part: u64, whole: u64) {
+        let filled = (bar.width() as u64 * part.min(whole)).div_ceil(whole.max(1)) as i32;
+        self.boxed(bar, 2, "plain");
+        if filled > 0 {
+            self.boxed(Rect { right: bar.left + filled, ..bar }, 2, "ink");
+        }
+    }
+
+    /// The cell of an entry or a row. On the disk, its number is its first line.
+    pub fn cell(
+        &mut self,
+        rect: Rect,
+        class: &'static str,
+        number: Option<&str>,
+        label: Option<&Label>,
+    ) {
+        self.boxed(rect, 3, class);
+        let is_filled = class.contains("full");
+        let (x, room) = (rect.x(), rect.width() - 1);
+        let y = if number.is_some() { rect.y() + 8 } else { rect.y() };
+        if let Some(number) = number {
+            self.text(
+                x,
+                rect.top + 11,
+                Anchor::Middle,
+                &tail(number, room),
+                if is_filled { "number on" } else { "number note" },
+            );
+        }
+        let Some(Label { top, bottom }) = label else { return };
+        let top_y = if bottom.as_deref() == Some("") { y } else { y - 8 };
+        self.text(
+            x,
+            top_y,
+            Anchor::Middle,
+            &tail(top, room),
+            if is_filled { "data on" } else { "data" },
+        );
+        match bottom {
+            Some(bottom) => {
+                let class = if is_filled { "data bold on" } else { "data bold" };
+                self.text(x, y + 8, Anchor::Middle, &head(bottom, room), class);
+            }
+            None => self.add(Rect::around(x, y + 8, 9, 9), Form::Cross, "cross"),
+        }
+    }
+
+    /// Returns the smallest rectangle around the shapes of an area with this tag. `Plain` stands for all its contents.
+    pub fn find(&self, area: Area, tag: Tag) -> Option<Rect> {
+        let is_it =
+            |shape: &&Shape| shape.tag == tag || tag == Tag::Plain && shape.tag != Tag::Name;
+        let shapes = self.shapes.iter().filter(|shape| shape.area == area);
+        shapes.filter(is_it).map(|shape| shape.rect).reduce(Rect::join)
+    }
+}
+
+/// Estimates the width of a text from above. The measures are those of DejaVu, the widest of the usual typefaces.
+pub fn text_width(text: &str, class: &str) -> i32 {
+    if class.contains("data") {
+        return (width(text) * DATA_TENTHS).div_ceil(10) as i32;
+    }
+    let tenths = text.chars().map(|sign| match sign {
+        'i' | 'j' | 'l' | ' ' | '.' | ',' | ':' | '’' | '\'' | 'I' | '·' => 38,
+        'f' | 'r' | 't' | '(' | ')' | '-' => 48,
+        'c' | 's' | 'z' | '–' => 64,
+        'm' | 'w' | 'M' | 'W' | '+' => 110,
+        '0'..='9' => 77,
+        'A'..='Z' => 86,
+        '\0'..='\x7f' => 75,
+        _ => 120,
+    });
+    // bold and larger types are wider
+    let percent = match () {
+        () if class.contains("title") => 142,
+        () if class.contains("name") => 121,
+        () if class.contains("bold") => 112,
+        () => 100,
+    };
+    (tenths.sum::<u32>() * percent).div_ceil(1000) as i32
+}
+
+/// Shortens a key or value at its end until it fits.
+pub fn head(text: &str, room: i32) -> String {
+    shorten(text, room, |letters| letters)
+}
+
+/// Shortens a key or a number at its start, because those differ at their ends.
+pub fn tail(text: &str, room: i32) -> String {
+    shorten(text, room, |_| 0)
+}
+
+/// Shortens a key in its middle.
+pub fn middle(text: &str, room: i32) -> String {
+    shorten(text, room, |letters| letters / 3)
+}
+
+/// `first` says how many of the letters that are kept come before the gap.
+fn shorten(text: &str, room: i32, first: fn(usize) -> usize) -> String {
+    let fits = |text: &str| text_width(text, "data") <= room;
+    let signs: Vec<char> = text.chars().collect();
+    let most = signs.len().min(room.max(0) as usize * 10 / DATA_TENTHS);
+    let shorter = (0..most).rev().map(|letters| {
+        let (start, end) =
+            (&signs[..first(letters)], &signs[signs.len() - letters + first(letters)..]);
+        start.iter().chain(&['…']).chain(end).collect::<String>()
+    });
+    std::iter::once(text.to_string()).chain(shorter).find(|text| fits(text)).unwrap_or_default()
+}
+
+/// A count in at most five characters.
+pub fn count(number: i64) -> String {
+    match number {
+        ..10_000 => format!("+{number}"),
+        10_000..1_000_000 => format!("+{}k", number / 1000),
+        _ => format!("+{}M", number / 1_000_000),
+    }
+}
+
+/// The numbers in a fold, or their count if those don't fit.
+pub fn span(from: i64, to: i64, room: i32) -> String {
+    let text = if from < to { format!("{from}–{to}") } else { from.to_string() };
+    if text_width(&text, "") <= room { text } else { count(to - from + 1) }
+}
+
+/// The width of a monospaced letter, in tenths of a pixel.
+const DATA_TENTHS: usize = 72;

@@ -1,0 +1,257 @@
+//! The words beside the map: the headline, the steps of the open story with their reasons, or the menu of stories.
+
+use super::{
+    following::{Following, StoryMsg},
+    kinds::staging,
+};
+use crate::{
+    explain::{self, rule::Rule},
+    present::cluster::frame::Frame,
+    state::{
+        ideas::{self, GROUPS, Own},
+        lab::Lab,
+        look::Look,
+        msg::Msg,
+    },
+    text::{Span, Words},
+    ui::{icon, prose, send},
+    views::tools,
+};
+use engine::{
+    base::Time,
+    etcd::server::Request,
+    lab::insight::{
+        journal::Setting,
+        kubernetes,
+        story::{Kind, Step},
+    },
+};
+use yew::prelude::*;
+
+/// The headline and the sentence below it.
+pub fn headline(look: &Look, frame: &Frame) -> Html {
+    let (words, text) = (look.words, &look.words.story);
+    let Some(member) = look.shown(frame).map(|view| view.id) else { return Html::default() };
+    // the headline names the revision that the map shows
+    let Some(revision) = look.inside.drawn.borrow().as_ref().map(|it| it.picture.revision) else {
+        return Html::default();
+    };
+    let open = look.inside.story.as_ref();
+    let step = open.and_then(|open| open.story.steps[..open.done].last());
+    let (title, more) = match (step, revision) {
+        (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
+        (Some(step), _) => (words.engine(&step.headline), words.engine(&step.text)),
+        (None, 0) => (text.down(member), text.down_more.into()),
+        (None, _) => (text.holds(member, revision), text.holds_more.into()),
+    };
+    // a live member changes too often to be read aloud
+    html! {
+        <div class="told" aria-live={open.map(|_| "polite")}>
+            <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
+        </div>
+    }
+}
+
+/// A sentence of the engine. Keys and values stand between backticks.
+fn sentence(text: &str) -> Html {
+    prose::with_code(text, |plain| plain.replace('\'', "’").into())
+}
+
+/// The column below the prompt.
+pub fn column(lab: &Lab, look: &Look, on: &Callback<Msg>) -> Html {
+    match &look.inside.story {
+        Some(open) => story(lab, look, open, on),
+        None if look.lessons.open.is_none() && look.tour.is_none() => {
+            html! { <Menu words={look.words} {on} /> }
+        }
+        None => Html::default(),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct MenuProps {
+    words: Words,
+    on: Callback<Msg>,
+}
+
+#[component]
+fn Menu(MenuProps { words, on }: &MenuProps) -> Html {
+    let text = &words.story;
+    let button = |idea: &ideas::Idea| {
+        html! {
+            <button class="quiet" data-story={format!("{idea:?}")} onclick={send(on, Msg::Story(StoryMsg::Begin(*idea)))}>
+                { text.idea(*idea) }
+            </button>
+        }
+    };
+    let groups = GROUPS.iter().zip(text.groups).enumerate().map(|(at, (ideas, name))| {
+        html! {
+            <details name="stories" open={at == 0}>
+                <summary>{ *name }</summary>{ for ideas.iter().map(button) }
+            </details>
+        }
+    });
+    html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for groups }</nav> }
+}
+
+fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
+    let (words, text, story) = (look.words, &look.words.story, &open.story);
+    let emit = |msg: StoryMsg| send(on, Msg::Story(msg));
+    let (steps, done) = (&story.steps, open.done);
+    let is_free = look.lessons.open.is_none() && look.tour.is_none();
+    let is_at_end = done == steps.len() && story.over;
+    let step = steps[..done].last();
+    let own = open.own.filter(|_| lab.is_aside()).map(|own| match own {
+        Own::TinySegments => text.tiny_segments,
+        Own::ManyWrites => text.many_writes,
+        Own::Cannot => text.cannot,
+        Own::Live => text.beside_live,
+    });
+    html! {
+        <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}
+            data-name={look.inside.idea.filter(|_| is_free).map(|idea| text.idea(idea))}>
+            if let Some(own) = own { <p class="own">{ own }{ " " }{ text.comes_back }</p> }
+            if let Some(step) = step.filter(|_| look.inside.shows_why) {
+                { why(lab, open, step, on) }
+            } else {
+                <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(lab, open, at, on)) }</Steps>
+            }
+            if is_at_end || !lab.timeline().in_the_past() {
+                { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
+            }
+            <div class="row">
+                <button class="back" disabled={done < 2} onclick={emit(StoryMsg::Back)}>{ text.back }</button>
+                <button class={classes!("forward", is_free.then_some("primary"))} onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
+                    { if is_at_end { text.again } else { text.next } }
+                </button>
+                <button class="link why" disabled={step.is_none()} aria-expanded={look.inside.shows_why.to_string()}
+                    onclick={emit(StoryMsg::Why)}>{ text.why }</button>
+                { for step.map(|step| source(lab, open, step)) }
+                if is_free {
+                    { icon::button(text.end, icon::cross(), emit(StoryMsg::Close)) }
+                }
+            </div>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StepsProps {
+    done: usize,
+    name: &'static str,
+    children: Html,
+}
+
+/// The list of steps. It keeps the current one in sight.
+#[component]
+fn Steps(StepsProps { done, name, children }: &StepsProps) -> Html {
+    let list = use_node_ref();
+    let scrolled = list.clone();
+    use_effect_with(*done, move |done| {
+        if let Some(list) = scrolled.cast::<web_sys::Element>() {
+            let row = list.scroll_height() / list.child_element_count().max(1) as i32;
+            list.set_scroll_top(*done as i32 * row - (list.client_height() + row) / 2);
+        }
+    });
+    html! { <ol class="story-steps" aria-label={*name} ref={list}>{ children.clone() }</ol> }
+}
+
+fn row(lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
+    let steps = &open.story.steps;
+    let (step, is_now) = (&steps[at], at + 1 == open.done);
+    // times count from a request's arrival, or from its beginning if it never arrived
+    let begun = lab.timeline().moment(open.story.id).filter(|_| steps[0].kind == Kind::GaveUp);
+    let after = step.at.since(begun.map_or(steps[0].at, |moment| moment.at));
+    // steps that share a moment share one time
+    let time =
+        (at == 0 || steps[at - 1].at != step.at).then(|| match after < Time::from_ms(1000) {
+            true => format!("{} ms", after.us() / 1000),
+            false => Span(after).to_string(),
+        });
+    html! {
+        <li class={(at < open.done).then_some("done")}>
+            <button aria-current={is_now.then_some("step")} onclick={send(on, Msg::Story(StoryMsg::Go(at)))}>
+                <i>{ at + 1 }</i><span>{ sentence(&lab.words.title(step)) }</span><small>{ time }</small>
+            </button>
+        </li>
+    }
+}
+
+/// The link to the step's function in the source of the member's release.
+fn source(lab: &Lab, open: &Following, step: &Step) -> Html {
+    let machine =
+        lab.timeline().world().machine(open.story.member).filter(|_| step.kind != Kind::Other);
+    let sources =
+        machine.map(|machine| explain::rule::sources(staging(step.kind).source, machine.release()));
+    let links = sources.into_iter().flatten().map(|source| {
+        html! {
+            <a class="source" href={source.url()} target="_blank" rel="noreferrer" title={source.to_string()}
+                data-verbatim="title">{ lab.words.story.source }</a>
+        }
+    });
+    links.collect()
+}
+
+/// The rule behind a step with the values that were compared, and the messages and checks that led to it.
+fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
+    let (words, timeline, name) = (lab.words, lab.timeline(), staging(step.kind).rule);
+    let traces = timeline.moment(step.moment).map_or(&[][..], |moment| &moment.traces);
+    // a put and a transaction have a rule for each way in which they can go
+    let is_it = |variant: &str| {
+        variant == name
+            || [(variant, name)] == [("KeyPut", "KeyChanged")]
+            || variant == "TxnDecided" && step.kind == Kind::Compared
+    };
+    let trace = traces.iter().find(|trace| is_it(trace.what.variant()));
+    let card = match trace {
+        Some(trace) => {
+            let decision = explain::explain(&Setting::new(timeline.world()), step.moment, trace);
+            tools::card(words, &timeline.world().names(), &decision, Html::default())
+        }
+        None if step.kind == Kind::Other => Html::default(),
+        None => html! { <p class="rule">{ words.rule(Rule::Of(name)).rule }</p> },
+    };
+    let details = step.details.iter().map(|detail| {
+        let (title, more) = words.step(&detail.what);
+        html! { <li>{ title }{ " " }<span class="aside">{ more }</span></li> }
+    });
+    let waits = open.story.waits.as_ref().filter(|_| !timeline.in_the_past());
+    html! {
+        <div class="story-why" tabindex="0" role="region" aria-label={words.story.why}>
+            { card }
+            <ul>{ for details }</ul>
+            { for waits.map(|answer| tools::answer(words, answer)) }
+            <p>
+                <button class="link" onclick={send(on, Msg::Explain(step.moment))}>{ words.story.this_moment }</button>
+                { " " }<code translate="no">{ format!("path {}", open.story.id) }</code>
+            </p>
+        </div>
+    }
+}
+
+/// Returns what to try next in an opened member: a key's whole life, one command after the other.
+/// During the story of a request, it's that request.
+pub fn suggestion(lab: &Lab, look: &Look) -> String {
+    let followed = look.inside.story.as_ref().and_then(|open| open.story.focus.request.clone());
+    if let Some(request) = followed.filter(|it| !it.is_stream() && kubernetes::readable(it) == *it)
+    {
+        return engine::lab::script::syntax::print::call(&engine::etcd::etcdctl::Call::new(
+            request,
+        ));
+    }
+    let (timeline, key) = (lab.timeline(), ideas::key(lab.timeline()));
+    let stores =
+        timeline.world().machines().filter_map(|machine| Some(machine.server.as_ref()?.store()));
+    let store = stores.max_by_key(|store| store.revision());
+    let revision = store.map_or(1, |store| store.revision());
+    let found = store.and_then(|store| store.key_index(key.as_bytes())?.get(revision));
+    let last = timeline.acts().iter().rev().find_map(|act| act.action.request());
+    match (last, found) {
+        (Some(Request::Put(_)), Some(found)) if found.version > 1 => {
+            format!("get {key} --rev={}", found.created.main)
+        }
+        (Some(Request::Put(_)), _) => format!("get {key}"),
+        (Some(Request::Range(_)), Some(found)) if found.version > 1 => format!("del {key}"),
+        _ => format!("put {key} {}", ideas::value(timeline.acts().len() as i64)),
+    }
+}

@@ -1,0 +1,111 @@
+//! An opened member: its map on the stage, and the stories that play on it.
+//!
+//! [`crate::present::member`] reads the member. `scene` lays it out as plain shapes, with `geometry`'s measures, `light` adds what
+//! a step lights, and `svg` draws the result. [`following`] keeps the open story and its step, and [`ideas`] makes stories happen.
+
+pub mod canvas;
+mod column;
+pub mod following;
+pub mod geometry;
+pub mod kinds;
+pub mod light;
+mod log_half;
+pub mod reader;
+pub mod scene;
+mod store_half;
+pub(crate) mod svg;
+
+use crate::{
+    browser::dom,
+    present::cluster::frame::Frame,
+    state::{lab::Lab, look::Look, msg::Msg},
+    text::Words,
+};
+pub use column::{column, headline, suggestion};
+use engine::{base::MachineId, sim::MomentId};
+use geometry::{Area, Geometry};
+use scene::Picture;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The map, in the room that the stage has.
+pub fn stage(lab: &Lab, look: &Look, frame: &Frame, on: &Callback<Msg>) -> Html {
+    let is_ready = look.words.is_whole() && look.stage.0 > 0;
+    let Some(member) = look.shown(frame).filter(|_| is_ready) else { return Html::default() };
+    let room = (look.stage.0.saturating_sub(MARGIN), look.stage.1.saturating_sub(MARGIN));
+    let (geometry, inside) = (Geometry::new(room), &look.inside);
+    let story = inside.story.as_ref().map(|it| (&it.story, it.done));
+    let (cursor, now) = (lab.timeline().cursor(), dom::clock_ms());
+    let mut drawn = inside.drawn.borrow_mut();
+    let rests = |it: &Drawn| {
+        let (passed, is_same) = (now - it.at, (it.member, it.stage) == (member.id, look.stage));
+        let is_busy = f64::from(cursor.saturating_sub(it.moment)) > passed * BUSY_MOMENTS;
+        is_same && is_busy && passed < BUSY_REST_MS && lab.playback.playing && story.is_none()
+    };
+    let Drawn { picture, .. } = match drawn.take().filter(rests) {
+        Some(resting) => drawn.insert(resting),
+        None => {
+            let picture =
+                Rc::new(inside.reader.borrow_mut().picture(lab, member.id, story, geometry));
+            drawn.insert(Drawn {
+                picture,
+                member: member.id,
+                stage: look.stage,
+                moment: cursor,
+                at: now,
+            })
+        }
+    };
+    html! {
+        <Window words={look.words} picture={picture.clone()} member={member.id} stage={look.stage}
+            is_about_store={look.step_view.is_some() && !look.follows} {on} />
+    }
+}
+
+/// The picture that is shown, and what it was drawn for.
+pub struct Drawn {
+    picture: Rc<Picture>,
+    member: MachineId,
+    stage: (u32, u32),
+    moment: MomentId,
+    /// By the real clock, in milliseconds.
+    at: f64,
+}
+
+#[derive(Properties, PartialEq)]
+struct WindowProps {
+    words: Words,
+    picture: Rc<Picture>,
+    member: MachineId,
+    stage: (u32, u32),
+    /// A lesson shows the map without a story. It's about keys and revisions then, because the log has a close-up for its lessons.
+    is_about_store: bool,
+    on: Callback<Msg>,
+}
+
+/// Shows as much of the map as fits. If that isn't all of it, the view goes to the half and the height of the lit place.
+#[component]
+fn Window(props: &WindowProps) -> Html {
+    let WindowProps { words, picture, member, stage, is_about_store, on } = props;
+    let (place, geometry) = (use_node_ref(), picture.geometry);
+    let store = is_about_store.then(|| geometry.bounds(Area::Keys));
+    let lit = picture.light.places.first().copied().or(store).map(|place| {
+        let left = if place.x() > geometry.middle() { geometry.width } else { 0 };
+        (left, place.y() - stage.1 as i32 / 2)
+    });
+    let scrolled = place.clone();
+    use_effect_with((lit, *stage), move |(lit, _)| {
+        if let Some((window, (left, top))) = scrolled.cast::<web_sys::Element>().zip(*lit) {
+            window.scroll_to_with_x_and_y(left.into(), top.into());
+        }
+    });
+    let map = svg::map(*words, picture, words.map.name(*member), on);
+    html! { <div class="member-place" data-pans="" ref={place}>{ map }</div> }
+}
+
+/// With more moments than this in a real millisecond, the numbers on the map change faster than anyone can read. A picture then
+/// stays for `BUSY_REST_MS`, which leaves the time to the cluster.
+const BUSY_MOMENTS: f64 = 0.3;
+const BUSY_REST_MS: f64 = 1000.0;
+/// The pixels that stay free to the right of the map and below it.
+const MARGIN: u32 = 12;

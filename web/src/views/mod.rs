@@ -1,0 +1,13 @@
+//! The views: each draws values, and reports what the visitor does as a message. `page` puts the others together.
+
+pub mod closeup;
+pub mod cluster;
+pub mod files;
+pub mod lanes;
+pub mod lesson;
+pub mod member;
+pub mod page;
+pub mod terminal;
+pub mod timeline;
+pub mod tools;
+pub mod tour;

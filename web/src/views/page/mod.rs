@@ -1,0 +1,176 @@
+//! The page as a whole: header, the column of words with the prompt, the stage, and time.
+
+mod disks;
+pub mod header;
+mod rules;
+pub(crate) mod slots;
+pub mod view;
+
+mod crumbs;
+mod dialogs;
+mod next;
+mod notices;
+mod rehearsal;
+mod say;
+mod twin;
+
+use crate::{
+    browser::embed,
+    present::{
+        cluster::frame::{MemberView, Standing},
+        seldom,
+    },
+    state::{
+        lab::news::News,
+        look::{level::Level, panes},
+        msg::Msg,
+    },
+    ui::{icon, send},
+    views::{
+        cluster::Stage,
+        lesson,
+        page::{header::Header, slots::LevelParts, view::View},
+        timeline::{self, Transport},
+        tools::versions::ladder,
+    },
+};
+use engine::sim::check::Property;
+use yew::prelude::*;
+
+/// The elements that the application reads sizes from and puts packets into.
+#[derive(Clone, Default, PartialEq)]
+pub struct Places {
+    pub stage: NodeRef,
+    pub canvas: NodeRef,
+    pub layer: NodeRef,
+    pub twin_layer: NodeRef,
+}
+
+/// Draws the page around the terminal, the lanes and the parts of the open level.
+pub fn draw(
+    view: &View,
+    places: &Places,
+    [terminal, lanes]: [Html; 2],
+    level: LevelParts,
+    on: &Callback<Msg>,
+) -> Html {
+    let words = view.words;
+    let LevelParts { headline, stage: picture, column: below, why, tools, .. } = level;
+    let in_lesson = view.look.lessons.open.is_some();
+    let has_prompt = view.look.lessons.open.as_ref().is_some_and(lesson::Reading::needs_prompt);
+    let (tour, rehearsed) = (view.look.tour.as_ref(), view.rehearsal.as_deref());
+    let at_cluster = view.look.level == Level::Cluster;
+    let twin = view.twin.as_ref().filter(|_| at_cluster);
+    html! {
+        <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
+            has_prompt.then_some("has-prompt"), view.live.as_ref().map(|_| "beside-live"),
+            tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
+            { header(view, tools, on) }
+            <div class="notices" aria-live="polite">
+                if let Some(is_fleeting) = view.outdated { { seldom(|| notices::outdated(view, is_fleeting)) } }
+                if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
+                if let Some(run) = view.offered.filter(|_| !in_lesson) {
+                    { seldom(|| notices::before(view, run, on)) }
+                }
+                if let Some(live) = &view.live { { seldom(|| notices::live(view, live.as_deref(), on)) } }
+                if view.full { { seldom(|| notices::full(view, on)) } }
+            </div>
+            { rules::line(view, on) }
+            <main>
+                { column(view, [headline, terminal, below, why], on) }
+                <div class="middle" ref={places.stage.clone()}>
+                    { stage(view, places, on) }
+                    // `for` would change the number of children, and Yew would rebuild the stage whose size is watched
+                    if let Some(twin) = twin { { seldom(|| twin::beside(words, twin, &places.twin_layer, on)) } }
+                    if let Some(versions) = rehearsed.filter(|_| at_cluster) { { seldom(|| ladder(words, versions, on)) } }
+                    if !at_cluster { { picture } }
+                </div>
+                <div class="lanes-place" id="lanes">{ lanes }</div>
+            </main>
+            <div>{ for view.branches.as_ref().map(|branches| seldom(|| timeline::tree(words, branches, on))) }</div>
+            <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
+                zoom={view.look.inside.moments().filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
+                width={view.width} breakpoints={view.breakpoints.clone()} way_out={embed::way_out()} {on} />
+            if view.look.dialog.is_some() { { seldom(|| dialogs::dialog(view, on)) } }
+            <p class="unseen" role="status" aria-live="polite"
+                translate={view.look.spoken.1.as_ref().and_then(News::translate)}>
+                { view.look.spoken.1.as_ref().map(|news| timeline::news_text(words, news)) }
+            </p>
+        </div>
+    }
+}
+
+/// The column: breadcrumb, headline or lesson, prompt, and what is below the prompt.
+fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callback<Msg>) -> Html {
+    let (words, look, rehearsed) = (view.words, view.look, view.rehearsal.as_deref());
+    let in_lesson = look.lessons.open.is_some();
+    html! {
+        <div class="column">
+            { crumbs::crumbs(view, on) }
+            if let Some(versions) = rehearsed {
+                { seldom(|| rehearsal::headline(words, versions)) }
+            } else if !in_lesson {
+                { say::headline(view, headline, on) }
+            }
+            { lesson::panel(words, &look.lessons, on) }
+            <div class="terminal-place" id="terminal">{ terminal }</div>
+            if look.shows_why {
+                <div class="below why-place">
+                    { icon::button(words.page.close, icon::cross(), send(on, Msg::Why(false))) }
+                    { why }
+                </div>
+            } else if look.level == Level::Member {
+                <div class="below">{ below }</div>
+            } else if let Some(versions) = rehearsed {
+                { seldom(|| rehearsal::record(words, versions, on)) }
+            } else if !in_lesson && look.level == Level::Cluster {
+                { next::next(view, on) }
+            } else if !in_lesson && matches!(look.level, Level::Part(_)) {
+                { below }
+                { seldom(|| crumbs::parts(view, on)) }
+            }
+        </div>
+    }
+}
+
+/// The picture of the cluster. At other levels and during a rehearsal it's hidden, but stays in the page, because its size is
+/// being watched.
+fn stage(view: &View, places: &Places, on: &Callback<Msg>) -> Html {
+    let tour = view.look.tour.as_ref();
+    html! {
+        <Stage words={view.words} frame={view.drawn.clone()} layout={view.layout.clone()}
+               selection={view.selection} as_table={view.look.as_table}
+               notes={view.fresh && view.twin.is_none() && tour.is_none() && view.look.lessons.open.is_none()}
+               counts={tour.is_some_and(|tour| tour.asks_who_leads())}
+               canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
+    }
+}
+
+/// The classes of the level and of each pane that can be seen.
+fn open(view: &View) -> Classes {
+    let level = match view.look.level {
+        Level::Cluster => "at-cluster",
+        Level::Member => "off-cluster at-member",
+        Level::Part(_) => "off-cluster at-part",
+        Level::Tool(_) => "off-cluster at-tool",
+    };
+    let visible =
+        panes::ALL.into_iter().filter(|pane| view.look.panes.is_visible(*pane, view.width));
+    let panes: Classes = visible.map(|pane| format!("{}-open", panes::name(pane))).collect();
+    classes!(level, panes, view.look.shows_why.then_some("why-open"))
+}
+
+fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
+    let frame = &view.frame;
+    let down = frame.members.iter().filter(|view| MemberView::is_down(view));
+    let awaited = frame.members.iter().any(|member| member.standing == Standing::Awaited);
+    let checks = (Property::ALL.len() - view.broken.len(), view.violations.len());
+    html! {
+        <Header words={view.words} members={frame.ids(false)} runs={view.runs.clone()}
+            learners={frame.ids(true)} next={(frame.next, awaited)}
+            down={down.map(|m| m.id).collect::<Vec<_>>()}
+            leader={view.frame.leader().map(|m| m.id)} {checks} theme={view.look.theme}
+            presenting={view.look.presenting} as_table={view.look.as_table} level={view.look.level} {answers}
+            fresh={view.fresh && view.look.lessons.open.is_none()} {on} />
+    }
+}

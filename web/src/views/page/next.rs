@@ -1,0 +1,45 @@
+//! What to do next, below the prompt: alternatives to the suggested command, and buttons for the tour and the lessons.
+
+use crate::{
+    present::suggest::{self, Try},
+    state::msg::{Dialog, Msg},
+    ui::{icon, send},
+    views::{cluster::actions::command_button, lesson, page::view::View, tour::TourMsg},
+};
+use yew::prelude::*;
+
+/// The alternatives and the buttons. During the tour, only the tour's own button is shown.
+pub(super) fn next(view: &View, on: &Callback<Msg>) -> Html {
+    if view.look.tour.is_some() {
+        return Html::default();
+    }
+    let text = &view.words.headline;
+    let ways = suggest::alternatives(&view.frame).into_iter().map(|(what, command)| {
+        let label = match what {
+            Try::Crash => text.try_crash.to_string(),
+            Try::Restart(member) => text.try_restart(member),
+            Try::Partition => text.try_partition.to_string(),
+            Try::Heal => text.try_heal.to_string(),
+        };
+        command_button("link try", label.into(), command, on)
+    });
+    let ways: Vec<Html> = ways.collect();
+    // in the same order as `text.doors`
+    let ways_in = [send(on, Msg::Tour(TourMsg::Begin)), lesson::library(on, Dialog::Lessons)];
+    html! {
+        <div class="next">
+            if !ways.is_empty() {
+                <p class="or"><span>{ text.or }</span>{ for ways }</p>
+            }
+            <div class="doors">
+                { for text.doors.iter().zip(ways_in).map(|(door, onclick)| self::door(*door, onclick)) }
+            </div>
+        </div>
+    }
+}
+
+fn door((name, about): (&'static str, &'static str), onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button class="door" {onclick}><b>{ name }</b>{ " " }<span>{ about }</span>{ icon::arrow() }</button>
+    }
+}

@@ -1,0 +1,172 @@
+//! The headline: a sentence about what just happened, one that explains it, and a link to the reason. During the tour, the tour's
+//! text is shown instead.
+
+use crate::{
+    present::{
+        cluster::headline::{Claim, Headline, Sent},
+        entry::short,
+    },
+    state::{
+        lab::scrollback::FIRST,
+        look::level::{Level, Tool},
+        msg::Msg,
+    },
+    text::{Span, Words, names},
+    ui::send,
+    views::{page::view::View, tour},
+};
+use yew::prelude::*;
+
+/// Lets time pass until there is a leader. Until then, only timers run.
+const UNTIL_LEADER: &str = "run until leader";
+/// Longer commands are cut to this many characters.
+const COMMAND_MAX: usize = 40;
+
+/// The headline of the page. `own` is that of a member, a close-up or a tool.
+pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
+    if let Some(tour) = &view.look.tour {
+        return tour::bar(view.words, tour, &view.frame, on);
+    }
+    let (text, level) = (&view.words.headline, view.look.level);
+    let (title, more) = sentences(view.words, &view.claim);
+    let links = way_on(view, &title, on);
+    // two runs share the stage, so the headline is about both, and yours comes second
+    let (title, more) = match view.twin.as_ref().filter(|_| level == Level::Cluster) {
+        Some((twin, _)) => {
+            let first = twin.difference.as_ref().map(|first| text.runs_differ(Span(first.at)));
+            (first.unwrap_or(text.two_runs.into()), text.your_run(&title))
+        }
+        None => (title, more),
+    };
+    html! {
+        <section class="say" tabindex="-1">
+            if level == Level::Cluster {
+                if view.fresh { <p class="where">{ text.place }</p> }
+                <h1>{ title }</h1>
+                <p class="more">{ more }{ " " }{ links }</p>
+            } else {
+                { own }
+                // the cluster is out of sight, so this line warns you
+                if matches!(level, Level::Tool(_)) && is_trouble(&view.claim.headline) {
+                    <p class="more">{ title }{ " " }{ links }</p>
+                }
+            }
+        </section>
+    }
+}
+
+/// Returns true if the visitor should know this even while they look at something else.
+fn is_trouble(headline: &Headline) -> bool {
+    !matches!(
+        headline,
+        Headline::Past { .. }
+            | Headline::Joint
+            | Headline::Elected { .. }
+            | Headline::Sent { is_late: false, .. }
+            | Headline::Written { .. }
+            | Headline::Leads { .. }
+    )
+}
+
+/// The headline in words, and what it means.
+fn sentences(words: Words, claim: &Claim) -> (String, String) {
+    let text = &words.headline;
+    let (all, quorum) = (text.number(claim.voters), text.number(claim.majority()));
+    let first_all = text.first_number(claim.voters);
+    match &claim.headline {
+        Headline::Past { later } => (text.past.into(), text.past_more(*later)),
+        Headline::Violated(property) => {
+            let (name, means) = words.page.property(*property);
+            (text.violated.into(), text.violated_more(name, means))
+        }
+        Headline::Full { moments } => (text.full.into(), text.full_more(*moments)),
+        Headline::Joint => (text.joint.into(), text.joint_more.into()),
+        Headline::TooFew { running: 0 } => (text.none_runs.into(), text.too_few_more(&quorum)),
+        Headline::TooFew { running: 1 } => (text.one_runs(&all), text.too_few_more(&quorum)),
+        Headline::TooFew { running } => {
+            (text.too_few(&text.number(*running), &all), text.too_few_more(&quorum))
+        }
+        Headline::NoMajority => (text.no_majority.into(), text.no_majority_more(&quorum, &all)),
+        Headline::AsksForVotes { member } => (text.asks(*member), text.asks_more(&quorum, &all)),
+        Headline::NoLeader { is_first: true } if claim.voters > 1 => {
+            (text.no_leader_yet(&first_all), text.no_leader_yet_more.into())
+        }
+        Headline::NoLeader { .. } => (text.no_leader.into(), text.no_leader_more.into()),
+        Headline::Stranded { leader, is_paused } => {
+            let title = if *is_paused { text.paused(*leader) } else { text.stranded(*leader) };
+            (title, text.stranded_more.into())
+        }
+        Headline::Elected { leader, is_first } if claim.voters > 1 => match is_first {
+            true => (text.first_leader(&first_all), text.first_leader_more(*leader, &quorum, &all)),
+            false => (text.next_leader(*leader), text.next_leader_more.into()),
+        },
+        Headline::Elected { .. } => (text.alone.into(), text.alone_more.into()),
+        Headline::Sent { what, is_late } => {
+            let more = match what {
+                Sent::Write if !is_late => text.write_more(&quorum, &all),
+                Sent::Write => text.late_write_more.into(),
+                Sent::Read => text.read_more.into(),
+                Sent::Other => text.other_more.into(),
+            };
+            (if *is_late { text.sent(*what).1 } else { text.sent(*what).0 }.into(), more)
+        }
+        Headline::Written { by, .. } => match by.len() == claim.voters {
+            true => (text.written.into(), text.written_by_all.into()),
+            false => (text.written.into(), text.written_more(&names(words, by))),
+        },
+        Headline::Dropped { member, yours: None } => {
+            (text.dropped(*member), text.dropped_more.into())
+        }
+        Headline::Dropped { member, yours: Some(line) } => {
+            let line = line.split(" --").next().unwrap_or(line);
+            (text.dropped_yours(*member), text.dropped_yours_more(&short(line, COMMAND_MAX)))
+        }
+        Headline::Stale { member, revision, newest } => {
+            (text.stale(*member), text.stale_more(*revision, *newest))
+        }
+        Headline::Split { sides, most, rest, writes } => {
+            let more = text.split_more(*writes, &names(words, most), &names(words, rest));
+            (if *sides == 2 { text.cut_in_two } else { text.split }.into(), more)
+        }
+        Headline::Down { members, running } => {
+            let names = names(words, members);
+            let title =
+                if members.len() == 1 { text.one_down(&names) } else { text.many_down(&names) };
+            (title, text.down_more(&text.first_number(*running), &all))
+        }
+        Headline::Alarm(alarm) => (text.alarm(*alarm).0.into(), text.alarm(*alarm).1.into()),
+        Headline::Leads { leader } => (text.leads(*leader), text.leads_more.into()),
+    }
+}
+
+/// Links to the reason for the sentence `title`, and past the time in which only timers run.
+fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
+    let (words, head, headline) = (view.words, view.frame.head, &view.claim.headline);
+    let text = &words.headline;
+    let button = |label: &'static str, title: Option<&'static str>, msg: Msg| {
+        let onclick = send(on, msg);
+        let verbatim = title.map(|_| "title");
+        html! { <button class="link" {title} data-verbatim={verbatim} {onclick}>{ label }</button> }
+    };
+    let (label, msg) = if let Headline::Past { .. } = headline {
+        (text.what_happened, Msg::Why(true))
+    } else if let Headline::Alarm(_) = headline {
+        (text.why, Msg::Show(Level::Tool(Tool::Alerts)))
+    } else {
+        (text.why, Msg::Because(title.into(), headline.clone()))
+    };
+    let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, None, msg));
+    let skip = if let Headline::Past { .. } = headline {
+        Some(button(words.page.to_now, None, Msg::Seek(head)))
+    } else {
+        let is_leaderless =
+            matches!(headline, Headline::AsksForVotes { .. } | Headline::NoLeader { .. });
+        let run = Msg::Type(FIRST, UNTIL_LEADER.into());
+        is_leaderless.then(|| button(words.page.to_leader, Some(UNTIL_LEADER), run))
+    };
+    // after a look at the past, time is paused, so this button starts it again
+    let is_stopped = !view.playback.playing
+        && !matches!(headline, Headline::Past { .. } | Headline::Full { .. });
+    let go_on = is_stopped.then(|| button(text.go_on, None, Msg::Play));
+    html! { <>{ why }{ " " }{ skip }{ " " }{ go_on }</> }
+}

@@ -1,0 +1,195 @@
+//! Creates the terminals and the parts of the open level from the lab's values.
+
+use crate::{
+    present::{
+        cluster::frame::Frame,
+        seldom, suggest,
+        tools::{
+            inspect::{Header, Options, Read},
+            versions::VersionsView,
+        },
+    },
+    state::{
+        lab::Lab,
+        look::{
+            Look,
+            level::{Level, Part, Tool},
+        },
+        msg::Msg,
+    },
+    views::{
+        closeup, member,
+        terminal::{Completion, Terminals},
+        tools::{Inspector, Panel, Seen, Subject, Tab},
+    },
+};
+use engine::lab::script::complete;
+use std::{
+    cell::{Cell, RefCell, RefMut},
+    rc::Rc,
+};
+use yew::prelude::*;
+
+/// What the open level adds to the page. At the cluster, most of it is empty.
+#[derive(Default)]
+pub struct LevelParts {
+    pub headline: Html,
+    pub stage: Html,
+    /// The column below the prompt.
+    pub column: Html,
+    pub why: Html,
+    /// What the prompt suggests.
+    pub command: Option<String>,
+    /// The answer of each tool, while their menu is open.
+    pub tools: Vec<Html>,
+}
+
+/// What the terminals and the panels need again and again. The callbacks are created only once, because new ones would cause a
+/// redraw.
+pub struct Slots {
+    complete: Callback<String, Completion>,
+    /// Changes the options of the panels.
+    go: Callback<Options>,
+    on: Callback<Msg>,
+    /// The data that was read for the last panels.
+    read: RefCell<Read>,
+    /// The lab's `record_id` when that was read.
+    record_id: Cell<u32>,
+}
+
+impl Slots {
+    pub fn new(lab: &Rc<RefCell<Lab>>, on: &Callback<Msg>) -> Slots {
+        let lab = lab.clone();
+        Slots {
+            complete: Callback::from(move |line: String| completion(&lab.borrow(), &line)),
+            go: on.reform(Msg::InspectAt),
+            on: on.clone(),
+            read: RefCell::default(),
+            record_id: Cell::default(),
+        }
+    }
+
+    /// Returns what was read from the lab's recording.
+    fn read(&self, lab: &Lab) -> RefMut<'_, Read> {
+        if self.record_id.replace(lab.record_id) != lab.record_id {
+            self.read.take();
+        }
+        self.read.borrow_mut()
+    }
+
+    /// The releases and the next step, during a rehearsal.
+    pub fn rehearsal(&self, lab: &Lab, look: &Look) -> Option<Rc<VersionsView>> {
+        let is_shown = look.rehearses && look.words.is_whole();
+        is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
+    }
+
+    /// The terminals. An `advised` command replaces the usual suggestion.
+    pub fn terminal(&self, lab: &Lab, advised: Option<String>) -> Html {
+        let suggestion = advised.unwrap_or_else(|| suggest::command(&lab.scrollback.commands()));
+        html! {
+            <Terminals words={lab.words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
+                playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
+                pending={lab.owed()} complete={self.complete.clone()}
+                on={self.on.clone()} />
+        }
+    }
+
+    /// Everything that depends on the level.
+    pub fn level(&self, lab: &Lab, look: &Look, frame: &Frame) -> LevelParts {
+        let mut parts = LevelParts::default();
+        if look.level.tab().is_some() || look.shows_why || look.shows_tools {
+            parts = seldom(|| self.panels(lab, look, frame)).unwrap_or_default();
+        }
+        if let Level::Part(part) = look.level {
+            seldom(|| self.close_up(part, lab, look, frame, &mut parts));
+        }
+        if look.level == Level::Member {
+            seldom(|| {
+                parts.stage = member::stage(lab, look, frame, &self.on);
+                parts.headline = member::headline(look, frame);
+                parts.column = member::column(lab, look, &self.on);
+            });
+        }
+        parts
+    }
+
+    /// A close-up: its picture or its tables, its answer, and its numbers.
+    fn close_up(&self, part: Part, lab: &Lab, look: &Look, frame: &Frame, parts: &mut LevelParts) {
+        let (timeline, options) = (lab.timeline(), &look.options);
+        let machine = look.shown(frame).and_then(|member| timeline.world().machine(member.id));
+        let Some(machine) = machine.filter(|_| look.words.is_whole()) else { return };
+        let source =
+            closeup::Source { words: look.words, timeline, machine, choice: &options.choice };
+        let ((size, percent), index) = (closeup::room(look.stage), &mut self.read(lab).wal);
+        let sheet = source.draw(part, size, index);
+        let details = options.tables.then(|| source.details(part, index));
+        let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
+        let placement = closeup::Placement { part, member: machine.id, percent, is_guided };
+        parts.stage = closeup::stage(&sheet, placement, details, options, &self.on);
+        (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
+        parts.command = sheet.command;
+    }
+
+    /// The tool, Why, and the answers in the Tools menu.
+    fn panels(&self, lab: &Lab, look: &Look, frame: &Frame) -> Option<LevelParts> {
+        let (words, member) = (lab.words, look.shown(frame)?);
+        let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
+        drop(self.read(lab)); // forgets what was read from another recording
+        let machine = timeline.world().machine(member.id)?;
+        let context =
+            Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
+        let draw = |tab, header: Option<Header>, has_first_line: bool| {
+            let answer = context.answer(tab);
+            let event = answer.as_ref().and_then(|answer| answer.moment);
+            let (options, read) = (look.options.clone(), &mut *self.read(lab));
+            let panel =
+                Panel::new(timeline, member.id, tab, &options, Subject { event, study }, read);
+            // Why may explain another moment, and then the panel itself says what happened
+            let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
+            let answer = answer.filter(|_| has_first_line && !is_other);
+            html! {
+                <Inspector {words} {header} {tab} {panel} {options} go={self.go.clone()}
+                    first_line={answer.map(|it| it.sentence())} on={self.on.clone()} />
+            }
+        };
+        let mut parts = LevelParts::default();
+        if let Some(tab) = look.level.tab() {
+            let (id, role, term) = (member.id, member.role, member.term);
+            let header = Header { id, member: member.member, role, term };
+            // these have a headline of their own, so the answer goes above the picture
+            let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
+            parts.stage = draw(tab, look.level.has_member().then_some(header), is_guided);
+            let answer = context.answer(tab).map(|it| it.sentence());
+            parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
+        }
+        if look.shows_why {
+            parts.why = draw(Tab::Why, None, look.options.because.is_none());
+        }
+        let notes = Tool::MENU.iter().filter(|_| look.shows_tools).map(|halves| {
+            if !context.uses(halves[0]) {
+                return html! { <small class="unused">{ words.inspect.unused }</small> };
+            }
+            let mut answers: Vec<_> = halves.iter().filter_map(|it| context.answer(it.tab())).collect();
+            answers.dedup();
+            answers.iter().map(|it| html! { <small class={it.is_urgent.then_some("urgent")}>{ it.sentence() }</small> }).collect()
+        });
+        parts.tools = notes.collect();
+        Some(parts)
+    }
+}
+
+fn completion(lab: &Lab, line: &str) -> Completion {
+    let world = lab.timeline().world();
+    let names = complete::Names {
+        members: world
+            .machines()
+            .map(|machine| machine.id)
+            .chain(world.awaited().map(|(machine, _)| machine))
+            .collect(),
+        ids: world.cluster().into_iter().flat_map(|all| all.members()).map(|m| m.id).collect(),
+        clients: world.clients().map(|client| client.id).collect(),
+        etcdctl: world.etcdctl_release(),
+    };
+    let complete::Completion { start, candidates } = complete::complete(line, &names);
+    Completion { replaces: start..line.len(), candidates }
+}

@@ -1,0 +1,76 @@
+//! The second stage, the names of both runs, and their first difference.
+
+use crate::{
+    explain,
+    present::branches::TwinView,
+    state::msg::Msg,
+    text::{Span, Words},
+    ui::{icon, send},
+    views::{
+        cluster::{StageProps, geometry::Layout, picture},
+        timeline::name,
+    },
+};
+use engine::{
+    base::NOWHERE,
+    lab::{
+        insight::difference::Difference,
+        script::{Command, WhatIf},
+    },
+};
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub(super) fn beside(
+    words: Words,
+    (twin, layout): &(Rc<TwinView>, Rc<Layout>),
+    layer: &NodeRef,
+    on: &Callback<Msg>,
+) -> Html {
+    let text = &words.what_if;
+    let stage = StageProps {
+        layer: layer.clone(),
+        ..StageProps::figure(words, twin.frame.clone(), layout.clone())
+    };
+    let able = twin.frame.groups.is_empty() && twin.frame.leader().is_some();
+    let end = send(on, Msg::Run(Command::WhatIf(WhatIf::Compare(None))));
+    let caption = |side: usize| {
+        let has_it = twin.difference.as_ref().is_some_and(|first| first.side == side);
+        html! { <>if has_it { <i class="parting"></i> }<span class="run-name">{ name(words, &twin.names[side]) }</span></> }
+    };
+    html! {
+        <>
+            <p class="side first">{ caption(0) }</p>
+            <p class="side second">
+                { caption(1) }
+                { icon::button(text.end_comparison, icon::cross(), end) }
+            </p>
+            <div class="stage twin" inert=true><div class={classes!("canvas", able.then_some("able"))}>{ picture(&stage) }</div></div>
+            <div class="difference">
+                if let Some(first) = twin.difference.as_ref().filter(|_| words.is_whole()) {
+                    { difference(words, first, on) }
+                } else {
+                    <p>{ text.alike(Span(twin.compared_until)) }</p>
+                }
+            </div>
+        </>
+    }
+}
+
+fn difference(words: Words, first: &Difference, on: &Callback<Msg>) -> Html {
+    let (text, rule) = (&words.what_if, words.rule(explain::rule(&first.trace)));
+    html! {
+        <>
+            <p>
+                <button class="quiet small" onclick={send(on, Msg::SeekTime(first.at))}>
+                    <i class="parting"></i>{ text.first_difference(Span(first.at)) }
+                </button>
+                { text.only_in[first.side] }
+            </p>
+            <p>
+                <b>if first.trace.member != NOWHERE { { format!("{}: ", first.trace.member) } }{ rule.title }</b>
+                <br /><span class="aside">{ rule.rule }</span>
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,62 @@
+//! The value that the page is drawn from.
+
+use crate::{
+    present::{
+        branches::{BranchesView, TwinView},
+        cluster::{frame::Frame, headline::Claim},
+        tools::versions::VersionsView,
+    },
+    state::{
+        lab::{playback::Playback, runs::EarlierRun},
+        look::{Look, panes::Width},
+        msg::Selection,
+    },
+    text::Words,
+    views::{cluster::geometry::Layout, timeline::Mark},
+};
+use engine::sim::check::Violation;
+use std::rc::Rc;
+
+/// Everything that the page is drawn from.
+pub struct View<'a> {
+    pub words: Words,
+    pub look: &'a Look,
+    pub frame: Rc<Frame>,
+    /// The frame of the cluster's picture: `frame`, or an older one while the picture is hidden.
+    pub drawn: Rc<Frame>,
+    pub layout: Rc<Layout>,
+    pub selection: Selection,
+    pub playback: Playback,
+    pub marks: Rc<Vec<Mark>>,
+    /// The violations that raise an alarm. Those that a lesson expects don't.
+    pub violations: Vec<Violation>,
+    /// The first violation of each rule that is broken, expected or not.
+    pub broken: Vec<Violation>,
+    /// The link to the current state, while the dialog with the QR code is open.
+    pub link: Option<String>,
+    pub width: Width,
+    /// The previous run, if the page offers to restore it.
+    pub offered: Option<u32>,
+    /// The runs that can be restored.
+    pub runs: Vec<EarlierRun>,
+    /// No more moments can be recorded.
+    pub full: bool,
+    /// There's a live cluster. While the page follows it, these are its endpoints.
+    pub live: Option<Option<String>>,
+    /// The site has a newer build than this page. True if a reload would lose a run.
+    pub outdated: Option<bool>,
+    /// The branches, once there are two runs.
+    pub branches: Option<BranchesView>,
+    /// The run beside yours.
+    pub twin: Option<(Rc<TwinView>, Rc<Layout>)>,
+    /// The clause of each breakpoint.
+    pub breakpoints: Vec<String>,
+    /// The sentence above the cluster.
+    pub claim: Claim,
+    /// A notice or the QR code is shown, and the run has messages of real programs.
+    pub has_real_messages: bool,
+    /// Nothing has been done to this cluster yet.
+    pub fresh: bool,
+    /// The releases and the next step, during the rehearsal of an upgrade.
+    pub rehearsal: Option<Rc<VersionsView>>,
+}

@@ -1,0 +1,176 @@
+//! The bar at the bottom: play and pause, the time slider, the speed, and the switches of the three panes.
+
+mod scrubber;
+mod tree;
+
+pub use scrubber::Mark;
+pub use tree::{name, tree};
+
+use crate::{
+    state::{
+        lab::{
+            news::News,
+            playback::{Playback, SPEEDS},
+        },
+        look::panes::{self, Panes, Width},
+        msg::{Msg, Pane, PauseWhen},
+    },
+    text::{Span, Words, span},
+    ui::{
+        icon,
+        menu::{Group, Item, Menu},
+        send,
+    },
+};
+use engine::{
+    base::Time,
+    lab::script::{Command, WhatIf},
+    sim::MomentId,
+};
+use scrubber::Scrubber;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct TransportProps {
+    pub words: Words,
+    pub playback: Playback,
+    pub moment: MomentId,
+    pub head: MomentId,
+    /// The first and the last moment of an open story.
+    #[prop_or_default]
+    pub zoom: Option<(MomentId, MomentId)>,
+    pub now: Time,
+    pub marks: Rc<Vec<Mark>>,
+    pub panes: Panes,
+    pub width: Width,
+    /// The clause of each breakpoint.
+    pub breakpoints: Vec<String>,
+    /// In a frame of another page: the link that opens this page in its own window.
+    pub way_out: Option<String>,
+    pub on: Callback<Msg>,
+}
+
+/// The speed of virtual time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Speed {
+    /// This many times slower than real time.
+    Slower(u32),
+    /// This many times faster; 1 is real time.
+    Times(u32),
+    /// As fast as the page can compute.
+    Max,
+}
+
+#[component]
+pub fn Transport(props: &TransportProps) -> Html {
+    let TransportProps { words, moment, head, on, .. } = props;
+    let time = &words.time;
+    let emit = |msg: Msg| send(on, msg);
+    let (word, sign) = match props.playback.playing {
+        true => (time.pause, icon::pause()),
+        false => (time.play, icon::play()),
+    };
+    html! {
+        <section class="transport" aria-label={time.title}>
+            <button class="play" aria-label={word} title={word} onclick={emit(Msg::Toggle)}>{ sign }</button>
+            if !props.playback.playing {
+                <span class="steps">
+                    <button class="quiet icon" aria-label={time.back} title={time.back}
+                        disabled={*moment == 0} onclick={emit(Msg::Back)}>{ icon::back() }</button>
+                    { icon::button(time.forward, icon::forward(), emit(Msg::Forward)) }
+                </span>
+            }
+            <span class="when mono" aria-hidden="true" title={time.position(*moment, *head, Span(props.now))}>
+                { span(props.now) }
+            </span>
+            <Scrubber words={*words} moment={*moment} head={*head} zoom={props.zoom} now={props.now}
+                marks={props.marks.clone()} width={props.width} {on} />
+            if let Some(way_out) = props.way_out.clone() {
+                <a class="way-out" href={way_out} target="_blank" rel="noopener">{ icon::logo() }<span>{ time.way_out }</span></a>
+            } else {
+                { speeds(props) }
+                <div class="switches" role="group" aria-label={words.page.pane_list}>{ for switches(props) }</div>
+            }
+        </section>
+    }
+}
+
+/// Terminal and Lanes.
+fn switches(props: &TransportProps) -> Vec<Html> {
+    let TransportProps { words, panes, width, on, .. } = props;
+    let switch = |pane: Pane| {
+        let name = words.page.pane(pane);
+        let is_on = panes.is_visible(pane, *width);
+        html! {
+            <button id={format!("switch-{}", panes::name(pane))} class="quiet" title={name}
+                aria-pressed={is_on.to_string()} onclick={send(on, Msg::Pane(pane))}>
+                { icon::pane(pane) }<span class="word">{ name }</span>
+            </button>
+        }
+    };
+    panes::ALL.map(switch).into()
+}
+
+/// The menu for the speed and for what pauses the clock.
+fn speeds(props: &TransportProps) -> Html {
+    let TransportProps { words, on, .. } = props;
+    let time = &words.time;
+    let name = |speed: &Speed| match speed {
+        Speed::Slower(times) => time.slower(*times),
+        Speed::Times(1) => time.real.to_string(),
+        Speed::Times(times) => time.faster(*times),
+        Speed::Max => time.fastest.to_string(),
+    };
+    let item = |label: String, chosen: bool, msg: Msg| {
+        let on = send(on, msg);
+        Item { label, hint: String::new(), chosen, lang: None, on }
+    };
+    let speeds = SPEEDS.iter().enumerate();
+    let speeds =
+        speeds.map(|(at, speed)| item(name(speed), at == props.playback.speed, Msg::Speed(at)));
+    let whens = [
+        PauseWhen::Never,
+        PauseWhen::LeaderElected,
+        PauseWhen::Answered,
+        PauseWhen::Crashed,
+        PauseWhen::Dropped,
+    ];
+    let whens = whens.map(|when| {
+        let label = time.pause_whens(when).to_string();
+        item(label, when == props.playback.pause_when, Msg::PauseWhen(when))
+    });
+    let breakpoints = props.breakpoints.iter().enumerate().map(|(at, clause)| {
+        let off = Msg::Run(Command::WhatIf(WhatIf::BreakpointOff(Some(at))));
+        Item { hint: clause.clone(), ..item(time.breakpoint(at + 1), true, off) }
+    });
+    let groups = vec![
+        Group { title: Some(time.speed), items: speeds.collect() },
+        Group {
+            title: Some(time.pause_when),
+            items: whens.into_iter().chain(breakpoints).collect(),
+        },
+    ];
+    html! {
+        <div class="speeds">
+            <Menu label={name(&props.playback.actual())} icon={icon::clock()} right={true} {groups} />
+        </div>
+    }
+}
+
+/// Describes an event in a sentence.
+pub fn news_text(words: Words, news: &News) -> String {
+    let text = &words.news;
+    match news {
+        News::Elected { member, term } => text.elected(*member, *term),
+        News::SteppedDown { member } => text.stepped_down(*member),
+        News::Crashed { member } => text.crashed(*member),
+        News::Dropped { member, index } => text.dropped(*member, *index),
+        News::Stale { member, revision, newest } => text.stale(*member, *revision, *newest),
+        News::Restarted { member } => text.restarted(*member),
+        News::Cluster { members } => text.cluster(*members),
+        News::Violated(property) => text.violated(words.page.property(*property).0),
+        News::Full { moments } => text.full(*moments),
+        News::Broke(command) | News::Did(command) => command.clone(),
+    }
+}

@@ -1,0 +1,171 @@
+//! The frame around a panel, with its name and its member, and controls that several panels have.
+
+use super::{Panel, Tab};
+use crate::{
+    present::{
+        cluster::frame::Role,
+        tools::inspect::{Header, Options},
+    },
+    state::{
+        lab::scrollback::FIRST,
+        look::level::{Level, Tool},
+        msg::Msg,
+    },
+    text::Words,
+    ui::{
+        pager::{PagerButton, pager},
+        send,
+    },
+    views::cluster::member::term_class,
+};
+use engine::lab::script::{Clause, Command, WhatIf};
+use yew::prelude::*;
+
+/// The inspector's properties.
+#[derive(Properties, PartialEq)]
+pub struct InspectorProps {
+    /// The page's language.
+    pub words: Words,
+    /// The member that the panel is about, if it's named above the panel.
+    #[prop_or_default]
+    pub header: Option<Header>,
+    /// The tab that `panel` belongs to.
+    pub tab: Tab,
+    pub panel: Option<Panel>,
+    /// What the visitor has chosen within the panels.
+    pub options: Options,
+    /// The panel's answer, unless that is the page's headline.
+    #[prop_or_default]
+    pub first_line: Option<String>,
+    /// Changes the options.
+    pub go: Callback<Options>,
+    pub on: Callback<Msg>,
+}
+
+/// A panel in its frame.
+#[component]
+pub fn Inspector(props: &InspectorProps) -> Html {
+    let InspectorProps { words, header, tab, panel, first_line, on, .. } = props;
+    let name = words.inspect.tab(*tab);
+    let halves = Tool::MENU.into_iter().find(|all| all.iter().any(|tool| tool.tab() == *tab));
+    let half = |tool: &Tool| {
+        html! {
+            <button data-tool={tool.name()} aria-pressed={(tool.tab() == *tab).to_string()}
+                onclick={send(on, Msg::Show(Level::Tool(*tool)))}>{ words.inspect.tab(tool.tab()) }</button>
+        }
+    };
+    let title = halves.filter(|all| all.len() > 1).map(|all| all.iter().map(half).collect());
+    html! {
+        <section class={classes!("inspector", halves.map(|_| "tool"), header.as_ref().map(|it| term_class(it.term)))}>
+            <header key="head" class="member-head">
+                <h2>{ title.unwrap_or(Html::from(name)) }</h2>
+                { header.as_ref().map(|header| member(*words, header)) }
+            </header>
+            // with a key, each panel gets an element of its own, which isn't scrolled yet
+            <div key={name} class="panel-body" role="region" aria-label={name} tabindex="0">
+                if let Some(line) = first_line { <p class="first-line">{ line }</p> }
+                { panel.as_ref().map(|panel| panel.draw(props)) }
+            </div>
+        </section>
+    }
+}
+
+/// The member's name, role and term.
+fn member(words: Words, Header { id, member, role, term }: &Header) -> Html {
+    let name = words.stage.role(*role);
+    let state =
+        if *role == Role::Crashed { name.into() } else { words.inspect.in_term(name, *term) };
+    html! {
+        <>
+            <b title={format!("{member:x}")} data-verbatim="title" translate="no">{ id.to_string() }</b>
+            <span class={classes!("role", (*role == Role::Crashed).then_some("down"))}>{ state }</span>
+        </>
+    }
+}
+
+/// Capitalizes the beginning of a sentence, unless it's a member's name such as n3.
+pub(super) fn begun(sentence: &str) -> String {
+    let mut signs = sentence.chars();
+    match (signs.next(), signs.next()) {
+        (Some(_), Some(second)) if second.is_ascii_digit() => sentence.into(),
+        (Some(first), _) => {
+            format!("{}{}", first.to_ascii_uppercase(), &sentence[first.len_utf8()..])
+        }
+        (None, _) => String::new(),
+    }
+}
+
+/// A heading with the switch between picture and table.
+pub(super) fn heading(
+    words: Words,
+    title: &str,
+    options: &Options,
+    go: &Callback<Options>,
+) -> Html {
+    html! {
+        <div class="part-head">
+            <h3>{ title.to_string() }</h3>
+            { form(words, options, go) }
+        </div>
+    }
+}
+
+/// The switch between picture and table, without a heading.
+pub(super) fn form(words: Words, options: &Options, go: &Callback<Options>) -> Html {
+    let tables = options.tables;
+    let onclick = send(go, Options { tables: !tables, ..options.clone() });
+    let label = if tables { words.inspect.as_picture } else { words.inspect.as_table };
+    html! { <button class="quiet" aria-pressed={tables.to_string()} {onclick}>{ label }</button> }
+}
+
+/// A list of names that aren't translated. `on` gets the index of the chosen one.
+pub(super) fn select(
+    id: &'static str,
+    label: &'static str,
+    names: &[String],
+    chosen: &str,
+    on: Callback<usize>,
+) -> Html {
+    let onchange = on.reform(|event: Event| {
+        event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index().max(0) as usize
+    });
+    let names = names
+        .iter()
+        .map(|name| html! { <option translate="no" selected={name == chosen}>{ name }</option> });
+    html! { <select {id} aria-label={label} {onchange}>{ for names }</select> }
+}
+
+/// A command that is typed into the terminal on a click.
+pub(super) fn command_button(line: &str, on: &Callback<Msg>) -> Html {
+    let onclick = send(on, Msg::Type(FIRST, line.to_string()));
+    html! { <button {onclick}><code translate="no">{ line.to_string() }</code></button> }
+}
+
+/// A button that sets a breakpoint. Without a clause, it's disabled.
+pub(super) fn breakpoint_button(
+    label: &'static str,
+    clause: Option<Clause>,
+    on: &Callback<Msg>,
+) -> Html {
+    let command = clause.map(|clause| Command::WhatIf(WhatIf::Breakpoint(Some(clause))));
+    html! {
+        <button class="quiet stop-at" disabled={command.is_none()} title={command.as_ref().map(ToString::to_string)} data-verbatim="title"
+            onclick={command.map(|command| send(on, Msg::Run(command)))}>{ label }</button>
+    }
+}
+
+/// Buttons that move a window. A button without a target is disabled.
+pub(super) fn window(
+    words: Words,
+    label: String,
+    older: Option<Options>,
+    newer: Option<Options>,
+    go: &Callback<Options>,
+) -> Html {
+    let step = |name: &'static str, target: Option<Options>| PagerButton {
+        name,
+        on: target.map(|target| send(go, target)),
+    };
+    let (older, newer) = (step(words.inspect.older, older), step(words.inspect.newer, newer));
+    pager(label, older, newer)
+}

@@ -1,0 +1,303 @@
+//! The panels: the tools, and why things happened.
+//!
+//! This file lists the panels. Each panel has a file of its own, with its answer in one line and its picture. A panel is drawn from
+//! a value and reports only where the visitor wants to go. The values of larger panels are in `present`.
+
+mod alerts;
+mod ask;
+mod clients;
+pub(crate) mod content;
+mod curve;
+mod history;
+mod inspector;
+pub(crate) mod journal;
+mod metrics;
+mod metrics_chart;
+mod odds;
+mod programs;
+mod users;
+pub mod versions;
+mod why;
+
+pub(crate) use ask::answer;
+pub use inspector::{Inspector, InspectorProps};
+use inspector::{breakpoint_button, command_button, form, heading, window};
+pub(crate) use why::card;
+
+use crate::{
+    present::{
+        cluster::frame::{Frame, MemberView},
+        seldom,
+        tools::{
+            alerts::AlertsView,
+            clients::ClientsView,
+            history::HistoryView,
+            inspect::{Options, Read},
+            journal::JournalView,
+            metrics::MetricsView,
+            odds::OddsView,
+            programs::ProgramsView,
+            users::UsersView,
+            versions::VersionsView,
+            why::{WhyView, around, explained},
+        },
+    },
+    state::{look::level::Tool, msg::Msg},
+    text::Words,
+    views::timeline::Mark,
+};
+use engine::{
+    base::{MachineId, NOWHERE},
+    lab::script::study::Study,
+    sim::{Machine, MomentId, timeline::Timeline},
+};
+use std::{cell::RefCell, rc::Rc};
+use yew::prelude::*;
+
+/// The panels. [`crate::state::look::level`] says where each one is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tab {
+    Why,
+    Journal,
+    Clients,
+    Metrics,
+    Alerts,
+    Users,
+    Versions,
+    Odds,
+    Programs,
+    History,
+}
+
+/// What the chosen tab shows.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Panel {
+    Journal(Rc<JournalView>),
+    Why(Rc<WhyView>),
+    Clients(Rc<ClientsView>),
+    Metrics(Rc<MetricsView>),
+    Alerts(Rc<AlertsView>),
+    Users(Rc<UsersView>),
+    Versions(Rc<VersionsView>),
+    Odds(Rc<OddsView>),
+    Programs(Rc<ProgramsView>),
+    History(Rc<HistoryView>),
+    /// The process is down. This tab would show its memory, which is gone.
+    Down,
+}
+
+/// What Why and Odds are about.
+#[derive(Clone, Copy, Default)]
+pub struct Subject<'a> {
+    /// For Why: the last event on the timeline.
+    pub event: Option<MomentId>,
+    /// For Odds.
+    pub study: Option<&'a Study>,
+}
+
+impl Panel {
+    /// Returns what a tab shows of a member at the playhead, or None if there's no such member.
+    pub fn new(
+        timeline: &Timeline,
+        member: MachineId,
+        tab: Tab,
+        options: &Options,
+        subject: Subject,
+        read: &mut Read,
+    ) -> Option<Panel> {
+        let world = timeline.world();
+        let machine = world.machine(member)?;
+        let server = machine.server.as_ref();
+        Some(match tab {
+            Tab::Journal => seldom(|| {
+                let (options, index) = (&options.journal, &mut read.journal);
+                Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
+            }),
+            Tab::Clients => seldom(|| Panel::Clients(Rc::new(ClientsView::new(timeline)))),
+            Tab::Metrics => seldom(|| {
+                Panel::Metrics(Rc::new(MetricsView::new(timeline, member, options.stretch)))
+            }),
+            Tab::Alerts => {
+                seldom(|| Panel::Alerts(Rc::new(AlertsView::new(timeline, read.monitor(timeline)))))
+            }
+            Tab::Users => server.map_or(Panel::Down, |server| {
+                seldom(|| Panel::Users(Rc::new(UsersView::new(server, options))))
+            }),
+            Tab::Versions => seldom(|| Panel::Versions(read.versions.view(timeline))),
+            Tab::Odds => seldom(|| Panel::Odds(Rc::new(OddsView::new(timeline, subject.study)))),
+            Tab::Programs => seldom(|| Panel::Programs(Rc::new(ProgramsView::new(world, options)))),
+            Tab::History => {
+                seldom(|| Panel::History(read.history.view(timeline, &options.history_key)))
+            }
+            Tab::Why => seldom(|| {
+                let member = if options.everybody { NOWHERE } else { member };
+                let mut view = WhyView::new(timeline, explained(timeline, subject.event), member);
+                (view.before, view.after) = around(timeline, timeline.cursor(), member);
+                view.ask(timeline, options.ask.as_ref());
+                Panel::Why(Rc::new(view))
+            }),
+        })
+    }
+
+    /// Draws the panel.
+    fn draw(&self, props: &InspectorProps) -> Html {
+        let words = props.words;
+        match self {
+            Panel::Why(view) => draw::<why::WhyPanel, _>(view, props),
+            Panel::Journal(view) => draw::<journal::JournalPanel, _>(view, props),
+            Panel::Clients(view) => draw::<clients::ClientsPanel, _>(view, props),
+            Panel::Metrics(view) => draw::<metrics::MetricsPanel, _>(view, props),
+            Panel::Alerts(view) => draw::<alerts::AlertsPanel, _>(view, props),
+            Panel::Users(view) => draw::<users::UsersPanel, _>(view, props),
+            Panel::Versions(view) => draw::<versions::VersionsPanel, _>(view, props),
+            Panel::Odds(view) => draw::<odds::OddsPanel, _>(view, props),
+            Panel::Programs(view) => draw::<programs::ProgramsPanel, _>(view, props),
+            Panel::History(view) => draw::<history::HistoryPanel, _>(view, props),
+            Panel::Down => html! { <p class="empty">{ words.inspect.down }</p> },
+        }
+    }
+}
+
+/// What a panel is drawn from, and where the visitor can go from it.
+#[derive(Clone, Properties, PartialEq)]
+pub struct PanelProps<V: PartialEq> {
+    pub words: Words,
+    pub view: Rc<V>,
+    pub options: Options,
+    /// Changes what the visitor has chosen in the panels.
+    pub go: Callback<Options>,
+    pub on: Callback<Msg>,
+}
+
+fn draw<C, V>(view: &Rc<V>, props: &InspectorProps) -> Html
+where
+    C: BaseComponent<Properties = PanelProps<V>>,
+    V: PartialEq + 'static,
+{
+    let props = PanelProps {
+        words: props.words,
+        view: view.clone(),
+        options: props.options.clone(),
+        go: props.go.clone(),
+        on: props.on.clone(),
+    };
+    html! { <C ..props /> }
+}
+
+/// A panel in one line.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Answer {
+    pub text: String,
+    /// True if it needs a look.
+    pub is_urgent: bool,
+    /// The moment that it's about, if it's about one.
+    pub moment: Option<MomentId>,
+}
+
+impl Answer {
+    /// The answer as a sentence.
+    pub fn sentence(&self) -> String {
+        inspector::begun(&self.text)
+    }
+
+    fn calm(text: impl Into<String>) -> Answer {
+        Answer { text: text.into(), is_urgent: false, moment: None }
+    }
+
+    fn urgent(text: impl Into<String>) -> Answer {
+        Answer { is_urgent: true, ..Answer::calm(text) }
+    }
+}
+
+/// The selected member and its surroundings, in which panels find their answers.
+pub struct Seen<'a> {
+    pub words: Words,
+    pub timeline: &'a Timeline,
+    pub frame: &'a Frame,
+    /// The marks on the timeline.
+    pub marks: &'a [Mark],
+    /// What was read from the recording for earlier pictures.
+    pub read: &'a RefCell<Read>,
+    pub member: &'a MemberView,
+    pub machine: &'a Machine,
+    pub study: Option<&'a Study>,
+}
+
+impl Seen<'_> {
+    /// Returns false for Users and Versions while they have nothing to show.
+    pub fn uses(&self, tool: Tool) -> bool {
+        (tool != Tool::Users || users::is_used(self))
+            && (tool != Tool::Versions || versions::is_used(self))
+    }
+
+    /// Returns a panel's answer, or `None` if it has none now. The Tools menu shows many answers at once, so each must be cheap to
+    /// find.
+    pub fn answer(&self, tab: Tab) -> Option<Answer> {
+        Some(match tab {
+            Tab::Why => why::answer(self),
+            Tab::Journal => journal::answer(self),
+            Tab::Clients => clients::answer(self),
+            Tab::Metrics => metrics::answer(self),
+            Tab::Alerts => alerts::answer(self),
+            Tab::Users => users::answer(self),
+            Tab::Versions => versions::answer(self),
+            Tab::Odds => odds::answer(self),
+            Tab::Programs => programs::answer(self),
+            Tab::History => history::answer(self),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::lab::Lab;
+    use engine::sim::Scenario;
+
+    /// Returns a panel's answer for the leader, after these commands.
+    fn after(lines: &str, tab: Tab) -> Answer {
+        let scenario = Scenario { members: 5, seed: 7, ..Scenario::default() };
+        let mut lab = Lab::new(Words::EN, scenario);
+        let _ = lab.run_to_end("run until leader; run 1s");
+        let _ = lab.run_to_end(lines);
+        let (frame, marks, timeline) = (lab.frame(), lab.marks(), lab.timeline());
+        let member = frame.leader().expect("there is a leader");
+        let machine = timeline.world().machine(member.id).expect("it's a member");
+        let read = &RefCell::default();
+        let context = Seen {
+            words: Words::EN,
+            timeline,
+            frame: &frame,
+            marks: &marks,
+            read,
+            member,
+            machine,
+            study: None,
+        };
+        context.answer(tab).expect("the panel has an answer")
+    }
+
+    #[test]
+    fn each_panel_has_an_answer() {
+        for (lines, tab, text) in [
+            ("put a 1", Tab::Clients, "no client is waiting for an answer"),
+            ("put a 1", Tab::Alerts, "no alert has fired"),
+            ("crash n1; run 5s", Tab::Alerts, "an alert may fire soon: n1 is down"),
+            ("crash n1; run 12s", Tab::Alerts, "an alert is firing: n1 is down"),
+            (
+                "crash n1; run 12s; restart n1; run 5s",
+                Tab::Alerts,
+                "quiet now, but earlier: n1 is down",
+            ),
+            ("run 1s", Tab::Users, "authentication is off, so any client may do anything"),
+            (
+                "user add root:a; auth enable; run 1s",
+                Tab::Users,
+                "authentication is on, so only users with a role can use keys",
+            ),
+        ] {
+            assert_eq!(after(lines, tab).text, text);
+        }
+        assert!(after("put a 1", Tab::Why).moment.is_some());
+    }
+}

@@ -1,0 +1,104 @@
+//! The Programs panel: two versions of a program in Go with their running lines, and what each believes beside what etcd holds.
+
+use super::{Answer, PanelProps, Seen};
+use crate::{
+    browser::loaded,
+    present::tools::{
+        inspect::{Choice, Options},
+        programs::{CodeLine, ProgramsView, code},
+    },
+    state::{lab::scrollback::FIRST, msg::Msg},
+    text::Words,
+    ui::send,
+};
+use engine::{
+    etcd::etcdctl::example::{Example, Recipe, Side},
+    lab::insight::programs,
+};
+use yew::prelude::*;
+
+pub(super) fn answer(context: &Seen) -> Answer {
+    let (text, all) = (&context.words.programs, programs::all(context.timeline.world()));
+    match all.iter().find(|it| it.fails) {
+        Some(it) => Answer::urgent(text.mistaken(it.client, &letter(it.example))),
+        None => Answer::calm(if all.is_empty() { text.none } else { text.agree }),
+    }
+}
+
+#[component]
+pub(super) fn ProgramsPanel(props: &PanelProps<ProgramsView>) -> Html {
+    let PanelProps { words, view, options, go, on } = props;
+    let (text, files) = (&words.programs, use_state(String::new));
+    let setter = files.setter();
+    use_effect_with((), |()| {
+        wasm_bindgen_futures::spawn_local(async move {
+            setter.set(loaded::text("programs", "txt").await.unwrap_or_default());
+        });
+    });
+    let mut buttons = Vec::new();
+    let mut button = |class: &'static str, label: &'static str, is_on: Option<bool>, onclick| {
+        buttons.push(html! { <button {class} aria-pressed={is_on.map(|it| it.to_string())} {onclick}>{ label }</button> });
+    };
+    for recipe in Recipe::ALL {
+        let choice = Choice { at: Some(recipe as i64), ..Choice::default() };
+        let onclick = send(go, Options { choice, ..options.clone() });
+        button("quiet free", text.name(recipe), Some(recipe == view.recipe), onclick);
+    }
+    for (label, line) in [text.set_up, text.fault(view.recipe)].into_iter().zip(&view.commands) {
+        button("free", label, None, send(on, Msg::Type(FIRST, line.clone())));
+    }
+    let whole = send(go, Options { tables: !options.tables, ..options.clone() });
+    button("quiet all-lines", text.all_lines, Some(options.tables), whole);
+    let sides = [Side::A, Side::B].map(|side| version(*words, view, side, &files));
+    html! {
+        <div class={classes!("programs", options.tables.then_some("whole"))}>
+            { sides.to_vec() }
+            { beliefs(*words, view, Side::Caller) }
+            <p class="ways">{ buttons }</p>
+        </div>
+    }
+}
+
+/// One version: its name, its code, and its running copies.
+fn version(words: Words, view: &ProgramsView, side: Side, files: &str) -> Html {
+    let example = Example { recipe: view.recipe, side };
+    let (wrong, right) = words.programs.verdict(view.recipe);
+    let lines = code(files, example, &view.running).into_iter().map(|line| {
+        let CodeLine { text, differs, is_main, clients } = line;
+        let class = classes!(
+            differs.then_some("differs"),
+            is_main.then_some("main"),
+            (!clients.is_empty()).then_some("here")
+        );
+        html! { <li {class}><code>{ text }</code><small>{ clients }</small></li> }
+    });
+    html! {
+        <section>
+            <h3>
+                { words.programs.program(&letter(example)) }
+                <small class="judged">{ if example.is_wrong() { wrong } else { right } }</small>
+            </h3>
+            <ol translate="no">{ lines.collect::<Html>() }</ol>
+            { beliefs(words, view, side) }
+        </section>
+    }
+}
+
+fn beliefs(words: Words, view: &ProgramsView, side: Side) -> Html {
+    let text = &words.programs;
+    let rows = view.running.iter().filter(|it| it.example.side == side).map(|it| {
+        let who = if side == Side::Caller { text.caller(it.client) } else { text.believes(it.client) };
+        html! {
+            <li class={it.fails.then_some("fails")}>
+                <p><small>{ who }<em>{ words.engine(&it.note) }</em></small>{ words.engine(&it.believes) }</p>
+                <b>{ if it.fails { "≠" } else { "" } }</b>
+                <p><small>{ text.holds }</small>{ words.engine(&it.holds) }</p>
+            </li>
+        }
+    });
+    html! { <ul class="beliefs">{ rows.collect::<Html>() }</ul> }
+}
+
+fn letter(example: Example) -> String {
+    example.side_name().to_ascii_uppercase()
+}

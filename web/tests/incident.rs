@@ -9,8 +9,9 @@ use engine::{
 use std::rc::Rc;
 use web::{
     explain::rule::Rule,
+    state::files::IncidentLook,
     text::Words,
-    views::files::{IncidentLook, Opened, found},
+    views::files::{Opened, found},
 };
 use yew::prelude::*;
 

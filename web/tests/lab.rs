@@ -6,14 +6,11 @@ use engine::{
     sim::Scenario,
 };
 use web::{
-    state::{
-        lab::{
-            Lab,
-            news::News,
-            playback::SPEEDS,
-            scrollback::{FIRST, LineKind},
-        },
-        msg::PauseWhen,
+    state::lab::{
+        Lab,
+        news::News,
+        playback::{PauseWhen, SPEEDS},
+        scrollback::{FIRST, LineKind},
     },
     text::Words,
 };

@@ -13,9 +13,8 @@ use web::{
     present::{
         cluster::path::path,
         lanes::{Asks, End, LINES_MAX, LanesView, Line},
-        tools::inspect::Options,
     },
-    state::look::window::Window,
+    state::look::{options::Options, window::Window},
     text::Words,
     views::lanes::{
         Lanes, LanesProps, Scene,

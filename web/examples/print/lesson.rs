@@ -17,17 +17,12 @@ use web::{
         closeup::wal_index::WalIndex,
         cluster,
         lanes::{Asks, LanesView},
-        tools::inspect::Choice,
     },
-    state::look::{level::Level, window::Window},
+    state::look::{Room, level::Level, options::Choice, window::Window},
     text::Words,
     views::{
         closeup::{self, Source, sheet::Sheet},
-        cluster::{
-            StageProps,
-            geometry::{Layout, Room},
-            picture,
-        },
+        cluster::{StageProps, geometry::Layout, picture},
         lanes::svg,
     },
 };

@@ -6,17 +6,17 @@ use crate::{
     present::{cluster::frame::Standing, tools::why::Because},
     state::{
         lab::{
-            self, Lab,
+            self, Lab, Selection,
             playback::{DEFAULT_SPEED, REAL_TIME},
             scrollback::LineKind,
         },
         look::{
-            Look,
+            Dialog, Look,
             level::Level,
             notice::{Notice, Noticed, Source},
-            panes::Width,
+            panes::{Pane, Width},
         },
-        msg::{Dialog, Msg, Pane, Selection},
+        msg::Msg,
     },
     views::{
         files::{self, is_lesson},

@@ -8,28 +8,13 @@ use crate::{
         address,
         lab::Lab,
         look::notice::{Notice, Noticed},
-        msg::Msg,
+        msg::{LiveMsg, Msg},
     },
     views::{lesson, member::following},
 };
 use engine::lab::script::share;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
-
-/// What happens between the page and a live cluster.
-#[derive(Clone, PartialEq, Debug)]
-pub enum LiveMsg {
-    /// Show the live cluster's present, also in place of another run.
-    Join,
-    /// Keep its recording as an ordinary run.
-    Leave,
-    /// It's time to ask for more.
-    Ask,
-    /// The answer about the actions after so many, or `None` if none came. Without a number, it's for [`LiveMsg::Join`].
-    Fed(Option<usize>, Option<String>),
-    /// The answer to the command with this number.
-    Ran(u32, Result<(), String>),
-}
 
 /// The live cluster.
 #[derive(Default)]

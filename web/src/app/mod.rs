@@ -22,14 +22,14 @@ use crate::{
     },
     state::{
         address,
-        lab::{self, Lab, runs::Kept},
+        lab::{self, Lab, Selection, runs::Kept},
         look::{
-            Look,
+            Dialog, Look,
             level::{Level, Tool},
             notice::{Notice, Source},
             panes::{Panes, Width},
         },
-        msg::{Dialog, Msg, Selection, Then},
+        msg::{Msg, Then},
     },
     text::Words,
     views::{
@@ -191,9 +191,9 @@ impl Component for App {
         if let Msg::Worker(msg) = msg {
             return self.workers.handle(msg, &mut self.lab.borrow_mut(), &self.on);
         }
-        if matches!(msg, Msg::Live(live::LiveMsg::Ask)) {
+        if matches!(msg, Msg::Live(crate::state::msg::LiveMsg::Ask)) {
             let lab = self.lab.clone();
-            self.change_live(live::LiveMsg::Ask, &mut lab.borrow_mut());
+            self.change_live(crate::state::msg::LiveMsg::Ask, &mut lab.borrow_mut());
             return false;
         }
         let (then, studies) = (msg.then(), self.lab.borrow().studies);

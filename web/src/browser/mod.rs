@@ -14,19 +14,21 @@ pub mod workers;
 
 use crate::{
     browser::files::Given,
-    present::tools::journal::{JournalOptions, whole},
+    present::tools::journal::whole,
     state::{
-        lab::{Lab, link},
+        files::FilesMsg,
+        lab::{Lab, Selection, link},
         look::{
+            Dialog, Room, Theme,
             level::Level,
             notice::{Notice, Noticed},
+            options::JournalOptions,
+            panes::Pane,
         },
-        msg::{Dialog, FilesMsg, Keep, Msg, Pane, Selection, Theme},
+        msg::{Keep, Msg},
     },
     text::Words,
-    views::{
-        cluster::geometry::Room, files::only_text, lesson::LessonMsg, member::following::StoryMsg,
-    },
+    views::{files::only_text, lesson::LessonMsg, member::following::StoryMsg},
 };
 use engine::{
     etcd::etcdctl::parse::value::node,
@@ -176,7 +178,7 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
         } else if (!is_field || whole.trim().contains(['\n', '\r']))
             && engine::lab::incident::is_log(whole.as_bytes())
         {
-            on.emit(crate::views::files::pasted(&whole));
+            on.emit(crate::state::msg::pasted(&whole));
         } else {
             return;
         }

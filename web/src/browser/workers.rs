@@ -3,7 +3,10 @@
 
 use crate::{
     browser::dom,
-    state::{lab::Lab, msg::Msg},
+    state::{
+        lab::Lab,
+        msg::{Msg, WorkerMsg},
+    },
 };
 use engine::lab::script::study::{self, Batch};
 use gloo_events::EventListener;
@@ -12,16 +15,6 @@ use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, DedicatedWorkerGlobalScope, Event, MessageEvent, Url, Worker};
 use yew::Callback;
-
-/// What happens to the workers.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum WorkerMsg {
-    /// The worker with this index has started, or has answered its batch.
-    Answered(usize, String),
-    Failed,
-    /// Without workers: it's time for the next batch.
-    Turn,
-}
 
 /// The page's workers. They start with the first study, and stay for the next one.
 #[derive(Default)]

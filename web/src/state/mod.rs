@@ -1,6 +1,7 @@
 //! The page's state and its messages.
 
 pub mod address;
+pub mod files;
 pub mod ideas;
 pub mod lab;
 pub mod look;

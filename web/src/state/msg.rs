@@ -2,26 +2,23 @@
 //! a change.
 
 use crate::{
-    app::live::LiveMsg,
-    browser::{files::Progress, workers::WorkerMsg},
-    present::{cluster::headline::Headline, tools::inspect::Options},
+    present::cluster::headline::Headline,
     state::{
-        lab::scrollback::{Block, Found, TerminalId},
-        look::{
-            level::Level,
-            notice::{Notice, Refusal},
+        files::FilesMsg,
+        lab::{
+            Selection,
+            playback::PauseWhen,
+            scrollback::{Block, Found, TerminalId},
         },
+        look::{Dialog, Room, Theme, level::Level, notice::Notice, options::Options, panes::Pane},
     },
     text::Words,
-    views::{
-        cluster::geometry::Room, files::IncidentLook, lanes::LanesMsg, lesson::LessonMsg,
-        member::following::StoryMsg, tour::TourMsg,
-    },
+    views::{lanes::LanesMsg, lesson::LessonMsg, member::following::StoryMsg, tour::TourMsg},
 };
 use engine::{
     base::{MachineId, Time},
     lab::{insight::rehearsal::Setup, script::Command},
-    sim::{ClientId, MomentId, PacketId, Peer},
+    sim::{ClientId, MomentId},
 };
 
 /// One thing that happened to the page.
@@ -156,36 +153,6 @@ pub enum Msg {
     Restore(ClientId, String),
 }
 
-/// What happens in the dialog that opens files.
-#[derive(Clone, PartialEq, Debug)]
-pub enum FilesMsg {
-    /// Large files are being read.
-    Reading(Progress),
-    /// The visitor stopped waiting for the files.
-    Stop,
-    /// The visitor's own files, each with its path.
-    Chosen(Vec<(String, Vec<u8>)>),
-    Refused(Refusal),
-    /// Open the sample files.
-    Sample,
-    /// Open files from the page's own cluster.
-    Look(FileHome),
-    /// Save these files. The files of a disk become an archive.
-    Take(FileHome),
-    SaveReport,
-    /// Look at other lines of the opened logs.
-    Logs(IncidentLook),
-}
-
-/// Where files of the page's own cluster are.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum FileHome {
-    /// On a member's disk.
-    Disk(MachineId),
-    /// Next to a client that saved a file under this name.
-    Client(ClientId, String),
-}
-
 /// What the page does after it has handled a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Then {
@@ -227,17 +194,6 @@ impl Msg {
     }
 }
 
-/// What is selected on the stage.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Selection {
-    #[default]
-    Nothing,
-    Member(MachineId),
-    Packet(PacketId),
-    Link(Peer, Peer),
-    Client(ClientId),
-}
-
 /// What to do with the lines that a panel shows for this member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Keep {
@@ -249,51 +205,32 @@ pub enum Keep {
     CopyWal(MachineId),
 }
 
-/// The panes that can be opened next to the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Pane {
-    Terminal,
-    Lanes,
+/// Returns the message that opens a text as a log.
+pub fn pasted(text: &str) -> Msg {
+    Msg::Files(FilesMsg::Chosen(vec![("etcd".into(), text.into())]))
 }
 
-/// Light or dark.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Theme {
-    #[default]
-    System,
-    Light,
-    Dark,
-}
-
-/// When playback pauses by itself. A violated invariant always pauses it.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum PauseWhen {
-    #[default]
-    Never,
-    LeaderElected,
-    Answered,
-    Crashed,
-    /// A member drops entries because the leader has others in their place.
-    Dropped,
-}
-
-/// The dialogs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Dialog {
-    Help,
-    /// What every symbol means.
-    Signs,
-    Lessons,
-    /// Finds the answer to a question or an error.
+/// What happens between the page and a live cluster.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LiveMsg {
+    /// Show the live cluster's present, also in place of another run.
+    Join,
+    /// Keep its recording as an ordinary run.
+    Leave,
+    /// It's time to ask for more.
     Ask,
-    /// All earlier runs.
-    Runs,
-    /// The current address as a QR code.
-    Qr,
-    Checks,
-    Rules,
-    /// What a disk can do to a member.
-    Disks,
-    /// Opens an etcd's files and shows what is in them.
-    Files,
+    /// The answer about the actions after so many, or `None` if none came. Without a number, it's for [`LiveMsg::Join`].
+    Fed(Option<usize>, Option<String>),
+    /// The answer to the command with this number.
+    Ran(u32, Result<(), String>),
+}
+
+/// What happens to the workers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum WorkerMsg {
+    /// The worker with this index has started, or has answered its batch.
+    Answered(usize, String),
+    Failed,
+    /// Without workers: it's time for the next batch.
+    Turn,
 }

@@ -1,6 +1,6 @@
 //! Icons as paths, so that they look the same on every system. They're decoration: each button also has a name.
 
-use crate::{present::cluster::frame::Role, state::msg::Pane, views::cluster::member::CROWN};
+use crate::{present::cluster::frame::Role, state::look::panes::Pane};
 use yew::prelude::*;
 
 fn icon(d: &'static str, filled: bool) -> Html {
@@ -116,3 +116,6 @@ pub fn logo() -> Html {
         </svg>
     }
 }
+
+/// A crown, 18 wide and 11 high, around the origin.
+pub const CROWN: &str = "M-9 4.5 L-9 -4 L-4.4 -0.6 L0 -6.5 L4.4 -0.6 L9 -4 L9 4.5 Z";

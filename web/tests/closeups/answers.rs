@@ -11,7 +11,7 @@ use engine::{
     lab::{insight::member_log::MemberLog, script::commands::dump::dump},
     sim::{Machine, Scenario, timeline::Timeline},
 };
-use web::{present::tools::inspect::Choice, state::look::level::Part};
+use web::state::look::{level::Part, options::Choice};
 
 /// Returns the numbers in a sentence, and the sentence with `#` in their places.
 fn numbers(sentence: &str) -> (String, Vec<u64>) {

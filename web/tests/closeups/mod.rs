@@ -14,15 +14,15 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use web::{
-    present::{
-        closeup::{
-            pages::{CrashState, Database, MetaState},
-            wal::{FieldValue, RecordKind, Segment, SegmentView},
-            wal_index::WalIndex,
-        },
-        tools::inspect::Choice,
+    present::closeup::{
+        pages::{CrashState, Database, MetaState},
+        wal::{FieldValue, RecordKind, Segment, SegmentView},
+        wal_index::WalIndex,
     },
-    state::{lab::Lab, look::level::Part},
+    state::{
+        lab::Lab,
+        look::{level::Part, options::Choice},
+    },
     text::Words,
     views::{
         closeup::{

@@ -27,13 +27,16 @@ use web::{
             frame,
             headline::{Headline, headline},
         },
-        tools::inspect::{Options, Read},
+        tools::inspect::Read,
     },
-    state::lab::Lab,
+    state::{
+        lab::Lab,
+        look::{level::Tab, options::Options},
+    },
     text::Words,
     views::{
         cluster::member::spoken,
-        tools::{Panel, Seen, Tab},
+        tools::{Panel, Seen},
     },
 };
 

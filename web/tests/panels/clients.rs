@@ -9,12 +9,17 @@ use std::rc::Rc;
 use web::{
     present::tools::{
         clients::{ClientsView, Hinder, Work},
-        inspect::Options,
-        metrics::{Measure, MetricsView, Stretch},
+        metrics::{Measure, MetricsView},
     },
-    state::lab::{Lab, scrollback::FIRST},
+    state::{
+        lab::{Lab, scrollback::FIRST},
+        look::{
+            level::Tab,
+            options::{Options, Stretch},
+        },
+    },
     text::Words,
-    views::tools::{Panel, Tab},
+    views::tools::Panel,
 };
 
 #[test]

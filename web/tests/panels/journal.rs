@@ -10,11 +10,12 @@ use engine::{
     sim::{Moment, Scenario, timeline::Timeline},
 };
 use web::{
-    present::tools::{
-        inspect::{Options, Read},
-        journal::{JournalOptions, whole},
+    present::tools::{inspect::Read, journal::whole},
+    state::look::{
+        level::Tab,
+        options::{JournalOptions, Options},
     },
-    views::tools::{Panel, Tab},
+    views::tools::Panel,
 };
 
 /// Runs a cluster whose leader needs 1.1 s for a disk write while a client reads.

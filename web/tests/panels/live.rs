@@ -9,9 +9,10 @@ use engine::{
 use std::rc::Rc;
 use web::{
     explain,
-    present::tools::{inspect::Options, why::WhyView},
+    present::tools::why::WhyView,
+    state::look::{level::Tab, options::Options},
     text::Words,
-    views::tools::{Panel, Tab},
+    views::tools::Panel,
 };
 
 const WORDS: Words = Words::EN;

@@ -31,18 +31,21 @@ use web::{
     present::{
         cluster::frame::Role,
         tools::{
-            inspect::{Header, Options},
+            inspect::Header,
             why::{Cause, Happened, WhyView},
         },
     },
-    state::lab::{
-        news::News,
-        scrollback::{FIRST, LineKind, Owed, Scrollback},
+    state::{
+        lab::{
+            news::News,
+            scrollback::{FIRST, LineKind, Owed, Scrollback},
+        },
+        look::{level::Tab, options::Options},
     },
     text::Words,
     views::{
         terminal::{Terminals, TerminalsProps},
-        tools::{Panel, Tab},
+        tools::Panel,
     },
 };
 use yew::Callback;

@@ -7,8 +7,9 @@ use engine::{
 };
 use std::rc::Rc;
 use web::{
-    present::tools::{inspect::Options, users::UsersView},
-    views::tools::{Panel, Tab},
+    present::tools::users::UsersView,
+    state::look::{level::Tab, options::Options},
+    views::tools::Panel,
 };
 
 fn panel(timeline: &mut Timeline, member: MachineId) -> (UsersView, String) {

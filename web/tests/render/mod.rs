@@ -6,12 +6,10 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use web::{
-    present::{
-        cluster::frame::Role,
-        tools::inspect::{Header, Options},
-    },
+    present::{cluster::frame::Role, tools::inspect::Header},
+    state::look::{level::Tab, options::Options},
     text::Words,
-    views::tools::{Inspector, InspectorProps, Panel, Tab},
+    views::tools::{Inspector, InspectorProps, Panel},
 };
 use yew::{Callback, LocalServerRenderer};
 

@@ -9,12 +9,11 @@ mod zip;
 
 use crate::{
     browser::{dom, files::archive::Named},
-    state::look::notice::Refusal,
+    state::{files::Progress, look::notice::Refusal},
 };
 pub use dropped::read_dropped;
 use gloo_events::EventListener;
 use js_sys::{ArrayBuffer, Reflect};
-use std::{cell::Cell, rc::Rc};
 use stream::{next, reader, reason, unpacked};
 use unpack::{GZIP, unpack};
 use wasm_bindgen::JsCast;
@@ -28,22 +27,6 @@ pub enum Given {
     Refused(Refusal),
     /// All files, unpacked, each with its path.
     Read(Vec<Named>),
-}
-
-/// The progress in bytes.
-#[derive(Clone, Default, PartialEq, Debug)]
-pub struct Progress {
-    pub read: u64,
-    /// Unknown while a file is being unpacked.
-    pub size: Option<u64>,
-    stopped: Rc<Cell<bool>>,
-}
-
-impl Progress {
-    /// Stops the reading. Nothing more is reported about these files.
-    pub fn stop(&self) {
-        self.stopped.set(true);
-    }
 }
 
 /// The most bytes that are read at once. Three members with five segments each fit, but a database at etcd's default quota of 2 GB

@@ -1,7 +1,7 @@
 //! A member's database file as its close-up shows it: its pages, which of the two trees is the
 //! current one, and which changes still have to be written.
 
-use crate::present::{entry, tools::inspect::Choice};
+use crate::{present::entry, state::look::options::Choice};
 use engine::{
     base::{Index, collections::small::SmallSet, encoding::wire::Fields},
     etcd::{

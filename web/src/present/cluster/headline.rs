@@ -2,7 +2,7 @@
 //! `tests/claims/mod.rs` checks it. Where the page can't be sure, it chooses a sentence that says less.
 
 use super::frame::Frame;
-use crate::{state::lab::news::News, views::timeline::Mark};
+use crate::state::lab::{marks::Mark, news::News};
 use engine::{
     base::{Index, MachineId, NONE, Time},
     etcd::{

@@ -1,6 +1,6 @@
 //! The request that is followed. Its messages stand out on the stage and in the lanes.
 
-use crate::present::tools::inspect::Options;
+use crate::state::look::options::Options;
 use engine::{
     lab::insight::path::{Begun, Followed, Path, begun, begun_at, follow},
     sim::timeline::Timeline,

@@ -1,38 +1,15 @@
 //! The values of the Journal panel: the newest lines up to a moment, and how far back the search for them went.
 
 use super::journal_index::JournalIndex;
+use crate::state::look::options::JournalOptions;
 use engine::{
     base::{MachineId, Time},
     lab::insight::journal::{
         Level, Line, Setting,
-        form::Form,
         read::{Filter, newest},
     },
     sim::{Machine, MomentId, timeline::Timeline},
 };
-
-/// Which lines the visitor wants to see, and how.
-#[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct JournalOptions {
-    /// Show the lines of all members, not only those of the selected one.
-    pub everybody: bool,
-    pub level: Level,
-    pub text: String,
-    pub form: Form,
-    /// The last moment shown; None for the playhead's.
-    pub to: Option<MomentId>,
-}
-
-impl JournalOptions {
-    /// Returns the filter for the lines when `member` is selected.
-    pub fn filter(&self, member: MachineId) -> Filter {
-        Filter {
-            member: (!self.everybody).then_some(member),
-            level: self.level,
-            text: self.text.clone(),
-        }
-    }
-}
 
 /// The Journal panel.
 #[derive(Clone, Default, PartialEq, Debug)]

@@ -1,5 +1,6 @@
 //! A member's numbers over time, as Prometheus would draw them.
 
+use crate::state::look::options::Stretch;
 use engine::{
     base::{MachineId, Time},
     sim::timeline::{Sample, Timeline, meter::Measured},
@@ -73,27 +74,6 @@ impl Measure {
             Measure::Leases => count(gauges.leases),
             Measure::Revision => Some(gauges.revision as f64),
             Measure::Rows => count(gauges.rows),
-        }
-    }
-}
-
-/// How much of the past is drawn.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Stretch {
-    TenSeconds,
-    #[default]
-    Minute,
-    All,
-}
-
-impl Stretch {
-    pub const ALL: [Stretch; 3] = [Stretch::TenSeconds, Stretch::Minute, Stretch::All];
-
-    fn span(self) -> Option<Time> {
-        match self {
-            Stretch::TenSeconds => Some(Time::from_ms(10_000)),
-            Stretch::Minute => Some(Time::from_ms(60_000)),
-            Stretch::All => None,
         }
     }
 }

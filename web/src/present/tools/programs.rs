@@ -1,6 +1,6 @@
 //! The example programs that the Programs panel shows, and their code.
 
-use super::inspect::Options;
+use crate::state::look::options::Options;
 use engine::{
     etcd::etcdctl::example::{Example, Recipe},
     lab::insight::programs::{self, Seen},

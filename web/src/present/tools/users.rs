@@ -1,7 +1,6 @@
 //! The Users panel as values: a row for each key and each range of a permission, in the order of the keys, and a column for each user.
 
-use super::inspect::Options;
-use crate::present::entry;
+use crate::{present::entry, state::look::options::Options};
 use engine::{
     base::order,
     etcd::server::{Access, EtcdServer},

@@ -8,8 +8,7 @@ use crate::{
         rule::Rule,
     },
     present::cluster::headline::{Headline, Sent, Writes},
-    state::lab::news::News,
-    views::timeline::Mark,
+    state::lab::{marks::Mark, news::News},
 };
 use engine::{
     base::{Index, MachineId, NOWHERE, Name, Names, Time},

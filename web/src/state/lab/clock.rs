@@ -1,12 +1,10 @@
 //! How the lab deals with time: playing, pausing and going back.
 
 use super::{Lab, playback};
-use crate::state::{
-    lab::{
-        news::News,
-        scrollback::{Block, LineKind},
-    },
-    msg::PauseWhen,
+use crate::state::lab::{
+    news::News,
+    playback::PauseWhen,
+    scrollback::{Block, LineKind},
 };
 use engine::{
     base::Time,
@@ -279,7 +277,7 @@ const AHEAD_MOMENTS: MomentId = 10_000;
 #[cfg(test)]
 mod tests {
     use crate::{
-        state::{lab::Lab, msg::PauseWhen},
+        state::lab::{Lab, playback::PauseWhen},
         text::Words,
     };
     use engine::sim::{Action, Scenario};

@@ -1,6 +1,6 @@
 //! Notable moments: the ticks on the timeline, and the news that the page reports.
 
-use crate::{present::cluster::headline::Recalled, state::lab::news::News, views::timeline::Mark};
+use crate::{present::cluster::headline::Recalled, state::lab::news::News};
 use engine::{
     etcd::{
         raft::{
@@ -91,4 +91,11 @@ fn news(action: &Action) -> News {
         Meaning::Fault => News::Broke(line),
         Meaning::Other => News::Did(line),
     }
+}
+
+/// A notable moment.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Mark {
+    pub moment: MomentId,
+    pub what: News,
 }

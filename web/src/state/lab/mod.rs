@@ -34,12 +34,9 @@ use crate::{
         },
         lanes::{self, LanesView},
     },
-    state::{
-        lab::{
-            news::News,
-            scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
-        },
-        msg::Selection,
+    state::lab::{
+        news::News,
+        scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
     },
     text::Words,
 };
@@ -54,7 +51,7 @@ use engine::{
         },
     },
     sim::{
-        MomentId, Scenario,
+        ClientId, MomentId, PacketId, Peer, Scenario,
         check::{Property, Violation},
         timeline::{PromiseWatch, Timeline},
     },
@@ -502,7 +499,18 @@ impl Lab {
         self.timeline.end()
     }
 
-    pub fn marks(&self) -> Rc<Vec<crate::views::timeline::Mark>> {
+    pub fn marks(&self) -> Rc<Vec<crate::state::lab::marks::Mark>> {
         self.marks.found()
     }
+}
+
+/// What is selected on the stage.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Selection {
+    #[default]
+    Nothing,
+    Member(MachineId),
+    Packet(PacketId),
+    Link(Peer, Peer),
+    Client(ClientId),
 }

@@ -1,9 +1,6 @@
 //! Maps real time to virtual time: whether virtual time passes, and how fast.
 
-use crate::{
-    state::{lab::scrollback::Block, msg::PauseWhen},
-    views::timeline::Speed,
-};
+use crate::state::lab::scrollback::Block;
 use engine::{base::Time, sim::MomentId};
 
 /// The speeds to choose from.
@@ -130,6 +127,29 @@ impl Playback {
 
 /// After a longer gap than this, the page was probably asleep, and virtual time doesn't catch up.
 const GAP_MS: f64 = 1500.0;
+
+/// The speed of virtual time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Speed {
+    /// This many times slower than real time.
+    Slower(u32),
+    /// This many times faster; 1 is real time.
+    Times(u32),
+    /// As fast as the page can compute.
+    Max,
+}
+
+/// When playback pauses by itself. A violated invariant always pauses it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum PauseWhen {
+    #[default]
+    Never,
+    LeaderElected,
+    Answered,
+    Crashed,
+    /// A member drops entries because the leader has others in their place.
+    Dropped,
+}
 
 #[cfg(test)]
 mod tests {

@@ -1,6 +1,6 @@
 //! What the stage shows: the cluster, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
 
-use crate::{state::look::panes, views::tools::Tab};
+use crate::state::look::panes;
 use engine::{base::MachineId, etcd::etcdctl::parse::value::node};
 
 /// The picture on the stage. `Look::member` says which member it's about.
@@ -171,6 +171,21 @@ impl Level {
         let level = words().find_map(Level::named);
         Some((level.or(link.contains("inside=").then_some(Level::Member))?, member))
     }
+}
+
+/// The panels. [`crate::state::look::level`] says where each one is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tab {
+    Why,
+    Journal,
+    Clients,
+    Metrics,
+    Alerts,
+    Users,
+    Versions,
+    Odds,
+    Programs,
+    History,
 }
 
 #[cfg(test)]

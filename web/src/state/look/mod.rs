@@ -2,28 +2,25 @@
 
 pub mod level;
 pub mod notice;
+pub mod options;
 pub mod panes;
 pub mod window;
 
 use crate::{
     browser::{self, language},
-    present::{
-        cluster::frame::{Frame, MemberView, Standing},
-        tools::inspect::Options,
-    },
+    present::cluster::frame::{Frame, MemberView, Standing},
     state::{
-        lab::news::News,
+        lab::{Selection, news::News},
         look::{
             level::Level,
             notice::Notice,
-            panes::{Panes, Width},
+            options::Options,
+            panes::{Pane, Panes, Width},
         },
-        msg::{Dialog, Pane, Selection, Theme},
     },
     text::Words,
     views::{
-        cluster::geometry::Room, files::Opened, lanes::LanesLook, lesson::Lessons,
-        member::following::Inside, tour::Tour,
+        files::Opened, lanes::LanesLook, lesson::Lessons, member::following::Inside, tour::Tour,
     },
 };
 use engine::{
@@ -232,3 +229,49 @@ impl Look {
 
 /// The least time between two announcements, in milliseconds.
 const CALM_MS: f64 = 1000.0;
+
+/// Light or dark.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Theme {
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+/// The dialogs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dialog {
+    Help,
+    /// What every symbol means.
+    Signs,
+    Lessons,
+    /// Finds the answer to a question or an error.
+    Ask,
+    /// All earlier runs.
+    Runs,
+    /// The current address as a QR code.
+    Qr,
+    Checks,
+    Rules,
+    /// What a disk can do to a member.
+    Disks,
+    /// Opens an etcd's files and shows what is in them.
+    Files,
+}
+
+/// The measured size of the stage, and where the prompt touches it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Room {
+    pub width: u32,
+    pub height: u32,
+    /// The point on the prompt's edge that faces the stage, from the stage's top left corner.
+    pub prompt: Option<(i32, i32)>,
+}
+
+impl Room {
+    /// A stage without a prompt beside it.
+    pub fn new(width: u32, height: u32) -> Room {
+        Room { width, height, prompt: None }
+    }
+}

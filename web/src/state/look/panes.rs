@@ -1,6 +1,6 @@
 //! Terminal and Lanes: which of the two panes are open. The browser remembers them, and links carry them.
 
-use crate::{browser::dom, state::msg::Pane};
+use crate::browser::dom;
 
 /// The open panes.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -137,6 +137,13 @@ fn named(text: &str) -> Option<Pane> {
 
 const KEY: &str = "etcdscope-panes";
 const LINK: &str = "panes=";
+
+/// The panes that can be opened next to the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Pane {
+    Terminal,
+    Lanes,
+}
 
 #[cfg(test)]
 mod tests {

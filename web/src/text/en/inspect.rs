@@ -1,6 +1,9 @@
 //! The ways between the levels, and the frame around the panels.
 
-use crate::{state::look::level::Part, views::tools::Tab, words};
+use crate::{
+    state::look::level::{Part, Tab},
+    words,
+};
 
 words! {
     /// The ways between the levels, and the frame around the panels.

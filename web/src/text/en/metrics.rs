@@ -1,10 +1,6 @@
 //! Numbers over time, in English.
 
-use crate::{
-    present::tools::metrics::{Measure, Stretch},
-    text::Span,
-    words,
-};
+use crate::{present::tools::metrics::Measure, state::look::options::Stretch, text::Span, words};
 use engine::base::MachineId;
 
 words! {

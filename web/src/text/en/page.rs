@@ -1,7 +1,7 @@
 //! The frame of the page: header, messages, dialogs, panes.
 
 use crate::{
-    state::msg::{Pane, Theme},
+    state::look::{Theme, panes::Pane},
     words,
 };
 use engine::{

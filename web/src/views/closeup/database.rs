@@ -8,8 +8,8 @@ use crate::{
     present::{
         closeup::pages::{CrashState, Database, Level, MetaState, Row},
         entry,
-        tools::inspect::Choice,
     },
+    state::look::options::Choice,
     text::{Words, size},
     views::member::{
         canvas::{Anchor, text_width},

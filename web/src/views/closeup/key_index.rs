@@ -11,8 +11,8 @@ use crate::{
             Label,
             axis::{Column, columns},
         },
-        tools::inspect::Choice,
     },
+    state::look::options::Choice,
     views::member::{
         canvas::{Anchor, Form, count, span, tail, text_width},
         geometry::{Half, Rect},

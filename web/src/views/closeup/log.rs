@@ -12,8 +12,8 @@ use crate::{
             Label,
             axis::{Column, columns},
         },
-        tools::inspect::Choice,
     },
+    state::look::options::Choice,
     views::{
         member::{
             canvas::{Anchor, head},

@@ -14,8 +14,8 @@ mod wal;
 mod watchers;
 
 use crate::{
-    present::{closeup::wal_index::WalIndex, tools::inspect::Choice},
-    state::look::level::Part,
+    present::closeup::wal_index::WalIndex,
+    state::look::{level::Part, options::Choice},
     text::Words,
 };
 pub use details::{Detail, of_raft as raft_details};

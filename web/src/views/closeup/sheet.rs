@@ -2,7 +2,8 @@
 //! with its name above it. So the same picture fits a phone and a hall.
 
 use crate::{
-    present::{member::axis::Column, tools::inspect::Choice},
+    present::member::axis::Column,
+    state::look::options::Choice,
     text::Words,
     views::member::{
         canvas::{Anchor, Canvas, Form, middle, span, tail, text_width},

@@ -5,9 +5,11 @@ use super::{
     sheet::{Hit, LEAST, Sheet},
 };
 use crate::{
-    present::tools::inspect::{Choice, Options},
     state::{
-        look::level::Part,
+        look::{
+            level::Part,
+            options::{Choice, Options},
+        },
         msg::{Keep, Msg},
     },
     ui::{

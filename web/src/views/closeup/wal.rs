@@ -14,8 +14,8 @@ use crate::{
             wal_index::WalIndex,
         },
         member::{Label, axis::columns},
-        tools::inspect::Choice,
     },
+    state::look::options::Choice,
     text::{Words, size},
     views::{
         member::{

@@ -9,8 +9,8 @@ use crate::{
         closeup::watch::{self, Group, WatcherRow},
         entry,
         member::axis::columns,
-        tools::inspect::Choice,
     },
+    state::look::options::Choice,
     text::names,
     views::member::{
         canvas::{Anchor, count, middle, tail, text_width},

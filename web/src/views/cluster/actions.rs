@@ -3,7 +3,7 @@
 use super::member::state_word;
 use crate::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::{Span, Words, size},
     ui::{icon, send},
 };

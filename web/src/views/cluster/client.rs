@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     present::cluster::frame::{Answer, ClientView},
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::{Words, size},
     views::member::canvas::text_width,
 };

@@ -3,10 +3,13 @@
 
 use super::{
     client::shorten,
-    member::{CROWN, MemberProps, label},
+    member::{MemberProps, label},
     seating::Detail,
 };
-use crate::present::cluster::frame::{Held, Role};
+use crate::{
+    present::cluster::frame::{Held, Role},
+    ui::icon::CROWN,
+};
 use yew::prelude::*;
 
 /// The height of a line of text.

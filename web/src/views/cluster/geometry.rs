@@ -4,7 +4,7 @@ use super::{
     seating::{Area, Detail, Seating},
     thread,
 };
-use crate::present::cluster::frame::Seat;
+use crate::{present::cluster::frame::Seat, state::look::Room};
 use engine::{
     base::MachineId,
     lab::script::TERMINAL,
@@ -64,26 +64,6 @@ impl LinkLine {
     }
 }
 
-/// The measured size of the stage, and where the prompt touches it.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Room {
-    pub width: u32,
-    pub height: u32,
-    /// The point on the prompt's edge that faces the stage, from the stage's top left corner.
-    pub prompt: Option<(i32, i32)>,
-}
-
-impl Room {
-    /// A stage without a prompt beside it.
-    pub fn new(width: u32, height: u32) -> Room {
-        Room { width, height, prompt: None }
-    }
-
-    fn prompt(self) -> Option<Point> {
-        self.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
-    }
-}
-
 /// Where members and clients are drawn. It depends on the stage's size and on how many there are.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Layout {
@@ -112,7 +92,7 @@ impl Layout {
     pub fn new(room: Room, seats: &[Seat], clients: usize) -> Layout {
         let (width, height) = (f64::from(room.width), f64::from(room.height));
         let cards = clients.saturating_sub(usize::from(room.prompt.is_some()));
-        let prompt = room.prompt();
+        let prompt = prompt(room);
         let Seating { form, members, clients: places } =
             Seating::new((width, height), seats, cards, prompt);
         let middles: Vec<Point> = members.iter().map(|(_, at)| *at).collect();
@@ -142,7 +122,7 @@ impl Layout {
 
     /// The middle of a member or client; for client 1, the edge of the prompt.
     pub fn place(&self, peer: Peer) -> Option<Point> {
-        match (peer, self.room.prompt()) {
+        match (peer, prompt(self.room)) {
             (Peer::Member(id), _) => {
                 self.members.iter().find(|(member, _)| *member == id).map(|(_, at)| *at)
             }
@@ -161,7 +141,7 @@ impl Layout {
 
     /// True for the stage of a phone. Half of a comparison is as narrow, but has the prompt beside it.
     pub fn is_narrow(&self) -> bool {
-        self.width < 440.0 && self.room.prompt().is_none_or(thread::is_below)
+        self.width < 440.0 && prompt(self.room).is_none_or(thread::is_below)
     }
 
     /// True if no member, log or card is in this area.
@@ -211,6 +191,10 @@ impl Layout {
 const OFF: f64 = 6.0;
 /// The distance between the two connections of a pair of members.
 const APART: f64 = 16.0;
+
+fn prompt(room: Room) -> Option<Point> {
+    room.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
+}
 
 #[cfg(test)]
 mod tests {

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     present::cluster::frame::{GroupView, LinkView},
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::Words,
 };
 use engine::base::order::sort_by_key;

@@ -4,7 +4,7 @@
 use super::{face::face, geometry::Point, seating::Detail};
 use crate::{
     present::cluster::frame::{EntryState, EntryView, Held, MemberView, Role, Standing},
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::Words,
 };
 use engine::etcd::server::AlarmType;
@@ -179,9 +179,6 @@ fn role_class(role: Role) -> &'static str {
         Role::Crashed => "crashed",
     }
 }
-
-/// A crown, 18 wide and 11 high, around the origin.
-pub const CROWN: &str = "M-9 4.5 L-9 -4 L-4.4 -0.6 L0 -6.5 L4.4 -0.6 L9 -4 L9 4.5 Z";
 
 /// The term, on the upper right of the rim. During an upgrade it's the release.
 fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {

@@ -23,7 +23,7 @@ use crate::{
         frame::{Frame, MemberView, Role},
         message::Class,
     },
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::Words,
     ui::send,
 };

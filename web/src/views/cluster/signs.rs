@@ -1,10 +1,7 @@
 //! The dialog that explains every symbol of the picture.
 
-use super::{
-    member::CROWN,
-    shape::{STAR, mark, sign as message_sign},
-};
-use crate::{present::cluster::message::Class, text::Words};
+use super::shape::{STAR, mark, sign as message_sign};
+use crate::{present::cluster::message::Class, text::Words, ui::icon::CROWN};
 use engine::etcd::raft::message::MessageType;
 use yew::prelude::*;
 

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role},
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::{Words, span},
     ui::{
         send,

@@ -81,9 +81,12 @@ pub(super) fn spread(corners: &[Point], count: usize, turn: f64) -> Vec<Point> {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use crate::views::cluster::{
-        geometry::{Layout, Room},
-        seating::tests::{STAGES, seats},
+    use crate::{
+        state::look::Room,
+        views::cluster::{
+            geometry::Layout,
+            seating::tests::{STAGES, seats},
+        },
     };
     use engine::{lab::script::TERMINAL, sim::Peer};
 

@@ -2,41 +2,15 @@
 
 use super::{incident_journal, incident_lanes::lanes, verdict::verdict};
 use crate::{
-    state::msg::{FilesMsg, Msg},
+    state::{
+        files::{FilesMsg, IncidentLook},
+        msg::Msg,
+    },
     text::Words,
     views::lesson::Table,
 };
-use engine::lab::{
-    incident::{Finding, Incident},
-    insight::journal::Level,
-};
+use engine::lab::incident::{Finding, Incident};
 use yew::prelude::*;
-
-/// The part of the logs that's shown. Lines are given by their indexes.
-#[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct IncidentLook {
-    /// The line in the middle of the lanes.
-    pub chosen: usize,
-    /// True if the chosen line shows its rule.
-    pub is_explained: bool,
-    /// The lanes show this many seconds before and after the chosen line, or everything.
-    pub seconds: Option<u64>,
-    /// The journal begins at this line, or at the first one after it that passes the filters.
-    pub from: usize,
-    /// The journal's filters. `None` stands for all members.
-    pub member: Option<usize>,
-    pub level: Level,
-    pub text: String,
-}
-
-impl IncidentLook {
-    /// Looks at the most serious finding, or at everything if there is none.
-    pub fn new(incident: &Incident) -> IncidentLook {
-        let first = incident.findings.first().and_then(|finding| finding.evidence.first());
-        let chosen = first.copied().unwrap_or(0);
-        IncidentLook { chosen, from: chosen, seconds: first.map(|_| 10), ..IncidentLook::default() }
-    }
-}
 
 /// What every part of the view needs.
 #[derive(Clone, Copy)]

@@ -10,12 +10,11 @@ mod text;
 mod verdict;
 mod view;
 
-use crate::browser::files::archive::{Named, pack};
 use crate::{
-    browser::files::Progress,
+    browser::files::archive::{Named, pack},
     state::{
+        files::{FileHome, FilesMsg, IncidentLook, Progress},
         look::notice::Refusal,
-        msg::{FileHome, FilesMsg, Msg},
     },
     text::Words,
     views::lesson::Table,
@@ -33,7 +32,6 @@ use engine::{
     },
     sim::World,
 };
-pub use incident::IncidentLook;
 use std::rc::Rc;
 use text::text_of;
 pub use text::{is_lesson, only_text};
@@ -126,11 +124,6 @@ fn compare(members: &[DataDir]) -> Option<Comparison> {
 /// Returns true if the data of the member at this index isn't that of the others.
 fn differs(comparison: Option<&Comparison>, at: usize) -> bool {
     comparison.is_some_and(|it| it.rows[at].differs)
-}
-
-/// Returns the message that opens a text as a log.
-pub fn pasted(text: &str) -> Msg {
-    Msg::Files(FilesMsg::Chosen(vec![("etcd".into(), text.into())]))
 }
 
 /// Handles a message and returns the files that are open afterwards.

@@ -6,11 +6,11 @@ use super::{
     verdict::{verdict, with_code},
 };
 use crate::{
-    browser::files::Progress,
     present::cluster::frame::Frame,
     state::{
+        files::{FileHome, FilesMsg, Progress},
         look::notice::Refusal,
-        msg::{FileHome, FilesMsg, Msg},
+        msg::Msg,
     },
     text::{Words, size},
     ui::{

@@ -6,11 +6,13 @@ use crate::{
     present::{
         cluster::path,
         lanes::{Asks, LanesView, Line},
-        tools::inspect::Options,
     },
     state::{
         lab::Lab,
-        look::window::{self, Window},
+        look::{
+            options::Options,
+            window::{self, Window},
+        },
     },
 };
 use engine::base::Time;

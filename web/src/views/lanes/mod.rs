@@ -16,7 +16,7 @@ pub use look::{LanesLook, LanesMsg, Scene};
 
 use crate::{
     browser::dom,
-    state::msg::{Msg, Pane},
+    state::{look::panes::Pane, msg::Msg},
     text::{Words, span},
     ui::{icon, save::save_png, send, splitter::Splitter},
 };

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     browser::{dom, language},
-    state::msg::{Dialog, Msg},
+    state::{look::Dialog, msg::Msg},
     text::Words,
     ui::{send, set},
 };

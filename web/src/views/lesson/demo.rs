@@ -5,13 +5,14 @@ use crate::{
     browser::dom,
     present::cluster::frame::{Frame, Role},
     state::{
-        lab::Lab,
-        msg::{Msg, Selection},
+        lab::{Lab, Selection},
+        look::Room,
+        msg::Msg,
     },
     text::Words,
     views::cluster::{
         StageProps,
-        geometry::{Layout, Room},
+        geometry::Layout,
         packets::{Clock, Packets},
         picture,
     },

@@ -30,10 +30,10 @@ use crate::{
     state::{
         lab::Lab,
         look::{
-            Look,
+            Dialog, Look,
             notice::{Notice, Noticed, Source},
         },
-        msg::{Dialog, Msg},
+        msg::Msg,
     },
     text::Words,
 };

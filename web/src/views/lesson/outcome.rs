@@ -4,8 +4,7 @@ use crate::{
     browser::embed,
     state::{
         lab::Lab,
-        look::{Look, level::Level, window::Window},
-        msg::Pane,
+        look::{Look, level::Level, panes::Pane, window::Window},
     },
     views::{lanes::LanesMsg, member::following},
 };

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     browser::{dom, embed},
-    state::msg::{Dialog, Msg},
+    state::{look::Dialog, msg::Msg},
     text::Words,
     ui::{icon, send},
 };

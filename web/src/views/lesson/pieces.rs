@@ -3,8 +3,8 @@
 use super::{LessonMsg, light};
 use crate::{
     state::{
-        lab::scrollback::FIRST,
-        msg::{Msg, Selection},
+        lab::{Selection, scrollback::FIRST},
+        msg::Msg,
     },
     text::Words,
     ui::prose::code,

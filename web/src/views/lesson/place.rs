@@ -6,8 +6,8 @@ use crate::{
     state::{
         address,
         lab::{Lab, link},
-        look::Look,
-        msg::{Dialog, Msg},
+        look::{Dialog, Look},
+        msg::Msg,
     },
 };
 use engine::{

@@ -6,10 +6,9 @@ use super::{
     search::{SearchHit, first_sentence, search},
 };
 use crate::{
-    state::msg::Msg,
+    state::msg::{Msg, pasted},
     text::Words,
     ui::{icon, send},
-    views::files::pasted,
 };
 use engine::lab::{
     incident::is_log,

@@ -3,8 +3,9 @@
 use crate::{
     present::cluster::frame::{MemberView, Standing},
     state::{
+        lab::Selection,
         look::level::{Level, Part},
-        msg::{Msg, Selection},
+        msg::Msg,
     },
     ui::{
         icon,

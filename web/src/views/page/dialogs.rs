@@ -3,7 +3,7 @@
 use crate::{
     VERSION,
     browser::{self, dom},
-    state::msg::{Dialog, Msg},
+    state::{look::Dialog, msg::Msg},
     ui::{self, icon, send},
     views::{
         cluster::signs,

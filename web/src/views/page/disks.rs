@@ -2,7 +2,7 @@
 
 use crate::{
     present::cluster::frame::Role,
-    state::msg::{Msg, Selection},
+    state::{lab::Selection, msg::Msg},
     text::Words,
     ui::send,
     views::page::view::View,

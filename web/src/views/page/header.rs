@@ -5,8 +5,11 @@ use crate::{
     present::suggest::partition,
     state::{
         lab::runs::EarlierRun,
-        look::level::{Level, Tool},
-        msg::{Dialog, Msg, Theme},
+        look::{
+            Dialog, Theme,
+            level::{Level, Tool},
+        },
+        msg::Msg,
     },
     text::Words,
     ui::{

@@ -2,7 +2,7 @@
 
 use crate::{
     present::suggest::{self, Try},
-    state::msg::{Dialog, Msg},
+    state::{look::Dialog, msg::Msg},
     ui::{icon, send},
     views::{cluster::actions::command_button, lesson, page::view::View, tour::TourMsg},
 };

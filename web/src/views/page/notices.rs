@@ -1,11 +1,13 @@
 //! Notices about links, files and copies.
 
 use crate::{
-    app::live::LiveMsg,
     browser::dom,
     state::{
-        look::notice::{Notice, Noticed, Source, Torn},
-        msg::{Dialog, Msg},
+        look::{
+            Dialog,
+            notice::{Notice, Noticed, Source, Torn},
+        },
+        msg::{LiveMsg, Msg},
     },
     text::Words,
     ui::{self, icon, send},

@@ -2,7 +2,7 @@
 //! command language.
 
 use crate::{
-    state::msg::{Dialog, Msg},
+    state::{look::Dialog, msg::Msg},
     text::Words,
     ui::{icon, send},
     views::{cluster::actions::command_button, page::view::View},

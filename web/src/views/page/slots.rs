@@ -5,7 +5,7 @@ use crate::{
         cluster::frame::Frame,
         seldom, suggest,
         tools::{
-            inspect::{Header, Options, Read},
+            inspect::{Header, Read},
             versions::VersionsView,
         },
     },
@@ -13,14 +13,15 @@ use crate::{
         lab::Lab,
         look::{
             Look,
-            level::{Level, Part, Tool},
+            level::{Level, Part, Tab, Tool},
+            options::Options,
         },
         msg::Msg,
     },
     views::{
         closeup, member,
         terminal::{Completion, Terminals},
-        tools::{Inspector, Panel, Seen, Subject, Tab},
+        tools::{Inspector, Panel, Seen, Subject},
     },
 };
 use engine::lab::script::complete;

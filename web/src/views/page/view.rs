@@ -7,12 +7,11 @@ use crate::{
         tools::versions::VersionsView,
     },
     state::{
-        lab::{playback::Playback, runs::EarlierRun},
+        lab::{Selection, marks::Mark, playback::Playback, runs::EarlierRun},
         look::{Look, panes::Width},
-        msg::Selection,
     },
     text::Words,
-    views::{cluster::geometry::Layout, timeline::Mark},
+    views::cluster::geometry::Layout,
 };
 use engine::sim::check::Violation;
 use std::rc::Rc;

@@ -3,17 +3,17 @@
 mod scrubber;
 mod tree;
 
-pub use scrubber::Mark;
 pub use tree::{name, tree};
 
 use crate::{
     state::{
         lab::{
+            marks::Mark,
             news::News,
-            playback::{Playback, SPEEDS},
+            playback::{PauseWhen, Playback, SPEEDS, Speed},
         },
-        look::panes::{self, Panes, Width},
-        msg::{Msg, Pane, PauseWhen},
+        look::panes::{self, Pane, Panes, Width},
+        msg::Msg,
     },
     text::{Span, Words, span},
     ui::{
@@ -49,17 +49,6 @@ pub struct TransportProps {
     /// In a frame of another page: the link that opens this page in its own window.
     pub way_out: Option<String>,
     pub on: Callback<Msg>,
-}
-
-/// The speed of virtual time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Speed {
-    /// This many times slower than real time.
-    Slower(u32),
-    /// This many times faster; 1 is real time.
-    Times(u32),
-    /// As fast as the page can compute.
-    Max,
 }
 
 #[component]

@@ -1,20 +1,17 @@
 //! The slider over all moments, with a tick at each notable one.
 
 use crate::{
-    state::{lab::news::News, look::panes::Width, msg::Msg},
+    state::{
+        lab::{marks::Mark, news::News},
+        look::panes::Width,
+        msg::Msg,
+    },
     text::{Span, Words},
     ui::send,
 };
 use engine::{base::Time, sim::MomentId};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// A notable moment.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Mark {
-    pub moment: MomentId,
-    pub what: News,
-}
 
 #[derive(Properties, PartialEq)]
 pub struct ScrubberProps {

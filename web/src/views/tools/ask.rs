@@ -2,7 +2,8 @@
 
 use super::PanelProps;
 use crate::{
-    present::tools::{inspect::Options, why::WhyView},
+    present::tools::why::WhyView,
+    state::look::options::Options,
     text::Words,
     ui::{icon, send},
 };

@@ -2,11 +2,8 @@
 
 use super::{Answer, PanelProps, Seen, command_button, inspector::select};
 use crate::{
-    present::tools::{
-        history::{HistoryView, Overall, Row},
-        inspect::Options,
-    },
-    state::msg::Msg,
+    present::tools::history::{HistoryView, Overall, Row},
+    state::{look::options::Options, msg::Msg},
     text::Words,
     ui::send,
 };

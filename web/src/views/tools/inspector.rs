@@ -2,13 +2,13 @@
 
 use super::{Panel, Tab};
 use crate::{
-    present::{
-        cluster::frame::Role,
-        tools::inspect::{Header, Options},
-    },
+    present::{cluster::frame::Role, tools::inspect::Header},
     state::{
         lab::scrollback::FIRST,
-        look::level::{Level, Tool},
+        look::{
+            level::{Level, Tool},
+            options::Options,
+        },
         msg::Msg,
     },
     text::Words,

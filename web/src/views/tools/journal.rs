@@ -5,12 +5,12 @@ use super::{Answer, PanelProps, Seen, breakpoint_button, inspector::select};
 use crate::{
     present::{
         entry::short,
-        tools::{
-            inspect::Options,
-            journal::{JournalLine, JournalOptions, JournalView, worst},
-        },
+        tools::journal::{JournalLine, JournalView, worst},
     },
-    state::msg::{Keep, Msg},
+    state::{
+        look::options::{JournalOptions, Options},
+        msg::{Keep, Msg},
+    },
     text::{Span, span},
     ui::{
         pager::{PagerButton, pager},

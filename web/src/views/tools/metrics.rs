@@ -2,10 +2,8 @@
 
 use super::{Answer, PanelProps, Seen, alerts, form, metrics_chart::Plot};
 use crate::{
-    present::tools::{
-        inspect::Options,
-        metrics::{Chart, Measure, MetricsView, Stretch},
-    },
+    present::tools::metrics::{Chart, Measure, MetricsView},
+    state::look::options::{Options, Stretch},
     text::{Span, Words, span},
     ui::{send, table::scrolling},
 };

@@ -19,11 +19,6 @@ mod users;
 pub mod versions;
 mod why;
 
-pub(crate) use ask::answer;
-pub use inspector::{Inspector, InspectorProps};
-use inspector::{breakpoint_button, command_button, form, heading, window};
-pub(crate) use why::card;
-
 use crate::{
     present::{
         cluster::frame::{Frame, MemberView},
@@ -32,7 +27,7 @@ use crate::{
             alerts::AlertsView,
             clients::ClientsView,
             history::HistoryView,
-            inspect::{Options, Read},
+            inspect::Read,
             journal::JournalView,
             metrics::MetricsView,
             odds::OddsView,
@@ -42,32 +37,27 @@ use crate::{
             why::{WhyView, around, explained},
         },
     },
-    state::{look::level::Tool, msg::Msg},
+    state::{
+        lab::marks::Mark,
+        look::{
+            level::{Tab, Tool},
+            options::Options,
+        },
+        msg::Msg,
+    },
     text::Words,
-    views::timeline::Mark,
 };
+pub(crate) use ask::answer;
 use engine::{
     base::{MachineId, NOWHERE},
     lab::script::study::Study,
     sim::{Machine, MomentId, timeline::Timeline},
 };
+pub use inspector::{Inspector, InspectorProps};
+use inspector::{breakpoint_button, command_button, form, heading, window};
 use std::{cell::RefCell, rc::Rc};
+pub(crate) use why::card;
 use yew::prelude::*;
-
-/// The panels. [`crate::state::look::level`] says where each one is shown.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tab {
-    Why,
-    Journal,
-    Clients,
-    Metrics,
-    Alerts,
-    Users,
-    Versions,
-    Odds,
-    Programs,
-    History,
-}
 
 /// What the chosen tab shows.
 #[derive(Clone, PartialEq, Debug)]

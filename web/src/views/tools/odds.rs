@@ -2,12 +2,10 @@
 
 use super::{Answer, PanelProps, Seen, curve};
 use crate::{
-    present::tools::{
-        inspect::Options,
-        odds::{Finding, OddsView, Smallest, StudyView},
-    },
+    present::tools::odds::{Finding, OddsView, Smallest, StudyView},
     state::{
         lab::{link::to_fragment, scrollback::FIRST},
+        look::options::Options,
         msg::Msg,
     },
     text::{Span, Words, span},

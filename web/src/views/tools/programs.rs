@@ -3,11 +3,12 @@
 use super::{Answer, PanelProps, Seen};
 use crate::{
     browser::loaded,
-    present::tools::{
-        inspect::{Choice, Options},
-        programs::{CodeLine, ProgramsView, code},
+    present::tools::programs::{CodeLine, ProgramsView, code},
+    state::{
+        lab::scrollback::FIRST,
+        look::options::{Choice, Options},
+        msg::Msg,
     },
-    state::{lab::scrollback::FIRST, msg::Msg},
     text::Words,
     ui::send,
 };

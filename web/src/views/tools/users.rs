@@ -2,10 +2,8 @@
 
 use super::{Answer, PanelProps, Seen, command_button, window};
 use crate::{
-    present::tools::{
-        inspect::Options,
-        users::{AccessRow, KEYS, UsersView},
-    },
+    present::tools::users::{AccessRow, KEYS, UsersView},
+    state::look::options::Options,
     text::Words,
     ui::table::{Column, scrolling},
 };

@@ -5,11 +5,11 @@ use crate::{
     present::tools::versions::{Trouble, VersionsView},
     state::msg::Msg,
     text::Words,
-    ui::table::{plain, table},
-    views::cluster::{
-        actions::command_button,
-        member::{CROWN, term_class},
+    ui::{
+        icon::CROWN,
+        table::{plain, table},
     },
+    views::cluster::{actions::command_button, member::term_class},
 };
 use engine::{
     base::Release,

@@ -10,12 +10,9 @@ use crate::{
     },
     present::{
         entry::{self, EntryContent},
-        tools::{
-            inspect::Options,
-            why::{Because, Cause, Principle, WhyView},
-        },
+        tools::why::{Because, Cause, Principle, WhyView},
     },
-    state::{lab::news::News, msg::Msg},
+    state::{lab::news::News, look::options::Options, msg::Msg},
     text::{Exact, Words},
     ui::{icon, send},
 };

@@ -11,8 +11,8 @@
     card.querySelector('.copy')?.addEventListener('click', () => navigator.clipboard?.writeText(area.value));
     const again = card.querySelector('.primary');
     again.addEventListener('click', () => {
-      // a link that leads into the same mistake must not be opened again
-      location.hash = '';
+      // neither a link nor the stored visit may lead into the same mistake again
+      history.replaceState(null, '', location.href.split('#')[0]);
       location.reload();
     });
     document.getElementById('app')?.setAttribute('inert', '');

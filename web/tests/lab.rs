@@ -6,18 +6,18 @@ use engine::{
     sim::Scenario,
 };
 use web::{
+    present::cluster,
     state::lab::{
         Lab,
         news::News,
         playback::{PauseWhen, SPEEDS},
         scrollback::{FIRST, LineKind},
     },
-    text::Words,
 };
 
 /// Returns the output of a line while time plays at this speed. The room's clock advances frame by frame.
 fn printed(line: &str, speed: usize) -> Vec<String> {
-    let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+    let mut lab = Lab::new(Scenario::new(3, 7));
     lab.pause();
     lab.type_line(FIRST, "run until leader");
     lab.type_line(FIRST, "run 1s");
@@ -60,7 +60,7 @@ fn play_to_the_answers(lab: &mut Lab) {
 
 /// Makes a cluster with a leader while time stands still.
 fn led() -> Lab {
-    let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+    let mut lab = Lab::new(Scenario::new(3, 7));
     lab.pause();
     lab.type_line(FIRST, "run until leader");
     lab.type_line(FIRST, "run 1s");
@@ -157,7 +157,9 @@ fn undo_goes_back_one_command_at_a_time() {
     let mut lab = led();
     assert!(!lab.run_to_end("undo").ok, "nothing was done yet");
     lab.run_to_end("crash n1; run 1s; crash n2; run 1s");
-    let down = |lab: &Lab| lab.frame().members.iter().filter(|view| view.is_down()).count();
+    let down = |lab: &Lab| {
+        cluster::frame(lab.timeline()).members.iter().filter(|view| view.is_down()).count()
+    };
     for left in [1, 0] {
         lab.type_line(FIRST, "undo");
         assert_eq!(down(&lab), left);
@@ -330,7 +332,7 @@ fn until_it_stops(lab: &mut Lab) {
 #[test]
 fn a_read_that_is_behind_says_so() {
     let mut lab = led();
-    let leader = lab.frame().leader().expect("one leads").id;
+    let leader = cluster::frame(lab.timeline()).leader().expect("one leads").id;
     let other = leader.next_of(3);
     let stale = |lab: &Lab| {
         let notes = lab.scrollback.lines().iter().filter_map(|line| match &line.kind {
@@ -357,8 +359,8 @@ fn a_read_that_is_behind_says_so() {
 #[test]
 fn playback_can_pause_when_entries_are_dropped() {
     let mut lab = led();
-    let leader = lab.frame().leader().expect("one leads").id;
-    let others = lab.frame().ids(false).into_iter().filter(|id| *id != leader);
+    let leader = cluster::frame(lab.timeline()).leader().expect("one leads").id;
+    let others = cluster::frame(lab.timeline()).ids(false).into_iter().filter(|id| *id != leader);
     let others: Vec<String> = others.map(|id| id.to_string()).collect();
     lab.type_line(FIRST, &format!("partition {leader} | {}", others.join(" ")));
     lab.type_line(FIRST, &format!("put color red --endpoints={leader}"));

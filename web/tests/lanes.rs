@@ -14,7 +14,7 @@ use web::{
         cluster::path::path,
         lanes::{Asks, End, LINES_MAX, LanesView, Line},
     },
-    state::look::{options::Options, window::Window},
+    state::look::window::Window,
     text::Words,
     views::lanes::{
         Lanes, LanesProps, Scene,
@@ -384,7 +384,7 @@ fn a_read_has_labels_and_no_gap() {
     act(&mut timeline, &format!("get a --endpoints=n{}", leader.0 % 3 + 1));
     run(&mut timeline, 200);
     let mut view = view(&timeline, from, timeline.now());
-    view.follow(&timeline, &path(&timeline, &Options::default()).expect("it's followed"));
+    view.follow(&timeline, &path(&timeline, None).expect("it's followed"));
     let blue: Vec<&Line> =
         view.lines.iter().filter(|it| view.followed.contains(&it.packet)).collect();
     for line in blue.iter().filter(|line| matches!(line.from, Peer::Member(_))) {

@@ -17,7 +17,7 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use std::fs;
-use web::state::lab::link::{from_fragment, to_fragment};
+use web::state::address::link::{from_fragment, to_fragment};
 
 type Change = (&'static str, fn(&mut Scenario));
 

@@ -14,3 +14,4 @@ mod member;
 mod panels;
 mod rules;
 mod shell;
+mod state;

@@ -7,7 +7,8 @@ use engine::{
 };
 use web::{
     state::{
-        ideas::{GROUPS, Idea, Own, make},
+        address::link::share_text,
+        guide::ideas::{GROUPS, Idea, Made, StandIn, make},
         lab::{Lab, newest},
     },
     text::Words,
@@ -25,7 +26,7 @@ const STAGES: [(u32, u32); 6] =
     [(1038, 768), (878, 588), (692, 636), (378, 468), (810, 408), (628, 450)];
 
 fn lab(scenario: Scenario) -> Lab {
-    Lab::paused(Words::EN, Timeline::new(scenario))
+    Lab::paused(Timeline::new(scenario))
 }
 
 fn chinese() -> Words {
@@ -93,18 +94,18 @@ fn check_unfolded(lab: &Lab, story: &Story, picture: &Picture) {
 }
 
 /// Lays out every step of a story on one stage, and returns how many there are.
-fn check_story(lab: &mut Lab, story: &Story, stage: (u32, u32)) -> usize {
+fn check_story(words: Words, lab: &mut Lab, story: &Story, stage: (u32, u32)) -> usize {
     let mut reader = Reader::default();
     for (at, step) in story.steps.iter().enumerate() {
         lab.seek(step.moment);
         let picture =
-            reader.picture(lab, story.member, Some((story, at + 1)), Geometry::new(stage));
+            reader.picture(words, lab, story.member, Some((story, at + 1)), Geometry::new(stage));
         assert_eq!(
             faults(&picture),
             [""; 0],
             "{:?} at {stage:?} in {}",
             step.kind,
-            lab.to_share().unwrap()
+            share_text(lab.timeline()).unwrap()
         );
         if story.steps.get(at + 1).is_none_or(|next| next.moment > step.moment) {
             check_unfolded(lab, story, &picture);
@@ -118,8 +119,13 @@ fn check_lit(lab: &mut Lab, story: &Story) {
     let mut reader = Reader::default();
     for (at, step) in story.steps.iter().enumerate() {
         lab.seek(step.moment);
-        let picture =
-            reader.picture(lab, story.member, Some((story, at + 1)), Geometry::new(STAGES[0]));
+        let picture = reader.picture(
+            Words::EN,
+            lab,
+            story.member,
+            Some((story, at + 1)),
+            Geometry::new(STAGES[0]),
+        );
         let part = picture.geometry.bounds(staging(step.kind).lit[0].0);
         assert_eq!(picture.light.places == [part], step.kind == Kind::Revoked, "{:?}", step.kind);
     }
@@ -131,18 +137,18 @@ fn every_story_of_the_menu_plays_in_every_release() {
     let mut seen = Vec::new();
     for (release, seed) in Release::ALL.into_iter().zip(1..) {
         for idea in ideas() {
-            let mut lab = lab(Scenario { release, ..Scenario::new(5, seed) });
-            lab.words = if seed % 2 == 0 { chinese } else { Words::EN };
-            let (story, own) = make(&mut lab, idea, MachineId(2))
-                .unwrap_or_else(|| panic!("{idea:?} in {release:?}"));
+            let lab = lab(Scenario { release, ..Scenario::new(5, seed) });
+            let words = if seed % 2 == 0 { chinese } else { Words::EN };
+            let Made { mut lab, story, stand_in } =
+                make(&lab, idea, MachineId(2)).unwrap_or_else(|| panic!("{idea:?} in {release:?}"));
             assert_ne!(
-                own,
-                Some(Own::Cannot),
+                stand_in,
+                StandIn::Cannot,
                 "{idea:?} plays in a healthy cluster of {}",
                 release.version
             );
             assert!(story.over && story.steps.len() > 2, "{idea:?}: {story:#?}");
-            STAGES.into_iter().for_each(|stage| _ = check_story(&mut lab, &story, stage));
+            STAGES.into_iter().for_each(|stage| _ = check_story(words, &mut lab, &story, stage));
             check_lit(&mut lab, &story);
             seen.extend(story.steps.iter().map(|step| step.kind));
             // the terminal prints the same steps
@@ -188,62 +194,34 @@ fn every_step_has_a_rule_and_a_place_in_each_release() {
 }
 
 #[test]
-fn stories_use_your_key_and_run_one_after_another_in_your_cluster() {
+fn stories_use_your_key_on_a_copy_of_your_cluster() {
     let mut lab = lab(newest(3, 4));
     lab.run_to_end("run until leader; put /shop/door open");
     for idea in ideas() {
-        let (story, own) = make(&mut lab, idea, MachineId(1)).expect("it plays");
-        assert_ne!(own, Some(Own::Cannot), "{idea:?}");
+        let Made { mut lab, story, stand_in } = make(&lab, idea, MachineId(1)).expect("it plays");
+        assert_ne!(stand_in, StandIn::Cannot, "{idea:?}");
         if matches!(idea, Idea::Put | Idea::Get | Idea::Delete | Idea::Unsynced) {
             assert_eq!(&*story.focus.keys[0], b"/shop/door", "{idea:?}");
         }
-        check_story(&mut lab, &story, STAGES[0]);
+        check_story(Words::EN, &mut lab, &story, STAGES[0]);
     }
-}
-
-#[test]
-fn your_run_comes_back_after_a_story_with_its_own_cluster() {
-    let mut lab = lab(newest(5, 1));
-    lab.run_to_end("run until leader; put a 1; crash n1; crash n2; crash n3");
-    let (digest, kept) = (lab.timeline().digest(), kept_id(&mut lab).expect("it's kept"));
-    for (idea, why) in [
-        (Idea::Put, Own::Cannot),
-        (Idea::Purge, Own::TinySegments),
-        (Idea::Victim, Own::ManyWrites),
-    ] {
-        assert_eq!(make(&mut lab, idea, MachineId(4)).expect("it plays").1, Some(why));
-        assert!(
-            kept_id(&mut lab) == Some(kept)
-                && lab.runs.all.len() == 1
-                && lab.runs.all[0].actions == 4,
-            "a story is never a kept run"
-        );
-    }
-    lab.come_back();
-    assert_eq!((lab.timeline().digest(), kept_id(&mut lab)), (digest, Some(kept)));
-
-    // a visitor who goes on in the story's cluster can still get their run back
-    make(&mut lab, Idea::Segment, MachineId(4)).expect("it plays");
-    lab.run_to_end("crash n1");
-    assert_eq!(lab.runs.offered, Some(kept));
-    assert!(kept_id(&mut lab).is_some_and(|id| id != kept));
-}
-
-/// Writes the run down, and returns the ID that it's kept under.
-fn kept_id(lab: &mut Lab) -> Option<u32> {
-    lab.note_run().ok().and(lab.runs.now)
 }
 
 #[test]
 fn each_part_changes_at_its_own_step_within_a_moment() {
-    let mut lab = lab(newest(5, 1));
-    let (story, _) = make(&mut lab, Idea::Put, MachineId(1)).expect("it plays");
+    let lab = lab(newest(5, 1));
+    let Made { mut lab, story, .. } = make(&lab, Idea::Put, MachineId(1)).expect("it plays");
     let mut reader = Reader::default();
     let mut seen = Vec::new();
     for (at, step) in story.steps.iter().enumerate() {
         lab.seek(step.moment);
-        let picture =
-            reader.picture(&lab, story.member, Some((&story, at + 1)), Geometry::new(STAGES[0]));
+        let picture = reader.picture(
+            Words::EN,
+            &lab,
+            story.member,
+            Some((&story, at + 1)),
+            Geometry::new(STAGES[0]),
+        );
         let has = |area| texts(&picture, area, "data").contains(&"color");
         let is_applied = texts(&picture, Area::Revisions, "revision").contains(&"2");
         let marks = [
@@ -277,7 +255,8 @@ fn each_part_changes_at_its_own_step_within_a_moment() {
 fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
     let mut lab = lab(newest(3, 1));
     lab.run_to_end("run until leader; put a 1; put a 2; run 1s; crash n1");
-    let picture = Reader::default().picture(&lab, MachineId(1), None, Geometry::new(STAGES[0]));
+    let picture =
+        Reader::default().picture(Words::EN, &lab, MachineId(1), None, Geometry::new(STAGES[0]));
     let memory = [Area::Requests, Area::Log, Area::Leases, Area::Watchers, Area::Keys, Area::Batch];
     assert!(picture.shapes.iter().all(|shape| !memory.contains(&shape.area)));
     assert_eq!(texts(&picture, Area::Rows, "data"), ["a", "1", "a", "2"]);
@@ -288,7 +267,8 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
 fn folds_count_all_the_rows_of_a_large_store() {
     let mut lab = lab(newest(1, 1));
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
-    let picture = Reader::default().picture(&lab, MachineId(1), None, Geometry::new(STAGES[0]));
+    let picture =
+        Reader::default().picture(Words::EN, &lab, MachineId(1), None, Geometry::new(STAGES[0]));
     assert_eq!(
         texts(&picture, Area::Rows, "number"),
         ["+1994", "1996", "1997", "1998", "1999", "2000", "2001"]
@@ -352,7 +332,7 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
             release,
             ..if seed % 2 == 0 { tiny } else { Scenario::new(members, seed) }
         });
-        lab.words = if seed % 3 == 0 { chinese() } else { Words::EN };
+        let words = if seed % 3 == 0 { chinese() } else { Words::EN };
         lab.run_to_end("run until leader; run 300ms");
         for _ in 0..40 {
             lab.run_to_end(&random_line(&mut rng, members));
@@ -363,12 +343,12 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
             lab.seek(head * n / 75 + rng.below(u64::from(head / 75)) as u32);
             let (member, stage) =
                 (MachineId(1 + rng.below(members)), STAGES[n as usize % STAGES.len()]);
-            let picture = reader.picture(&lab, member, None, Geometry::new(stage));
+            let picture = reader.picture(words, &lab, member, None, Geometry::new(stage));
             assert_eq!(
                 faults(&picture),
                 [""; 0],
                 "{member} at {stage:?} in {}",
-                lab.to_share().unwrap()
+                share_text(lab.timeline()).unwrap()
             );
             live += 1;
         }
@@ -376,7 +356,7 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
             lab.timeline().acts().iter().map(|act| act.moment).step_by(2).collect();
         for (n, moment) in acts.into_iter().enumerate() {
             let Some(story) = Story::at(lab.timeline(), moment) else { continue };
-            steps += check_story(&mut lab, &story, STAGES[n % STAGES.len()]);
+            steps += check_story(words, &mut lab, &story, STAGES[n % STAGES.len()]);
         }
     }
     assert!(live >= 2000 && steps >= 1000, "{live} moments and {steps} steps");

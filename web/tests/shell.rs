@@ -1,13 +1,13 @@
 //! Lines that need the shell, typed into a terminal and sent by a script.
 
 use engine::sim::{Scenario, timeline::Timeline};
-use web::{
-    state::lab::{Lab, scrollback::FIRST},
-    text::Words,
+use web::state::{
+    address::link::share_text,
+    lab::{Lab, scrollback::FIRST},
 };
 
 fn led() -> Lab {
-    let mut lab = Lab::paused(Words::EN, Timeline::new(Scenario::new(3, 7)));
+    let mut lab = Lab::paused(Timeline::new(Scenario::new(3, 7)));
     assert!(lab.run_to_end("run until leader; run 1s").ok);
     lab
 }
@@ -40,7 +40,7 @@ fn a_typed_loop_waits_for_each_answer_and_is_saved_expanded() {
     assert_eq!(lab.owed().len(), 1);
     finish(&mut lab);
     assert_eq!(keys(&mut lab), "after2 k1 k2");
-    let saved = lab.to_share().expect("the run can be saved");
+    let saved = share_text(lab.timeline()).expect("the run can be saved");
     assert!(saved.contains("put k2 x") && !saved.contains('$'), "{saved}");
 }
 
@@ -95,7 +95,7 @@ fn a_loop_fills_the_quota_and_the_run_can_still_be_saved() {
         let output = lab.run_to_end(line).to_string();
         assert!(output.contains(sign), "{line}: {output}");
     }
-    assert!(lab.to_share().is_ok());
+    assert!(share_text(lab.timeline()).is_ok());
 }
 
 /// Wakes the lab as the page does, one slice at a time, until no line has work left. Returns the number of slices.
@@ -166,7 +166,7 @@ fn a_run_in_slices_ends_like_one_that_runs_at_once() {
     let (mut typed, mut scripted) = (led(), led());
     typed.type_line(FIRST, "run 300001ms; crash n1");
     assert!(work(&mut typed) > 5 && scripted.run_to_end("run 300001ms; crash n1").ok);
-    assert_eq!(typed.to_share(), scripted.to_share());
+    assert_eq!(share_text(typed.timeline()), share_text(scripted.timeline()));
 }
 
 #[test]

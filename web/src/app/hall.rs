@@ -1,33 +1,28 @@
 //! The lecture hall: presentation mode enlarges the page until it's as large as a slide. `static/styles/hall.css` has the layout.
 
 use crate::{
-    browser::{dom, embed},
-    state::{address, look::panes::Width},
+    browser::dom,
+    state::{State, look::panes::Width},
 };
 
 /// What the page was last set to.
 #[derive(Default, PartialEq)]
 pub(super) struct Hall {
-    is_on: bool,
     /// `None` on a phone and in a frame, where the page stays as it is.
     zoom: Option<f64>,
 }
 
 impl Hall {
-    /// Fits the page to the window, and notes in the address whether the mode is on.
-    pub(super) fn fit(&mut self, is_on: bool) {
-        let has_room = is_on && Width::now() == Width::Wide && !embed::is_on();
-        let now = Hall { is_on, zoom: has_room.then(zoom) };
+    /// Fits the page to the window.
+    pub(super) fn fit(&mut self, state: &State) {
+        let has_room =
+            state.look.presenting && state.look.width == Width::Wide && !state.is_embedded;
+        let now = Hall { zoom: has_room.then(zoom) };
         if now == *self {
             return;
         }
         dom::mark_root("data-present", now.zoom.map(|_| ""));
         dom::style_root("--zoom", now.zoom.map(|zoom| zoom.to_string()).as_deref());
-        if is_on != address::has(address::HALL) {
-            let rest = address::without(address::HALL);
-            let whole = if is_on { format!("{rest}&{}", address::HALL) } else { rest };
-            dom::set_fragment(whole.trim_start_matches('&'));
-        }
         *self = now;
     }
 }

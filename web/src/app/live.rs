@@ -5,12 +5,10 @@ use super::App;
 use crate::{
     browser::{dom, loaded},
     state::{
-        address,
-        lab::Lab,
-        look::notice::{Notice, Noticed},
+        State,
+        look::notice::Noticed,
         msg::{LiveMsg, Msg},
     },
-    views::{lesson, member::following},
 };
 use engine::lab::script::share;
 use gloo_timers::callback::Timeout;
@@ -32,49 +30,51 @@ impl App {
     /// Looks whether there's a live cluster, and joins it unless the address leads somewhere else.
     pub(super) fn find_live(&mut self) {
         self.live = dom::find("meta[name=live]").map(|_| Link::default());
-        if self.live.is_some() && address::fragment().is_empty() {
-            self.on.emit(Msg::Live(LiveMsg::Join));
+        if self.live.is_some() && self.state.borrow().wants_live {
+            self.ask_live(None);
         }
     }
 
-    pub(super) fn change_live(&mut self, msg: LiveMsg, lab: &mut Lab) -> Option<()> {
+    pub(super) fn change_live(&mut self, msg: LiveMsg, state: &mut State) -> Option<()> {
         let link = self.live.as_mut()?;
         match msg {
-            LiveMsg::Join if lab.is_live() => {
-                following::close(lab, &mut self.look);
-                lab.go_live();
+            LiveMsg::Join => {
+                state.go_home();
+                state.look.notice = None;
+                if state.lab.is_live() {
+                    state.lab.go_live();
+                } else {
+                    self.ask_live(None);
+                }
             }
-            LiveMsg::Join => self.ask_live(None),
-            LiveMsg::Leave => lab.leave_live(),
+            LiveMsg::Leave => state.lab.leave_live(),
             LiveMsg::Ask => {
                 link.timer = None;
-                self.ask_live(Some(lab.timeline().fed()?));
+                self.ask_live(Some(state.lab.timeline().fed()?));
             }
-            LiveMsg::Ran(number, answer) => lab.ran_live(number, answer),
+            LiveMsg::Ran(number, answer) => state.own_run_mut().ran_live(number, answer),
             LiveMsg::Fed(from, text) => {
                 link.is_asking = false;
                 let fed = text.as_deref().and_then(|text| {
-                    let (state, rest) = text.lines().next()?.split_once(' ')?;
-                    Some((state, rest.split_once(' ')?, share::from_text(text).ok()?))
+                    let (status, rest) = text.lines().next()?.split_once(' ')?;
+                    Some((status, rest.split_once(' ')?, share::from_text(text).ok()?))
                 });
                 match fed.filter(|(_, (run, _), _)| from.is_none() || *run == link.run) {
-                    Some((state, (run, endpoints), part))
-                        if from.is_none() || from == lab.timeline().fed() =>
+                    Some((status, (run, endpoints), part))
+                        if from.is_none() || from == state.lab.timeline().fed() =>
                     {
                         (link.run, link.endpoints) = (run.into(), endpoints.into());
-                        link.end = (state == "full").then_some(Noticed::LiveFull);
+                        link.end = (status == "full").then_some(Noticed::LiveFull);
                         if from.is_some() {
-                            lab.feed(part);
+                            state.lab.feed(part);
                         } else {
-                            lesson::close(lab, &mut self.look);
-                            (self.look.tour, self.look.notice) = (None, None);
-                            lab.join(part);
+                            state.join_live(part);
                         }
                     }
                     // the visitor has opened another run meanwhile
                     Some(_) => {}
-                    None if lab.is_live() => link.end = Some(Noticed::LiveGone),
-                    None => self.look.notice = Some(Notice { what: Noticed::LiveGone, bad: true }),
+                    None if state.lab.is_live() => link.end = Some(Noticed::LiveGone),
+                    None => state.look.warn(Noticed::LiveGone),
                 }
             }
         }
@@ -91,8 +91,9 @@ impl App {
     }
 
     /// Posts the visitor's commands, and asks for more actions soon. Once the last of them has been shown, the run is an ordinary one.
-    pub(super) fn keep_up_with_live(&mut self) -> Option<()> {
-        let (link, mut lab) = (self.live.as_mut()?, self.lab.borrow_mut());
+    pub(super) fn keep_up_with_live(&mut self, state: &mut State) -> Option<()> {
+        let link = self.live.as_mut()?;
+        let lab = &mut state.lab;
         for (number, line) in std::mem::take(&mut lab.live.outbox) {
             let on = self.on.clone();
             spawn_local(async move {
@@ -101,13 +102,10 @@ impl App {
                 on.emit(Msg::Live(LiveMsg::Ask));
             });
         }
-        if let Some(moment) = lab.live.to_follow.take() {
-            following::follow(moment, &mut lab, &mut self.look, &self.on);
-        }
         lab.timeline().fed()?;
         if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
             lab.leave_live();
-            self.look.notice = Some(Notice { what, bad: true });
+            state.look.warn(what);
         } else if link.end.is_none() && !link.is_asking {
             let on = self.on.clone();
             link.timer.get_or_insert_with(|| {

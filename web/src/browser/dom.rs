@@ -130,19 +130,6 @@ pub fn focus(selector: &str) -> bool {
     }
 }
 
-/// Replaces the fragment of the address, or removes it. Nothing is loaded, and the Back button still works as before.
-pub fn set_fragment(fragment: &str) {
-    let here = window().location().href().unwrap_or_default();
-    let address = match (fragment, here.split_once('#')) {
-        ("", Some((page, _))) => page.to_string(),
-        ("", None) => return,
-        _ => format!("#{fragment}"),
-    };
-    if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
-    }
-}
-
 /// Saves a text as a file of this MIME type.
 pub fn save(name: &str, text: &str, mime: &str) -> Option<()> {
     save_parts(name, &js_sys::Array::of1(&text.into()), mime)
@@ -189,9 +176,4 @@ pub fn copy(text: &str, on: impl FnOnce(bool) + 'static) {
     if let Some(then) = then.ok().and_then(|then| then.dyn_into::<js_sys::Function>().ok()) {
         let _ = then.call2(&copied, &callback(true), &callback(false));
     }
-}
-
-/// Returns a random seed for a new cluster, short enough to read aloud. Without a source of randomness, it's always 1.
-pub fn seed() -> u64 {
-    getrandom::u32().map_or(1, |chance| u64::from(chance % 99_999) + 1)
 }

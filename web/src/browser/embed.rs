@@ -5,9 +5,11 @@
 //! It receives the reader's place: `{ etcdscope: { lesson, step, steps, moment, last } }`.
 
 use crate::{
-    browser::dom,
-    state::{address, msg::Msg},
-    views::lesson::LessonMsg,
+    browser::{device, dom},
+    state::{
+        address::{self, EMBED},
+        msg::{LessonMsg, Msg},
+    },
 };
 use gloo_events::EventListener;
 use js_sys::Reflect;
@@ -16,16 +18,15 @@ use yew::Callback;
 
 /// Returns true if the address asks for the embedded page.
 pub fn is_on() -> bool {
-    address::has(EMBED)
+    address::has(&device::fragment(), EMBED)
 }
 
-/// Returns the link that opens the same state in its own window, or `None` if this page isn't embedded.
-pub fn way_out() -> Option<String> {
-    is_on().then(|| format!("#{}", address::without(EMBED)))
+/// Returns the link that opens the same state in its own window.
+pub fn way_out() -> String {
+    let fragment = device::fragment();
+    let parts: Vec<&str> = fragment.split('&').filter(|part| *part != EMBED).collect();
+    format!("#{}", parts.join("&"))
 }
-
-/// The part of the address that turns it on.
-pub const EMBED: &str = "embed";
 
 /// Reduces an embedded page to its essentials, and listens to the outer page.
 pub fn listen(on: &Callback<Msg>) -> Option<EventListener> {

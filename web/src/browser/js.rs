@@ -5,8 +5,11 @@
 //! the lab directly, and the message that follows only makes the page redraw.
 
 use crate::{
-    present::cluster::frame::{Role, Standing},
-    state::{lab::Lab, msg::Msg},
+    present::cluster::{
+        self,
+        frame::{Role, Standing},
+    },
+    state::{State, address::link::share_text, lab::Lab, msg::Msg},
 };
 use engine::base::Name;
 use serde::Serialize;
@@ -59,55 +62,50 @@ struct Violation {
 }
 
 /// Adds `lab` to the window.
-pub fn install(lab: &Rc<RefCell<Lab>>, on: &Callback<Msg>) {
+pub fn install(state: &Rc<RefCell<State>>, on: &Callback<Msg>) {
     let face = js_sys::Object::new();
-    let set = |name: &str, function: JsValue| {
-        let _ = js_sys::Reflect::set(&face, &name.into(), &function);
-    };
-    let (mine, redraw) = (lab.clone(), on.clone());
-    let run = Closure::<dyn Fn(JsValue) -> JsValue>::new(move |line: JsValue| {
-        let line =
-            line.as_string().unwrap_or_else(|| js_sys::Object::from(line).to_string().into());
-        let output = mine.borrow_mut().run_to_end(&line);
-        redraw.emit(Msg::Refresh);
-        value(&Ran { ok: output.ok, text: output.to_string(), exit: output.exit() })
-    });
-    set("run", run.into_js_value());
-    let mine = lab.clone();
-    let state = Closure::<dyn Fn() -> JsValue>::new(move || value(&state(&mine.borrow())));
-    set("state", state.into_js_value());
-    let (mine, redraw) = (lab.clone(), on.clone());
-    let seek = Closure::<dyn Fn(f64) -> f64>::new(move |moment: f64| {
-        mine.borrow_mut().seek(moment.clamp(0.0, f64::from(u32::MAX)) as u32);
-        redraw.emit(Msg::Refresh);
-        f64::from(mine.borrow().timeline().cursor())
-    });
-    set("seek", seek.into_js_value());
-    let mine = lab.clone();
-    let digest = Closure::<dyn Fn() -> String>::new(move || {
-        format!("{:016x}", mine.borrow().timeline().digest())
-    });
-    set("digest", digest.into_js_value());
-    let mine = lab.clone();
-    let text =
-        Closure::<dyn Fn() -> String>::new(move || mine.borrow().to_share().unwrap_or_default());
-    set("text", text.into_js_value());
-    for (name, msg) in [("play", Msg::Play), ("pause", Msg::Pause)] {
+    let set = |name: &str, call: fn(&mut State, JsValue) -> JsValue, then: Option<Msg>| {
+        let state = state.clone();
         let on = on.clone();
-        let emit = Closure::<dyn Fn()>::new(move || on.emit(msg.clone()));
-        set(name, emit.into_js_value());
-    }
+        let function = Closure::<dyn Fn(JsValue) -> JsValue>::new(move |argument| {
+            let result = call(&mut state.borrow_mut(), argument);
+            if let Some(msg) = then.clone() {
+                on.emit(msg);
+            }
+            result
+        });
+        let _ = js_sys::Reflect::set(&face, &name.into(), &function.into_js_value());
+    };
+    set("run", run, Some(Msg::Refresh));
+    set("seek", seek, Some(Msg::Refresh));
+    set("state", |state, _| value(&summary(&state.lab)), None);
+    set("digest", |state, _| format!("{:016x}", state.lab.timeline().digest()).into(), None);
+    set("text", |state, _| share_text(state.lab.timeline()).unwrap_or_default().into(), None);
+    set("play", |_, _| JsValue::UNDEFINED, Some(Msg::Play));
+    set("pause", |_, _| JsValue::UNDEFINED, Some(Msg::Pause));
     let _ = js_sys::Reflect::set(&crate::browser::dom::window(), &"lab".into(), &face);
+}
+
+fn run(state: &mut State, line: JsValue) -> JsValue {
+    let line = line.as_string().unwrap_or_else(|| js_sys::Object::from(line).to_string().into());
+    let output = state.run_script(&line);
+    value(&Ran { ok: output.ok, text: output.to_string(), exit: output.exit() })
+}
+
+fn seek(state: &mut State, moment: JsValue) -> JsValue {
+    // as elsewhere in JavaScript, a text may stand for a number
+    state.hold().seek(f64::try_from(&moment).unwrap_or_default() as u32);
+    state.lab.timeline().cursor().into()
 }
 
 fn value<T: Serialize>(value: &T) -> JsValue {
     serde_wasm_bindgen::to_value(value).unwrap_or(JsValue::NULL)
 }
 
-fn state(lab: &Lab) -> LabState {
+fn summary(lab: &Lab) -> LabState {
     let timeline = lab.timeline();
     let world = timeline.world();
-    let frame = lab.frame();
+    let frame = cluster::frame(timeline);
     let members = frame.members.iter().map(|view| {
         let server = world.machine(view.id).and_then(|machine| machine.server.as_ref());
         Member {

@@ -12,7 +12,7 @@ pub const ALL: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文
 
 /// Returns the language that the page opens in. If that can't be loaded, it's English.
 pub async fn first() -> Words {
-    let hash = crate::state::address::fragment();
+    let hash = crate::browser::device::fragment();
     load(in_link(&hash).or_else(stored).unwrap_or_else(preferred)).await.unwrap_or(Words::EN)
 }
 
@@ -41,7 +41,8 @@ async fn fetch(code: &'static str) -> Option<Words> {
     Some(words)
 }
 
-fn known(code: &str) -> Option<Words> {
+/// Returns the words of a language if they have been loaded.
+pub fn known(code: &str) -> Option<Words> {
     LOADED.with_borrow(|all| all.iter().copied().find(|words| words.code() == code))
 }
 
@@ -81,17 +82,6 @@ const PLACE: &str = "&lang=";
 /// Remembers the visitor's choice.
 pub fn remember(words: Words) {
     dom::store(KEY, short(words.code()));
-    // the visitor's choice replaces the language in the link
-    let link = crate::state::address::fragment();
-    if in_link(&link).is_some() {
-        dom::set_fragment(&without(&link));
-    }
-}
-
-/// Removes the language from a link's fragment.
-fn without(link: &str) -> String {
-    let parts = link.trim_start_matches('#').split('&');
-    parts.filter(|part| !part.starts_with(&PLACE[1..])).collect::<Vec<_>>().join("&")
 }
 
 fn stored() -> Option<&'static str> {
@@ -113,16 +103,7 @@ const KEY: &str = "etcdscope-language";
 
 #[cfg(test)]
 mod tests {
-    use super::{in_link, without};
-
-    #[test]
-    fn choosing_another_language_overrides_the_one_in_the_link() {
-        assert_eq!(
-            without("#lesson=07-taken-back.2&lang=zh&embed"),
-            "lesson=07-taken-back.2&embed"
-        );
-        assert_eq!(without("#lang=zh"), "");
-    }
+    use super::in_link;
 
     #[test]
     fn the_language_is_found_among_the_other_parts_of_a_link() {

@@ -18,7 +18,6 @@ pub async fn text(name: &str, end: &str) -> Option<String> {
 }
 
 /// Does the same as [`text`], but the page stands still until the text is there.
-#[cfg(target_arch = "wasm32")]
 pub fn text_now(name: &str, end: &str) -> Option<String> {
     inside(name).or_else(|| {
         let request = web_sys::XmlHttpRequest::new().ok()?;

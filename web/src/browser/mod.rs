@@ -1,11 +1,12 @@
 //! Connects the page to the browser: keys, pasted and dropped files, the stage's size, the theme, the language, the address and
 //! the clipboard.
 
+pub mod device;
 pub mod dom;
 pub(crate) mod embed;
 pub mod files;
 pub mod js;
-pub(crate) mod kept;
+mod keys;
 pub mod language;
 pub(crate) mod loaded;
 pub mod panic;
@@ -16,25 +17,25 @@ use crate::{
     browser::files::Given,
     present::tools::journal::whole,
     state::{
+        State,
+        address::link,
         files::FilesMsg,
-        lab::{Lab, Selection, link},
+        library,
         look::{
-            Dialog, Room, Theme,
-            level::Level,
+            Room, Theme,
             notice::{Notice, Noticed},
             options::JournalOptions,
-            panes::Pane,
+            panes::Width,
         },
         msg::{Keep, Msg},
     },
     text::Words,
-    views::{files::only_text, lesson::LessonMsg, member::following::StoryMsg},
 };
 use engine::{
-    etcd::etcdctl::parse::value::node,
-    lab::{insight::journal::form::Form, script::commands::dump::dump},
+    lab::{insight::journal::form::Form, lesson::Lesson, script::commands::dump::dump},
     sim::timeline::Timeline,
 };
+use files::text::only_text;
 use gloo_events::EventListener;
 use std::{
     cell::{Cell, RefCell},
@@ -43,25 +44,22 @@ use std::{
 use wasm_bindgen::{JsCast, prelude::Closure};
 use yew::prelude::*;
 
-/// Listens to the browser's events. The keys work everywhere except where the visitor is typing.
-pub fn listen(on: &Callback<Msg>) -> Vec<EventListener> {
-    let keys = on.clone();
-    let on_key = intercept("keydown", move |event| {
-        let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
-        if let Some(msg) = key(event) {
-            event.prevent_default();
-            keys.emit(msg);
-        } else if !event.default_prevented() && !is_typing(event) {
-            pass_on(event);
-        }
-    });
-    let fragment = on.clone();
-    let on_fragment = EventListener::new(&dom::window(), "hashchange", move |_| {
-        fragment.emit(Msg::Fragment);
-    });
-    let [moved, keyed] =
-        [("pointermove", true), ("keydown", false)].map(|(name, is)| pointing(name, is));
-    vec![on_key, on_fragment, over(), dropped(on), pasted(on), pressed(), twice(), moved, keyed]
+/// Listens to the browser's events.
+pub fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Vec<EventListener> {
+    let mut all = vec![
+        keys::listen(state, on),
+        over(),
+        dropped(on),
+        pasted(on),
+        pressed(),
+        twice(),
+        pointing("pointermove", true),
+        pointing("keydown", false),
+    ];
+    all.extend(device::listen(on));
+    all.extend(before_leaving(state, on));
+    all.extend(embed::listen(on));
+    all
 }
 
 /// Marks whether the visitor is using the pointer. In the hall, one that was left at the edge mustn't keep the menus open.
@@ -79,32 +77,34 @@ fn intercept(name: &'static str, handle: impl FnMut(&Event) + 'static) -> EventL
 }
 
 /// Asks before the page closes if that would lose a run that the browser can't keep. Everything else is saved before the page
-/// closes.
-pub fn ask_before_leaving(lab: &Rc<RefCell<Lab>>, on: &Callback<Msg>) -> [EventListener; 2] {
-    let (lab, on) = (lab.clone(), on.clone());
+/// closes, and when it's hidden, because a phone may then drop it without notice.
+fn before_leaving(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> [EventListener; 3] {
+    let state = state.clone();
     let asks = intercept("beforeunload", move |event| {
-        if lab.try_borrow().is_ok_and(|lab| lab.is_fleeting()) {
+        if state.try_borrow().is_ok_and(|state| state.is_fleeting()) {
             event.prevent_default();
         }
     });
-    let goes = EventListener::new(&dom::window(), "pagehide", move |_| on.emit(Msg::Remember));
-    [asks, goes]
+    let saves = |name: &'static str| {
+        let on = on.clone();
+        EventListener::new(&dom::window(), name, move |_| on.emit(Msg::Remember))
+    };
+    [asks, saves("pagehide"), saves("visibilitychange")]
 }
 
-/// Passes keys that presentation remotes send to the page around this one. Otherwise, a frame in a slide would swallow them.
-fn pass_on(event: &web_sys::KeyboardEvent) {
-    if CLICKER.contains(&event.key().as_str()) {
-        dom::post_to_parent(&[("etcdscope", "key".into()), ("key", event.key().into())]);
+/// Returns whether the panes fit next to the stage. `static/styles/layout.css` has the same limit.
+pub fn width() -> Width {
+    if dom::media("(max-width: 719px), (max-width: 1279px) and (max-height: 599px)") {
+        Width::Narrow
+    } else {
+        Width::Wide
     }
 }
 
-/// The prompt, if it's empty and has the focus. No command begins with a space, so Space plays and pauses there too.
-const EMPTY_PROMPT: &str = ".prompt input:focus:placeholder-shown";
-
-fn is_typing(event: &web_sys::KeyboardEvent) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let name = target.map(|target| target.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    matches!(name.as_str(), "input" | "select" | "textarea")
+/// Loads all lessons of a language.
+pub async fn lessons(code: &str) -> Option<Vec<Rc<Lesson>>> {
+    let text = loaded::text(&format!("lessons-{}", language::short(code)), "md").await?;
+    Some(library::lessons(&text))
 }
 
 /// Keeps the focus where it was when a button is clicked. Space then still plays and pauses, and doesn't repeat the click.
@@ -174,7 +174,7 @@ fn pasted(on: &Callback<Msg>) -> EventListener {
             let on = on.clone();
             files::read_dropped(&data, move |given| on.emit(opened(given)));
         } else if let Some(text) = link::pasted(&whole) {
-            on.emit(Msg::Load(String::new(), text));
+            on.emit(files::text::open(String::new(), text));
         } else if (!is_field || whole.trim().contains(['\n', '\r']))
             && engine::lab::incident::is_log(whole.as_bytes())
         {
@@ -202,76 +202,10 @@ fn opened(given: Given) -> Msg {
             if let [file] = &files[..]
                 && let Some(text) = only_text(file)
             {
-                return Msg::Load(file.0.clone(), text);
+                return files::text::open(file.0.clone(), text);
             }
             Msg::Files(FilesMsg::Chosen(files))
         }
-    }
-}
-
-fn key(event: &web_sys::KeyboardEvent) -> Option<Msg> {
-    let is_modified = event.ctrl_key() || event.alt_key() || event.meta_key();
-    if is_modified || event.default_prevented() || dom::find("dialog[open]").is_some() {
-        return None;
-    }
-    if event.key() == "Escape" {
-        return Some(Msg::Escape);
-    }
-    // a presentation remote also works after a command, while the prompt still has the focus
-    if matches!(event.key().as_str(), "PageDown" | "PageUp") {
-        let is_free = !is_typing(event) || dom::find("input:focus").is_some();
-        return clicked(event.key() == "PageDown").filter(|_| is_free);
-    }
-    if is_typing(event) {
-        return (event.key() == " " && dom::find(EMPTY_PROMPT).is_some()).then_some(Msg::Toggle);
-    }
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    if let Some(msg) = in_lesson(&event.key(), target.as_ref()) {
-        return Some(Msg::Lesson(msg));
-    }
-    // elements that scroll or have their own keys get the arrows and Space while they have the focus
-    let owned =
-        target.as_ref().is_some_and(|target| target.closest(OWNERS).is_ok_and(|it| it.is_some()));
-    let name =
-        target.as_ref().map(|target| target.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    match event.key().as_str() {
-        " " | "ArrowLeft" | "ArrowRight" if owned => None,
-        " " if !matches!(name.as_str(), "button" | "summary" | "a") => Some(Msg::Toggle),
-        "ArrowLeft" => Some(Msg::Back),
-        "ArrowRight" => Some(Msg::Forward),
-        "?" => Some(Msg::Dialog(Some(Dialog::Help))),
-        "/" => Some(Msg::Prompt),
-        "t" => Some(Msg::Pane(Pane::Terminal)),
-        "l" => Some(Msg::Pane(Pane::Lanes)),
-        "i" if dom::find(".at-cluster").is_some() => Some(Msg::Show(Level::Member)),
-        "i" => Some(Msg::Show(Level::Cluster)),
-        key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
-    }
-}
-
-/// Returns what a presentation remote does. In a lecture hall it starts the stories, too.
-fn clicked(is_forward: bool) -> Option<Msg> {
-    // the hall shows its menus for as long as they have the focus
-    if dom::find("[data-present] :is(header.top, .transport) :focus").is_some() {
-        dom::focus(".say, .lesson-text");
-    }
-    if dom::find(".lesson").is_some() {
-        return Some(Msg::Lesson(LessonMsg::Click { is_forward }));
-    }
-    dom::find(".story, .stories, [data-present]")
-        .map(|_| Msg::Story(StoryMsg::Click { is_forward }))
-}
-
-/// The keys of a lesson. The arrows only work while the lesson has the focus.
-fn in_lesson(key: &str, target: Option<&web_sys::Element>) -> Option<LessonMsg> {
-    dom::find(".lesson")?;
-    let reads = target.is_some_and(|target| target.closest(".lesson").is_ok_and(|it| it.is_some()));
-    match key {
-        "n" => Some(LessonMsg::Text),
-        "Home" => Some(LessonMsg::Again),
-        "ArrowRight" if reads => Some(LessonMsg::On),
-        "ArrowLeft" if reads => Some(LessonMsg::Back),
-        _ => None,
     }
 }
 
@@ -358,19 +292,19 @@ pub fn load_language(code: &'static str, on: &Callback<Msg>) {
         match language::load(code).await {
             Some(words) => {
                 language::remember(words);
-                on.emit(Msg::Speak(words));
+                on.emit(Msg::Speak(code));
             }
             None => on.emit(no_words()),
         }
     });
 }
 
-/// Loads the words of the panels. They arrive as [`Msg::Speak`], or a notice reports the failure.
+/// Loads the words of the panels. The page is then redrawn, or a notice reports the failure.
 pub fn load_all_words(on: &Callback<Msg>) {
     let on = on.clone();
     wasm_bindgen_futures::spawn_local(async move {
         let words = language::whole_english().await;
-        on.emit(words.map_or_else(no_words, Msg::Speak));
+        on.emit(words.map_or_else(no_words, |_| Msg::Refresh));
     });
 }
 
@@ -410,12 +344,6 @@ pub fn apply_theme(theme: Theme) {
     dom::store(THEME_KEY, name);
 }
 
-/// Returns the page's address with another fragment.
-pub fn address(fragment: &str) -> Option<String> {
-    let href = dom::window().location().href().ok()?;
-    Some(format!("{}#{fragment}", href.split('#').next().unwrap_or_default()))
-}
-
 /// Copies the lines of a journal or of a WAL, or saves them.
 pub fn keep(keep: Keep, timeline: &Timeline, options: &JournalOptions, on: &Callback<Msg>) {
     match keep {
@@ -440,12 +368,11 @@ fn copy(text: &str, on: &Callback<Msg>) {
     });
 }
 
-/// Copies a link with this fragment, and puts the fragment into the address bar. If the browser doesn't allow copying, the link
+/// Copies a link with this fragment. If the browser doesn't allow copying, the link
 /// is shown.
 pub fn share(fragment: &str, on: &Callback<Msg>) {
     let on = on.clone();
-    let url = address(fragment).unwrap_or_default();
-    dom::set_fragment(fragment);
+    let url = device::address(fragment);
     dom::copy(&url.clone(), move |copied| {
         let what = match copied {
             true if url.starts_with("file:") => Noticed::SharedHere,
@@ -459,7 +386,7 @@ pub fn share(fragment: &str, on: &Callback<Msg>) {
 /// Copies the HTML of a frame that shows this page, at this fragment, in another page.
 pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
     let on = on.clone();
-    let url = address(&format!("{fragment}&{}", embed::EMBED)).unwrap_or_default();
+    let url = device::address(&format!("{fragment}&{}", crate::state::address::EMBED));
     let title = words.page.tagline;
     let frame = format!(
         "<iframe src=\"{}\" title=\"etcdscope: {title}\" width=\"800\" height=\"580\" style=\"border:0\"></iframe>",
@@ -471,11 +398,6 @@ pub fn share_frame(fragment: &str, words: Words, on: &Callback<Msg>) {
     });
 }
 
-/// Parts of the page with keys of their own.
-const OWNERS: &str =
-    "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open]";
-/// Keys that presentation remotes send, and that this page doesn't use outside of lessons.
-const CLICKER: [&str; 4] = ["PageDown", "PageUp", ".", "b"];
 const THEME_KEY: &str = "etcdscope-theme";
 
 /// Saves the whole run as a file.

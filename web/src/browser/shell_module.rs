@@ -1,79 +1,65 @@
-//! Reaches the shell's interpreter. In the page, it's a WebAssembly module that is loaded when a line first needs it
-//! (`shell/src/exports.rs`). Native tests link it.
+//! Reaches the shell's interpreter: a WebAssembly module that is loaded when a line first needs it (`shell/src/exports.rs`).
 
-pub use module::{Module, prepare};
+use crate::{
+    browser::{dom, loaded},
+    state::lab::shell::{Interpreter, may_need_shell},
+};
+use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
+use std::cell::{Cell, RefCell};
+use wasm_bindgen::{JsCast, JsValue};
 
-#[cfg(not(target_arch = "wasm32"))]
-mod module {
-    pub struct Module(shell::Shells);
+const NAME: &str = "shell-module";
 
-    impl Module {
-        pub fn load() -> Option<Module> {
-            Some(Module(shell::Shells::default()))
-        }
-
-        pub fn exchange(&mut self, request: &[u8]) -> Option<Vec<u8>> {
-            Some(self.0.exchange(request))
-        }
-    }
-
-    /// A linked interpreter is always ready.
-    pub fn prepare() {}
+thread_local! {
+    static IS_REQUESTED: Cell<bool> = const { Cell::new(false) };
+    /// The module in base64, once it has arrived. Each lab starts its own copy.
+    static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-#[cfg(target_arch = "wasm32")]
-mod module {
-    use crate::browser::{dom, loaded};
-    use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
-    use std::cell::{Cell, RefCell};
-    use wasm_bindgen::{JsCast, JsValue};
+/// The exports of a running module.
+struct Module(Object);
 
-    const NAME: &str = "shell-module";
+/// Starts an interpreter.
+pub fn load() -> Option<Interpreter> {
+    let mut module = Module::load()?;
+    Some(Box::new(move |request| module.exchange(request)))
+}
 
-    thread_local! {
-        static IS_REQUESTED: Cell<bool> = const { Cell::new(false) };
-        /// The module in base64, from when it arrives until it's needed.
-        static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
+/// Starts to load the module in the background, if a text that is being typed looks as if it will need it.
+pub fn prepare_for(text: &str) {
+    if may_need_shell(text) && !IS_REQUESTED.replace(true) {
+        wasm_bindgen_futures::spawn_local(async { TEXT.set(loaded::text(NAME, "txt").await) });
+    }
+}
+
+impl Module {
+    /// Starts the module. If it hasn't arrived yet, this waits for it, because `window.lab.run` has to answer at once.
+    fn load() -> Option<Module> {
+        IS_REQUESTED.set(true);
+        let text = TEXT.take().or_else(|| loaded::text_now(NAME, "txt"))?;
+        let bytes: Vec<u8> = dom::window().atob(&text).ok()?.chars().map(|c| c as u8).collect();
+        TEXT.set(Some(text));
+        let module = WebAssembly::Module::new(&Uint8Array::from(&bytes[..])).ok()?;
+        Some(Module(WebAssembly::Instance::new(&module, &Object::new()).ok()?.exports()))
     }
 
-    /// The exports of a running module.
-    pub struct Module(Object);
-
-    /// Starts to load the module in the background.
-    pub fn prepare() {
-        if !IS_REQUESTED.replace(true) {
-            wasm_bindgen_futures::spawn_local(async { TEXT.set(loaded::text(NAME, "txt").await) });
-        }
+    /// Returns the reply to a request, or `None` if the module has crashed.
+    fn exchange(&mut self, request: &[u8]) -> Option<Vec<u8>> {
+        self.buffer(request.len() as u32)?.copy_from(request);
+        let length = self.call("exchange", 0)?;
+        Some(self.buffer(length)?.to_vec())
     }
 
-    impl Module {
-        /// Starts the module. If it hasn't arrived yet, this waits for it, because `window.lab.run` has to answer at once.
-        pub fn load() -> Option<Module> {
-            IS_REQUESTED.set(true);
-            let text = TEXT.take().or_else(|| loaded::text_now(NAME, "txt"))?;
-            let bytes: Vec<u8> = dom::window().atob(&text).ok()?.chars().map(|c| c as u8).collect();
-            let module = WebAssembly::Module::new(&Uint8Array::from(&bytes[..])).ok()?;
-            Some(Module(WebAssembly::Instance::new(&module, &Object::new()).ok()?.exports()))
-        }
+    fn call(&self, name: &str, argument: u32) -> Option<u32> {
+        let function: Function = Reflect::get(&self.0, &name.into()).ok()?.unchecked_into();
+        // WebAssembly returns addresses with a sign
+        Some(function.call1(&JsValue::NULL, &argument.into()).ok()?.as_f64()? as i32 as u32)
+    }
 
-        /// Returns the reply to a request, or `None` if the module has crashed.
-        pub fn exchange(&mut self, request: &[u8]) -> Option<Vec<u8>> {
-            self.buffer(request.len() as u32)?.copy_from(request);
-            let length = self.call("exchange", 0)?;
-            Some(self.buffer(length)?.to_vec())
-        }
-
-        fn call(&self, name: &str, argument: u32) -> Option<u32> {
-            let function: Function = Reflect::get(&self.0, &name.into()).ok()?.unchecked_into();
-            // WebAssembly returns addresses with a sign
-            Some(function.call1(&JsValue::NULL, &argument.into()).ok()?.as_f64()? as i32 as u32)
-        }
-
-        fn buffer(&self, length: u32) -> Option<Uint8Array> {
-            let address = self.call("buffer", length)?;
-            let memory = Reflect::get(&self.0, &"memory".into()).ok()?;
-            let memory = memory.unchecked_into::<WebAssembly::Memory>().buffer();
-            Some(Uint8Array::new_with_byte_offset_and_length(&memory, address, length))
-        }
+    fn buffer(&self, length: u32) -> Option<Uint8Array> {
+        let address = self.call("buffer", length)?;
+        let memory = Reflect::get(&self.0, &"memory".into()).ok()?;
+        let memory = memory.unchecked_into::<WebAssembly::Memory>().buffer();
+        Some(Uint8Array::new_with_byte_offset_and_length(&memory, address, length))
     }
 }

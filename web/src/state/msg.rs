@@ -1,25 +1,25 @@
-//! Everything that can happen to the page. Panels receive values and a `Callback<Msg>`. Only the application turns a message into
-//! a change.
+//! Everything that can happen to the page. Views send messages, and [`State::update`](super::State::update) turns them into changes.
 
-use crate::{
-    present::cluster::headline::Headline,
-    state::{
-        files::FilesMsg,
-        lab::{
-            Selection,
-            playback::PauseWhen,
-            scrollback::{Block, Found, TerminalId},
-        },
-        look::{Dialog, Room, Theme, level::Level, notice::Notice, options::Options, panes::Pane},
+use crate::state::{
+    files::FilesMsg,
+    guide::ideas::Idea,
+    kept::device::Entry,
+    lab::{
+        Selection,
+        playback::PauseWhen,
+        scrollback::{Block, Found, TerminalId},
     },
-    text::Words,
-    views::{lanes::LanesMsg, lesson::LessonMsg, member::following::StoryMsg, tour::TourMsg},
+    look::{
+        Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options,
+        panes::Pane,
+    },
 };
 use engine::{
     base::{MachineId, Time},
-    lab::{insight::rehearsal::Setup, script::Command},
+    lab::{insight::rehearsal::Setup, lesson::Lesson, script::Command},
     sim::{ClientId, MomentId},
 };
+use std::rc::Rc;
 
 /// One thing that happened to the page.
 #[derive(Clone, PartialEq, Debug)]
@@ -85,8 +85,8 @@ pub enum Msg {
     Show(Level),
     /// Open or close the explanation of the current moment.
     Why(bool),
-    /// Explain a headline, which was shown as this sentence. The playhead and the clock stay as they are.
-    Because(String, Headline),
+    /// Explain the headline, which is shown as this sentence. The playhead and the clock stay as they are.
+    Because(String),
     /// The Tools menu was opened or closed.
     Tools(bool),
     /// Change what the visitor has chosen within a close-up or a tool.
@@ -100,8 +100,8 @@ pub enum Msg {
     Theme(Theme),
     /// Load another language.
     Language(&'static str),
-    /// The other language is loaded.
-    Speak(Words),
+    /// The words of this language are loaded.
+    Speak(&'static str),
     Dialog(Option<Dialog>),
     /// Switch the presentation mode for lecture halls on or off.
     Present,
@@ -130,10 +130,10 @@ pub enum Msg {
     Save,
     /// Save the scenario and all actions as a lesson whose text is still to be written.
     SaveLesson,
-    /// Open a saved run or a lesson: the file's name, which is empty for pasted text, and its text.
+    /// Open a saved run: the file's name, which is empty for pasted text, and its text.
     Load(String, String),
-    /// The address's fragment changed. It may be one of our links.
-    Fragment,
+    /// The browser went to another entry of its history: back, forward, or to a new address.
+    Navigate(Entry),
     /// Closes the notice at the top of the page.
     Dismiss,
     /// Closes this notice if it's still the one that is shown.
@@ -151,47 +151,6 @@ pub enum Msg {
     Begin(usize),
     /// Restore all members from the snapshot that this client saved under this name.
     Restore(ClientId, String),
-}
-
-/// What the page does after it has handled a message.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Then {
-    /// Redraw the page.
-    Redraw,
-    /// Also advance virtual time.
-    Wake,
-    /// Also store the run, in the browser and for the panic message.
-    Keep,
-}
-
-impl Msg {
-    /// Returns what the page does after this message.
-    pub fn then(&self) -> Then {
-        match self {
-            Msg::Wake | Msg::Toggle | Msg::Play | Msg::Pause | Msg::Back | Msg::Forward => {
-                Then::Wake
-            }
-            Msg::ToAnswer(_) | Msg::Explain(_) | Msg::Live(_) => Then::Wake,
-            Msg::Seek(_) | Msg::SeekTime(_) | Msg::Speed(_) | Msg::PauseWhen(_) => Then::Wake,
-            Msg::Run(_) | Msg::Cancel(_) | Msg::Type(..) | Msg::NewCluster(_) => Then::Keep,
-            Msg::CloseTerminal(_) | Msg::Tour(_) | Msg::Lesson(_) => Then::Keep,
-            Msg::Refresh | Msg::Fragment | Msg::RemoveRun(_) => Then::Keep,
-            Msg::Clear(_) | Msg::OpenTerminal | Msg::Escape => Then::Wake,
-            Msg::OpenRun(..) | Msg::ShowJump => Then::Keep,
-            Msg::Prompt | Msg::CancelStudy | Msg::Worker(_) => Then::Redraw,
-            Msg::Select(_) | Msg::Show(_) | Msg::InspectAt(_) | Msg::Pane(_) => Then::Redraw,
-            Msg::Follow(_) | Msg::Story(_) => Then::Keep,
-            Msg::Because(..) | Msg::Found(..) => Then::Redraw,
-            Msg::Why(_) | Msg::Tools(_) | Msg::ResizeStage(..) => Then::Redraw,
-            Msg::AsTable | Msg::Lanes(_) | Msg::Theme(_) | Msg::Dialog(_) => Then::Redraw,
-            Msg::Language(_) | Msg::Speak(_) | Msg::Present => Then::Redraw,
-            Msg::Resize(_) | Msg::Dismiss | Msg::Fade(_) | Msg::Notify(_) => Then::Redraw,
-            Msg::Share | Msg::Embed | Msg::Save | Msg::SaveLesson | Msg::Keep(_) => Then::Redraw,
-            Msg::Choose { .. } | Msg::Files(_) => Then::Redraw,
-            Msg::Begin(_) | Msg::Restore(..) | Msg::Rehearse(_) => Then::Keep,
-            Msg::Load(..) | Msg::BringBack(_) | Msg::Remember => Then::Wake,
-        }
-    }
 }
 
 /// What to do with the lines that a panel shows for this member.
@@ -233,4 +192,67 @@ pub enum WorkerMsg {
     Failed,
     /// Without workers: it's time for the next batch.
     Turn,
+}
+
+/// What the visitor can do in the tour.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum TourMsg {
+    Begin,
+    /// Does what the stop offers. At the crash, the visitor may have guessed the next leader.
+    Do(Option<MachineId>),
+    /// Skip to the result.
+    Skip,
+    Next,
+    End,
+}
+
+/// What a reader can do.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LessonMsg {
+    /// Load the lessons, because the catalogue was opened.
+    Load,
+    /// Open “Got an error?” with this text.
+    Ask(String),
+    /// The lessons of this language have arrived, or couldn't be loaded.
+    Loaded(&'static str, Option<Rc<Vec<Rc<Lesson>>>>),
+    /// Open a lesson at this step.
+    Open(Rc<Lesson>, usize),
+    /// Open the visitor's own lesson: the file's name and its text.
+    Own(String, String),
+    /// Forget what was read, and the work on every step.
+    Forget,
+    /// Explain this term, or close the explanation.
+    Term(Option<String>),
+    /// Go to a step of the lesson, if it exists.
+    Go(usize),
+    /// Go to the next step. After the last one, the lesson is over.
+    On,
+    Back,
+    /// Start the open step again.
+    Again,
+    Bet(usize),
+    /// Show what the question is about, or skip to the end if it's being shown.
+    See,
+    /// Open the next lesson.
+    Next,
+    Hint,
+    /// Reach the goal automatically.
+    Solve,
+    /// Show or hide the step's text, in a lecture hall and in a frame.
+    Text,
+    Leave,
+}
+
+/// What the visitor does with a story.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StoryMsg {
+    /// Make a story happen, and show its first step.
+    Begin(Idea),
+    /// Go to a step, counted from 0.
+    Go(usize),
+    Next,
+    Back,
+    /// Open or close the reason for the step.
+    Why,
+    Close,
 }

@@ -4,6 +4,7 @@
 
 mod en;
 mod insight;
+pub mod measure;
 pub mod other;
 mod phrases;
 mod rules;

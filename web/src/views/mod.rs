@@ -10,4 +10,3 @@ pub mod page;
 pub mod terminal;
 pub mod timeline;
 pub mod tools;
-pub mod tour;

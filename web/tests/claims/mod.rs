@@ -11,11 +11,13 @@ use oracle::{elections, judge};
 use std::collections::BTreeMap;
 use web::{
     present::{
-        cluster::headline::{Claim, Headline, Sent, Writes},
+        cluster::{
+            self,
+            headline::{Claim, Headline, Sent, Writes},
+        },
         tools::why::{Because, Principle},
     },
     state::lab::{Lab, scrollback::FIRST},
-    text::Words,
 };
 
 /// The number of random runs.
@@ -63,7 +65,7 @@ pub fn at_moments_of_run(number: u64, mut look: impl FnMut(&Lab)) {
     }
     scenario.rules.pre_vote = !number.is_multiple_of(7);
     scenario.rules.check_quorum = !number.is_multiple_of(13);
-    let mut lab = Lab::new(Words::EN, scenario);
+    let mut lab = Lab::new(scenario);
     look(&lab);
     lab.run_to_end("run until leader");
     for _ in 0..24 {
@@ -80,7 +82,12 @@ pub fn at_moments_of_run(number: u64, mut look: impl FnMut(&Lab)) {
 }
 
 fn claim(lab: &Lab) -> Claim {
-    lab.claim(&lab.frame(), 0)
+    web::present::cluster::headline::headline(
+        lab.timeline(),
+        &cluster::frame(lab.timeline()),
+        (&lab.marks(), &Default::default()),
+        0,
+    )
 }
 
 /// Names the sentence that a headline becomes.
@@ -152,7 +159,7 @@ fn no_headline_is_false_in_500_random_runs_with_faults() {
 
 /// Five members after these commands. n4 is their first leader.
 fn after(lines: &str) -> Lab {
-    let mut lab = Lab::new(Words::EN, Scenario::new(5, 7));
+    let mut lab = Lab::new(Scenario::new(5, 7));
     lab.run_to_end("run until leader; run 1s");
     lab.run_to_end(lines);
     lab

@@ -108,8 +108,7 @@ fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
             catch_up_entries: 2,
             ..usual.clone()
         };
-        let mut lab =
-            Lab::paused(Words::EN, Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
+        let mut lab = Lab::paused(Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
         lab.run_to_end(
             "run until leader; run 300ms; c20: watch a z; c21: watch / --prefix; c22: watch b c",
         );

@@ -24,7 +24,7 @@ use std::{
 use web::{
     present::{
         cluster::{
-            frame,
+            self, frame,
             headline::{Headline, headline},
         },
         tools::inspect::Read,
@@ -248,14 +248,14 @@ fn the_answers_of_the_tools_are_true_in_random_runs_with_faults() {
     let mut kinds = BTreeSet::new();
     for seed in 0..24 {
         let (mut rng, members) = (Rng::stream(seed, "tools", 0), 3 + seed % 2 * 2);
-        let mut lab = Lab::paused(Words::EN, Timeline::new(Scenario::new(members, seed)));
+        let mut lab = Lab::paused(Timeline::new(Scenario::new(members, seed)));
         // as on the page, what was read for one answer is kept for the next
         let read = &RefCell::default();
         lab.run_to_end("run until leader; run 1s");
         for _ in 0..24 {
             lab.run_to_end(&random_line(&mut rng, members));
             lab.run_to_end(&format!("run {}ms", 1 + rng.below(600)));
-            let (frame, timeline) = (lab.frame(), lab.timeline());
+            let (frame, timeline) = (cluster::frame(lab.timeline()), lab.timeline());
             let member = &frame.members[rng.below(members) as usize];
             let machine = timeline.world().machine(member.id).expect("it's a member");
             let seen = Seen {

@@ -18,13 +18,12 @@ use web::{
             options::{Options, Stretch},
         },
     },
-    text::Words,
     views::tools::Panel,
 };
 
 #[test]
 fn every_button_types_a_line_that_the_cluster_understands() {
-    let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+    let mut lab = Lab::new(Scenario::new(3, 7));
     lab.pause();
     lab.type_line(FIRST, "run until leader; run 3s");
     let leader = lab.timeline().world().leader().expect("it was waited for");

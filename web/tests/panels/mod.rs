@@ -160,6 +160,7 @@ fn why() -> WhyView {
         peer: Name::default(),
     };
     WhyView {
+        because: None,
         member: engine::base::NOWHERE,
         names: Default::default(),
         questions: Vec::new(),

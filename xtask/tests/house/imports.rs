@@ -101,13 +101,64 @@ const IMPORTS: &[(&str, &[&str])] = &[
 /// Stands for everything that the server may import.
 const BELOW_SERVER: &str = "what the server imports";
 
-/// Folders of the page, with the names that they must not use.
-const PAGE: &[(&str, &[&str])] =
-    &[("ui", &["engine"]), ("present", &PRESENT), ("explain", &EXPLAIN)];
-/// `present` produces values, and the panels put them into words.
-const PRESENT: [&str; 3] = ["yew", "web_sys", "crate::text"];
-/// A rule is the same in every language and on every panel.
-const EXPLAIN: [&str; 4] = ["yew", "web_sys", "crate::present", "crate::text"];
+/// The page's folders from the bottom up. Each may only import earlier ones. A folder without a line is a part of its parent.
+const FLOORS: &[&str] = &[
+    "state::look",
+    "state::lab",
+    "state::guide",
+    "state::address",
+    "state::kept",
+    "state",
+    "explain",
+    "present",
+    "text",
+    "browser",
+    "ui",
+    "views::cluster",
+    "views::timeline",
+    "views::terminal",
+    "views::lanes",
+    "views::tools",
+    "views::member",
+    "views::closeup",
+    "views::lesson",
+    "views::files",
+    "views::page",
+    "app",
+    "bin",
+];
+
+/// Folders of the page, with the crates that they must not use.
+const PAGE: &[(&str, &[&str])] = &[
+    ("state", BROWSER),
+    ("explain", BROWSER),
+    ("present", BROWSER),
+    ("text", BROWSER),
+    ("ui", &["engine"]),
+];
+const BROWSER: &[&str] = &[
+    "yew",
+    "web_sys",
+    "js_sys",
+    "wasm_bindgen",
+    "wasm_bindgen_futures",
+    "gloo_timers",
+    "gloo_events",
+    "getrandom",
+];
+
+fn floor_of(path: &str) -> Option<usize> {
+    FLOORS.iter().position(|floor| is_within(path, floor))
+}
+
+/// Returns the paths that a file of the page imports from later floors.
+fn upward_imports(facts: &Facts) -> Vec<&str> {
+    let name = &facts.source.name;
+    let own = floor_of(&facts.source.module().join("::"))
+        .unwrap_or_else(|| panic!("{name} isn't on any floor"));
+    // `use crate::views;` would hide where its later paths lead
+    below(facts, "crate").filter(|path| *path == "views" || floor_of(path) > Some(own)).collect()
+}
 
 fn is_within(path: &str, module: &str) -> bool {
     path.strip_prefix(module).is_some_and(|rest| rest.is_empty() || rest.starts_with("::"))
@@ -261,6 +312,31 @@ fn the_engine_knows_neither_page_nor_browser() {
             assert!(paths.is_empty(), "{} imports {stranger}: {paths:?}", facts.source.name);
         }
     }
+}
+
+#[test]
+fn imports_of_the_page_go_one_way() {
+    let mut wrong = vec![];
+    for facts in sources("web/src/") {
+        let name = facts.source.name.as_str();
+        let has_no_code = ["web/src/lib.rs", "web/src/views/mod.rs"].contains(&name);
+        if !has_no_code {
+            wrong.extend(
+                upward_imports(facts)
+                    .iter()
+                    .map(|path| format!("{name} must not import crate::{path}")),
+            );
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn an_import_from_a_later_floor_of_the_page_is_found() {
+    let text =
+        "use crate::{state::{State, look::Look}, text::Words}; use super::{Lab, super::guide};";
+    let facts = Facts::of(Source { name: "web/src/state/lab/clock.rs".into(), text: text.into() });
+    assert_eq!(upward_imports(&facts), ["state::State", "state::guide", "text::Words"]);
 }
 
 #[test]

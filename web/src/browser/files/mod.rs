@@ -4,6 +4,7 @@
 pub mod archive;
 mod dropped;
 mod stream;
+pub mod text;
 mod unpack;
 mod zip;
 

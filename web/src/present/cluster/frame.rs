@@ -35,8 +35,8 @@ pub struct Frame {
     pub saved: Vec<(ClientId, String)>,
     /// The alarms that are raised, each with the member that it names.
     pub alarms: Vec<(AlarmType, Name)>,
-    /// The moment of your newest write, and the member that took it.
-    pub write: Option<(MomentId, MachineId)>,
+    /// The moment of your newest request, and the member that took it.
+    pub request: Option<(MomentId, MachineId)>,
 }
 
 impl Frame {

@@ -2,11 +2,14 @@
 //! started, and those that were removed.
 
 use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
-use engine::lab::insight::kubernetes;
+use crate::state::guide::following::has_story;
 use engine::{
     base::{Index, MachineId, NodeId},
     etcd::server::{EtcdServer, Request, RequestOp, TxnRequest},
-    lab::script::TERMINAL,
+    lab::{
+        insight::{kubernetes, path::begun_at},
+        script::TERMINAL,
+    },
     sim::{
         Machine, MomentId, RequestId, What, World,
         timeline::{Act, Timeline},
@@ -17,7 +20,7 @@ use engine::{
 /// Returns all members, sorted by ID.
 pub(crate) fn all(timeline: &Timeline) -> Vec<MemberView> {
     let world = timeline.world();
-    let key = writes(timeline).find_map(|(_, _, key)| key);
+    let key = requests(timeline).find_map(|(act, _)| written_key(act.action.request()?));
     let awaited = world.awaited();
     let awaited = awaited
         .map(|(machine, member)| absent(machine, member.id, Standing::Awaited, member.is_learner));
@@ -28,21 +31,26 @@ pub(crate) fn all(timeline: &Timeline) -> Vec<MemberView> {
     world.machines().map(view).chain(awaited).collect()
 }
 
-/// Returns your writes up to the playhead, newest first. Each has its key, unless it deletes a range.
-fn writes(timeline: &Timeline) -> impl Iterator<Item = (&Act, RequestId, Option<&[u8]>)> {
+/// Returns your requests up to the playhead, newest first.
+fn requests(timeline: &Timeline) -> impl Iterator<Item = (&Act, RequestId)> {
     let acts = timeline.acts();
     let past = &acts[..acts.partition_point(|act| act.moment <= timeline.cursor())];
     past.iter().rev().filter_map(|act| {
         let (client, number) = timeline.moment(act.moment)?.event.request()?;
-        #[expect(clippy::wildcard_enum_match_arm, reason = "only these write keys")]
-        let (key, end) = match act.action.request().filter(|_| client == TERMINAL)? {
-            Request::Put(put) => (&*put.key, &[][..]),
-            Request::DeleteRange(del) => (&*del.key, &*del.range_end),
-            Request::Txn(txn) => first_write(txn)?,
-            _ => return None,
-        };
-        Some((act, number, end.is_empty().then_some(key)))
+        (client == TERMINAL).then_some((act, number))
     })
+}
+
+/// Returns the key that a request writes, unless it deletes a range.
+fn written_key(request: &Request) -> Option<&[u8]> {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only these write keys")]
+    let (key, end) = match request {
+        Request::Put(put) => (&*put.key, &[][..]),
+        Request::DeleteRange(del) => (&*del.key, &*del.range_end),
+        Request::Txn(txn) => first_write(txn)?,
+        _ => return None,
+    };
+    end.is_empty().then_some(key)
 }
 
 /// Returns the key and the range's end of the first write in a transaction.
@@ -55,9 +63,11 @@ fn first_write(txn: &TxnRequest) -> Option<(&[u8], &[u8])> {
     })
 }
 
-/// Returns the moment of your newest write, and the member that it was last sent to.
-pub(crate) fn write(timeline: &Timeline) -> Option<(MomentId, MachineId)> {
-    let (act, number, _) = writes(timeline).next()?;
+/// Returns the moment of your newest request that has a story, and the member that it was last sent to.
+pub(crate) fn newest_request(timeline: &Timeline) -> Option<(MomentId, MachineId)> {
+    let (act, number) = requests(timeline).find(|(act, _)| {
+        act.action.request().is_some_and(has_story) && begun_at(timeline, act.moment).is_some()
+    })?;
     let mut taker = None;
     let moments = (act.moment..=timeline.cursor()).take(LOOKED_AHEAD);
     for trace in moments.filter_map(|id| timeline.moment(id)).flat_map(|moment| &moment.traces) {
@@ -74,7 +84,7 @@ pub(crate) fn write(timeline: &Timeline) -> Option<(MomentId, MachineId)> {
     taker
 }
 
-/// How many moments after a write are searched for its member. This happens for every frame.
+/// How many moments after a request are searched for its member. This happens for every frame.
 const LOOKED_AHEAD: usize = 2000;
 
 fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
@@ -225,20 +235,23 @@ mod tests {
             shown.collect::<Vec<_>>().join(" ").replace(['"', '(', ')'], "").replace("Some", "")
         };
         run(&mut timeline, "run until leader\nget a");
-        assert_eq!((values(&timeline), frame(&timeline).write), (String::new(), None));
+        assert_eq!(values(&timeline), "");
         run(&mut timeline, "put a 1 --endpoints=n3\nrun 1s");
-        let (first, then) = (frame(&timeline).write, timeline.cursor());
+        let (first, then) = (frame(&timeline).request, timeline.cursor());
         assert_eq!(first, Some((timeline.acts()[1].moment, MachineId(3))));
         run(&mut timeline, "isolate n1\nrun 5s\nput a 2 --endpoints=n2\nrun 1s");
         assert_eq!(values(&timeline), "a=1/false a=2/true a=2/true");
         run(&mut timeline, "put b 3 --endpoints=n2\nrun 1s\nget a --endpoints=n3");
         assert_eq!(values(&timeline), "b=None/false b=3/true b=3/true");
-        assert_eq!(frame(&timeline).write.map(|write| write.1), Some(MachineId(2)));
+        assert_eq!(
+            frame(&timeline).request,
+            timeline.acts().last().map(|get| (get.moment, MachineId(3)))
+        );
         run(&mut timeline, "del a --endpoints=n2\nrun 1s\ncrash n3");
         assert_eq!(values(&timeline), "a=1/false a=None/false");
         timeline.seek(then);
         assert_eq!(values(&timeline), "a=1/true a=1/true a=1/true");
-        assert_eq!(frame(&timeline).write, first);
+        assert_eq!(frame(&timeline).request, first);
     }
 
     #[test]

@@ -43,7 +43,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         now: timeline.now(),
         members,
         alarms,
-        write: members::write(timeline),
+        request: members::newest_request(timeline),
         next: world.next_machine(),
         links: links(world, network),
         packets,

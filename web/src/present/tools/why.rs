@@ -168,6 +168,8 @@ pub struct WhyView {
     /// What hasn't happened yet, and why. Only known at the playhead, because there's no state for
     /// other moments.
     pub waiting: Option<Vec<Wait>>,
+    /// The answer to the “why?” behind a headline, if the visitor asked that.
+    pub because: Option<Rc<Because>>,
 }
 
 /// What happened at a moment.
@@ -264,6 +266,7 @@ impl WhyView {
             after,
             questions: Vec::new(),
             asked: None,
+            because: None,
             waiting: (id == timeline.cursor()).then(|| waiting::all(timeline.world())),
         }
     }

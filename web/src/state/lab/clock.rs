@@ -1,6 +1,9 @@
 //! How the lab deals with time: playing, pausing and going back.
 
-use super::{Lab, playback};
+use super::{
+    Lab,
+    playback::{self, Playhead},
+};
 use crate::state::lab::{
     news::News,
     playback::PauseWhen,
@@ -52,6 +55,13 @@ impl Lab {
         if self.playback.playing && !late && target < Time(u64::MAX) {
             self.timeline.advance(target);
         }
+        // full speed goes from event to event, so it has nowhere to go once every member is down
+        if self.playback.rate().is_infinite()
+            && self.timeline.next_at().is_none()
+            && !self.is_live()
+        {
+            self.pause();
+        }
         self.passed(before);
         // at a live cluster's present, the next part that's fed wakes the page
         if !self.playback.playing || self.timeline.is_full() {
@@ -67,8 +77,7 @@ impl Lab {
         if self.playback.playing && self.playback.rate().is_finite() {
             let target = self.playback.target(room_ms, self.timeline.now());
             // events that are due are left to `wake`
-            let due = self.timeline.next_at().unwrap_or(target);
-            self.timeline.advance(target.min(Time(due.us().saturating_sub(1))));
+            self.idle_until(target);
         }
     }
 
@@ -197,6 +206,38 @@ impl Lab {
         self.settle(|_, _| true);
     }
 
+    pub fn playhead(&self) -> Playhead {
+        Playhead {
+            moment: self.timeline.cursor(),
+            time_us: self.timeline.now().us(),
+            playing: self.playback.playing,
+            speed: self.playback.speed,
+            is_live: self.playback.is_live,
+        }
+    }
+
+    /// Puts the playhead back where it was.
+    pub fn return_to(&mut self, playhead: Playhead) {
+        if playhead.is_live && self.is_live() {
+            return self.go_live();
+        }
+        self.seek(playhead.moment);
+        self.idle_until(Time(playhead.time_us));
+        self.set_speed(playhead.speed);
+        if playhead.playing {
+            self.play();
+        }
+    }
+
+    /// Lets time pass, but stops short of the next event.
+    fn idle_until(&mut self, time: Time) {
+        match self.timeline.next_at() {
+            Some(due) if due <= self.timeline.now() => {}
+            Some(due) => _ = self.timeline.advance(time.min(Time(due.us() - 1))),
+            None => _ = self.timeline.advance(time),
+        }
+    }
+
     pub fn set_speed(&mut self, speed: usize) {
         self.playback.speed = speed.min(playback::SPEEDS.len() - 1);
         self.playback.is_live = false;
@@ -276,15 +317,12 @@ const AHEAD_MOMENTS: MomentId = 10_000;
 
 #[cfg(test)]
 mod tests {
-    use crate::{
-        state::lab::{Lab, playback::PauseWhen},
-        text::Words,
-    };
+    use crate::state::lab::{Lab, playback::PauseWhen};
     use engine::sim::{Action, Scenario};
 
     #[test]
     fn pausing_on_a_crash_ignores_other_faults() {
-        let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+        let mut lab = Lab::new(Scenario::new(3, 7));
         let run = "run until leader; latency 5ms 6ms; campaign n2; clock n2 90%; cut n1 n2; pause n1; \
             run 100ms; crash n3; run 100ms";
         assert!(lab.run_to_end(run).ok);
@@ -302,7 +340,7 @@ mod tests {
 
     #[test]
     fn a_replay_of_no_time_ends() {
-        let mut lab = Lab::new(Words::EN, Scenario::new(3, 7));
+        let mut lab = Lab::new(Scenario::new(3, 7));
         let _ = lab.run_to_end("run until leader; cut n1 -> n2; cut n1 -> n3");
         let end = lab.timeline().cursor();
         lab.seek(end - 1);

@@ -29,8 +29,6 @@ pub struct Live {
     count: u32,
     /// The last moment whose action was looked at.
     seen: MomentId,
-    /// A request whose story the page should open.
-    pub to_follow: Option<MomentId>,
 }
 
 struct Sent {
@@ -39,15 +37,6 @@ struct Sent {
     block: Block,
     /// The lines of the command's actions that haven't come back. A command that lets time pass has none.
     actions: Vec<String>,
-    /// Its story opens when it comes back.
-    is_followed: bool,
-}
-
-impl Live {
-    /// Opens the story of the command that was sent last, once it has come back.
-    pub fn follow_last(&mut self) {
-        self.sent.last_mut().into_iter().for_each(|sent| sent.is_followed = true);
-    }
 }
 
 /// Returns true if only the live cluster can run a command, because it acts or lets time pass.
@@ -100,7 +89,7 @@ impl Lab {
         let number = self.live.count;
         self.live.count += 1;
         self.live.outbox.push((number, text));
-        self.live.sent.push(Sent { number, next, block, actions: lines, is_followed: false });
+        self.live.sent.push(Sent { number, next, block, actions: lines });
         self.go_live();
     }
 
@@ -147,10 +136,9 @@ impl Lab {
 
     /// Ends a command whose action has happened, or begins to wait for its answer. Returns the commands that may start now.
     fn came_back(&mut self, sent: Sent, moment: MomentId) -> Option<Typed> {
-        let Sent { next, block, is_followed, .. } = sent;
+        let Sent { next, block, .. } = sent;
         let has_story = begun_at(&self.timeline, moment).is_some();
         self.scrollback.date(block, moment, has_story);
-        self.live.to_follow = (is_followed && has_story).then_some(moment);
         let started = match (self.timeline.moment(moment)?.event.request(), &next.command) {
             (Some((client, number)), Command::Call { call, .. }) => {
                 script::run::command_state(&self.timeline, client, number, call.ignored.clone())
@@ -170,7 +158,7 @@ const LISTED_MAX: usize = 3;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{state::lab::scrollback::FIRST, text::Words};
+    use crate::state::lab::scrollback::FIRST;
     use engine::{
         base::Time,
         lab::script::{run_line, share},
@@ -187,7 +175,7 @@ mod tests {
         fn new() -> Pair {
             let mut cluster = Timeline::new(Scenario::new(3, 7));
             assert!(run_line(&mut cluster, "run until leader; run 1s").ok);
-            let mut pair = Pair { lab: Lab::new(Words::EN, Scenario::new(5, 1)), cluster };
+            let mut pair = Pair { lab: Lab::new(Scenario::new(5, 1)), cluster };
             pair.lab.join(pair.part(0));
             pair.exchange();
             pair

@@ -1,6 +1,6 @@
 //! Notable moments: the ticks on the timeline, and the news that the page reports.
 
-use crate::{present::cluster::headline::Recalled, state::lab::news::News};
+use crate::state::lab::news::News;
 use engine::{
     etcd::{
         raft::{
@@ -22,7 +22,6 @@ pub struct Marks {
     found: Rc<Vec<Mark>>,
     /// Moments below this one have been examined.
     examined: MomentId,
-    pub recalled: Recalled,
 }
 
 impl Marks {
@@ -43,7 +42,6 @@ impl Marks {
         if id < self.examined {
             Rc::make_mut(&mut self.found).retain(|mark| mark.moment < id);
             self.examined = id;
-            self.recalled.take();
         }
     }
 

@@ -1,13 +1,11 @@
 //! The lab: the part of the page's state that belongs to the cluster. It holds the timeline, the playback, the selection and the
-//! terminals' text. The page is drawn from this state and from `look`, the visitor's own settings.
+//! terminals' text. The visitor's run has one, and so has a story, the tour, a lesson or a rehearsal.
 //!
 //! Everything that a visitor does to the cluster, typed or clicked, is a line of the command language. There is one way in
 //! ([`Lab::run`]), so everything can be echoed, shared and replayed. A click carries the command itself, and the terminal echoes
 //! the command's own text.
 
-mod aside;
 mod clock;
-pub mod link;
 mod live;
 pub mod marks;
 pub mod memory;
@@ -15,7 +13,6 @@ pub mod news;
 mod pending;
 pub mod playback;
 mod printer;
-pub mod runs;
 pub mod scrollback;
 pub mod shell;
 mod slices;
@@ -25,20 +22,9 @@ mod typed;
 mod what_if;
 
 use self::shell::Shells;
-use crate::{
-    present::{
-        cluster::{
-            self,
-            frame::Frame,
-            headline::{Claim, headline},
-        },
-        lanes::{self, LanesView},
-    },
-    state::lab::{
-        news::News,
-        scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
-    },
-    text::Words,
+use crate::state::lab::{
+    news::News,
+    scrollback::{Block, FIRST, LineKind, Scrollback, TerminalId},
 };
 pub use clock::FRAME_MS;
 use engine::{
@@ -60,16 +46,16 @@ use marks::Marks;
 use pending::{Pending, UnderWay};
 use playback::Playback;
 use printer::Printer;
-use runs::Runs;
-use start::before_first_election;
-pub use start::newest;
-use std::rc::Rc;
+pub use start::{before_first_election, newest};
+use std::{
+    rc::Rc,
+    sync::atomic::{AtomicU32, Ordering},
+};
 pub use typed::is_help;
 use typed::{NextCommand, Typed, parse};
 
-/// The page's state.
+/// A run, with its playback and its terminals.
 pub struct Lab {
-    pub words: Words,
     timeline: Timeline,
     pub playback: Playback,
     pub selection: Selection,
@@ -87,47 +73,39 @@ pub struct Lab {
     /// How many studies have begun, and the block in which the last one's answer appears.
     pub studies: u32,
     study_block: Option<Block>,
-    /// It changes whenever the recording is replaced by another cluster's or another branch's.
+    /// Identifies the recording among those of all labs. Another cluster or branch gets another ID.
     pub record_id: u32,
     /// For `export n1`: the member whose disk is saved as a file, and whether the file is for an older server.
     pub exported: Option<(MachineId, bool)>,
     /// Typed lines that may be questions, with their blocks. The page looks them up in the lessons.
     pub questions: Vec<(Block, String)>,
-    /// The earlier runs that can be restored.
-    pub runs: Runs,
-    /// The cluster belongs to a lesson; the visitor didn't start it.
-    lent: bool,
-    /// A lesson is open next to the cluster.
-    in_lesson: bool,
-    /// Promises broken up to this moment belong to a lesson that's over.
+    pub keeping: Keeping,
+    /// The runs that other clusters have replaced, until the page has put them among the earlier ones.
+    pub replaced: Vec<(Timeline, Keeping)>,
+    /// Promises broken up to this moment belong to an earlier scene of a lesson.
     pub excused: MomentId,
-    /// The reader's own timeline, kept while they look something up in another lesson.
-    pub parked: Option<Rc<Timeline>>,
     /// Detects promises broken since playback last stopped at one, or since the visitor last did something.
     watch: PromiseWatch,
     shells: Shells,
     pub live: live::Live,
-    /// The visitor's own run, while a story plays in a cluster of its own.
-    aside: Option<Box<Lab>>,
 }
 
 impl Lab {
     /// Creates a lab whose cluster is shortly before its first election. It plays.
-    pub fn new(words: Words, scenario: Scenario) -> Lab {
-        Lab::with(words, before_first_election(scenario), true)
+    pub fn new(scenario: Scenario) -> Lab {
+        Lab::with(before_first_election(scenario), true)
     }
 
     /// Creates a lab with a paused cluster.
-    pub fn paused(words: Words, timeline: Timeline) -> Lab {
-        Lab::with(words, timeline, false)
+    pub fn paused(timeline: Timeline) -> Lab {
+        Lab::with(timeline, false)
     }
 
-    fn with(words: Words, timeline: Timeline, playing: bool) -> Lab {
+    fn with(timeline: Timeline, playing: bool) -> Lab {
         let mut marks = Marks::default();
         marks.update(&timeline);
         let spans = Spans::new(&timeline);
         Lab {
-            words,
             watch: timeline.watch(),
             timeline,
             playback: Playback::new(playing),
@@ -141,29 +119,28 @@ impl Lab {
             session: Session::default(),
             studies: 0,
             study_block: None,
-            record_id: 0,
+            record_id: new_record_id(),
             exported: None,
             questions: Vec::new(),
-            runs: Runs::default(),
-            lent: false,
-            in_lesson: false,
+            keeping: Keeping::default(),
+            replaced: Vec::new(),
             excused: 0,
-            parked: None,
             shells: Shells::default(),
             live: live::Live::default(),
-            aside: None,
         }
     }
 
-    /// Returns true if the cluster belongs to a lesson, which can be opened again.
-    pub fn is_lent(&self) -> bool {
-        self.lent
+    /// Creates a paused lab for another timeline, with this one's speed and its way to the shell.
+    pub fn beside(&self, timeline: Timeline) -> Lab {
+        let mut lab = Lab::paused(timeline);
+        lab.playback.speed = self.playback.speed;
+        lab.shells.load = self.shells.load;
+        lab
     }
 
-    /// Shows the cluster of a lesson's step and echoes the `lines` that led to it. Returns the timeline that it replaces.
-    pub fn turn_to(&mut self, timeline: Timeline, lines: &[String], playing: bool) -> Rc<Timeline> {
-        let old = self.replace(timeline, playing);
-        (self.lent, self.in_lesson) = (true, true);
+    /// Shows the cluster of a lesson's step and echoes the `lines` that led to it.
+    pub fn turn_to(&mut self, timeline: Timeline, lines: &[String], playing: bool) {
+        self.replace(timeline, playing);
         for line in lines {
             // `grpc` has its message in base64, so show the command that it stands for
             let real =
@@ -172,12 +149,6 @@ impl Lab {
                 real.flatten().map_or(line.clone(), |it| script::syntax::print::readable(&it));
             self.scrollback.push(LineKind::Echo, line, None);
         }
-        old
-    }
-
-    /// Ends the lesson. The visitor keeps its cluster and whatever they do to it from now on.
-    pub fn leave_lesson(&mut self) {
-        self.in_lesson = false;
     }
 
     /// Shows another timeline, paused, such as one from a link or file.
@@ -191,22 +162,53 @@ impl Lab {
     }
 
     /// Replaces the timeline. Every new timeline comes through here, so the previous run can always be restored.
-    fn replace(&mut self, timeline: Timeline, playing: bool) -> Rc<Timeline> {
-        self.come_back();
-        self.put_away();
-        let new = Lab::with(self.words, timeline, playing);
-        let old = std::mem::replace(self, new);
-        let before = Rc::new(old.timeline);
-        (self.scrollback, self.terminals, self.runs) = (old.scrollback, old.terminals, old.runs);
-        self.shells = old.shells.for_new_cluster();
+    fn replace(&mut self, timeline: Timeline, playing: bool) {
+        let is_worth_keeping = self.is_worth_keeping();
+        let old = std::mem::replace(self, Lab::with(timeline, playing));
+        self.replaced = old.replaced;
+        if is_worth_keeping {
+            self.replaced.push((old.timeline, old.keeping));
+        }
+        self.keeping.is_wanted = old.keeping.is_wanted;
+        self.scrollback = old.scrollback;
         self.scrollback.let_go();
+        self.terminals = old.terminals;
+        self.shells = old.shells.for_new_cluster();
         self.playback.speed = old.playback.speed;
         self.playback.pause_when = old.playback.pause_when;
-        (self.session, self.studies, self.record_id) =
-            (old.session.for_new_cluster(), old.studies, old.record_id + 1);
-        (self.in_lesson, self.parked) = (old.in_lesson, old.parked);
-        self.lent = old.in_lesson; // a cluster that is started during a lesson is part of it
-        before
+        self.session = old.session.for_new_cluster();
+        self.studies = old.studies;
+    }
+
+    /// Closes the lab, and returns the runs of it that are worth keeping.
+    pub fn close(mut self) -> Vec<(Timeline, Keeping)> {
+        if self.is_worth_keeping() {
+            self.replaced.push((self.timeline, self.keeping));
+        }
+        self.replaced
+    }
+
+    /// Returns true if the visitor has done something in this run. A live cluster's program has its own recording.
+    pub fn is_worth_keeping(&self) -> bool {
+        self.keeping.is_wanted
+            && !self.is_live()
+            && (self.has_actions() || self.timeline.has_files())
+    }
+
+    /// Returns true if something was done to this cluster.
+    pub fn has_actions(&self) -> bool {
+        !self.timeline.acts().is_empty() || self.timeline.acts_in_all() > 0
+    }
+
+    /// Returns true if any branch has messages of real programs, which may contain secrets.
+    pub fn has_real_messages(&self) -> bool {
+        let branches = 0..self.timeline.branches().len();
+        branches.flat_map(|at| self.timeline.own_acts(at)).any(|act| act.action.relayed().is_some())
+    }
+
+    /// Returns a value that changes with every action, branch and cluster, but not while time passes.
+    pub fn edition(&self) -> Edition {
+        Edition { record_id: self.record_id, actions: self.timeline.acts().len() }
     }
 
     fn printer(&mut self) -> Printer<'_> {
@@ -428,11 +430,6 @@ impl Lab {
         go: impl FnOnce(&mut Session, &mut Timeline) -> T,
     ) -> T {
         let (before, branch) = (self.timeline.cursor(), self.timeline.branch());
-        if command.is_action() {
-            // a visitor who continues after a lesson makes its cluster their own
-            self.lent &= self.in_lesson;
-            self.adopt();
-        }
         if let Command::WhatIf(WhatIf::Branch(_)) = command {
             return self.on_other_branch(go);
         }
@@ -471,16 +468,6 @@ impl Lab {
         &self.timeline
     }
 
-    /// The picture at the playhead.
-    pub fn frame(&self) -> Frame {
-        cluster::frame(&self.timeline)
-    }
-
-    /// The sentence above the cluster. A violation up to the moment `excused` isn't reported again.
-    pub fn claim(&self, frame: &Frame, excused: MomentId) -> Claim {
-        headline(&self.timeline, frame, (&self.marks(), &self.marks.recalled), excused)
-    }
-
     /// Returns the first violation of each rule that is broken at the playhead.
     pub fn broken(&self) -> Vec<Violation> {
         let all = self.timeline.violations().iter();
@@ -489,9 +476,9 @@ impl Lab {
         Property::ALL.iter().filter_map(first).collect()
     }
 
-    /// The space-time diagram of a window.
-    pub fn lanes(&self, asks: lanes::Asks) -> LanesView {
-        LanesView::new(&self.timeline, &self.spans, asks)
+    /// The roles, requests and faults over time, for the space-time diagram.
+    pub fn spans(&self) -> &Spans {
+        &self.spans
     }
 
     /// The time up to which the run is recorded.
@@ -513,4 +500,27 @@ pub enum Selection {
     Packet(PacketId),
     Link(Peer, Peer),
     Client(ClientId),
+}
+
+/// How a run relates to those that the browser keeps.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct Keeping {
+    /// The run is the visitor's work. A story's isn't, and a lesson's is kept with its step.
+    pub is_wanted: bool,
+    /// Its ID among the kept runs, once it's there.
+    pub id: Option<u32>,
+    /// How many actions it had when it was opened.
+    pub given: usize,
+}
+
+/// See [`Lab::edition`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Edition {
+    record_id: u32,
+    actions: usize,
+}
+
+fn new_record_id() -> u32 {
+    static NEXT: AtomicU32 = AtomicU32::new(1);
+    NEXT.fetch_add(1, Ordering::Relaxed)
 }

@@ -2,6 +2,7 @@
 
 use crate::state::lab::scrollback::Block;
 use engine::{base::Time, sim::MomentId};
+use serde::{Deserialize, Serialize};
 
 /// The speeds to choose from.
 pub static SPEEDS: [Speed; 9] = [
@@ -46,8 +47,8 @@ impl Playback {
     }
 
     /// Returns the playback as the buttons show it. A story that plays by itself counts as playing.
-    pub fn or_playing(self, story_plays: bool) -> Playback {
-        Playback { playing: self.playing || story_plays, ..self }
+    pub fn shown_as(self, playing: bool) -> Playback {
+        Playback { playing, ..self }
     }
 
     /// Returns how many virtual milliseconds pass per real one. Infinite means full speed.
@@ -149,6 +150,18 @@ pub enum PauseWhen {
     Crashed,
     /// A member drops entries because the leader has others in their place.
     Dropped,
+}
+
+/// Where the playhead is and how it moves, so that you can come back to it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Playhead {
+    pub moment: MomentId,
+    /// Time may have passed since that moment.
+    pub time_us: u64,
+    pub playing: bool,
+    pub speed: usize,
+    #[serde(skip)]
+    pub is_live: bool,
 }
 
 #[cfg(test)]

@@ -73,15 +73,17 @@ impl Printer<'_> {
     pub fn list_actions(&mut self, after: MomentId, most: usize) {
         let acts = self.timeline.acts();
         let first = acts.partition_point(|act| act.moment <= after);
-        (first.max(acts.len().saturating_sub(most))..acts.len())
-            .for_each(|at| self.list_action(at));
+        for at in first.max(acts.len().saturating_sub(most))..acts.len() {
+            self.list_action(at);
+        }
     }
 
     /// Lists the action with this index.
-    pub fn list_action(&mut self, at: usize) {
+    pub fn list_action(&mut self, at: usize) -> Block {
         let (act, kind) = (&self.timeline.acts()[at], LineKind::Command { mistake: None });
         let block = self.scrollback.push(kind, print::readable(&act.action), Some(act.moment));
         self.scrollback.date(block, act.moment, begun_at(self.timeline, act.moment).is_some());
+        block
     }
 
     pub fn print(&mut self, output: &Output, block: Block) {

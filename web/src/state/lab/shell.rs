@@ -2,10 +2,7 @@
 //! has its own block in the terminal. `docs/shell.md` has the whole picture.
 
 use super::{Lab, printer::Printer};
-use crate::{
-    browser::shell_module::{self, Module},
-    state::lab::scrollback::{Block, FIRST, LineKind, TerminalId},
-};
+use crate::state::lab::scrollback::{Block, FIRST, LineKind, TerminalId};
 use engine::{
     base::{Text, ToText},
     etcd::etcdctl::{Printed, Stream, commands::COMMANDS},
@@ -13,16 +10,35 @@ use engine::{
     sim::World,
     text,
 };
-use shell::messages::{self, Answer, Captured, Event, Request, Step, Wire};
-use shell::{pasted, wanted};
+use shell::{
+    messages::{self, Answer, Captured, Event, Request, Step, Wire},
+    pasted, wanted,
+};
 
 /// The most characters of an expanded command that the terminal shows.
 const ECHO_MAX: usize = 400;
 
+/// Returns the reply to a request, or `None` if the interpreter has crashed.
+pub type Interpreter = Box<dyn FnMut(&[u8]) -> Option<Vec<u8>>>;
+
+#[cfg(not(target_arch = "wasm32"))]
+fn linked() -> Option<Interpreter> {
+    let mut shells = shell::Shells::default();
+    Some(Box::new(move |request| Some(shells.exchange(request))))
+}
+
+/// In the page, the interpreter is a module of its own.
+#[cfg(target_arch = "wasm32")]
+fn linked() -> Option<Interpreter> {
+    None
+}
+
 /// The shells of all terminals.
 #[derive(Default)]
 pub(super) struct Shells {
-    module: Option<Module>,
+    module: Option<Interpreter>,
+    /// Without this, the interpreter has to be linked.
+    pub load: Option<fn() -> Option<Interpreter>>,
     /// The terminals whose shell may have variables, or may be on a member's machine.
     used: Vec<TerminalId>,
     /// The terminals in which `set -e` may be on. Their shell has to see a whole text, to stop in the middle of it.
@@ -55,11 +71,9 @@ pub(super) struct Job {
     line: String,
 }
 
-/// Starts to load the shell if a text that is being typed looks as if it will need it.
-pub fn prepare_for(text: &str) {
-    if is_wanted(&pasted::clean(text).text, false) {
-        shell_module::prepare();
-    }
+/// Returns true if a text that is being typed looks as if it will need the shell.
+pub fn may_need_shell(text: &str) -> bool {
+    is_wanted(&pasted::clean(text).text, false)
 }
 
 /// Returns true if a text has something that only the shell understands.
@@ -131,12 +145,12 @@ impl Shells {
     }
 
     fn exchange(&mut self, request: &Request) -> Result<Vec<Event>, Text> {
-        let Some(mut module) = self.module.take().or_else(Module::load) else {
+        let Some(mut module) = self.module.take().or_else(self.load.unwrap_or(linked)) else {
             return Err(text!(
                 "this line needs the shell, which couldn't be loaded: check your connection and try again"
             ));
         };
-        let reply = module.exchange(&request.to_bytes());
+        let reply = module(&request.to_bytes());
         let Some(events) = reply.and_then(|reply| Wire::read(&mut &reply[..])) else {
             self.used.clear();
             return Err(text!(
@@ -251,6 +265,11 @@ impl Printer<'_> {
 }
 
 impl Lab {
+    /// Sets how the interpreter is loaded when a line first needs it.
+    pub fn load_shell_with(&mut self, load: fn() -> Option<Interpreter>) {
+        self.shells.load = Some(load);
+    }
+
     /// Lets the shell continue, and prints its output. `outputs` collects what is printed.
     pub(super) fn resume(
         &mut self,

@@ -13,7 +13,7 @@ pub fn newest(members: u64, seed: u64) -> Scenario {
 }
 
 /// Starts a cluster shortly before its first election, because not much happens before the first election timeout.
-pub(super) fn before_first_election(scenario: Scenario) -> Timeline {
+pub fn before_first_election(scenario: Scenario) -> Timeline {
     let mut timeline = Timeline::new(scenario);
     // the timer that ends first starts the first election
     let timers = no_leader(timeline.world()).facts.into_iter().filter_map(|fact| {

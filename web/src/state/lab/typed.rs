@@ -135,6 +135,29 @@ impl Lab {
         }
     }
 
+    /// While the clock is paused, lets time pass until the commands have their answers.
+    pub fn pass_to_answers(&mut self) {
+        for _ in 0..MOMENTS_AHEAD {
+            let is_owed = self.pending.waiting.iter().any(|it| !it.waiting.keeps_running);
+            if self.playback.playing || !is_owed || !self.step_or_stop() {
+                break;
+            }
+        }
+    }
+
+    /// Returns the commands of a text without its mistakes, or `None` if only the shell can tell what they are.
+    pub fn commands_in(&self, terminal: TerminalId, text: &str) -> Option<Vec<Command>> {
+        if text.len() > script::syntax::parse::LINE_MAX {
+            return None;
+        }
+        let text = pasted::clean(text).text;
+        if self.shells.must_read(terminal, &text) {
+            return None;
+        }
+        let lines = script::commands(&text).into_iter().flatten();
+        Some(lines.filter_map(|line| parse(&self.timeline, line).ok()?).collect())
+    }
+
     /// Runs typed commands until one has to wait for its answer, or until it's time to give way.
     pub(super) fn run_typed(&mut self, mut commands: Typed) {
         let (terminal, mut work) = (commands.terminal, 0);

@@ -23,7 +23,7 @@ impl Lab {
         self.scrollback.drop_after(fork);
         self.marks.drop_from(fork + 1);
         self.spans.drop_from(fork + 1);
-        self.record_id += 1;
+        self.record_id = super::new_record_id();
         let note = text!(
             "# this begins branch {}; the old future stays on branch {}",
             self.timeline.branch() + 1,
@@ -47,7 +47,8 @@ impl Lab {
         self.scrollback.drop_after(shared);
         self.printer().list_actions(shared, ACTIONS_LISTED);
         (self.marks, self.spans) = (Marks::default(), Spans::new(&self.timeline));
-        (self.watch, self.record_id) = (self.timeline.watch(), self.record_id + 1);
+        self.watch = self.timeline.watch();
+        self.record_id = super::new_record_id();
         self.pause();
         self.passed(MomentId::MAX);
         result

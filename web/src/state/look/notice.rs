@@ -19,6 +19,7 @@ impl Notice {
                 | Noticed::SharedFrame
                 | Noticed::Copied
                 | Noticed::Began
+                | Noticed::WorkIsBack
                 | Noticed::Loaded(_)
         );
         confirms && !self.bad
@@ -73,6 +74,10 @@ pub enum Noticed {
     LiveGone,
     /// A link can't be opened.
     Torn(Torn),
+    /// The lesson in a link has a mistake. The text is the engine's reason.
+    BadLesson(Text),
+    /// A link led to a task that the reader has already worked on.
+    WorkIsBack,
 }
 
 /// Where a cluster is opened from.
@@ -82,6 +87,8 @@ pub enum Source {
     /// An earlier run of the visitor, by its number.
     Before(u32),
     File(String),
+    /// The visitor's run from before a reload.
+    Reload,
 }
 
 /// Why files can't be opened.
@@ -103,4 +110,10 @@ pub enum Torn {
     Capitals,
     /// The text after `#` is unknown here.
     Unknown,
+    /// It names a teacher's own lesson, and doesn't have the text.
+    NoLesson,
+    /// The course has no lesson with that name.
+    UnknownLesson,
+    /// A part that the page knows has a value that it can't read.
+    Garbled,
 }

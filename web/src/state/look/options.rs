@@ -16,16 +16,12 @@ pub struct Options {
     pub choice: Choice,
     /// How many keys Users leaves out before the first one shown.
     pub keys_before: usize,
-    /// The moment at which the followed request or event began; None for the newest request.
-    pub followed: Option<u32>,
     /// Which lines of the journal to show.
     pub journal: JournalOptions,
     /// Go from one decision to the next, whichever member made it.
     pub everybody: bool,
     /// The question that the visitor asks; None for the most pressing one.
     pub ask: Option<Question>,
-    /// The answer to the “why?” behind a headline, while Why shows it.
-    pub because: Option<std::rc::Rc<crate::present::tools::why::Because>>,
     /// How much time the metrics show.
     pub stretch: Stretch,
     /// The clause that's typed into the Odds panel.

@@ -1,9 +1,9 @@
 //! Terminal and Lanes: which of the two panes are open. The browser remembers them, and links carry them.
 
-use crate::browser::dom;
+use serde::{Deserialize, Serialize};
 
 /// The open panes.
-#[derive(Clone, Default, PartialEq, Eq, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Panes {
     /// The pane that was opened last comes last.
     open: Vec<Pane>,
@@ -12,43 +12,15 @@ pub struct Panes {
 }
 
 /// Whether the panes fit next to the stage. `static/styles/layout.css` has the same limit.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub enum Width {
     /// A pane covers the stage.
     Narrow,
+    #[default]
     Wide,
 }
 
-impl Width {
-    /// The width of the window.
-    pub fn now() -> Width {
-        if dom::media(NARROW) { Width::Narrow } else { Width::Wide }
-    }
-}
-
-/// True for windows that show one thing at a time.
-pub const NARROW: &str = "(max-width: 719px), (max-width: 1279px) and (max-height: 599px)";
-
 impl Panes {
-    /// The panes that were open on the last visit.
-    pub fn stored() -> Panes {
-        Panes::read(&dom::stored(KEY).unwrap_or_default())
-    }
-
-    /// Returns true once if the last visit was to an earlier version and left its Inside pane open.
-    pub fn take_stored_inside() -> bool {
-        let was_open = dom::stored(KEY).is_some_and(|text| has_inside(&text));
-        if was_open {
-            Panes::stored().store();
-        }
-        was_open
-    }
-
-    /// Remembers the open panes for the next visit.
-    pub fn store(&self) {
-        dom::store(KEY, &self.write());
-    }
-
     /// Opens a closed pane and closes an open one. On a narrow screen, an open pane that is hidden comes to the front.
     pub fn toggle(&mut self, pane: Pane, width: Width) {
         match self.is_visible(pane, width) {
@@ -135,11 +107,10 @@ fn named(text: &str) -> Option<Pane> {
     ALL.into_iter().find(|pane| name(*pane) == text)
 }
 
-const KEY: &str = "etcdscope-panes";
 const LINK: &str = "panes=";
 
 /// The panes that can be opened next to the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Pane {
     Terminal,
     Lanes,

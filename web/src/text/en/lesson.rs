@@ -65,7 +65,7 @@ words! {
         found(n: usize): { 1 => "{n} answer", _ => "{n} answers" };
         elsewhere: "Not what you were looking for? Look in";
         documentation: "etcd’s documentation";
-        forget: "Forget what I’ve read";
+        forget: "Forget my progress and answers";
         on_paper: "Print version";
         show_term: "Show me in a cluster";
         close_term: "Close this explanation";

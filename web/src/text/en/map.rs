@@ -1,6 +1,6 @@
 //! The map of a member, and the stories that play on it. The steps' own sentences are the engine's.
 
-use crate::{state::ideas::Idea, words};
+use crate::{state::guide::ideas::Idea, words};
 use engine::base::MachineId;
 
 words! {
@@ -121,11 +121,14 @@ words! {
         why: "why?";
         source: "etcd’s source";
         this_moment: "Everything that happened at this moment";
+        on_a_copy(name: &str): "{name} (on a copy)";
+        copy: "This story plays on a copy of your cluster.";
+        ahead: "This story runs ahead on a copy of your cluster.";
         /// Why a story doesn't play in the visitor's cluster.
         tiny_segments: "This story needs tiny segments and frequent snapshots, so it has its own cluster.";
         many_writes: "This story needs hundreds of writes, so it has its own cluster.";
         cannot: "Your cluster can’t play this story as it is now, so the story has its own.";
         beside_live: "Your programs are using the live cluster, so this story has its own.";
-        comes_back: "Your run comes back when you close it.";
+        comes_back: "Close it or type a command to go back to your run.";
     }
 }

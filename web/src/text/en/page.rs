@@ -155,6 +155,11 @@ words! {
             "Part of this link is missing. Copy the whole link again. Your cluster hasn’t changed. The error: {error}";
         link_cut: "The end of this link is missing. Copy the whole link again.";
         link_capitals: "This link was changed to capital letters, so it doesn’t work any more. Copy the original.";
+        link_no_lesson: "This address doesn’t contain the lesson. Open the lesson’s file, or the link that its author made with Share.";
+        link_unknown_lesson: "This link names a lesson that doesn’t exist. Copy the whole link again, or choose a lesson.";
+        link_garbled: "This link names a step or a story that doesn’t exist. Copy the whole link again.";
+        link_bad_lesson(error: &str): "The lesson in this link can’t be opened, so ask its author for a new link. The mistake: {error}";
+        work_is_back: "You’ve worked on this task before, so your work is back.";
         link_unknown: "This link doesn’t lead anywhere, because the part after # isn’t known.";
         /// A run that was recorded with an earlier version has a different result now.
         drifted(name: &str): "Opened {name}. It was recorded with an earlier version, so some things happen \

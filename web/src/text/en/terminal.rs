@@ -26,7 +26,7 @@ words! {
         echo: "(run for you)";
         seek(moment: MomentId): "go to moment {moment}";
         /// Next to a request. It leads to the request's steps.
-        path: "path";
+        path: "See it inside";
         path_hint: "Follow it step by step";
         /// Next to a request that is waiting, and next to one that failed.
         why_waits: "why?";

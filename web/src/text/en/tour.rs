@@ -30,6 +30,8 @@ words! {
             is committed. Once {member} has applied that much, it reads its own store.";
         crash(leader: MachineId): "{leader} is about to crash.";
         crash_more: "Which member leads next? Click it. The first timer to run out asks for votes.";
+        crashed(leader: MachineId): "{leader} has crashed.";
+        crashed_more: "Its heartbeats have stopped, so the election timers are running out. Watch which one ends first.";
         crash_seen: "Below is what it needed, back to the crash.";
         crash_right: "You were right. Below is what it needed, back to the crash.";
         crash_timers(guess: MachineId, leader: MachineId, ticks: u64, longer: u64):

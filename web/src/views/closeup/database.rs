@@ -10,11 +10,8 @@ use crate::{
         entry,
     },
     state::look::options::Choice,
-    text::{Words, size},
-    views::member::{
-        canvas::{Anchor, text_width},
-        geometry::Rect,
-    },
+    text::{Words, measure::text_width, size},
+    views::member::{canvas::Anchor, geometry::Rect},
 };
 use engine::{base::Index, etcd::bolt::PageKind};
 

@@ -13,8 +13,9 @@ use crate::{
         },
     },
     state::look::options::Choice,
+    text::measure::text_width,
     views::member::{
-        canvas::{Anchor, Form, count, span, tail, text_width},
+        canvas::{Anchor, Form, count, span, tail},
         geometry::{Half, Rect},
     },
 };

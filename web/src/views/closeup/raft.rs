@@ -9,9 +9,9 @@ use crate::{
         cluster::group::{self, Tally},
         member::axis::columns,
     },
-    text::Span,
+    text::{Span, measure::text_width},
     views::member::{
-        canvas::{Anchor, Form, span, text_width},
+        canvas::{Anchor, Form, span},
         geometry::Rect,
     },
 };

@@ -4,9 +4,9 @@
 use crate::{
     present::member::axis::Column,
     state::look::options::Choice,
-    text::Words,
+    text::{Words, measure::text_width},
     views::member::{
-        canvas::{Anchor, Canvas, Form, middle, span, tail, text_width},
+        canvas::{Anchor, Canvas, Form, middle, span, tail},
         geometry::{Half, Rect},
         light::Line,
     },

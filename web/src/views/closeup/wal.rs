@@ -16,10 +16,10 @@ use crate::{
         member::{Label, axis::columns},
     },
     state::look::options::Choice,
-    text::{Words, size},
+    text::{Words, measure::text_width, size},
     views::{
         member::{
-            canvas::{Anchor, count, head, tail, text_width},
+            canvas::{Anchor, count, head, tail},
             geometry::Rect,
         },
         tools::content,

@@ -11,9 +11,9 @@ use crate::{
         member::axis::columns,
     },
     state::look::options::Choice,
-    text::names,
+    text::{measure::text_width, names},
     views::member::{
-        canvas::{Anchor, count, middle, tail, text_width},
+        canvas::{Anchor, count, middle, tail},
         geometry::Rect,
     },
 };

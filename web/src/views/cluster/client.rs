@@ -8,8 +8,7 @@ use super::{
 use crate::{
     present::cluster::frame::{Answer, ClientView},
     state::{lab::Selection, msg::Msg},
-    text::{Words, size},
-    views::member::canvas::text_width,
+    text::{Words, measure::text_width, size},
 };
 use engine::sim::Peer;
 use std::rc::Rc;

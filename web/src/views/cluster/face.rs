@@ -101,8 +101,8 @@ fn shortened(held: &Held, most: usize, narrow: bool) -> (String, Option<String>)
         true => text.to_string(),
         false => shorten(text, if text.is_ascii() { most } else { most / 2 }),
     };
-    // the words for a missing value are as wide as seven letters
-    let wanted = held.value.as_deref().map_or(7, |value| cells(value).min(7));
+    // the words for a missing value are as wide as ten letters
+    let wanted = held.value.as_deref().map_or(10, |value| cells(value).min(7));
     let room = (most - 1).saturating_sub(wanted);
     let is_shown = !narrow && most >= 10 && room >= cells(&held.key).min(6);
     let key = if is_shown { cut(&held.key, room) + " " } else { String::new() };
@@ -134,7 +134,8 @@ mod tests {
         assert_eq!(shown("/registry/pods/web", Some("Terminating"), 14), "/regi… Termin…");
         assert_eq!(shown("/registry/pods/web", Some("Running"), 10), "Running");
         assert_eq!(shown("颜色", Some("很深很深的蓝色"), 14), "颜色 很深很…");
-        assert_eq!(shown("color", None, 14), "color ");
+        assert_eq!(shown("color", None, 16), "color ");
+        assert_eq!(shown("color", None, 14), "");
         assert_eq!(shown("color", None, 10), "");
     }
 }

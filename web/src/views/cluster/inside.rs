@@ -1,4 +1,4 @@
-//! The one button on the stage: it opens the member that took your write, and plays that write.
+//! The one button on the stage: it opens the member that took your request, and plays that request.
 
 use super::{
     geometry::{Layout, Point},
@@ -17,15 +17,15 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct InsideProps {
     pub words: Words,
-    /// The moment of the write, and the member that took it.
-    pub write: (MomentId, MachineId),
+    /// The moment of the request, and the member that took it.
+    pub request: (MomentId, MachineId),
     pub layout: Rc<Layout>,
     pub on: Callback<Msg>,
 }
 
 #[component]
 pub fn SeeInside(props: &InsideProps) -> Html {
-    let InsideProps { words, write: (moment, member), layout, on } = props;
+    let InsideProps { words, request: (moment, member), layout, on } = props;
     let Some(Area { middle, half }) = place(layout, *member) else { return Html::default() };
     let (left, top) = ((middle.x - half.0) as i32, (middle.y - half.1) as i32);
     let (width, height) = (half.0 as i32 * 2, half.1 as i32 * 2);

@@ -66,7 +66,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let StageProps { words, frame, selection, as_table, on, .. } = props;
     let able = frame.groups.is_empty() && frame.leader().is_some();
     // the actions for a selection could cover the button
-    let write = frame.write.filter(|_| *selection == Selection::Nothing);
+    let request = frame.request.filter(|_| *selection == Selection::Nothing);
     html! {
         <section class="stage" aria-label={words.stage.title}>
             <div class={classes!("canvas", able.then_some("able"))} ref={props.canvas.clone()}
@@ -76,8 +76,8 @@ pub fn Stage(props: &StageProps) -> Html {
                 } else {
                     { picture(props) }
                     if props.notes { { notes::notes(*words) } }
-                    if let Some(write) = write {
-                        <inside::SeeInside words={*words} {write} layout={props.layout.clone()} {on} />
+                    if let Some(request) = request {
+                        <inside::SeeInside words={*words} {request} layout={props.layout.clone()} {on} />
                     }
                 }
             </div>

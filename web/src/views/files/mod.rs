@@ -1,17 +1,18 @@
 //! The files that the page opens: saved runs, lessons, logs, and the files of an etcd, either a real one or a member of this
 //! cluster.
 
-mod begin;
 mod incident;
 mod incident_journal;
 mod incident_lanes;
 mod sample;
-mod text;
 mod verdict;
 mod view;
 
 use crate::{
-    browser::files::archive::{Named, pack},
+    browser::files::{
+        archive::{Named, pack},
+        text::{self, text_of},
+    },
     state::{
         files::{FileHome, FilesMsg, IncidentLook, Progress},
         look::notice::Refusal,
@@ -19,10 +20,9 @@ use crate::{
     text::Words,
     views::lesson::Table,
 };
-pub use begin::{begin, restore};
 use engine::{
     base::MachineId,
-    etcd::data_dir::{Comparison, Files, Report, gather},
+    etcd::data_dir::{Comparison, Files, Report, Start, gather},
     lab::{
         incident::{Incident, is_log},
         script::commands::{
@@ -33,8 +33,6 @@ use engine::{
     sim::World,
 };
 use std::rc::Rc;
-use text::text_of;
-pub use text::{is_lesson, only_text};
 pub use view::{files, found};
 
 /// The files that were opened last.
@@ -199,4 +197,15 @@ pub fn disk(world: &World, member: MachineId, older: bool) -> Option<Named> {
     let files = data_dir(world.machine(member)?, older).ok()?;
     let archive = pack(&format!("{member}.etcd"), &files).ok()?;
     Some((format!("{member}.etcd.tar"), archive))
+}
+
+impl DataDir {
+    /// Returns true if a real etcd could start from these files. A database alone has to be restored first.
+    pub fn can_begin(&self) -> bool {
+        let has_database = matches!(self.report.database, Some(Ok(_)));
+        match &self.report.start {
+            None => self.report.log.is_none() && has_database,
+            Some(start) => !matches!(start, Start::Refused(_)),
+        }
+    }
 }

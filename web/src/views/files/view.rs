@@ -10,14 +10,13 @@ use crate::{
     state::{
         files::{FileHome, FilesMsg, Progress},
         look::notice::Refusal,
-        msg::Msg,
+        msg::{LessonMsg, Msg},
     },
     text::{Words, size},
     ui::{
         send,
         table::{Column, scrolling},
     },
-    views::lesson::LessonMsg,
 };
 use engine::{
     base::{MachineId, quote::lossy},
@@ -124,7 +123,7 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
         .enumerate()
         .map(|(at, found)| member(words, at, found, differs(compared.as_ref(), at), on));
     let texts = texts.iter().map(|(name, content)| {
-        let onclick = send(on, Msg::Load(name.clone(), content.clone()));
+        let onclick = send(on, crate::browser::files::text::open(name.clone(), content.clone()));
         html! { <button {onclick} translate="no">{ name.clone() }</button> }
     });
     html! {
@@ -145,7 +144,7 @@ pub fn found(words: Words, open: &Opened, on: &Callback<Msg>) -> Html {
 
 /// Says that no file was recognised. A text may still have an error that the search knows.
 fn nothing(words: Words, stray: Option<&str>, on: &Callback<Msg>) -> Html {
-    if stray.is_some_and(super::text::is_runbook) {
+    if stray.is_some_and(crate::browser::files::text::is_runbook) {
         return html! { <p role="alert">{ words.files.runbook }</p> };
     }
     html! {

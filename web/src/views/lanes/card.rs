@@ -1,18 +1,17 @@
 //! The chosen message in full, with links to its moments.
 
-use super::{
-    LanesMsg,
-    detail::{Decided, Detail, name},
-};
+use super::detail::{Decided, Detail, name};
 use crate::{
     present::cluster::message::Class,
-    state::msg::Msg,
+    state::{look::lanes::LanesMsg, msg::Msg},
     text::Words,
     ui::{icon, send},
     views::cluster::member::term_class,
 };
-use engine::base::NOWHERE;
-use engine::sim::{MomentId, PacketKind};
+use engine::{
+    base::NOWHERE,
+    sim::{MomentId, PacketKind},
+};
 use yew::prelude::*;
 
 pub(super) fn card(words: Words, detail: &Detail, on: &Callback<Msg>) -> Html {

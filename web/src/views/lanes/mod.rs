@@ -5,18 +5,21 @@ mod axis;
 mod card;
 pub mod detail;
 mod labels;
-pub mod look;
 pub mod picture;
 mod pointer;
+mod scene;
 pub mod svg;
 pub(crate) mod symbols;
 mod table;
 
-pub use look::{LanesLook, LanesMsg, Scene};
+pub use scene::Scene;
 
 use crate::{
     browser::dom,
-    state::{look::panes::Pane, msg::Msg},
+    state::{
+        look::{lanes::LanesMsg, panes::Pane},
+        msg::Msg,
+    },
     text::{Words, span},
     ui::{icon, save::save_png, send, splitter::Splitter},
 };

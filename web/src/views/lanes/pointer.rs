@@ -1,10 +1,13 @@
 //! Handles the pointer, the wheel and the keys on the diagram. Drags reach the page at most once per frame.
 
-use super::{LanesMsg, Scene, picture::Geometry};
+use super::{Scene, picture::Geometry};
 use crate::{
     browser::dom,
     present::lanes::Line,
-    state::{look::window::Window, msg::Msg},
+    state::{
+        look::{lanes::LanesMsg, window::Window},
+        msg::Msg,
+    },
 };
 use gloo_events::{EventListener, EventListenerOptions};
 use std::{cell::RefCell, rc::Rc};
@@ -174,7 +177,7 @@ impl Sees {
     }
 
     fn choose(&self, line: Option<Line>) {
-        self.on.emit(Msg::Lanes(LanesMsg::Choose(line)));
+        self.on.emit(Msg::Lanes(LanesMsg::Choose(line.map(|line| line.packet))));
     }
 
     fn key(&self, key: &str, shift: bool) -> Option<Msg> {
@@ -184,7 +187,7 @@ impl Sees {
         let zoom = |factor| Some(Msg::Lanes(LanesMsg::Zoom(self.scene.zoomed(factor))));
         let show = |window| Some(Msg::Lanes(LanesMsg::Show(window)));
         let choose =
-            |line: Option<&Line>| line.map(|line| Msg::Lanes(LanesMsg::Choose(Some(*line))));
+            |line: Option<&Line>| line.map(|line| Msg::Lanes(LanesMsg::Choose(Some(line.packet))));
         match key {
             "ArrowLeft" if shift => show(window.panned(-0.25)),
             "ArrowRight" if shift => show(window.panned(0.25)),

@@ -1,9 +1,9 @@
 //! The diagram as tables: the same window in words and numbers.
 
-use super::{LanesMsg, Scene, card::message_name, detail::ended};
+use super::{Scene, card::message_name, detail::ended};
 use crate::{
     present::lanes::{FaultSpan, Line, RequestSpan},
-    state::msg::Msg,
+    state::{look::lanes::LanesMsg, msg::Msg},
     text::{Exact, Words},
     ui::{
         send,
@@ -80,7 +80,7 @@ fn row<const N: usize>(head: Html, cells: [Html; N]) -> Html {
 }
 
 fn message(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
-    let choose = send(on, Msg::Lanes(LanesMsg::Choose(Some(*line))));
+    let choose = send(on, Msg::Lanes(LanesMsg::Choose(Some(line.packet))));
     let term = line.term.map_or("–".to_string(), |term| term.to_string());
     html! {
         <tr>

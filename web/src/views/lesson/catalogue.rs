@@ -1,14 +1,17 @@
 //! The catalogue: the course, the collections of experiments, messages and terms, and a search.
 
 use super::{
-    LessonMsg, Lessons,
     course::Course,
-    progress::{self, Progress},
     results::{entry, results},
 };
 use crate::{
     browser::{dom, language},
-    state::{look::Dialog, msg::Msg},
+    state::{
+        kept::progress::Progress,
+        library::Library,
+        look::Dialog,
+        msg::{LessonMsg, Msg},
+    },
     text::Words,
     ui::{send, set},
 };
@@ -18,9 +21,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The content of the dialog. With `asks`, the visitor came to ask something, so the search field has the focus.
-pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>) -> Html {
+pub fn catalogue(words: Words, lessons: &Library, asks: bool, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
-    if lessons.lost {
+    if lessons.is_lost() {
         let again = send(on, Msg::Lesson(LessonMsg::Load));
         return html! {
             <p role="alert">{ text.lost }{ " " }<button onclick={again}>{ text.again }</button></p>
@@ -29,7 +32,9 @@ pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>
     let query = if asks { lessons.query.clone() } else { String::new() };
     match &lessons.all {
         None => html! { <p role="status">{ text.loading }</p> },
-        Some(all) => html! { <Catalogue {words} all={all.clone()} {asks} {query} {on} /> },
+        Some(all) => {
+            html! { <Catalogue {words} all={all.clone()} progress={lessons.progress.clone()} {asks} {query} {on} /> }
+        }
     }
 }
 
@@ -37,6 +42,7 @@ pub fn catalogue(words: Words, lessons: &Lessons, asks: bool, on: &Callback<Msg>
 struct CatalogueProps {
     words: Words,
     all: Rc<Vec<Rc<Lesson>>>,
+    progress: Progress,
     asks: bool,
     /// The text that the search begins with.
     query: String,
@@ -44,7 +50,7 @@ struct CatalogueProps {
 }
 
 #[component]
-fn Catalogue(CatalogueProps { words, all, asks, query, on }: &CatalogueProps) -> Html {
+fn Catalogue(CatalogueProps { words, all, progress, asks, query, on }: &CatalogueProps) -> Html {
     let (text, sought) = (&words.lesson, use_state(|| query.clone()));
     use_effect_with(*asks, |asks| {
         if *asks {
@@ -57,13 +63,13 @@ fn Catalogue(CatalogueProps { words, all, asks, query, on }: &CatalogueProps) ->
             sought.set(event.target_unchecked_into::<HtmlInputElement>().value());
         })
     };
-    let (shelf, progress) = (use_state(|| None::<String>), use_state(Progress::load));
+    let shelf = use_state(|| None::<String>);
     let is_searching = !sought.trim().is_empty();
     let seek = html! {
         <input type="text" role="searchbox" class="seek" value={(*sought).clone()} {oninput}
             aria-label={text.search} placeholder={text.search} />
     };
-    let course = Course { words: *words, all, progress: &progress, on };
+    let course = Course { words: *words, all, progress, on };
     let shown = match all.iter().find(|lesson| Some(&lesson.name) == shelf.as_ref()) {
         _ if is_searching => results(*words, all, &sought, on),
         _ if *asks => html! {
@@ -83,7 +89,7 @@ fn Catalogue(CatalogueProps { words, all, asks, query, on }: &CatalogueProps) ->
                 { course.way_on() }
                 { seek }
                 { shelves(*words, all, &shelf) }
-                { extras(*words, &progress) }
+                { extras(*words, progress, on) }
             </aside>
             <div class="library">{ shown }</div>
         </div>
@@ -109,17 +115,13 @@ fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<Strin
 }
 
 /// The ways to the class and to the pages on paper, and the button that forgets the reader's progress.
-fn extras(words: Words, progress: &UseStateHandle<Progress>) -> Html {
+fn extras(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let class =
         format!("#lesson={CLASS}{}&{}", language::place(words), crate::state::address::HALL);
     let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
-    if **progress != Progress::default() {
-        let progress = progress.clone();
-        let onclick = Callback::from(move |_| {
-            progress::forget();
-            progress.set(Progress::default());
-        });
+    if *progress != Progress::default() {
+        let onclick = send(on, Msg::Lesson(LessonMsg::Forget));
         links.push(html! { <button class="link" {onclick}>{ text.forget }</button> });
     }
     let pages = [(CLASS, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];

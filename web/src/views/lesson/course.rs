@@ -1,7 +1,11 @@
 //! The course: its chapters in reading order, the reader's progress, and the way to continue.
 
-use super::{catalogue::open, progress::Progress};
-use crate::{state::msg::Msg, text::Words, ui::icon};
+use super::catalogue::open;
+use crate::{
+    state::{kept::progress::Progress, msg::Msg},
+    text::Words,
+    ui::icon,
+};
 use engine::lab::lesson::{Lesson, Step, course::COURSE};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,7 +3,10 @@
 
 use crate::{
     browser::dom,
-    present::cluster::frame::{Frame, Role},
+    present::cluster::{
+        self,
+        frame::{Frame, Role},
+    },
     state::{
         lab::{Lab, Selection},
         look::Room,
@@ -134,15 +137,15 @@ impl Component for Demo {
 
 impl Figure {
     fn new(props: &DemoProps) -> Figure {
-        let lab = Lab::paused(props.words, play::demo(&props.lesson, &props.script));
-        let frame = Rc::new(lab.frame());
+        let lab = Lab::paused(play::demo(&props.lesson, &props.script));
+        let frame = Rc::new(cluster::frame(lab.timeline()));
         let layout = Rc::new(laid_out(&frame));
         Figure { lab, frame, layout, drawn: f64::NEG_INFINITY, packets: Packets::default() }
     }
 
     /// Takes the current picture if it differs from the last one. Returns true if it does.
     fn redraw(&mut self) -> bool {
-        let frame = self.lab.frame();
+        let frame = cluster::frame(self.lab.timeline());
         let now = dom::clock_ms();
         let is_new = untimed(&self.frame) != untimed(&frame) || now - self.drawn > TIMERS_MS;
         if is_new {

@@ -2,14 +2,18 @@
 //! move.
 
 use super::{
-    LessonMsg, Lessons, Reading,
     catalogue::on_paper,
     demo::Demo,
     pieces::{paragraph, still},
 };
 use crate::{
     browser::{dom, embed},
-    state::{look::Dialog, msg::Msg},
+    state::{
+        State,
+        guide::reading::Reading,
+        look::Dialog,
+        msg::{LessonMsg, Msg},
+    },
     text::Words,
     ui::{icon, send},
 };
@@ -31,10 +35,10 @@ struct PanelProps {
 }
 
 /// The open lesson, if there is one.
-pub fn panel(words: Words, lessons: &Lessons, on: &Callback<Msg>) -> Html {
-    let Some(reading) = lessons.open.clone() else { return Html::default() };
-    let term = lessons.term.clone();
-    let next = lessons.next().map(|lesson| lesson.title.clone());
+pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
+    let Some(reading) = state.guide.reading().cloned() else { return Html::default() };
+    let term = state.library.term.clone();
+    let next = state.library.after(&reading.lesson.name).map(|lesson| lesson.title.clone());
     html! { <div class="lesson-place"><Panel {words} {reading} {term} {next} {on} /></div> }
 }
 
@@ -43,10 +47,13 @@ fn Panel(props: &PanelProps) -> Html {
     let PanelProps { words, reading, term, next, on } = props;
     let (text, step, lesson) = (&words.lesson, reading.step(), &reading.lesson);
     let page = use_node_ref();
-    use_effect_with((reading.step, reading.came.is_some(), reading.is_done(), reading.hint), {
-        let page = page.clone();
-        move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
-    });
+    use_effect_with(
+        (reading.step, reading.answers.came.is_some(), reading.is_done(), reading.answers.hint),
+        {
+            let page = page.clone();
+            move |(_, came, done, hint)| turned(&page, *came, *done || *hint)
+        },
+    );
     use_effect_with(term.is_some(), {
         let page = page.clone();
         move |_| page.cast().iter().for_each(keep_keyboard)
@@ -223,8 +230,8 @@ fn keep_keyboard(page: &HtmlElement) {
 fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
-        let bet = reading.bet == Some(at);
-        let came = reading.came.as_ref().map(|came| came[at]);
+        let bet = reading.answers.bet == Some(at);
+        let came = reading.answers.came.as_ref().map(|came| came.get(at) == Some(&true));
         let class = classes!(
             "choice-row",
             bet.then_some("bet"),
@@ -254,7 +261,7 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
         <section class="card-in predict" aria-label={text.predict}>
             <h3>{ still(&predict.question) }</h3>
             <ul>{ for choices }</ul>
-            if reading.came.is_none() {
+            if reading.answers.came.is_none() {
                 <button class="see primary" onclick={send(on, Msg::Lesson(LessonMsg::See))}>
                     { if reading.is_shown() { text.skip } else { text.see } }
                 </button>
@@ -265,10 +272,10 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
 
 fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
-    let reached = reading.reached.iter().filter(|reached| **reached).count();
+    let reached = reading.answers.reached.iter().filter(|reached| **reached).count();
     let done = reading.is_done();
     let marks = goal.marks.iter().enumerate().map(|(at, (_, pieces))| {
-        let done = reading.reached.get(at) == Some(&true);
+        let done = reading.answers.reached.get(at) == Some(&true);
         html! {
             <li class={classes!(done.then_some("done"))}>
                 { if done { icon::tick() } else { html! { <i aria-hidden="true"></i> } } }
@@ -284,11 +291,11 @@ fn goal(words: Words, reading: &Reading, goal: &Goal, on: &Callback<Msg>) -> Htm
             <h3>{ still(&goal.text) }</h3>
             <ul>{ for marks }</ul>
             <p role="status">{ text.done(reached, all) }</p>
-            if reading.is_solved { <p class="waits shown">{ text.was_shown }</p> }
-            if reading.waits { <p class="waits">{ text.stopped }</p> }
+            if reading.answers.is_solved { <p class="waits shown">{ text.was_shown }</p> }
+            if reading.answers.waits { <p class="waits">{ text.stopped }</p> }
             if !done {
                 // a copy for an exam has neither hint nor solution
-                if reading.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }
+                if reading.answers.hint { <div class="hint">{ paragraph(words, &goal.hint, on) }</div> }
                 else if !goal.hint.is_empty() {
                     <button class="quiet" onclick={emit(LessonMsg::Hint)}>{ text.hint }</button>
                 }

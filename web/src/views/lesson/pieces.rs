@@ -1,10 +1,10 @@
 //! The pieces of a lesson's text. Some can be clicked, and some light up their meaning on the stage.
 
-use super::{LessonMsg, light};
+use super::light;
 use crate::{
     state::{
         lab::{Selection, scrollback::FIRST},
-        msg::Msg,
+        msg::{LessonMsg, Msg},
     },
     text::Words,
     ui::prose::code,

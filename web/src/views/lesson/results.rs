@@ -1,12 +1,11 @@
 //! Search results. A lesson opens when clicked. An entry of a collection unfolds in place and can be shown in a cluster.
 
 use super::{
-    LessonMsg,
     pieces::still,
     search::{SearchHit, first_sentence, search},
 };
 use crate::{
-    state::msg::{Msg, pasted},
+    state::msg::{LessonMsg, Msg, pasted},
     text::Words,
     ui::{icon, send},
 };

@@ -3,9 +3,9 @@
 //! A known message within the text comes first, then the places that have enough of its words. Only whole words count, a rare one
 //! more than a common one, and one in a name more than one in a text. If no place has enough of them, there's no result.
 
-use super::{Lessons, load, table};
+use super::table;
 use crate::{
-    browser::loaded,
+    browser,
     state::{
         lab::scrollback::{Block, Found},
         msg::Msg,
@@ -93,19 +93,16 @@ pub fn search(all: &[Rc<Lesson>], text: &str) -> Vec<SearchHit> {
     hits
 }
 
-impl Lessons {
-    /// Looks up a line that was typed at the prompt. An answer arrives as [`Msg::Found`], in Chinese if the question is.
-    pub fn look_up(words: Words, block: Block, question: String, on: &Callback<Msg>) {
-        let is_chinese = words.code().starts_with("zh")
-            || question.contains(|sign| ('一'..='鿿').contains(&sign));
-        let (name, on) = (if is_chinese { "lessons-zh" } else { "lessons-en" }, on.clone());
-        wasm_bindgen_futures::spawn_local(async move {
-            let all = load::lessons(&loaded::text(name, "md").await.unwrap_or_default());
-            if let Some(found) = answer(&all, &question) {
-                on.emit(Msg::Found(block, found));
-            }
-        });
-    }
+/// Looks up a line that was typed at the prompt. An answer arrives as [`Msg::Found`], in Chinese if the question is.
+pub fn look_up(words: Words, block: Block, question: String, on: &Callback<Msg>) {
+    let is_chinese = question.contains(|sign| ('一'..='鿿').contains(&sign));
+    let on = on.clone();
+    wasm_bindgen_futures::spawn_local(async move {
+        let all = browser::lessons(if is_chinese { "zh" } else { words.code() }).await;
+        if let Some(found) = answer(&all.unwrap_or_default(), &question) {
+            on.emit(Msg::Found(block, found));
+        }
+    });
 }
 
 /// Returns the one place whose name fits a question best. Nobody asked for a search, so only whole words count: all of the
@@ -293,17 +290,10 @@ pub fn first_sentence(step: &Step) -> String {
     first.and_then(|sentences| sentences.into_iter().next()).unwrap_or_default()
 }
 
-/// Returns the entry that explains a term.
-pub fn term(all: &[Rc<Lesson>], term: &str) -> Option<(Rc<Lesson>, usize)> {
-    all.iter().find_map(|lesson| {
-        let of = |step: &Step| step.term.as_deref() == Some(term);
-        Some((lesson.clone(), lesson.steps.iter().position(of)?))
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::library::term;
     use engine::lab::lesson::read::read;
 
     fn all() -> Vec<Rc<Lesson>> {

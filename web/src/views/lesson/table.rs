@@ -1,7 +1,11 @@
 //! The table of known messages, for the visitor's own logs. It comes with the lessons, so it isn't part of the first download.
 
-use super::{load::lessons, results::entry};
-use crate::{browser::language, state::msg::Msg, text::Words};
+use super::results::entry;
+use crate::{
+    browser::language,
+    state::{library::lessons, msg::Msg},
+    text::Words,
+};
 use engine::lab::{incident::Known, lesson::Lesson};
 use std::{cell::RefCell, rc::Rc};
 use yew::prelude::*;

@@ -1,8 +1,12 @@
 //! The shapes that the map is made of, as plain values with their places. A test can check them without a browser.
 
 use super::geometry::{Area, Geometry, Half, Rect, Y};
-use crate::{present::member::Label, views::cluster::member::term_class};
-use engine::base::{Term, text::width};
+use crate::{
+    present::member::Label,
+    text::measure::{DATA_TENTHS, text_width},
+    views::cluster::member::term_class,
+};
+use engine::base::Term;
 
 /// One box, line or text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -217,31 +221,6 @@ impl<G> Canvas<G> {
     }
 }
 
-/// Estimates the width of a text from above. The measures are those of DejaVu, the widest of the usual typefaces.
-pub fn text_width(text: &str, class: &str) -> i32 {
-    if class.contains("data") {
-        return (width(text) * DATA_TENTHS).div_ceil(10) as i32;
-    }
-    let tenths = text.chars().map(|sign| match sign {
-        'i' | 'j' | 'l' | ' ' | '.' | ',' | ':' | '’' | '\'' | 'I' | '·' => 38,
-        'f' | 'r' | 't' | '(' | ')' | '-' => 48,
-        'c' | 's' | 'z' | '–' => 64,
-        'm' | 'w' | 'M' | 'W' | '+' => 110,
-        '0'..='9' => 77,
-        'A'..='Z' => 86,
-        '\0'..='\x7f' => 75,
-        _ => 120,
-    });
-    // bold and larger types are wider
-    let percent = match () {
-        () if class.contains("title") => 142,
-        () if class.contains("name") => 121,
-        () if class.contains("bold") => 112,
-        () => 100,
-    };
-    (tenths.sum::<u32>() * percent).div_ceil(1000) as i32
-}
-
 /// Shortens a key or value at its end until it fits.
 pub fn head(text: &str, room: i32) -> String {
     shorten(text, room, |letters| letters)
@@ -284,6 +263,3 @@ pub fn span(from: i64, to: i64, room: i32) -> String {
     let text = if from < to { format!("{from}–{to}") } else { from.to_string() };
     if text_width(&text, "") <= room { text } else { count(to - from + 1) }
 }
-
-/// The width of a monospaced letter, in tenths of a pixel.
-const DATA_TENTHS: usize = 72;

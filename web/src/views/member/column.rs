@@ -1,17 +1,17 @@
 //! The words beside the map: the headline, the steps of the open story with their reasons, or the menu of stories.
 
-use super::{
-    following::{Following, StoryMsg},
-    kinds::staging,
-};
+use super::{MapCache, kinds::staging};
 use crate::{
     explain::{self, rule::Rule},
-    present::cluster::frame::Frame,
     state::{
-        ideas::{self, GROUPS, Own},
+        State,
+        guide::{
+            Guide, Plot,
+            following::Following,
+            ideas::{self, GROUPS, StandIn},
+        },
         lab::Lab,
-        look::Look,
-        msg::Msg,
+        msg::{Msg, StoryMsg},
     },
     text::{Span, Words},
     ui::{icon, prose, send},
@@ -29,14 +29,14 @@ use engine::{
 use yew::prelude::*;
 
 /// The headline and the sentence below it.
-pub fn headline(look: &Look, frame: &Frame) -> Html {
-    let (words, text) = (look.words, &look.words.story);
-    let Some(member) = look.shown(frame).map(|view| view.id) else { return Html::default() };
+pub fn headline(words: Words, state: &State, cache: &MapCache) -> Html {
+    let text = &words.story;
+    let Some(member) = state.member() else { return Html::default() };
     // the headline names the revision that the map shows
-    let Some(revision) = look.inside.drawn.borrow().as_ref().map(|it| it.picture.revision) else {
+    let Some(revision) = cache.drawn.as_ref().map(|it| it.picture.revision) else {
         return Html::default();
     };
-    let open = look.inside.story.as_ref();
+    let open = state.guide.following();
     let step = open.and_then(|open| open.story.steps[..open.done].last());
     let (title, more) = match (step, revision) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
@@ -58,11 +58,11 @@ fn sentence(text: &str) -> Html {
 }
 
 /// The column below the prompt.
-pub fn column(lab: &Lab, look: &Look, on: &Callback<Msg>) -> Html {
-    match &look.inside.story {
-        Some(open) => story(lab, look, open, on),
-        None if look.lessons.open.is_none() && look.tour.is_none() => {
-            html! { <Menu words={look.words} {on} /> }
+pub fn column(words: Words, state: &State, on: &Callback<Msg>) -> Html {
+    match state.guide.following() {
+        Some(open) => story(words, state, open, on),
+        None if matches!(state.guide, Guide::Visitor | Guide::Rehearsal { .. }) => {
+            html! { <Menu {words} {on} /> }
         }
         None => Html::default(),
     }
@@ -94,27 +94,36 @@ fn Menu(MenuProps { words, on }: &MenuProps) -> Html {
     html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for groups }</nav> }
 }
 
-fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
-    let (words, text, story) = (look.words, &look.words.story, &open.story);
+fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> Html {
+    let lab = &state.lab;
+    let text = &words.story;
+    let story = &open.story;
     let emit = |msg: StoryMsg| send(on, Msg::Story(msg));
     let (steps, done) = (&story.steps, open.done);
-    let is_free = look.lessons.open.is_none() && look.tour.is_none();
+    let telling = state.guide.telling();
+    let is_free = telling.is_some();
     let is_at_end = done == steps.len() && story.over;
     let step = steps[..done].last();
-    let own = open.own.filter(|_| lab.is_aside()).map(|own| match own {
-        Own::TinySegments => text.tiny_segments,
-        Own::ManyWrites => text.many_writes,
-        Own::Cannot => text.cannot,
-        Own::Live => text.beside_live,
+    let name = telling.and_then(|telling| match telling.plot {
+        Plot::Menu { idea, .. } => Some(text.on_a_copy(text.idea(idea))),
+        Plot::Recorded(_) => None,
+    });
+    let own = telling.and_then(|telling| telling.stand_in).map(|stand_in| match stand_in {
+        StandIn::Copy => text.copy,
+        StandIn::Ahead => text.ahead,
+        StandIn::TinySegments => text.tiny_segments,
+        StandIn::ManyWrites => text.many_writes,
+        StandIn::Cannot => text.cannot,
+        StandIn::Live => text.beside_live,
     });
     html! {
         <div class="story" data-step={done.to_string()} data-steps={steps.len().to_string()}
-            data-name={look.inside.idea.filter(|_| is_free).map(|idea| text.idea(idea))}>
+            data-name={name}>
             if let Some(own) = own { <p class="own">{ own }{ " " }{ text.comes_back }</p> }
-            if let Some(step) = step.filter(|_| look.inside.shows_why) {
-                { why(lab, open, step, on) }
+            if let Some(step) = step.filter(|_| open.shows_why) {
+                { why(words, lab, open, step, on) }
             } else {
-                <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(lab, open, at, on)) }</Steps>
+                <Steps {done} name={text.steps}>{ for (0..steps.len()).map(|at| row(words, lab, open, at, on)) }</Steps>
             }
             if is_at_end || !lab.timeline().in_the_past() {
                 { for story.fate.iter().map(|fate| html! { <p class="fate">{ words.fate(fate) }</p> }) }
@@ -124,9 +133,9 @@ fn story(lab: &Lab, look: &Look, open: &Following, on: &Callback<Msg>) -> Html {
                 <button class={classes!("forward", is_free.then_some("primary"))} onclick={emit(if is_at_end { StoryMsg::Go(0) } else { StoryMsg::Next })}>
                     { if is_at_end { text.again } else { text.next } }
                 </button>
-                <button class="link why" disabled={step.is_none()} aria-expanded={look.inside.shows_why.to_string()}
+                <button class="link why" disabled={step.is_none()} aria-expanded={open.shows_why.to_string()}
                     onclick={emit(StoryMsg::Why)}>{ text.why }</button>
-                { for step.map(|step| source(lab, open, step)) }
+                { for step.map(|step| source(words, lab, open, step)) }
                 if is_free {
                     { icon::button(text.end, icon::cross(), emit(StoryMsg::Close)) }
                 }
@@ -156,7 +165,7 @@ fn Steps(StepsProps { done, name, children }: &StepsProps) -> Html {
     html! { <ol class="story-steps" aria-label={*name} ref={list}>{ children.clone() }</ol> }
 }
 
-fn row(lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
+fn row(words: Words, lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
     let steps = &open.story.steps;
     let (step, is_now) = (&steps[at], at + 1 == open.done);
     // times count from a request's arrival, or from its beginning if it never arrived
@@ -171,14 +180,14 @@ fn row(lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>) -> Html {
     html! {
         <li class={(at < open.done).then_some("done")}>
             <button aria-current={is_now.then_some("step")} onclick={send(on, Msg::Story(StoryMsg::Go(at)))}>
-                <i>{ at + 1 }</i><span>{ sentence(&lab.words.title(step)) }</span><small>{ time }</small>
+                <i>{ at + 1 }</i><span>{ sentence(&words.title(step)) }</span><small>{ time }</small>
             </button>
         </li>
     }
 }
 
 /// The link to the step's function in the source of the member's release.
-fn source(lab: &Lab, open: &Following, step: &Step) -> Html {
+fn source(words: Words, lab: &Lab, open: &Following, step: &Step) -> Html {
     let machine =
         lab.timeline().world().machine(open.story.member).filter(|_| step.kind != Kind::Other);
     let sources =
@@ -186,15 +195,16 @@ fn source(lab: &Lab, open: &Following, step: &Step) -> Html {
     let links = sources.into_iter().flatten().map(|source| {
         html! {
             <a class="source" href={source.url()} target="_blank" rel="noreferrer" title={source.to_string()}
-                data-verbatim="title">{ lab.words.story.source }</a>
+                data-verbatim="title">{ words.story.source }</a>
         }
     });
     links.collect()
 }
 
 /// The rule behind a step with the values that were compared, and the messages and checks that led to it.
-fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
-    let (words, timeline, name) = (lab.words, lab.timeline(), staging(step.kind).rule);
+fn why(words: Words, lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
+    let timeline = lab.timeline();
+    let name = staging(step.kind).rule;
     let traces = timeline.moment(step.moment).map_or(&[][..], |moment| &moment.traces);
     // a put and a transaction have a rule for each way in which they can go
     let is_it = |variant: &str| {
@@ -230,9 +240,15 @@ fn why(lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg>) -> Html {
 }
 
 /// Returns what to try next in an opened member: a key's whole life, one command after the other.
-/// During the story of a request, it's that request.
-pub fn suggestion(lab: &Lab, look: &Look) -> String {
-    let followed = look.inside.story.as_ref().and_then(|open| open.story.focus.request.clone());
+/// During the story of one of your requests, it's that request. A story of the menu doesn't change it, because the prompt is for your run.
+pub fn suggestion(state: &State) -> String {
+    let of_menu = state.guide.telling().filter(|it| matches!(it.plot, Plot::Menu { .. }));
+    let lab = of_menu.and_then(|it| it.back.lab.as_ref()).unwrap_or(&state.lab);
+    let followed = state
+        .guide
+        .following()
+        .filter(|_| of_menu.is_none())
+        .and_then(|open| open.story.focus.request.clone());
     if let Some(request) = followed.filter(|it| !it.is_stream() && kubernetes::readable(it) == *it)
     {
         return engine::lab::script::syntax::print::call(&engine::etcd::etcdctl::Call::new(

@@ -1,12 +1,12 @@
 //! What a step adds to the map: the light on its place, the way there, and its caption.
 
 use super::{
-    canvas::{Canvas, Tag, text_width},
+    canvas::{Canvas, Tag},
     geometry::{Area, Rect, Y},
     kinds::staging,
     scene::Scene,
 };
-use crate::present::cluster::frame::Role;
+use crate::{present::cluster::frame::Role, text::measure::text_width};
 use engine::lab::insight::story::Kind;
 
 /// A line with an arrowhead, as its corners.

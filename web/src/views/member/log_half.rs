@@ -1,11 +1,14 @@
 //! Draws the left half of the map, from the other members' logs down to the snapshot.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Tag, count, head, span, tail, text_width},
+    canvas::{Anchor, Canvas, Form, Tag, count, head, span, tail},
     geometry::{Area, Rect, Y},
     scene::Scene,
 };
-use crate::present::member::{Peer, Segment, Slot, axis::columns};
+use crate::{
+    present::member::{Peer, Segment, Slot, axis::columns},
+    text::measure::text_width,
+};
 use engine::{base::Index, lab::insight::story::Kind};
 
 pub(super) fn draw(canvas: &mut Canvas, scene: &Scene) {

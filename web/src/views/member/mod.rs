@@ -1,11 +1,10 @@
 //! An opened member: its map on the stage, and the stories that play on it.
 //!
 //! [`crate::present::member`] reads the member. `scene` lays it out as plain shapes, with `geometry`'s measures, `light` adds what
-//! a step lights, and `svg` draws the result. [`following`] keeps the open story and its step, and [`ideas`] makes stories happen.
+//! a step lights, and `svg` draws the result.
 
 pub mod canvas;
 mod column;
-pub mod following;
 pub mod geometry;
 pub mod kinds;
 pub mod light;
@@ -17,8 +16,7 @@ pub(crate) mod svg;
 
 use crate::{
     browser::dom,
-    present::cluster::frame::Frame,
-    state::{lab::Lab, look::Look, msg::Msg},
+    state::{State, msg::Msg},
     text::Words,
 };
 pub use column::{column, headline, suggestion};
@@ -29,41 +27,42 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The map, in the room that the stage has.
-pub fn stage(lab: &Lab, look: &Look, frame: &Frame, on: &Callback<Msg>) -> Html {
-    let is_ready = look.words.is_whole() && look.stage.0 > 0;
-    let Some(member) = look.shown(frame).filter(|_| is_ready) else { return Html::default() };
+pub fn stage(words: Words, state: &State, cache: &mut MapCache, on: &Callback<Msg>) -> Html {
+    let State { lab, look, guide, .. } = state;
+    let MapCache { reader, drawn } = cache;
+    let is_ready = words.is_whole() && look.stage.0 > 0;
+    let Some(member) = state.member().filter(|_| is_ready) else { return Html::default() };
     let room = (look.stage.0.saturating_sub(MARGIN), look.stage.1.saturating_sub(MARGIN));
-    let (geometry, inside) = (Geometry::new(room), &look.inside);
-    let story = inside.story.as_ref().map(|it| (&it.story, it.done));
+    let geometry = Geometry::new(room);
+    let story = guide.following().map(|it| (&it.story, it.done));
     let (cursor, now) = (lab.timeline().cursor(), dom::clock_ms());
-    let mut drawn = inside.drawn.borrow_mut();
     let rests = |it: &Drawn| {
-        let (passed, is_same) = (now - it.at, (it.member, it.stage) == (member.id, look.stage));
+        let (passed, is_same) = (now - it.at, (it.member, it.stage) == (member, look.stage));
         let is_busy = f64::from(cursor.saturating_sub(it.moment)) > passed * BUSY_MOMENTS;
         is_same && is_busy && passed < BUSY_REST_MS && lab.playback.playing && story.is_none()
     };
     let Drawn { picture, .. } = match drawn.take().filter(rests) {
         Some(resting) => drawn.insert(resting),
         None => {
-            let picture =
-                Rc::new(inside.reader.borrow_mut().picture(lab, member.id, story, geometry));
-            drawn.insert(Drawn {
-                picture,
-                member: member.id,
-                stage: look.stage,
-                moment: cursor,
-                at: now,
-            })
+            let picture = Rc::new(reader.picture(words, lab, member, story, geometry));
+            drawn.insert(Drawn { picture, member, stage: look.stage, moment: cursor, at: now })
         }
     };
     html! {
-        <Window words={look.words} picture={picture.clone()} member={member.id} stage={look.stage}
-            is_about_store={look.step_view.is_some() && !look.follows} {on} />
+        <Window {words} picture={picture.clone()} {member} stage={look.stage}
+            is_about_store={guide.reading().is_some_and(|it| !it.shows("path")) && story.is_none()} {on} />
     }
 }
 
+/// What the map keeps from one picture to the next.
+#[derive(Default)]
+pub struct MapCache {
+    reader: reader::Reader,
+    drawn: Option<Drawn>,
+}
+
 /// The picture that is shown, and what it was drawn for.
-pub struct Drawn {
+struct Drawn {
     picture: Rc<Picture>,
     member: MachineId,
     stage: (u32, u32),

@@ -8,6 +8,7 @@ use super::{
 use crate::{
     present::member::{Capacity, Contents, Plan, Stopped},
     state::lab::Lab,
+    text::Words,
 };
 use engine::{
     base::MachineId,
@@ -31,6 +32,7 @@ impl Reader {
     /// Returns the map at the playhead. A story comes with the number of its steps that have happened.
     pub fn picture(
         &mut self,
+        words: Words,
         lab: &Lab,
         member: MachineId,
         story: Option<(&Story, usize)>,
@@ -76,7 +78,7 @@ impl Reader {
                 contents.take_back(facet, &before);
             }
         }
-        Scene { words: lab.words, plan: &plan, contents, steps, done }.draw(geometry)
+        Scene { words, plan: &plan, contents, steps, done }.draw(geometry)
     }
 
     /// Returns the plan that fits a story from its first step to its last, or to the playhead if that's later.

@@ -1,7 +1,7 @@
 //! Everything that one picture of the map is drawn from, and the picture itself as shapes.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Shape, Tag, text_width},
+    canvas::{Anchor, Canvas, Form, Shape, Tag},
     geometry::{Area, Geometry, Half, Rect, Y},
     kinds::staging,
     light::{self, Light},
@@ -13,7 +13,7 @@ use crate::{
         entry,
         member::{Contents, Plan, axis::Column},
     },
-    text::Words,
+    text::{Words, measure::text_width},
 };
 use engine::{
     base::MachineId,

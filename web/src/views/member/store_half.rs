@@ -1,11 +1,14 @@
 //! Draws the right half of the map, from what the clients have received down to the pages of the database.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Tag, count, middle, span, tail, text_width},
+    canvas::{Anchor, Canvas, Form, Tag, count, middle, span, tail},
     geometry::{Area, Rect, Y},
     scene::Scene,
 };
-use crate::present::member::{KeyRow, Rows, axis::Column};
+use crate::{
+    present::member::{KeyRow, Rows, axis::Column},
+    text::measure::text_width,
+};
 use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
 
 pub(super) fn draw(canvas: &mut Canvas, scene: &Scene) {

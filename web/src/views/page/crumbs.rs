@@ -25,10 +25,11 @@ use yew::prelude::*;
 
 /// "All five members › n4 › WAL". In a lesson it also leads back down to the level that the step shows.
 pub(super) fn crumbs(view: &View, on: &Callback<Msg>) -> Html {
-    let (words, look, level) = (view.words, view.look, view.look.level);
-    let step_level = look.step_view.map(|(level, _)| level);
+    let words = view.words;
+    let level = view.look.level;
+    let step_level = view.state.guide.reading().map(|reading| reading.sight().level);
     let last = step_level.filter(|it| level == Level::Cluster || it.up() == level).unwrap_or(level);
-    let member = look.shown(&view.frame).map(|member| member.id);
+    let member = view.state.member();
     let Some(member) = member.filter(|_| last != Level::Cluster) else { return Html::default() };
     let crumb = |to: Level, name: String| {
         let translate = (to == Level::Member).then_some("no");

@@ -3,7 +3,10 @@
 use crate::{
     VERSION,
     browser::{self, dom},
-    state::{look::Dialog, msg::Msg},
+    state::{
+        look::Dialog,
+        msg::{Msg, TourMsg},
+    },
     ui::{self, icon, send},
     views::{
         cluster::signs,
@@ -13,7 +16,6 @@ use crate::{
             header, rules,
             view::View,
         },
-        tour::TourMsg,
     },
 };
 use engine::sim::check::Property;
@@ -27,10 +29,10 @@ pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
         Some(Dialog::Help) => (page.help, help(view, on)),
         Some(Dialog::Signs) => (page.signs, signs::signs(view.words)),
         Some(Dialog::Lessons) => {
-            (view.words.lesson.all, lesson::catalogue(view.words, &view.look.lessons, false, on))
+            (view.words.lesson.all, lesson::catalogue(view.words, &view.state.library, false, on))
         }
         Some(Dialog::Ask) => {
-            (view.words.lesson.ask, lesson::catalogue(view.words, &view.look.lessons, true, on))
+            (view.words.lesson.ask, lesson::catalogue(view.words, &view.state.library, true, on))
         }
         Some(Dialog::Runs) => (page.earlier, runs(view, on)),
         Some(Dialog::Qr) => (page.qr, qr(view)),
@@ -41,8 +43,7 @@ pub(super) fn dialog(view: &View, on: &Callback<Msg>) -> Html {
         }
         Some(Dialog::Checks) => (page.checks_title, checks(view, on)),
         Some(Dialog::Files) => {
-            let open = view.look.files.as_deref();
-            (view.words.files.title, files::files(view.words, &view.frame, open, on))
+            (view.words.files.title, files::files(view.words, &view.frame, view.files, on))
         }
     };
     let close = page.close;

@@ -4,12 +4,12 @@ use crate::{
     browser::{dom, language},
     present::suggest::partition,
     state::{
-        lab::runs::EarlierRun,
+        kept::runs::EarlierRun,
         look::{
             Dialog, Theme,
             level::{Level, Tool},
         },
-        msg::Msg,
+        msg::{LessonMsg, Msg},
     },
     text::Words,
     ui::{
@@ -17,7 +17,7 @@ use crate::{
         menu::{Group, Item, Menu},
         save, send,
     },
-    views::lesson::{self, LessonMsg},
+    views::lesson,
 };
 use engine::{
     base::{MachineId, Release},
@@ -69,12 +69,12 @@ pub fn Header(props: &HeaderProps) -> Html {
             <Menu label={page.tools} groups={tools(props)} notes={props.answers.clone()}
                 on_toggle={on.reform(Msg::Tools)} />
             <span class="grow"></span>
-            { checks(props) }
             if !props.fresh {
                 <button class="pill share" title={page.share_title} onclick={send(on, Msg::Share)}>
                     { icon::share() }<span class="word">{ page.share }</span>
                 </button>
             }
+            { checks(props) }
             { languages(*words, on) }
             <Menu label={page.more} bare={true} right={true} icon={icon::more()}
                 groups={more(props)} />

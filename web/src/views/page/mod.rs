@@ -12,6 +12,7 @@ mod next;
 mod notices;
 mod rehearsal;
 mod say;
+mod tour;
 mod twin;
 
 use crate::{
@@ -21,6 +22,7 @@ use crate::{
         seldom,
     },
     state::{
+        guide::{following::Following, reading::Reading},
         lab::news::News,
         look::{level::Level, panes},
         msg::Msg,
@@ -56,9 +58,9 @@ pub fn draw(
 ) -> Html {
     let words = view.words;
     let LevelParts { headline, stage: picture, column: below, why, tools, .. } = level;
-    let in_lesson = view.look.lessons.open.is_some();
-    let has_prompt = view.look.lessons.open.as_ref().is_some_and(lesson::Reading::needs_prompt);
-    let (tour, rehearsed) = (view.look.tour.as_ref(), view.rehearsal.as_deref());
+    let in_lesson = view.state.guide.reading().is_some();
+    let has_prompt = view.state.guide.reading().is_some_and(Reading::needs_prompt);
+    let (tour, rehearsed) = (view.state.guide.tour(), view.rehearsal.as_deref());
     let at_cluster = view.look.level == Level::Cluster;
     let twin = view.twin.as_ref().filter(|_| at_cluster);
     html! {
@@ -69,7 +71,7 @@ pub fn draw(
             <div class="notices" aria-live="polite">
                 if let Some(is_fleeting) = view.outdated { { seldom(|| notices::outdated(view, is_fleeting)) } }
                 if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
-                if let Some(run) = view.offered.filter(|_| !in_lesson) {
+                if let Some(run) = view.offered {
                     { seldom(|| notices::before(view, run, on)) }
                 }
                 if let Some(live) = &view.live { { seldom(|| notices::live(view, live.as_deref(), on)) } }
@@ -89,12 +91,12 @@ pub fn draw(
             </main>
             <div>{ for view.branches.as_ref().map(|branches| seldom(|| timeline::tree(words, branches, on))) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
-                zoom={view.look.inside.moments().filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
-                width={view.width} breakpoints={view.breakpoints.clone()} way_out={embed::way_out()} {on} />
+                zoom={view.state.guide.following().and_then(Following::moments).filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
+                width={view.look.width} breakpoints={view.breakpoints.clone()} way_out={view.state.is_embedded.then(embed::way_out)} {on} />
             if view.look.dialog.is_some() { { seldom(|| dialogs::dialog(view, on)) } }
             <p class="unseen" role="status" aria-live="polite"
-                translate={view.look.spoken.1.as_ref().and_then(News::translate)}>
-                { view.look.spoken.1.as_ref().map(|news| timeline::news_text(words, news)) }
+                translate={view.spoken.and_then(News::translate)}>
+                { view.spoken.map(|news| timeline::news_text(words, news)) }
             </p>
         </div>
     }
@@ -103,7 +105,7 @@ pub fn draw(
 /// The column: breadcrumb, headline or lesson, prompt, and what is below the prompt.
 fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callback<Msg>) -> Html {
     let (words, look, rehearsed) = (view.words, view.look, view.rehearsal.as_deref());
-    let in_lesson = look.lessons.open.is_some();
+    let in_lesson = view.state.guide.reading().is_some();
     html! {
         <div class="column">
             { crumbs::crumbs(view, on) }
@@ -112,9 +114,9 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
             } else if !in_lesson {
                 { say::headline(view, headline, on) }
             }
-            { lesson::panel(words, &look.lessons, on) }
+            { lesson::panel(words, view.state, on) }
             <div class="terminal-place" id="terminal">{ terminal }</div>
-            if look.shows_why {
+            if look.why.is_some() {
                 <div class="below why-place">
                     { icon::button(words.page.close, icon::cross(), send(on, Msg::Why(false))) }
                     { why }
@@ -136,11 +138,11 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
 /// The picture of the cluster. At other levels and during a rehearsal it's hidden, but stays in the page, because its size is
 /// being watched.
 fn stage(view: &View, places: &Places, on: &Callback<Msg>) -> Html {
-    let tour = view.look.tour.as_ref();
+    let tour = view.state.guide.tour();
     html! {
         <Stage words={view.words} frame={view.drawn.clone()} layout={view.layout.clone()}
                selection={view.selection} as_table={view.look.as_table}
-               notes={view.fresh && view.twin.is_none() && tour.is_none() && view.look.lessons.open.is_none()}
+               notes={view.fresh && view.twin.is_none() && tour.is_none() && view.state.guide.reading().is_none()}
                counts={tour.is_some_and(|tour| tour.asks_who_leads())}
                canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
     }
@@ -155,9 +157,14 @@ fn open(view: &View) -> Classes {
         Level::Tool(_) => "off-cluster at-tool",
     };
     let visible =
-        panes::ALL.into_iter().filter(|pane| view.look.panes.is_visible(*pane, view.width));
+        panes::ALL.into_iter().filter(|pane| view.look.panes.is_visible(*pane, view.look.width));
     let panes: Classes = visible.map(|pane| format!("{}-open", panes::name(pane))).collect();
-    classes!(level, panes, view.look.shows_why.then_some("why-open"))
+    classes!(
+        level,
+        panes,
+        view.look.why.is_some().then_some("why-open"),
+        view.look.has_typed.then_some("has-typed")
+    )
 }
 
 fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
@@ -171,6 +178,6 @@ fn header(view: &View, answers: Vec<Html>, on: &Callback<Msg>) -> Html {
             down={down.map(|m| m.id).collect::<Vec<_>>()}
             leader={view.frame.leader().map(|m| m.id)} {checks} theme={view.look.theme}
             presenting={view.look.presenting} as_table={view.look.as_table} level={view.look.level} {answers}
-            fresh={view.fresh && view.look.lessons.open.is_none()} {on} />
+            fresh={view.fresh && view.state.guide.reading().is_none()} {on} />
     }
 }

@@ -2,15 +2,18 @@
 
 use crate::{
     present::suggest::{self, Try},
-    state::{look::Dialog, msg::Msg},
+    state::{
+        look::Dialog,
+        msg::{Msg, TourMsg},
+    },
     ui::{icon, send},
-    views::{cluster::actions::command_button, lesson, page::view::View, tour::TourMsg},
+    views::{cluster::actions::command_button, lesson, page::view::View},
 };
 use yew::prelude::*;
 
 /// The alternatives and the buttons. During the tour, only the tour's own button is shown.
 pub(super) fn next(view: &View, on: &Callback<Msg>) -> Html {
-    if view.look.tour.is_some() {
+    if view.state.guide.tour().is_some() {
         return Html::default();
     }
     let text = &view.words.headline;

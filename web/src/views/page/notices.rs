@@ -107,7 +107,7 @@ fn noticed(words: Words, what: &Noticed) -> String {
     let page = &words.page;
     let name = |source: &Source| match source {
         Source::Link => page.the_link.to_string(),
-        Source::Before(_) => page.the_last_run.to_string(),
+        Source::Before(_) | Source::Reload => page.the_last_run.to_string(),
         Source::File(name) if name.is_empty() => page.the_run.to_string(),
         Source::File(name) => name.clone(),
     };
@@ -135,6 +135,11 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::Torn(Torn::Cut) => page.link_cut.to_string(),
         Noticed::Torn(Torn::Capitals) => page.link_capitals.to_string(),
         Noticed::Torn(Torn::Unknown) => page.link_unknown.to_string(),
+        Noticed::Torn(Torn::NoLesson) => page.link_no_lesson.to_string(),
+        Noticed::Torn(Torn::UnknownLesson) => page.link_unknown_lesson.to_string(),
+        Noticed::Torn(Torn::Garbled) => page.link_garbled.to_string(),
+        Noticed::BadLesson(error) => page.link_bad_lesson(&words.engine(error)),
+        Noticed::WorkIsBack => page.work_is_back.to_string(),
         Noticed::Refused(Source::Link, error) => page.link_torn(&words.engine(error)),
         Noticed::Refused(source, error) => page.load_failed(&name(source), &words.engine(error)),
     }

@@ -20,7 +20,7 @@ pub(super) fn headline(words: Words, view: &VersionsView) -> Html {
         None => text.rehearsal.into(),
     };
     html! {
-        <section class="say">
+        <section class="say" tabindex="-1">
             <p class="where">{ place }</p>
             <div aria-live="polite"><h1>{ title }</h1><p class="more">{ more }</p></div>
         </section>

@@ -1,6 +1,7 @@
 //! The headline: a sentence about what just happened, one that explains it, and a link to the reason. During the tour, the tour's
 //! text is shown instead.
 
+use super::tour;
 use crate::{
     present::{
         cluster::headline::{Claim, Headline, Sent},
@@ -13,7 +14,7 @@ use crate::{
     },
     text::{Span, Words, names},
     ui::send,
-    views::{page::view::View, tour},
+    views::page::view::View,
 };
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ const COMMAND_MAX: usize = 40;
 
 /// The headline of the page. `own` is that of a member, a close-up or a tool.
 pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
-    if let Some(tour) = &view.look.tour {
+    if let Some(tour) = view.state.guide.tour() {
         return tour::bar(view.words, tour, &view.frame, on);
     }
     let (text, level) = (&view.words.headline, view.look.level);
@@ -153,7 +154,7 @@ fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     } else if let Headline::Alarm(_) = headline {
         (text.why, Msg::Show(Level::Tool(Tool::Alerts)))
     } else {
-        (text.why, Msg::Because(title.into(), headline.clone()))
+        (text.why, Msg::Because(title.into()))
     };
     let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, None, msg));
     let skip = if let Headline::Past { .. } = headline {

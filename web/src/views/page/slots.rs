@@ -1,8 +1,8 @@
 //! Creates the terminals and the parts of the open level from the lab's values.
 
+use super::view::View;
 use crate::{
     present::{
-        cluster::frame::Frame,
         seldom, suggest,
         tools::{
             inspect::{Header, Read},
@@ -10,14 +10,16 @@ use crate::{
         },
     },
     state::{
+        State,
+        guide::Guide,
         lab::Lab,
         look::{
-            Look,
             level::{Level, Part, Tab, Tool},
             options::Options,
         },
         msg::Msg,
     },
+    text::Words,
     views::{
         closeup, member,
         terminal::{Completion, Terminals},
@@ -56,17 +58,19 @@ pub struct Slots {
     read: RefCell<Read>,
     /// The lab's `record_id` when that was read.
     record_id: Cell<u32>,
+    map: RefCell<member::MapCache>,
 }
 
 impl Slots {
-    pub fn new(lab: &Rc<RefCell<Lab>>, on: &Callback<Msg>) -> Slots {
-        let lab = lab.clone();
+    pub fn new(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Slots {
+        let state = state.clone();
         Slots {
-            complete: Callback::from(move |line: String| completion(&lab.borrow(), &line)),
+            complete: Callback::from(move |line: String| completion(&state.borrow().lab, &line)),
             go: on.reform(Msg::InspectAt),
             on: on.clone(),
             read: RefCell::default(),
             record_id: Cell::default(),
+            map: RefCell::default(),
         }
     }
 
@@ -79,16 +83,20 @@ impl Slots {
     }
 
     /// The releases and the next step, during a rehearsal.
-    pub fn rehearsal(&self, lab: &Lab, look: &Look) -> Option<Rc<VersionsView>> {
-        let is_shown = look.rehearses && look.words.is_whole();
+    pub fn rehearsal(
+        &self,
+        words: Words,
+        State { guide, lab, .. }: &State,
+    ) -> Option<Rc<VersionsView>> {
+        let is_shown = matches!(guide, Guide::Rehearsal { .. }) && words.is_whole();
         is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
     }
 
     /// The terminals. An `advised` command replaces the usual suggestion.
-    pub fn terminal(&self, lab: &Lab, advised: Option<String>) -> Html {
+    pub fn terminal(&self, words: Words, lab: &Lab, advised: Option<String>) -> Html {
         let suggestion = advised.unwrap_or_else(|| suggest::command(&lab.scrollback.commands()));
         html! {
-            <Terminals words={lab.words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
+            <Terminals {words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
                 pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />
@@ -96,35 +104,39 @@ impl Slots {
     }
 
     /// Everything that depends on the level.
-    pub fn level(&self, lab: &Lab, look: &Look, frame: &Frame) -> LevelParts {
+    pub fn level(&self, view: &View) -> LevelParts {
+        let View { words, state, look, .. } = *view;
         let mut parts = LevelParts::default();
-        if look.level.tab().is_some() || look.shows_why || look.shows_tools {
-            parts = seldom(|| self.panels(lab, look, frame)).unwrap_or_default();
+        if look.level.tab().is_some() || look.why.is_some() || look.shows_tools {
+            parts = seldom(|| self.panels(view)).unwrap_or_default();
         }
         if let Level::Part(part) = look.level {
-            seldom(|| self.close_up(part, lab, look, frame, &mut parts));
+            seldom(|| self.close_up(part, view, &mut parts));
         }
         if look.level == Level::Member {
             seldom(|| {
-                parts.stage = member::stage(lab, look, frame, &self.on);
-                parts.headline = member::headline(look, frame);
-                parts.column = member::column(lab, look, &self.on);
+                let map = &mut self.map.borrow_mut();
+                parts.stage = member::stage(words, state, map, &self.on);
+                parts.headline = member::headline(words, state, map);
+                parts.column = member::column(words, state, &self.on);
+                parts.command = Some(member::suggestion(state));
             });
         }
         parts
     }
 
     /// A close-up: its picture or its tables, its answer, and its numbers.
-    fn close_up(&self, part: Part, lab: &Lab, look: &Look, frame: &Frame, parts: &mut LevelParts) {
+    fn close_up(&self, part: Part, view: &View, parts: &mut LevelParts) {
+        let State { lab, look, guide, .. } = view.state;
         let (timeline, options) = (lab.timeline(), &look.options);
-        let machine = look.shown(frame).and_then(|member| timeline.world().machine(member.id));
-        let Some(machine) = machine.filter(|_| look.words.is_whole()) else { return };
+        let machine = view.state.member().and_then(|id| timeline.world().machine(id));
+        let Some(machine) = machine.filter(|_| view.words.is_whole()) else { return };
         let source =
-            closeup::Source { words: look.words, timeline, machine, choice: &options.choice };
+            closeup::Source { words: view.words, timeline, machine, choice: &options.choice };
         let ((size, percent), index) = (closeup::room(look.stage), &mut self.read(lab).wal);
         let sheet = source.draw(part, size, index);
         let details = options.tables.then(|| source.details(part, index));
-        let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
+        let is_guided = guide.has_text();
         let placement = closeup::Placement { part, member: machine.id, percent, is_guided };
         parts.stage = closeup::stage(&sheet, placement, details, options, &self.on);
         (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
@@ -132,8 +144,10 @@ impl Slots {
     }
 
     /// The tool, Why, and the answers in the Tools menu.
-    fn panels(&self, lab: &Lab, look: &Look, frame: &Frame) -> Option<LevelParts> {
-        let (words, member) = (lab.words, look.shown(frame)?);
+    fn panels(&self, view: &View) -> Option<LevelParts> {
+        let View { words, because, ref frame, .. } = *view;
+        let State { lab, look, guide, .. } = view.state;
+        let member = frame.member(view.state.member()?)?;
         let (timeline, marks, study) = (lab.timeline(), &lab.marks(), lab.session.study.as_ref());
         drop(self.read(lab)); // forgets what was read from another recording
         let machine = timeline.world().machine(member.id)?;
@@ -143,8 +157,14 @@ impl Slots {
             let answer = context.answer(tab);
             let event = answer.as_ref().and_then(|answer| answer.moment);
             let (options, read) = (look.options.clone(), &mut *self.read(lab));
-            let panel =
-                Panel::new(timeline, member.id, tab, &options, Subject { event, study }, read);
+            let panel = Panel::new(
+                timeline,
+                member.id,
+                tab,
+                &options,
+                Subject { event, because, study },
+                read,
+            );
             // Why may explain another moment, and then the panel itself says what happened
             let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
             let answer = answer.filter(|_| has_first_line && !is_other);
@@ -158,13 +178,13 @@ impl Slots {
             let (id, role, term) = (member.id, member.role, member.term);
             let header = Header { id, member: member.member, role, term };
             // these have a headline of their own, so the answer goes above the picture
-            let is_guided = look.lessons.open.is_some() || look.tour.is_some() || look.rehearses;
+            let is_guided = guide.has_text();
             parts.stage = draw(tab, look.level.has_member().then_some(header), is_guided);
             let answer = context.answer(tab).map(|it| it.sentence());
             parts.headline = html! { <h1>{ answer.unwrap_or(words.inspect.tab(tab).into()) }</h1> };
         }
-        if look.shows_why {
-            parts.why = draw(Tab::Why, None, look.options.because.is_none());
+        if look.why.is_some() {
+            parts.why = draw(Tab::Why, None, because.is_none());
         }
         let notes = Tool::MENU.iter().filter(|_| look.shows_tools).map(|halves| {
             if !context.uses(halves[0]) {

@@ -4,14 +4,16 @@ use crate::{
     present::{
         branches::{BranchesView, TwinView},
         cluster::{frame::Frame, headline::Claim},
-        tools::versions::VersionsView,
+        tools::{versions::VersionsView, why::Because},
     },
     state::{
-        lab::{Selection, marks::Mark, playback::Playback, runs::EarlierRun},
-        look::{Look, panes::Width},
+        State,
+        kept::runs::EarlierRun,
+        lab::{Selection, marks::Mark, news::News, playback::Playback},
+        look::Look,
     },
     text::Words,
-    views::cluster::geometry::Layout,
+    views::{cluster::geometry::Layout, files::Opened},
 };
 use engine::sim::check::Violation;
 use std::rc::Rc;
@@ -19,7 +21,12 @@ use std::rc::Rc;
 /// Everything that the page is drawn from.
 pub struct View<'a> {
     pub words: Words,
+    pub state: &'a State,
     pub look: &'a Look,
+    /// The files that were opened last.
+    pub files: Option<&'a Opened>,
+    /// What screen readers announce.
+    pub spoken: Option<&'a News>,
     pub frame: Rc<Frame>,
     /// The frame of the cluster's picture: `frame`, or an older one while the picture is hidden.
     pub drawn: Rc<Frame>,
@@ -33,7 +40,6 @@ pub struct View<'a> {
     pub broken: Vec<Violation>,
     /// The link to the current state, while the dialog with the QR code is open.
     pub link: Option<String>,
-    pub width: Width,
     /// The previous run, if the page offers to restore it.
     pub offered: Option<u32>,
     /// The runs that can be restored.
@@ -52,6 +58,8 @@ pub struct View<'a> {
     pub breakpoints: Vec<String>,
     /// The sentence above the cluster.
     pub claim: Claim,
+    /// The explanation of a headline, while Why shows it.
+    pub because: Option<&'a Rc<Because>>,
     /// A notice or the QR code is shown, and the run has messages of real programs.
     pub has_real_messages: bool,
     /// Nothing has been done to this cluster yet.

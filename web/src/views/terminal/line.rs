@@ -3,11 +3,10 @@
 use crate::{
     state::{
         lab::scrollback::{Found, Line, LineKind},
-        msg::Msg,
+        msg::{LessonMsg, Msg},
     },
     text::Words,
     ui::{icon, send},
-    views::lesson::LessonMsg,
 };
 use engine::{base::Text, etcd::etcdctl::Stream, lab::script::hint::Hint};
 use std::{ops::Range, rc::Rc};

@@ -44,7 +44,7 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
         let edit = edit.clone();
         Callback::from(move |event: InputEvent| {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
-            crate::state::lab::shell::prepare_for(&input.value());
+            crate::browser::shell_module::prepare_for(&input.value());
             edit.set(Edit::typed(input.value()));
         })
     };
@@ -111,7 +111,7 @@ fn on_paste(edit: &UseStateHandle<Edit>) -> Callback<Event> {
         let text = event.clipboard_data().and_then(|data| data.get_data("text").ok());
         let Some(text) = text.filter(|text| text.trim_end().contains(['\n', '\r'])) else { return };
         event.prevent_default();
-        crate::state::lab::shell::prepare_for(&text);
+        crate::browser::shell_module::prepare_for(&text);
         edit.set(edit.pasted(selection(&event.target_unchecked_into()), &text));
     })
 }

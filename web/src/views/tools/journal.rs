@@ -9,14 +9,13 @@ use crate::{
     },
     state::{
         look::options::{JournalOptions, Options},
-        msg::{Keep, Msg},
+        msg::{Keep, LessonMsg, Msg},
     },
     text::{Span, span},
     ui::{
         pager::{PagerButton, pager},
         send,
     },
-    views::lesson::LessonMsg,
 };
 use engine::lab::{
     insight::journal::{Level, form::Form},

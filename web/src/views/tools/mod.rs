@@ -34,7 +34,7 @@ use crate::{
             programs::ProgramsView,
             users::UsersView,
             versions::VersionsView,
-            why::{WhyView, around, explained},
+            why::{Because, WhyView, around, explained},
         },
     },
     state::{
@@ -81,6 +81,8 @@ pub enum Panel {
 pub struct Subject<'a> {
     /// For Why: the last event on the timeline.
     pub event: Option<MomentId>,
+    /// For Why: the headline that the visitor asked about.
+    pub because: Option<&'a Rc<Because>>,
     /// For Odds.
     pub study: Option<&'a Study>,
 }
@@ -124,6 +126,7 @@ impl Panel {
                 let mut view = WhyView::new(timeline, explained(timeline, subject.event), member);
                 (view.before, view.after) = around(timeline, timeline.cursor(), member);
                 view.ask(timeline, options.ask.as_ref());
+                view.because = subject.because.cloned();
                 Panel::Why(Rc::new(view))
             }),
         })
@@ -247,10 +250,11 @@ mod tests {
     /// Returns a panel's answer for the leader, after these commands.
     fn after(lines: &str, tab: Tab) -> Answer {
         let scenario = Scenario { members: 5, seed: 7, ..Scenario::default() };
-        let mut lab = Lab::new(Words::EN, scenario);
+        let mut lab = Lab::new(scenario);
         let _ = lab.run_to_end("run until leader; run 1s");
         let _ = lab.run_to_end(lines);
-        let (frame, marks, timeline) = (lab.frame(), lab.marks(), lab.timeline());
+        let (frame, marks, timeline) =
+            (crate::present::cluster::frame(lab.timeline()), lab.marks(), lab.timeline());
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
         let read = &RefCell::default();

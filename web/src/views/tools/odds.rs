@@ -3,11 +3,7 @@
 use super::{Answer, PanelProps, Seen, curve};
 use crate::{
     present::tools::odds::{Finding, OddsView, Smallest, StudyView},
-    state::{
-        lab::{link::to_fragment, scrollback::FIRST},
-        look::options::Options,
-        msg::Msg,
-    },
+    state::{address::link::to_fragment, lab::scrollback::FIRST, look::options::Options, msg::Msg},
     text::{Span, Words, span},
     ui::send,
 };

@@ -38,8 +38,9 @@ pub(super) fn answer(context: &Seen) -> Answer {
 
 #[component]
 pub(super) fn WhyPanel(props: &PanelProps<WhyView>) -> Html {
-    let PanelProps { words, view, options, on, .. } = props;
-    let (words, because) = (*words, options.because.as_deref());
+    let PanelProps { words, view, on, .. } = props;
+    let words = *words;
+    let because = view.because.as_deref();
     let asked = because.and_then(|it| it.asked.as_ref());
     let event = because.map_or(Some(view), |it| it.event.as_ref());
     html! {

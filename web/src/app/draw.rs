@@ -1,0 +1,201 @@
+//! Turns the state into the values to draw, and keeps those that are shared from one picture to the next.
+
+use super::App;
+use crate::{
+    browser::{device, dom, loaded},
+    present::{
+        branches::{BranchesView, TwinView},
+        cluster::{
+            self,
+            frame::Frame,
+            headline::{Claim, Recalled, headline},
+            path,
+        },
+    },
+    state::{
+        State,
+        lab::{Selection, news::News},
+        look::{Dialog, Room, Why, level::Level},
+    },
+    text::Words,
+    views::{
+        cluster::{
+            geometry::Layout,
+            packets::{Clock, Packets},
+        },
+        lanes::{Lanes, Scene},
+        page::{self, Places, view::View},
+    },
+};
+use engine::sim::MomentId;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The values of the last picture.
+#[derive(Default)]
+pub(super) struct Drawn {
+    /// When it was drawn, by the real clock.
+    pub at_ms: f64,
+    frame: Rc<Frame>,
+    /// The frame of the cluster's picture. It stands still while that's hidden, so nothing is drawn.
+    ring: Rc<Frame>,
+    layout: Rc<Layout>,
+    packets: Packets,
+    /// The run beside yours.
+    twin: Option<Rc<TwinView>>,
+    twin_layout: Rc<Layout>,
+    twin_packets: Packets,
+    /// The space-time diagram, or `None` while it's hidden.
+    scene: Option<Rc<Scene>>,
+    /// What the headline has looked up in the recording with this ID.
+    recalled: Recalled,
+    record_id: u32,
+    /// What screen readers announce, and when the next announcement may come.
+    spoken: Option<News>,
+    calm_until_ms: f64,
+}
+
+impl Drawn {
+    pub(super) fn update(&mut self, words: Words, state: &mut State) {
+        state.lab.follow_with_twin();
+        let State { lab, look, .. } = &*state;
+        self.at_ms = dom::clock_ms();
+        if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {
+            self.recalled.take();
+        }
+        let frame = cluster::frame(lab.timeline());
+        if *self.frame != frame {
+            self.frame = Rc::new(frame);
+        }
+        if look.level == Level::Cluster {
+            self.ring = self.frame.clone();
+        }
+        fit(&mut self.layout, look.room, &self.frame);
+        self.twin =
+            lab.session.twin.as_ref().map(|twin| Rc::new(TwinView::new(lab.timeline(), twin)));
+        if let Some(twin) = &self.twin {
+            // the second stage has the same room as the first, so the members sit in the same places
+            fit(&mut self.twin_layout, look.room, &twin.frame);
+        }
+        self.scene = Scene::new(words, state, self.scene.as_deref()).map(Rc::new);
+        if self.spoken != lab.news && (!lab.playback.playing || self.at_ms >= self.calm_until_ms) {
+            self.spoken = lab.news.clone();
+            self.calm_until_ms = self.at_ms + CALM_MS;
+        }
+    }
+
+    /// The sentence above the cluster.
+    pub(super) fn claim(&self, state: &State) -> Claim {
+        headline(
+            state.lab.timeline(),
+            &self.frame,
+            (&state.lab.marks(), &self.recalled),
+            excused(state),
+        )
+    }
+
+    /// Starts the animations of the packets, which Yew doesn't draw.
+    pub(super) fn move_packets(&mut self, State { guide, lab, look, .. }: &State, places: &Places) {
+        if look.level != Level::Cluster {
+            self.twin_packets = Packets::default();
+            return;
+        }
+        let Some(layer) = places.layer.cast::<web_sys::Element>() else {
+            self.packets = Packets::default(); // the stage is a table, so there are no packets to move
+            return;
+        };
+        let rate = if lab.playback.playing { lab.playback.rate() } else { 0.0 };
+        // packets that arrive within a few frames aren't worth an animation
+        let still = rate > 1.0 || dom::media("(prefers-reduced-motion: reduce)");
+        let clock = Clock { now: self.frame.now, room: dom::clock_ms(), rate, still };
+        self.packets.show(&layer, &self.frame, &self.layout, clock);
+        let path = guide.followed().and_then(|began| path::path(lab.timeline(), Some(began)));
+        self.packets.follow(&path.map_or(Vec::new(), |path| path.packets(lab.timeline())));
+        self.packets.select(if let Selection::Packet(id) = lab.selection {
+            Some(id)
+        } else {
+            None
+        });
+        match self.twin.as_ref().zip(places.twin_layer.cast::<web_sys::Element>()) {
+            Some((twin, layer)) => {
+                self.twin_packets.show(&layer, &twin.frame, &self.twin_layout, clock)
+            }
+            None => self.twin_packets = Packets::default(),
+        }
+    }
+}
+
+/// Lays the stage out again if its room or its seats have changed. Before it's measured, and while it's hidden, it has no room.
+fn fit(layout: &mut Rc<Layout>, room: Room, frame: &Frame) {
+    let seats = frame.seats();
+    let clients = frame.clients.len();
+    if room.width > 0 && room.height > 0 && !layout.is_for(room, &seats, clients) {
+        *layout = Rc::new(Layout::new(room, &seats, clients));
+    }
+}
+
+/// Returns the moment up to which a broken rule raises no alarm, because a lesson expects it.
+fn excused(state: &State) -> MomentId {
+    let is_quiet = state.guide.below_story().reading().is_some_and(|reading| reading.step().quiet);
+    if is_quiet { MomentId::MAX } else { state.lab.excused }
+}
+
+impl App {
+    pub(super) fn draw(&self, state: &State) -> Html {
+        let view = self.view_of(state);
+        let level = self.slots.level(&view);
+        let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
+        let terminal =
+            self.slots.terminal(self.words, &state.lab, advised.or(level.command.clone()));
+        let lanes = html! {
+            <Lanes words={self.words} scene={self.drawn.scene.clone()} size={state.look.lanes.size}
+                table={state.look.lanes.table} on={self.on.clone()} />
+        };
+        page::draw(&view, &self.places, [terminal, lanes], level, &self.on)
+    }
+
+    fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
+        let State { guide, lab, look, .. } = state;
+        let drawn = &self.drawn;
+        let timeline = lab.timeline();
+        let is_current = |moment| moment > excused(state) && moment <= timeline.cursor();
+        let violations =
+            timeline.violations().iter().filter(|violation| is_current(violation.moment));
+        let shows_qr = look.dialog == Some(Dialog::Qr);
+        View {
+            words: self.words,
+            state,
+            look,
+            files: self.files.as_deref(),
+            spoken: drawn.spoken.as_ref(),
+            frame: drawn.frame.clone(),
+            drawn: drawn.ring.clone(),
+            layout: drawn.layout.clone(),
+            selection: lab.selection,
+            playback: lab.playback.shown_as(state.is_playing()),
+            marks: lab.marks(),
+            violations: violations.cloned().collect(),
+            broken: lab.broken(),
+            link: shows_qr.then(|| state.shortest_link()).flatten().as_deref().map(device::address),
+            offered: state
+                .runs
+                .offered
+                .filter(|_| !guide.below_story().has_text() && !state.is_arriving()),
+            runs: state.earlier_runs(),
+            full: timeline.is_out_of_room(),
+            live: self.live.as_ref().map(|link| lab.is_live().then(|| link.endpoints.clone())),
+            outdated: loaded::is_outdated().then(|| state.is_fleeting()),
+            branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
+            twin: drawn.twin.clone().map(|twin| (twin, drawn.twin_layout.clone())),
+            breakpoints: lab.session.breakpoints.clauses().map(ToString::to_string).collect(),
+            claim: drawn.claim(state),
+            because: self.because.as_ref().filter(|_| look.why == Some(Why::Headline)),
+            has_real_messages: (look.notice.is_some() || shows_qr) && lab.has_real_messages(),
+            fresh: !lab.has_actions(),
+            rehearsal: self.slots.rehearsal(self.words, state),
+        }
+    }
+}
+
+/// The least time between two announcements while time passes, in milliseconds.
+const CALM_MS: f64 = 1000.0;

@@ -1,0 +1,222 @@
+//! What needs a browser: the messages that copy, save and load, and whatever the state has asked for.
+
+use super::App;
+use crate::{
+    browser::{
+        self, dom,
+        embed::{self, LessonPlace},
+        language, panic,
+    },
+    present::tools::why::Because,
+    state::{
+        State,
+        address::link::share_text,
+        guide::Guide,
+        lab::Selection,
+        look::{level::Level, notice::Noticed, panes::Pane},
+        msg::{LessonMsg, Msg},
+    },
+    views::{files, lesson},
+};
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+impl App {
+    /// Does the browser's part of a message, and returns the message for the state.
+    pub(super) fn carry_out(&mut self, msg: Msg, state: &mut State) -> Msg {
+        #[expect(
+            clippy::wildcard_enum_match_arm,
+            reason = "the state names every message, and says which are left to this"
+        )]
+        match msg {
+            Msg::Live(msg) => {
+                self.change_live(msg, state);
+                return Msg::Refresh;
+            }
+            Msg::Files(msg) => {
+                self.change_files(msg, state);
+                return Msg::Refresh;
+            }
+            Msg::Restore(client, path) => {
+                state.look.dialog = None;
+                return super::files::restore(client, &path, &state.lab);
+            }
+            Msg::RemoveRun(_)
+                if dom::window().confirm_with_message(self.words.files.remove_run_ask)
+                    != Ok(true) =>
+            {
+                return Msg::Refresh;
+            }
+            Msg::Begin(at) => self.begin(at, state),
+            Msg::Choose { folder } => browser::choose(folder, &self.on),
+            Msg::Share => self.share(false, state),
+            Msg::Embed => self.share(true, state),
+            Msg::Save => save_run(state),
+            Msg::SaveLesson => {
+                browser::save_lesson(self.words, state.lab.timeline());
+                warn_of_secrets(state);
+            }
+            Msg::Keep(keep) => {
+                browser::keep(keep, state.lab.timeline(), &state.look.options.journal, &self.on)
+            }
+            Msg::Remember => self.remember_for_panic(state),
+            Msg::Theme(theme) => browser::apply_theme(theme),
+            Msg::Language(code) => browser::load_language(code, &self.on),
+            Msg::Speak(code) => browser::speak(language::known(code).unwrap_or_default()),
+            // going back doesn't undo a change of the language
+            Msg::Navigate(ref entry) if entry.visit.is_none() => {
+                if let Some(code) =
+                    language::in_link(&entry.fragment).filter(|code| *code != state.language)
+                {
+                    browser::load_language(code, &self.on);
+                }
+            }
+            Msg::Because(ref sentence) => {
+                let because = Because::new(
+                    state.lab.timeline(),
+                    &state.lab.marks(),
+                    sentence.clone(),
+                    &self.drawn.claim(state).headline,
+                );
+                self.because = Some(Rc::new(because));
+            }
+            Msg::Prompt => {
+                // at once, or as soon as nothing covers the prompt
+                dom::focus("#terminal input");
+                Timeout::new(0, || _ = dom::focus("#terminal input")).forget();
+            }
+            _ => {}
+        }
+        msg
+    }
+
+    fn share(&self, as_frame: bool, state: &mut State) {
+        match state.link_with_run() {
+            Err(why) => state.look.warn(why),
+            Ok(link) if as_frame => browser::share_frame(&link, self.words, &self.on),
+            Ok(link) => {
+                browser::share(&link, &self.on);
+                state.show_link(link);
+            }
+        }
+    }
+
+    /// Does what the state has asked for since the last picture.
+    pub(super) fn serve(&mut self, state: &mut State) {
+        if state.library.take_request() {
+            let code = state.language;
+            let on = self.on.clone();
+            spawn_local(async move {
+                let all = browser::lessons(code).await.map(Rc::new);
+                on.emit(Msg::Lesson(LessonMsg::Loaded(code, all)));
+            });
+        }
+        for (block, question) in std::mem::take(&mut state.lab.questions) {
+            lesson::look_up(self.words, block, question, &self.on);
+        }
+        if let Some((member, older)) = state.lab.exported.take() {
+            files::save(files::disk(state.lab.timeline().world(), member, older));
+        }
+        self.workers.feed(state.studying_lab(), &self.on);
+        self.keep_up_with_live(state);
+        self.save_changes(state);
+        self.fade(state);
+        self.load_words(state);
+        self.hall.fit(state);
+        self.post_place(state);
+    }
+
+    /// Saves what has changed. A long or live run is saved at most once a second, because that takes time.
+    fn save_changes(&mut self, state: &mut State) {
+        if !state.has_unsaved_changes() {
+            return;
+        }
+        let actions =
+            state.lab.timeline().acts_in_all().max(state.own_run().timeline().acts_in_all());
+        if actions <= LONG && !state.lab.is_live() {
+            self.remember_for_panic(state);
+            state.save();
+        } else if self.saving.is_none() {
+            self.saving = Some(self.after(1000, Msg::Remember));
+        }
+    }
+
+    fn remember_for_panic(&mut self, state: &State) {
+        self.saving = None;
+        // a live cluster's program has the recording
+        if !state.lab.is_live() {
+            panic::remember(&share_text(state.lab.timeline()).unwrap_or_default());
+        }
+    }
+
+    /// Hides confirmations after a while. Errors stay.
+    fn fade(&mut self, state: &State) {
+        let shown = state.look.notice.as_ref().filter(|notice| notice.is_confirmation());
+        if self.fading.as_ref().map(|(notice, _)| notice) != shown {
+            self.fading = shown.map(|notice| {
+                (notice.clone(), self.after(CONFIRMED_MS, Msg::Fade(notice.clone())))
+            });
+        }
+    }
+
+    /// Loads the words of the panels once each time that something opens. Visitors who are offline see a notice and can try again.
+    fn load_words(&mut self, state: &State) {
+        let needs = !self.words.is_whole() && shows_panels(state);
+        // a visitor who has done something will soon open a member, and shouldn't wait then
+        let may_need = !self.words.is_whole() && state.lab.has_actions();
+        if needs && !self.asks_for_words {
+            browser::load_all_words(&self.on);
+        } else if may_need && !std::mem::replace(&mut self.has_prefetched, true) {
+            spawn_local(async { _ = language::whole_english().await });
+        }
+        self.asks_for_words = needs;
+    }
+
+    fn post_place(&mut self, state: &State) {
+        let reading = state.guide.below_story().reading();
+        let place = LessonPlace {
+            lesson: reading.map(|it| (it.lesson.name.clone(), it.step + 1, it.lesson.steps.len())),
+            moment: state.lab.timeline().cursor(),
+            last: state.lab.timeline().head(),
+        };
+        if place != self.posted_place {
+            embed::post_place(&place);
+            self.posted_place = place;
+        }
+    }
+}
+
+fn save_run(state: &mut State) {
+    match share_text(state.lab.timeline()) {
+        Err(why) => state.look.warn(why),
+        Ok(text) => {
+            browser::save(&text);
+            warn_of_secrets(state);
+        }
+    }
+}
+
+/// Says so if the file that was just saved may have passwords in it.
+fn warn_of_secrets(state: &mut State) {
+    if state.lab.has_real_messages() {
+        state.look.warn(Noticed::SavedSecrets);
+    }
+}
+
+/// Returns true if something is open whose words aren't part of the first screen.
+fn shows_panels(State { guide, lab, look, .. }: &State) -> bool {
+    !matches!(guide, Guide::Visitor)
+        || matches!(lab.selection, Selection::Packet(_))
+        || lab.session.twin.is_some()
+        || look.dialog.is_some()
+        || look.level != Level::Cluster
+        || look.why.is_some()
+        || look.shows_tools
+        || look.panes.is_visible(Pane::Lanes, look.width)
+}
+
+/// Runs with more actions than this take some time to write down.
+const LONG: usize = 500;
+/// How long a confirmation is shown.
+const CONFIRMED_MS: u32 = 6000;

@@ -1,0 +1,58 @@
+//! Where the keyboard's focus goes when the element that had it disappears.
+
+use crate::{
+    browser::dom,
+    state::{State, guide::Plot, look::level::Level, msg::Msg},
+};
+use engine::base::MachineId;
+
+/// The view before a message that may lead to another one.
+pub(super) struct FocusMove {
+    level: Level,
+    member: Option<MachineId>,
+    had_why: bool,
+    plot: Option<Plot>,
+}
+
+impl FocusMove {
+    pub(super) fn before(msg: &Msg, state: &State) -> Option<FocusMove> {
+        let navigates = matches!(
+            msg,
+            Msg::Show(_)
+                | Msg::Select(_)
+                | Msg::Escape
+                | Msg::Follow(_)
+                | Msg::Story(_)
+                | Msg::Why(_)
+                | Msg::Because(_)
+                | Msg::Explain(_)
+        );
+        (navigates && dom::find("#terminal input:focus").is_none()).then(|| FocusMove {
+            level: state.look.level,
+            member: state.member(),
+            had_why: state.look.why.is_some(),
+            plot: state.guide.telling().map(|telling| telling.plot),
+        })
+    }
+
+    /// Returns the selector of the element that gets the focus after the message.
+    pub(super) fn target(self, state: &State) -> Option<String> {
+        let has_why = state.look.why.is_some();
+        let plot = state.guide.telling().map(|telling| telling.plot);
+        // a button only gets the focus from the keyboard, because after a click Space must still play and pause
+        let uses_keys = dom::find(":focus-visible").is_some();
+        let selector = match state.look.level {
+            _ if has_why && !self.had_why => ".why-place .panel-body",
+            level if level == self.level && plot == self.plot => {
+                (self.had_why && !has_why).then_some(".say, .lesson-text")?
+            }
+            Level::Cluster => {
+                let member = self.member.filter(|_| uses_keys)?;
+                return Some(format!(".middle .member[data-member={member}] .halo"));
+            }
+            Level::Member if uses_keys && plot.is_some() && plot != self.plot => ".story .forward",
+            Level::Member | Level::Part(_) | Level::Tool(_) => ".crumbs [aria-current]",
+        };
+        Some(selector.into())
+    }
+}

@@ -1,0 +1,116 @@
+//! The browser's storage and history, as the state uses them.
+
+use super::{dom, intercept};
+use crate::state::{
+    address::repair,
+    kept::device::{Device, Entry, NotStored, Shelf},
+    msg::Msg,
+};
+use gloo_events::EventListener;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, Storage};
+use yew::Callback;
+
+/// The browser that the page runs in.
+pub struct Browser;
+
+impl Device for Browser {
+    fn get(&self, shelf: Shelf, name: &str) -> Option<String> {
+        storage(shelf)?.get_item(name).ok()?
+    }
+
+    fn set(&self, shelf: Shelf, name: &str, text: &str) -> Result<(), NotStored> {
+        storage(shelf)
+            .ok_or(NotStored::Forbidden)?
+            .set_item(name, text)
+            .map_err(|_| NotStored::Full)
+    }
+
+    fn remove(&self, shelf: Shelf, name: &str) {
+        if let Some(storage) = storage(shelf) {
+            let _ = storage.remove_item(name);
+        }
+    }
+
+    fn names(&self, shelf: Shelf) -> Vec<String> {
+        let Some(storage) = storage(shelf) else { return Vec::new() };
+        (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?).collect()
+    }
+
+    fn push_entry(&self, entry: Entry) {
+        if let Ok(history) = dom::window().history() {
+            let _ = history.push_state_with_url(
+                &JsValue::from(entry.visit),
+                "",
+                Some(&address(&entry.fragment)),
+            );
+        }
+    }
+
+    fn replace_entry(&self, entry: Entry) {
+        if let Ok(history) = dom::window().history() {
+            let _ = history.replace_state_with_url(
+                &JsValue::from(entry.visit),
+                "",
+                Some(&address(&entry.fragment)),
+            );
+        }
+    }
+
+    fn is_framed(&self) -> bool {
+        dom::window().parent().ok().flatten().is_some_and(|parent| parent != dom::window())
+    }
+
+    fn date(&self) -> f64 {
+        js_sys::Date::now()
+    }
+
+    fn random(&self) -> u32 {
+        getrandom::u32().unwrap_or_default()
+    }
+}
+
+fn storage(shelf: Shelf) -> Option<Storage> {
+    match shelf {
+        Shelf::Lasting => dom::storage(),
+        Shelf::Tab => dom::window().session_storage().ok()?,
+    }
+}
+
+/// Returns the page's address with another fragment.
+pub fn address(fragment: &str) -> String {
+    let href = dom::window().location().href().unwrap_or_default();
+    let page = href.split('#').next().unwrap_or_default();
+    if fragment.is_empty() { page.into() } else { format!("{page}#{fragment}") }
+}
+
+/// Returns the fragment of the page's own address, without `#`.
+pub fn fragment() -> String {
+    repair::clean(&dom::window().location().hash().unwrap_or_default())
+}
+
+/// Returns the current entry of the history.
+pub fn entry() -> Entry {
+    let mark = dom::window().history().and_then(|history| history.state()).ok();
+    Entry { fragment: fragment(), visit: mark.and_then(|mark| mark.as_f64()).map(|id| id as u32) }
+}
+
+/// Reports Back, Forward and new addresses. In a frame, the page's links to itself replace the entry, because a new one would be in
+/// the host's history.
+pub(super) fn listen(on: &Callback<Msg>) -> [EventListener; 2] {
+    let on = on.clone();
+    let moved =
+        EventListener::new(&dom::window(), "popstate", move |_| on.emit(Msg::Navigate(entry())));
+    let clicked = intercept("click", |event| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let link = target.and_then(|target| target.closest("a[href^='#']:not([target])").ok()?);
+        if let Some(href) = link.and_then(|link| link.get_attribute("href"))
+            && Browser.is_framed()
+            && !event.default_prevented()
+        {
+            event.prevent_default();
+            let _ = dom::window().location().replace(&href);
+        }
+    });
+    [moved, clicked]
+}

@@ -1,0 +1,85 @@
+//! Finds saved runs and lessons among the files that a visitor opens.
+
+use crate::{
+    browser::files::archive::Named,
+    state::msg::{LessonMsg, Msg},
+};
+use engine::{
+    base::pasted::decode,
+    lab::{lesson, script::share},
+};
+
+/// Returns the text of a saved run or a lesson, even if an editor or a mail program has changed the file.
+pub fn text_of((_, bytes): &Named) -> Option<String> {
+    // only the beginning is decoded first, because the file may be a large database
+    let start = decode(&bytes[..bytes.len().min(START)]);
+    (share::is_one(&start) || lesson::is_one(&start)).then(|| decode(bytes))
+}
+
+/// Does the same for a file that came alone. If the file's name says that it's a run or a lesson, its text is returned anyway, so
+/// that it gets an exact error.
+pub fn only_text(file: &Named) -> Option<String> {
+    let is_named = is_markdown(&file.0) || file.0.ends_with(".etcdscope");
+    text_of(file).or_else(|| is_named.then(|| decode(&file.1)))
+}
+
+/// Returns the start of a file if it's a text.
+pub fn start_of((_, bytes): &Named) -> Option<String> {
+    let start = decode(&bytes[..bytes.len().min(SHOWN)]);
+    let is_binary = start.contains(|sign: char| sign.is_control() && !sign.is_whitespace());
+    Some(start.trim().to_string()).filter(|it| !is_binary && !it.is_empty())
+}
+
+const SHOWN: usize = 600;
+
+/// Returns true if a text begins like a shell script, or has a line that calls etcdctl.
+pub fn is_runbook(start: &str) -> bool {
+    let calls = |line: &str| line.split_whitespace().take(3).any(|word| word == "etcdctl");
+    start.starts_with("#!") || start.lines().any(calls)
+}
+
+/// Returns true for a lesson, false for a saved run.
+fn is_lesson(name: &str, text: &str) -> bool {
+    lesson::is_one(text) || is_markdown(name) && !share::is_one(text)
+}
+
+fn is_markdown(name: &str) -> bool {
+    name.rsplit('.').next().is_some_and(|end| end.eq_ignore_ascii_case("md"))
+}
+
+/// A run or a lesson begins within this many bytes, even below the text of a mail.
+const START: usize = 64 << 10;
+
+/// Returns the message that opens a lesson or a saved run. The name is empty for pasted text.
+pub fn open(name: String, text: String) -> Msg {
+    if is_lesson(&name, &text) {
+        Msg::Lesson(LessonMsg::Own(name, text))
+    } else {
+        Msg::Load(name, text)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_runbook_is_distinguished_from_an_error_message() {
+        assert!(is_runbook("#!/bin/sh\necho") && is_runbook("# step 1\n$ sudo etcdctl put a 1"));
+        assert!(!is_runbook("Error: context deadline exceeded, says my etcdctl"));
+    }
+
+    #[test]
+    fn a_text_is_recognized_by_its_content_and_a_lone_file_also_by_its_name() {
+        let run = "Hi,\n> etcdscope 4\n> cluster 3\n> seek 0\n> end 0\n";
+        let lesson = "---\ntitle: A\nminutes: 1\ncluster: cluster 3\n---\n## A\n";
+        let file = |name: &str, text: &str| -> Named { (name.into(), text.into()) };
+        assert_eq!(text_of(&file("notes.txt", run)).as_deref(), Some(run));
+        assert_eq!(text_of(&file("a", lesson)).as_deref(), Some(lesson));
+        assert_eq!(text_of(&file("a.md", "hello")), None);
+        assert_eq!(only_text(&file("a.MD", "hello")).as_deref(), Some("hello"));
+        assert_eq!(only_text(&file("a.txt", "hello")), None);
+        assert!(is_lesson("a.txt", lesson) && is_lesson("a.md", "hello"));
+        assert!(!is_lesson("a.md", run) && !is_lesson("a.etcdscope", "hello"));
+    }
+}

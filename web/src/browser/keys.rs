@@ -1,0 +1,132 @@
+//! The keyboard. Its keys work everywhere except where the visitor is typing.
+
+use super::{dom, intercept};
+use crate::state::{
+    State,
+    lab::Selection,
+    look::{Dialog, level::Level, panes::Pane},
+    msg::{LessonMsg, Msg},
+};
+use engine::etcd::etcdctl::parse::value::node;
+use gloo_events::EventListener;
+use std::{cell::RefCell, rc::Rc};
+use wasm_bindgen::JsCast;
+use yew::Callback;
+
+pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventListener {
+    let state = state.clone();
+    let on = on.clone();
+    intercept("keydown", move |event| {
+        let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
+        let leaves_prompt = event.key() == "Escape"
+            && !event.default_prevented()
+            && dom::find(".prompt input:focus").is_some()
+            && state.borrow().guide.has_text();
+        // here, the first Esc gives the keys back to the lesson or the tour, and doesn't end it
+        if leaves_prompt && dom::focus(TEXT) {
+            return;
+        }
+        // the hall shows its menus for as long as they have the focus
+        if is_remote(event)
+            && dom::find("[data-present] :is(header.top, .transport) :focus").is_some()
+        {
+            dom::focus(TEXT);
+        }
+        let msg = key(event, &state.borrow());
+        if let Some(msg) = msg {
+            event.prevent_default();
+            on.emit(msg);
+        } else if !event.default_prevented() && (!is_typing(event) || is_remote(event)) {
+            pass_on(event);
+        }
+    })
+}
+
+/// The column's text.
+const TEXT: &str = ".say, .lesson-text";
+
+/// Returns true for a remote's two main keys. They also work after a command, while the prompt still has the focus.
+fn is_remote(event: &web_sys::KeyboardEvent) -> bool {
+    matches!(event.key().as_str(), "PageDown" | "PageUp")
+        && (!is_typing(event) || dom::find("input:focus").is_some())
+}
+
+/// Passes keys that presentation remotes send to the page around this one. Otherwise, a frame in a slide would swallow them.
+fn pass_on(event: &web_sys::KeyboardEvent) {
+    if CLICKER.contains(&event.key().as_str()) {
+        dom::post_to_parent(&[("etcdscope", "key".into()), ("key", event.key().into())]);
+    }
+}
+
+/// The prompt, if it's empty and has the focus. No command begins with a space, so Space plays and pauses there too.
+const EMPTY_PROMPT: &str = ".prompt input:focus:placeholder-shown";
+
+fn is_typing(event: &web_sys::KeyboardEvent) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let name = target.map(|target| target.tag_name().to_ascii_lowercase()).unwrap_or_default();
+    matches!(name.as_str(), "input" | "select" | "textarea")
+}
+
+fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
+    let is_modified = event.ctrl_key() || event.alt_key() || event.meta_key();
+    if is_modified || event.default_prevented() || dom::find("dialog[open]").is_some() {
+        return None;
+    }
+    if event.key() == "Escape" {
+        return Some(Msg::Escape);
+    }
+    if is_remote(event) {
+        return state.remote(event.key() == "PageDown");
+    }
+    let is_in_lesson = state.guide.reading().is_some();
+    if is_typing(event) {
+        dom::find(EMPTY_PROMPT)?;
+        return match event.key().as_str() {
+            " " => Some(Msg::Toggle),
+            // elsewhere, a slip of the finger would take a student's work off its step
+            "Home" if is_in_lesson && state.look.presenting => Some(Msg::Lesson(LessonMsg::Again)),
+            _ => None,
+        };
+    }
+    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    if is_in_lesson && let Some(msg) = in_lesson(&event.key(), target.as_ref()) {
+        return Some(Msg::Lesson(msg));
+    }
+    // elements that scroll or have their own keys get the arrows and Space while they have the focus
+    let owned =
+        target.as_ref().is_some_and(|target| target.closest(OWNERS).is_ok_and(|it| it.is_some()));
+    let name =
+        target.as_ref().map(|target| target.tag_name().to_ascii_lowercase()).unwrap_or_default();
+    match event.key().as_str() {
+        " " | "ArrowLeft" | "ArrowRight" if owned => None,
+        " " if !matches!(name.as_str(), "button" | "summary" | "a") => Some(Msg::Toggle),
+        "ArrowLeft" => Some(Msg::Back),
+        "ArrowRight" => Some(Msg::Forward),
+        "?" => Some(Msg::Dialog(Some(Dialog::Help))),
+        "/" => Some(Msg::Prompt),
+        "t" => Some(Msg::Pane(Pane::Terminal)),
+        "l" => Some(Msg::Pane(Pane::Lanes)),
+        "i" if state.look.level == Level::Cluster => Some(Msg::Show(Level::Member)),
+        "i" => Some(Msg::Show(Level::Cluster)),
+        key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
+    }
+}
+
+/// The keys of a lesson. The arrows only work while the lesson has the focus.
+fn in_lesson(key: &str, target: Option<&web_sys::Element>) -> Option<LessonMsg> {
+    let reads = target.is_some_and(|target| target.closest(".lesson").is_ok_and(|it| it.is_some()));
+    match key {
+        "n" => Some(LessonMsg::Text),
+        "Home" => Some(LessonMsg::Again),
+        "ArrowRight" if reads => Some(LessonMsg::On),
+        "ArrowLeft" if reads => Some(LessonMsg::Back),
+        _ => None,
+    }
+}
+
+/// Parts of the page with keys of their own.
+const OWNERS: &str =
+    "[tabindex='0']:not([role=button], [role=link], [role=tab]), [role=tablist], .menu[open]";
+
+/// Keys that presentation remotes send.
+const CLICKER: [&str; 4] = ["PageDown", "PageUp", ".", "b"];

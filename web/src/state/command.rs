@@ -1,0 +1,151 @@
+//! The visitor's commands, and the run that each one goes to. A story's copy only answers questions, so nothing that the visitor
+//! does is thrown away with it.
+
+use super::{
+    State,
+    guide::{Guide, following::has_story},
+    lab::{
+        self, Lab,
+        scrollback::{FIRST, TerminalId},
+    },
+    look::{
+        Sight,
+        level::{Level, Tool},
+        panes::Pane,
+    },
+};
+use engine::lab::script::{self, Command, run::Output};
+
+impl State {
+    /// Runs a command that was clicked.
+    pub(super) fn run(&mut self, command: Command) {
+        self.prepare_for_command();
+        self.act_and_show(|lab| lab.run(command));
+    }
+
+    /// Runs what was typed.
+    pub(super) fn type_line(&mut self, terminal: TerminalId, line: &str) {
+        if lab::is_help(line) {
+            self.look.panes.show(Pane::Terminal); // the list is too long for the room below the prompt
+        }
+        if self.only_looks(terminal, line) {
+            self.hold().type_line(terminal, line);
+        } else {
+            self.prepare_for_command();
+            let directed = self.to_open_member(terminal, line);
+            self.act_and_show(|lab| lab.type_line(terminal, directed.as_deref().unwrap_or(line)));
+            // the tour and a lesson's text stop the clock, which mustn't keep an answer from you
+            if self.guide.tour().is_some()
+                || self.guide.reading().is_some_and(|it| !it.needs_prompt())
+            {
+                self.lab.pass_to_answers();
+            }
+        }
+        self.look.has_typed = true;
+    }
+
+    /// Runs the commands of a script, and lets virtual time pass until their answers are there.
+    pub fn run_script(&mut self, text: &str) -> Output {
+        if self.only_looks(FIRST, text) {
+            return self.hold().run_to_end(text);
+        }
+        self.act(|lab| lab.run_to_end(text))
+    }
+
+    pub(super) fn new_cluster(&mut self, members: u64) {
+        self.close_story();
+        if let Guide::Rehearsal { .. } = self.guide {
+            self.go_home();
+        }
+        self.look.choose(Sight::default());
+        self.look.why = None;
+        // short enough to read aloud
+        let seed = u64::from(self.device.random() % 99_999) + 1;
+        self.act(|lab| lab.run(Command::Cluster(lab::newest(members, seed))));
+    }
+
+    /// Does something that the visitor has asked for, and notes that the run has their work in it.
+    pub(super) fn act<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
+        let had_twin = self.without_story().session.twin.is_some();
+        if let Guide::Lesson { reading, .. } = &mut self.guide {
+            reading.answers.has_acted = true;
+            reading.is_changed = true;
+        } else {
+            self.lab.keeping.is_wanted = true;
+        }
+        self.look.leave_headline();
+        let result = action(&mut self.lab);
+        if !had_twin && self.lab.session.twin.is_some() {
+            self.show(Level::Cluster); // only this level has room for both runs
+        }
+        result
+    }
+
+    /// Acts, and opens the tool that shows a study if that has begun one.
+    fn act_and_show(&mut self, action: impl FnOnce(&mut Lab)) {
+        let studies = self.lab.studies;
+        self.act(action);
+        if self.lab.studies != studies {
+            self.show(Level::Tool(Tool::Odds));
+        }
+    }
+
+    fn prepare_for_command(&mut self) {
+        self.without_story();
+        // the tour has put the playhead on a story's step, and the visitor didn't ask for a branch there
+        if self.guide.tour().is_some_and(|tour| tour.following.is_some())
+            && self.lab.timeline().in_the_past()
+        {
+            self.lab.seek(self.lab.timeline().head());
+        }
+        // the clock of an exercise starts with the reader's first action
+        if let Guide::Lesson { reading, .. } = &mut self.guide
+            && std::mem::take(&mut reading.answers.waits)
+        {
+            self.lab.play();
+        }
+    }
+
+    /// Returns true if a text changes nothing: it has only questions, moves of the playhead, and mistakes.
+    fn only_looks(&self, terminal: TerminalId, text: &str) -> bool {
+        let changes = |command: &Command| {
+            command.is_action()
+                || matches!(
+                    command,
+                    Command::Cluster(_)
+                        | Command::Run(_)
+                        | Command::RunUntil { .. }
+                        | Command::PauseWhen(_)
+                        | Command::WhatIf(_)
+                )
+        };
+        self.lab.commands_in(terminal, text).is_some_and(|commands| !commands.iter().any(changes))
+    }
+
+    /// Returns the line that sends a single request to the open member. Lessons and the tour count on the usual endpoints.
+    fn to_open_member(&self, terminal: TerminalId, line: &str) -> Option<String> {
+        let is_inside = matches!(self.look.level, Level::Member | Level::Part(_));
+        let member = self.member().filter(|_| is_inside && !self.guide.has_text())?;
+        self.lab.timeline().world().machine(member).filter(|machine| machine.is_up())?;
+        let commands = self.lab.commands_in(terminal, line)?;
+        let [Command::Call { call, .. }] = &commands[..] else { return None };
+        let is_plain =
+            call.task.is_none() && call.how == Default::default() && call.endpoints.is_empty();
+        if !has_story(&call.request) || !is_plain || script::commands(line).len() > 1 {
+            return None;
+        }
+        // the flag goes to the end, or behind one of the first words if a comment, `--` or a here-document would swallow it there
+        let line = line.trim();
+        let places =
+            [line.len()].into_iter().chain(line.match_indices(' ').map(|(at, _)| at).take(3));
+        places.map(|at| format!("{} --endpoints={member}{}", &line[..at], &line[at..])).find(
+            |directed| {
+                let commands = self.lab.commands_in(terminal, directed);
+                let Some([Command::Call { call: sent, .. }]) = commands.as_deref() else {
+                    return false;
+                };
+                sent.endpoints == [member] && sent.request == call.request
+            },
+        )
+    }
+}

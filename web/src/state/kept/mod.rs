@@ -1,0 +1,20 @@
+//! What the browser keeps for the visitor. People rely on it, so every later release has to read these names.
+//!
+//! | name | shelf | what |
+//! | --- | --- | --- |
+//! | `etcdscope-run-ID`, `etcdscope-run` | lasting | a run: [`runs`] |
+//! | `etcdscope-work-LESSON.STEP` | lasting | the work on a lesson's step: [`work`] |
+//! | `etcdscope-lessons`, `etcdscope-lesson-place` | lasting | what was read: [`progress`] |
+//! | `etcdscope-panes`, `etcdscope-theme`, `etcdscope-language` | lasting | settings |
+//! | `etcdscope-visit-ID` | tab | what a reload returns to: [`visit`] |
+//! | `etcdscope-own-run` | tab | the run to offer first |
+//! | `etcdscope-own-lesson` | tab | the teacher's lesson that an earlier release had open |
+
+pub mod device;
+pub mod progress;
+pub mod runs;
+pub mod visit;
+pub mod work;
+
+/// The name under which the open panes are stored.
+pub const PANES: &str = "etcdscope-panes";

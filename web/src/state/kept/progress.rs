@@ -1,0 +1,53 @@
+//! Which lessons were read, and where the reader stopped. Only this device knows that.
+
+use super::device::{Device, Shelf};
+
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Progress {
+    read: Vec<String>,
+    /// The lesson that was open last and isn't finished, and its step.
+    pub place: Option<(String, usize)>,
+}
+
+impl Progress {
+    pub fn load(device: &dyn Device) -> Progress {
+        let read = device.get(Shelf::Lasting, READ).unwrap_or_default();
+        let place = device.get(Shelf::Lasting, PLACE);
+        let place = place.as_ref().and_then(|it| it.split_once(' '));
+        Progress {
+            read: read.split_whitespace().map(str::to_string).collect(),
+            place: place.and_then(|(name, step)| Some((name.into(), step.parse().ok()?))),
+        }
+    }
+
+    pub fn has_read(&self, name: &str) -> bool {
+        self.read.iter().any(|known| known == name)
+    }
+
+    /// Returns the step at which the reader stopped, if that was in this lesson.
+    pub fn step_in(&self, name: &str) -> Option<usize> {
+        self.place.as_ref().filter(|(open, _)| open == name).map(|(_, step)| *step)
+    }
+}
+
+pub fn reach(device: &dyn Device, name: &str, step: usize) {
+    let _ = device.set(Shelf::Lasting, PLACE, &format!("{name} {step}"));
+}
+
+/// Remembers that this lesson was read to its end.
+pub fn finish(device: &dyn Device, name: &str) {
+    let mut progress = Progress::load(device);
+    if !progress.has_read(name) {
+        progress.read.push(name.into());
+    }
+    let _ = device.set(Shelf::Lasting, READ, &progress.read.join(" "));
+    device.remove(Shelf::Lasting, PLACE);
+}
+
+pub fn forget(device: &dyn Device) {
+    device.remove(Shelf::Lasting, READ);
+    device.remove(Shelf::Lasting, PLACE);
+}
+
+const READ: &str = "etcdscope-lessons";
+const PLACE: &str = "etcdscope-lesson-place";

@@ -1,0 +1,158 @@
+//! A reader's work on the step of a lesson, as the browser stores it.
+
+use super::device::{Device, NotStored, Shelf};
+use crate::state::{
+    address::{
+        OWN,
+        link::{pack_to_keep, share_text, unpack_kept},
+    },
+    guide::{
+        following::Following,
+        reading::{Answers, Reading},
+    },
+    lab::{Lab, playback::Playhead},
+};
+use engine::{
+    base::hash::sum::fnv1a,
+    lab::script::{Command, share::open},
+    sim::MomentId,
+};
+use serde::{Deserialize, Serialize};
+
+/// A run, and the place in it that the visitor was looking at.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Bookmark {
+    /// The packed share text.
+    run: String,
+    pub playhead: Playhead,
+    /// The moment at which the story on the map began, and how many of its steps have happened.
+    story: Option<(MomentId, usize)>,
+    excused: MomentId,
+}
+
+impl Bookmark {
+    /// Returns `None` if the run is never stored: it's live, on the visitor's own files, or too long.
+    pub fn new(lab: &Lab, playhead: Playhead, following: Option<&Following>) -> Option<Bookmark> {
+        if lab.is_live() {
+            return None;
+        }
+        Some(Bookmark {
+            run: pack_to_keep(&share_text(lab.timeline()).ok()?),
+            playhead,
+            story: following.map(|it| (it.story.id, it.done)),
+            excused: lab.excused,
+        })
+    }
+
+    pub fn text(&self) -> Option<String> {
+        unpack_kept(&self.run)
+    }
+
+    /// Puts the run into a lab, and lists its actions after the moment `since`. Returns false if the text is damaged.
+    pub fn open(&self, since: MomentId, lab: &mut Lab) -> bool {
+        let Some(timeline) = self.text().and_then(|text| open::read(&text).ok()) else {
+            return false;
+        };
+        lab.put(timeline);
+        lab.excused = self.excused;
+        lab.return_to(self.playhead);
+        lab.recall_with_answers(since);
+        true
+    }
+
+    pub fn following(&self, lab: &Lab) -> Option<Following> {
+        self.story.and_then(|(began, done)| Following::at(began, done, lab))
+    }
+}
+
+/// The work on one step.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Work {
+    pub bookmark: Bookmark,
+    pub answers: Answers,
+    /// The [`task`] that it was done for.
+    task: u64,
+    /// A new number after each change. It tells a tab whether another one has stored its work since.
+    pub stamp: Option<u32>,
+    is_linked: bool,
+}
+
+impl Work {
+    pub fn new(reading: &Reading, lab: &Lab, playhead: Playhead) -> Option<Work> {
+        Some(Work {
+            bookmark: Bookmark::new(lab, playhead, reading.following.as_ref())?,
+            answers: reading.answers.clone(),
+            task: task(reading),
+            stamp: reading.stamp,
+            is_linked: reading.is_linked,
+        })
+    }
+
+    pub fn load(device: &dyn Device, name: &str) -> Option<Work> {
+        serde_json::from_str(&device.get(Shelf::Lasting, name)?).ok()
+    }
+
+    /// Stores the work under its step's [`name`].
+    ///
+    /// # Errors
+    /// The browser refuses.
+    pub fn store(&self, device: &dyn Device, name: &str) -> Result<(), NotStored> {
+        device.set(Shelf::Lasting, name, &serde_json::to_string(self).expect("it's plain data"))
+    }
+
+    /// Returns false if the step has other commands or asks something else by now.
+    pub fn fits(&self, reading: &Reading) -> bool {
+        self.task == task(reading)
+    }
+
+    /// Continues the work. Returns false, and changes nothing, if that isn't possible.
+    pub fn resume(&self, reading: &mut Reading, lab: &mut Lab) -> bool {
+        if !self.fits(reading) || !self.bookmark.open(self.answers.since, lab) {
+            return false;
+        }
+        reading.answers = self.answers.clone();
+        reading.stamp = self.stamp;
+        reading.is_linked = self.is_linked;
+        reading.following = self.bookmark.following(lab);
+        if self.bookmark.playhead.playing {
+            reading.replay_outcome(lab);
+        }
+        true
+    }
+}
+
+/// Returns the name under which the work on a step is stored. A teacher's lesson has no name that lasts from its file to its
+/// links, so its task stands for it.
+pub fn name(reading: &Reading) -> String {
+    if reading.is_ours {
+        format!("{WORK}{}.{}", reading.lesson.name, reading.step + 1)
+    } else {
+        format!("{WORK}{OWN}-{:x}.{}", task(reading), reading.step + 1)
+    }
+}
+
+/// Removes the work on all steps.
+pub fn forget(device: &dyn Device) {
+    for name in device.names(Shelf::Lasting).iter().filter(|name| name.starts_with(WORK)) {
+        device.remove(Shelf::Lasting, name);
+    }
+}
+
+/// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
+fn task(reading: &Reading) -> u64 {
+    let lesson = &reading.lesson;
+    let step = reading.step();
+    let earlier = if lesson.apart { &[] } else { &lesson.steps[..reading.step] };
+    let mut lines = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
+    lines.extend(earlier.iter().flat_map(|step| step.whole()).chain(&step.lab).cloned());
+    if let Some(predict) = &step.predict {
+        lines.extend(predict.then.iter().cloned());
+        lines.extend(predict.choices.iter().map(|choice| choice.clause.to_string()));
+    }
+    if let Some(goal) = &step.goal {
+        lines.extend(goal.marks.iter().map(|(clause, _)| clause.to_string()));
+    }
+    fnv1a(lines.join("\n").as_bytes())
+}
+
+const WORK: &str = "etcdscope-work-";

@@ -1,0 +1,73 @@
+//! A presentation remote, which has only two keys.
+
+use super::{
+    State,
+    guide::{Guide, Plot, ideas, reading::Reading},
+    look::level::Level,
+    msg::{LessonMsg, Msg, StoryMsg},
+};
+
+impl State {
+    /// Returns what a key of the remote does now. With `None`, a frame passes the key on to the slides around it.
+    pub fn remote(&self, is_forward: bool) -> Option<Msg> {
+        let turn = Msg::Story(if is_forward { StoryMsg::Next } else { StoryMsg::Back });
+        let can_turn = self
+            .guide
+            .following()
+            .is_some_and(|it| if is_forward { it.has_more() } else { it.done > 1 });
+        // a slide that shows a member didn't ask for the whole menu
+        let walks_menu = self.look.presenting || !self.is_embedded && !self.device.is_framed();
+        let beside = |idea| {
+            let next = ideas::beside(idea, is_forward).filter(|_| walks_menu)?;
+            Some(Msg::Story(StoryMsg::Begin(next)))
+        };
+        match &self.guide {
+            Guide::Lesson { reading, .. } => self.remote_in_lesson(reading, is_forward),
+            Guide::Story(_) | Guide::Tour { .. } if can_turn && self.shows_story() => Some(turn),
+            Guide::Story(telling) if telling.back.guide.has_text() => {
+                Some(Msg::Story(StoryMsg::Close))
+            }
+            Guide::Story(telling) => match telling.plot {
+                Plot::Menu { idea, .. } => beside(Some(idea)),
+                Plot::Recorded(_) => beside(None),
+            },
+            Guide::Visitor if self.look.presenting || self.look.level == Level::Member => {
+                beside(None)
+            }
+            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+        }
+    }
+
+    /// Forward is the story's next step, or else the bet's result, or else the lesson's next step. In a lecture hall, the solution of
+    /// an exercise comes before that. Back is the other way round.
+    fn remote_in_lesson(&self, reading: &Reading, is_forward: bool) -> Option<Msg> {
+        let answers = &reading.answers;
+        let story = reading.following.as_ref().filter(|_| self.look.level == Level::Member);
+        if !is_forward {
+            let has_result = answers.came.is_some() || reading.is_shown() || answers.is_solved;
+            // outside a lecture, a key for going back must not discard the reader's commands
+            let may_restart = self.look.presenting || !answers.has_acted;
+            return if answers.is_rewound && story.is_some_and(|it| it.done > 1) {
+                Some(Msg::Story(StoryMsg::Back))
+            } else if has_result && may_restart {
+                Some(Msg::Lesson(LessonMsg::Again))
+            } else {
+                (reading.step > 0).then_some(Msg::Lesson(LessonMsg::Back))
+            };
+        }
+        // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
+        let has_more = !reading.step().tells_story() && story.is_some_and(|it| it.has_more());
+        let has_solution = reading.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
+        if has_more && !reading.is_shown() {
+            Some(Msg::Story(StoryMsg::Next))
+        } else if reading.is_undecided() {
+            Some(Msg::Lesson(LessonMsg::See))
+        } else if self.look.presenting && has_solution && !reading.is_done() && !answers.is_solved {
+            Some(Msg::Lesson(LessonMsg::Solve))
+        } else if self.is_embedded && reading.is_last() {
+            None
+        } else {
+            Some(Msg::Lesson(LessonMsg::On))
+        }
+    }
+}

@@ -83,9 +83,9 @@ fn few_bets_can_be_guessed_from_the_length_or_form_of_the_answers() {
 #[test]
 fn every_address_of_a_released_step_opens_the_same_content() {
     let all = written("en");
-    let files = include_str!("../kept_lessons/5ee817bf.md")
-        .split("=== ")
-        .filter_map(|it| it.split_once('\n'));
+    let kept =
+        [include_str!("../kept_lessons/5ee817bf.md"), include_str!("../kept_lessons/872ccacf.md")];
+    let files = kept.iter().flat_map(|all| all.split("=== ")).filter_map(|it| it.split_once('\n'));
     let released = files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()));
     let (mut count, mut lost) = (0, Vec::new());
     for (name, text) in released {
@@ -99,7 +99,7 @@ fn every_address_of_a_released_step_opens_the_same_content() {
             lost.extend((!is_found).then(|| format!("{name}.{}: {}", at + 1, old.title)));
         }
     }
-    assert_eq!((count, lost), (109, Vec::new()));
+    assert_eq!((count, lost), (296, Vec::new()));
 }
 
 #[test]

@@ -21,6 +21,7 @@ pub mod scratch;
 pub mod sight;
 pub mod site;
 pub mod story;
+pub mod visitor;
 
 pub use browser::{Browser, Scheme, Viewport};
 pub use engine::Engine;

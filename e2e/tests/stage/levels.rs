@@ -151,7 +151,8 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     }
     enter(&browser, "[data-story]").await?;
     browser.until("!!document.querySelector('.story[data-step=\"1\"]')").await?;
-    enter(&browser, ".story .forward").await?;
+    browser.until("document.activeElement.matches('.story .forward')").await?;
+    browser.press("Enter").await?;
     browser.until("!!document.querySelector('.story[data-step=\"2\"]')").await?;
     browser.press("i").await?;
     is_at(&browser, "cluster", "").await?;

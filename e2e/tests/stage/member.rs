@@ -138,6 +138,8 @@ async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
     let open =
         browser.eval("document.querySelector('.member-map .title.number').textContent").await?;
     type_line(&browser, "get color").await?;
+    browser.sees(".at-member:has(.stories) .terminal .output", "blue").await?;
+    browser.point_and_click(".terminal button", "See it inside").await?;
     let asks = format!("You ask {}", open.as_str().unwrap_or_default());
     browser.until("document.querySelector('.story-steps')?.textContent.includes('blue')").await?;
     go(&browser, 1).await?;

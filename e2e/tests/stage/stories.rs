@@ -241,6 +241,7 @@ async fn a_request_that_never_arrives_is_not_drawn_in_the_member() -> Answer {
     run(&browser, "put b 1 --endpoints=n3; isolate c1").await?;
     member(&browser, 2).await?;
     type_line(&browser, "put a 1").await?;
+    click(&browser, "See it inside").await?;
     browser.until("!!document.querySelector('.story-steps [aria-current]')").await?;
     let shown = "['.member-map .title.number', '.member-map .data.yours', '.story-steps span', '.story-steps small']
         .map(it => document.querySelector(it)?.textContent.replace(/\\.\\d+/, ''))";

@@ -11,6 +11,7 @@ use e2e::{
 };
 use serde_json::{Value, json};
 use std::fs;
+use thirtyfour::{By, Key};
 
 /// Opens the page in a language.
 async fn opened(language: &str) -> Answer<(Site, Browser)> {
@@ -79,7 +80,7 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         fs::create_dir_all(&folder)?;
         let page = format!(
             "<!DOCTYPE html><title>Slides</title><link rel=icon href=data:,><body style=margin:0>\
-             <script>onmessage = e => window.said = e.data.etcdscope</script>\
+             <script>onmessage = e => e.data.key ? window.key = e.data.key : window.said = e.data.etcdscope</script>\
              <iframe src='{}#lesson=07-taken-back.2&embed' width={width} height={height} style=border:0></iframe>",
             site.url
         );
@@ -87,6 +88,7 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         let around = Site::plain(folder);
         browser.open(&around.url).await?;
         browser.until("window.said?.step === 2 && said.steps > 3").await?;
+        let entries = browser.eval("history.length").await?;
         let ask = |asked: Value| {
             let message = json!({ "etcdscope": asked });
             format!("document.querySelector('iframe').contentWindow.postMessage({message}, '*')")
@@ -109,7 +111,10 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         browser.driver.enter_frame(0).await?;
         let next = "document.querySelector('.lesson nav .primary').disabled";
         assert_eq!(inside(&browser, next).await?, true);
+        browser.driver.find(By::Css(".lesson-text")).await?.send_keys(Key::PageDown + "").await?;
         browser.driver.enter_default_frame().await?;
+        browser.until("window.key === 'PageDown'").await?;
+        assert_eq!(browser.eval("history.length").await?, entries, "a frame adds no entry");
         browser.eval(&ask(json!({ "step": 3 }))).await?;
         browser.until("said.step === 3").await?;
         browser.shot(&format!("embed-{width}x{height}")).await?;

@@ -180,7 +180,7 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     browser.press("Home").await?;
     browser.until(&format!("{down} === {before}")).await?;
     browser.eval("document.querySelector('.lesson header button:last-child').click()").await?;
-    browser.until("!!document.querySelector('.notice.before button')").await?;
+    browser.until("window.lab.text().includes('put precious work')").await?;
     browser.assert_only_asks(&e2e::single_file()).await?;
     browser.assert_quiet().await
 }
@@ -213,9 +213,7 @@ async fn the_readers_own_run_survives_opening_several_lessons() -> Answer {
     // the lesson is open again, at the same step
     browser.until("!!document.querySelector('.lesson')").await?;
     browser.eval("document.querySelector('.lesson header button:last-child').click()").await?;
-    browser.until("!!document.querySelector('.notice.before')").await?;
-    browser.eval("document.querySelector('.notice.before button').click()").await?;
-    browser.until("!document.querySelector('.notice.before')").await?;
+    browser.until("!document.querySelector('.lesson')").await?;
     let answer = browser.eval("window.lab.run('get precious')").await?.to_string();
     assert!(answer.contains("work"), "{answer}");
     browser.assert_quiet().await
@@ -258,7 +256,7 @@ async fn a_reader_returns_to_their_work_after_looking_something_up() -> Answer {
     browser
         .until("!!document.querySelector('.tour') && !document.querySelector('.lesson')")
         .await?;
-    browser.until("location.hash === ''").await?;
+    browser.until("location.hash === '#tour=1&lang=zh'").await?;
     browser.assert_quiet().await
 }
 

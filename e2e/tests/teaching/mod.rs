@@ -6,3 +6,4 @@ mod first;
 mod hall;
 mod lessons;
 mod tour;
+mod visit;

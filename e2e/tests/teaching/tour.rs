@@ -61,7 +61,7 @@ async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Ans
     sentences.sort();
     sentences.dedup();
     assert_eq!(sentences.len(), count, "each says something else: {sentences:#?}");
-    browser.until("!document.querySelector('.tour') && window.lab.state().playing").await
+    browser.until("!document.querySelector('.tour')").await
 }
 
 #[tokio::test]
@@ -70,7 +70,7 @@ async fn the_tour_ends_at_six_explanations_at_every_size() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
-        // the tour starts with a new cluster and keeps the old one
+        // the tour has a cluster of its own, and gives yours back
         run(&browser, "put precious work").await?;
         choose(&browser, "Keys and help").await?;
         let begin = browser.driver.find(By::XPath("//dialog//button[.='Take the tour']")).await?;
@@ -84,8 +84,10 @@ async fn the_tour_ends_at_six_explanations_at_every_size() -> Answer {
                 .map(drop)
         })
         .await?;
-        let kept = "document.querySelector('.notice.before button')";
-        browser.until(&format!("!!{kept}")).await?;
+        assert_eq!(
+            browser.eval("window.lab.run('get \"\" --prefix').text").await?,
+            "precious\nwork"
+        );
         browser.assert_quiet().await?;
     }
     Ok(())

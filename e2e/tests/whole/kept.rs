@@ -22,7 +22,8 @@ async fn earlier(browser: &Browser) -> Answer<Vec<String>> {
 /// True if the page can be closed without a question.
 const MAY_LEAVE: &str = "window.dispatchEvent(new Event('beforeunload', { cancelable: true }))";
 
-async fn reload(browser: &Browser, site: &Site) -> Answer {
+/// Begins a new visit in the same tab.
+async fn reopen(browser: &Browser, site: &Site) -> Answer {
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
     browser.until(READY).await
@@ -36,10 +37,10 @@ async fn a_long_run_stays_stored_whatever_is_opened_next() -> Answer {
         run(&browser, &format!("put work {round}")).await?;
     }
     // one command in the next cluster, then another cluster, a lesson, a link and a tab
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     run(&browser, "crash n1").await?;
     type_line(&browser, "cluster 3").await?;
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     browser.open(&format!("{}#lesson=01-three-machines.2", site.url)).await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     open_link(&browser, &site, "etcdscope 3\ncluster 3\nseek 9\nend 0\n").await?;
@@ -51,7 +52,7 @@ async fn a_long_run_stays_stored_whatever_is_opened_next() -> Answer {
     browser.until(READY).await?;
     browser.driver.close_window().await?;
     browser.driver.switch_to_window(tab).await?;
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     let runs = earlier(&browser).await?;
     let work = runs.iter().find(|run| run.ends_with(" 5 commands"));
     choose(&browser, work.unwrap_or_else(|| panic!("it is gone: {runs:?}"))).await?;
@@ -141,7 +142,7 @@ async fn work_on(browser: &Browser, site: &Site, step: u64, dice: u64) -> Answer
             return Ok(());
         }
         _ => {
-            reload(browser, site).await?;
+            reopen(browser, site).await?;
             let all = list(browser).await?;
             return bring_back(browser, if what == 8 { 0 } else { which % all }).await;
         }
@@ -156,7 +157,7 @@ async fn after_random_work_in_two_tabs_every_run_is_still_there() -> Answer {
     run(&browser, "put base 1").await?;
     let tabs = [browser.driver.window().await?, browser.driver.new_tab().await?];
     browser.driver.switch_to_window(tabs[1].clone()).await?;
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     list(&browser).await?;
     bring_back(&browser, 0).await?;
     let (mut state, mut done) = (7_u64, BTreeSet::new());
@@ -169,7 +170,7 @@ async fn after_random_work_in_two_tabs_every_run_is_still_there() -> Answer {
     browser.driver.switch_to_window(tabs[0].clone()).await?;
     browser.driver.close_window().await?;
     browser.driver.switch_to_window(tabs[1].clone()).await?;
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     // a run that was brought back goes to the top, so the last one is always one that wasn't seen yet
     let (all, mut kept) = (list(&browser).await?, Vec::new());
     bring_back(&browser, all - 1).await?;
@@ -195,13 +196,42 @@ async fn a_run_that_an_earlier_release_stored_comes_back() -> Answer {
     let (site, browser) = led(3, 7).await?;
     let stored = Value::from(include_str!("../given/stored-by-5ee817bf.txt").trim_end());
     browser.eval(&format!("localStorage.setItem('etcdscope-run-41', {stored})")).await?;
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     assert_eq!(list(&browser).await?, 1);
     bring_back(&browser, 0).await?;
     assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\ngold");
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     assert_eq!(list(&browser).await?, 1, "going on with a run makes no copy of it");
     Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn everything_that_872ccacf_stored_comes_back() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.open(&format!("{}lessons/en/index.html", site.url)).await?;
+    let stored = include_str!("../given/stored-by-872ccacf.json");
+    browser
+        .eval(&format!(
+            "Object.entries({stored}).forEach(([shelf, all]) => Object.assign(window[shelf], all))"
+        ))
+        .await?;
+    browser.open(&site.url).await?;
+    browser.sees("[lang=zh-Hans][data-theme=dark] .lesson h2", "No leader").await?;
+    browser.reload().await?;
+    browser.point_and_click(".language", "English").await?;
+    browser.sees("[lang=en] .lesson h2", "No leader").await?;
+    browser.point_and_click(".lesson header button:last-child", "").await?;
+    browser.point_and_click(".terminal-open .notice.before button", "Bring it back").await?;
+    opened(&browser, "your cluster").await?;
+    assert_eq!(browser.eval("window.lab.run('get color').text").await?, "color\nteal");
+    assert_eq!(
+        browser.eval("window.lab.run('branch 1'), window.lab.run('get color').text").await?,
+        "color\ngold"
+    );
+    browser.point_and_click("header.top button", "Lessons").await?;
+    browser.sees(".way-on", "step 2 of").await?;
+    browser.sees(".chapters li:has(.read)", "Two machines are down").await
 }
 
 async fn warns(browser: &Browser, says: &str) -> Answer {
@@ -219,7 +249,7 @@ async fn a_browser_without_storage_gets_a_warning_and_a_question() -> Answer {
     let block = "for (const name of ['localStorage', 'sessionStorage'])
         Object.defineProperty(window, name, { get() { throw new DOMException('no', 'SecurityError') } })";
     browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": block })).await?;
-    reload(&browser, &site).await?;
+    reopen(&browser, &site).await?;
     assert_eq!(browser.eval(MAY_LEAVE).await?, true);
     run(&browser, "crash n1").await?;
     warns(&browser, "store anything").await?;
@@ -261,7 +291,7 @@ async fn a_new_deployment_offers_a_reload_and_keeps_the_run() -> Answer {
         ("lessons-en.md", "location.hash = 'lesson=01-three-machines.1'"),
         ("shell-module.txt", "window.lab.run('echo a | cat')"),
     ] {
-        reload(&browser, &site).await?;
+        reopen(&browser, &site).await?;
         let ours = fs::read_to_string(folder.join(file))?;
         fs::write(folder.join(file), format!("new = A new line\n{ours}"))?;
         run(&browser, "run until leader; put a 1").await?;

@@ -1,4 +1,4 @@
-//! Random clicks and commands on all levels never break the page. The seed fixes the choices; how far the cluster's clock gets
+//! Random clicks and commands on all levels never break the page or freeze its clock. The seed fixes the choices; how far the cluster's clock gets
 //! between two of them depends on the machine. `cargo xtask monkey` runs this for longer.
 
 use e2e::{
@@ -24,7 +24,8 @@ async fn random_use_never_breaks_the_page() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     let parts = PARTS.iter().map(|part| format!("inside=n1.{part}"));
     let tools = TOOLS.iter().map(|tool| format!("tool={tool}"));
-    let others = ["", "inside=n1", "panes=lanes.terminal", "hall"].map(String::from);
+    let others = ["", "inside=n1", "panes=lanes.terminal", "hall", "tour=4", "story=get.n1.2"]
+        .map(String::from);
     let levels = Value::from_iter(parts.chain(tools).chain(others));
     browser
         .eval(&format!("window.step = ({})({seed}), 0", include_str!("../../src/monkey.js")))
@@ -42,6 +43,7 @@ async fn random_use_never_breaks_the_page() -> Answer {
             let run = browser.eval("document.querySelector('#broken textarea').value").await?;
             panic!("seed {seed}, step {}: {broken}\n{}\n{run}", done.len(), last());
         }
+        browser.assert_no_freeze().await?;
         let level =
             browser.eval("document.querySelector('.page').className.match(/at-\\w+/)[0]").await?;
         seen.insert(level.to_string());

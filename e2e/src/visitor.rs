@@ -1,0 +1,82 @@
+//! Uses the page as a visitor does: with a real pointer, a running clock and motion switched on. `window.lab` is only for looking.
+
+use crate::{Browser, Scheme, Site, Viewport, browser::Answer, lab::READY, sight::SETTLED};
+use serde_json::{Value, json};
+use std::time::Duration;
+
+/// Opens the page in a new browser.
+pub async fn arrive(viewport: Viewport, fragment: &str) -> Answer<(Site, Browser)> {
+    let site = Site::start();
+    let browser = Browser::start().await?;
+    browser.viewport(viewport).await?;
+    browser.prefers(Scheme::Light, false).await?;
+    browser.open(&format!("{}{fragment}", site.url)).await?;
+    browser.until(READY).await?;
+    Ok((site, browser))
+}
+
+/// Returns an expression for the first visible element that matches a selector and has this text in it.
+fn find(selector: &str, text: &str) -> String {
+    format!(
+        "[...document.querySelectorAll({})].find(it => it.checkVisibility() && it.textContent.includes({}))",
+        Value::from(selector),
+        Value::from(text)
+    )
+}
+
+impl Browser {
+    /// Waits until an element with this text is there. The clock isn't hurried, so that may take a while.
+    pub async fn sees(&self, selector: &str, text: &str) -> Answer {
+        self.until_within(&format!("!!{}", find(selector, text)), Duration::from_secs(120)).await
+    }
+
+    /// Returns the middle of an element, in the window's pixels.
+    pub async fn middle_of(&self, selector: &str, text: &str) -> Answer<[i64; 2]> {
+        self.sees(selector, text).await?;
+        let middle = "it => [it.x + it.width / 2, it.y + it.height / 2].map(Math.round)";
+        let found = format!(
+            "{SETTLED}.then(() => {}.getClientRects()[0]).then({middle})",
+            find(selector, text)
+        );
+        Ok(serde_json::from_value(self.eval(&found).await?)?)
+    }
+
+    /// Panics unless an element can be seen without scrolling.
+    pub async fn assert_in_sight(&self, selector: &str, text: &str) -> Answer {
+        let [x, y] = self.middle_of(selector, text).await?;
+        let is_on_top =
+            format!("{}.contains(document.elementFromPoint({x}, {y}))", find(selector, text));
+        assert_eq!(self.eval(&is_on_top).await?, true, "{selector} “{text}” at {x}, {y}");
+        Ok(())
+    }
+
+    /// Moves the pointer to an element and clicks whatever is there.
+    pub async fn point_and_click(&self, selector: &str, text: &str) -> Answer {
+        self.sees(selector, text).await?;
+        self.eval(&format!("{}.scrollIntoView({{ block: 'nearest' }})", find(selector, text)))
+            .await?;
+        let [x, y] = self.middle_of(selector, text).await?;
+        for (kind, button) in
+            [("mouseMoved", "none"), ("mousePressed", "left"), ("mouseReleased", "left")]
+        {
+            let event = json!({ "type": kind, "x": x, "y": y, "button": button, "clickCount": 1 });
+            self.cdp("Input.dispatchMouseEvent", event).await?;
+        }
+        Ok(())
+    }
+
+    /// Panics if the page says that it's playing, and neither the time nor a story moves on.
+    pub async fn assert_no_freeze(&self) -> Answer {
+        let position = "(it => [it.time_us, it.moment, document.querySelector('.story')?.dataset.step].join())(window.lab.state())";
+        let before = self.eval(position).await?;
+        let is_paused =
+            "!!document.querySelector('.transport .steps') && !window.lab.state().playing";
+        self.until(&format!("{is_paused} || {position} !== {before}")).await
+    }
+
+    /// Presses the browser's Reload button.
+    pub async fn reload(&self) -> Answer {
+        self.driver.refresh().await?;
+        self.until(READY).await
+    }
+}

@@ -2,19 +2,18 @@
 //!
 //! These rules hold for every part of it:
 //!
-//! - **Only the lab changes.** A view gets values from `present` and a `Callback<Msg>`. A click carries a `Command`, and the
-//!   terminal echoes that command's own text. `Msg::then` says what follows a message, so a new message doesn't compile until
-//!   it's there.
+//! - **Views change nothing.** A view gets values and a `Callback<Msg>`. A click carries a `Command`, and the terminal echoes that
+//!   command's own text.
+//! - **The visitor's run has only their own actions.** Every other `state::guide::Guide` has a run of its own.
 //! - **No run gets lost.** `Lab::replace` is the way to another cluster, and it keeps the run before.
 //! - **The first screen** is one sentence, one picture and one prompt. A colour stands for a term, for the visitor, or for an
 //!   error. `static/styles/tokens.css` has every size and colour, once for light and dark.
 //! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **Low windows scroll.** The stage asks for 300 pixels, and parts that scroll by themselves ask for none (`contain: size`).
 //! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `browser::dom::scale`.
-//! - **One column, one stage.** The column has the words and the prompt. The stage shows one `levels::Level`, and shares its room
-//!   only with the lanes and a compared run. On a phone a pane covers both: `page::panes::Width` and `static/styles/layout.css` have that limit.
-//! - **The engine tells the stories.** `member` only draws their steps. A story that needs its own cluster puts the visitor's run
-//!   aside with `Lab::step_aside`, and never takes the place of a kept run.
+//! - **One column, one stage.** The column has the words and the prompt. The stage shows one `Level`, and shares its room
+//!   only with the lanes and a compared run. On a phone a pane covers both: `browser::width` and `static/styles/layout.css` have that limit.
+//! - **The engine tells the stories.** `views::member` only draws their steps.
 //! - **The map folds, and its type never shrinks.** `present::member` looks at a bounded part of a member, however large it is.
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
 //! - **Pictures of long histories stay cheap.** `present::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and

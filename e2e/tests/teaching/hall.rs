@@ -79,7 +79,7 @@ async fn a_remote_control_steps_through_three_stories_and_back() -> Answer {
     run(&browser, "run until leader").await?;
     browser.press("PageDown").await?;
     for name in ["A put at the leader", "A put through a follower", "A delete"] {
-        browser.until(&format!("{PLACE}[1] === '{name}' && {PLACE}[2] === 1")).await?;
+        browser.until(&format!("{PLACE}[1] === '{name} (on a copy)' && {PLACE}[2] === 1")).await?;
         let steps = browser.eval(&format!("{PLACE}[3]")).await?.as_u64().unwrap_or(0);
         assert!(steps > 5, "{name}");
         for step in 1..=steps {
@@ -88,7 +88,7 @@ async fn a_remote_control_steps_through_three_stories_and_back() -> Answer {
             press(&browser, "PageDown").await?;
         }
     }
-    assert_eq!(press(&browser, "PageUp").await?.1, "A delete");
+    assert_eq!(press(&browser, "PageUp").await?.1, "A delete (on a copy)");
     browser.assert_quiet().await
 }
 

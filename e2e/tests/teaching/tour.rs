@@ -118,7 +118,7 @@ async fn the_tour_continues_after_unexpected_actions() -> Answer {
             // a write to a member that's cut off fails, as expected
             browser.eval(&format!("window.lab.run({})", serde_json::Value::from(line))).await?;
         }
-        let next = "['Continue the tour', 'Now you'].includes(document.querySelector('.tour .primary')?.innerText)";
+        let next = "['Continue the tour', 'Back to your cluster'].includes(document.querySelector('.tour .primary')?.innerText)";
         browser.until(next).await?;
         shows(&browser, element, "").await?;
         browser.eval("document.querySelector('.tour .primary').click()").await?;

@@ -85,7 +85,9 @@ async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answe
             browser.sees(".tour h1", result).await?;
         }
         places.insert(browser.middle_of(BUTTON, "").await?);
-        browser.point_and_click(BUTTON, if stop == 6 { "Now you" } else { "Continue" }).await?;
+        browser
+            .point_and_click(BUTTON, if stop == 6 { "Back to your cluster" } else { "Continue" })
+            .await?;
     }
     assert_eq!(places.len(), 1, "{places:?}");
     browser.sees(".try", "crash the leader").await?;
@@ -111,10 +113,11 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.point_and_click(".lesson nav button", "Next").await?;
     browser.sees(".goal:not(.done)", "").await?;
     type_line(&browser, "restart n3").await?;
+    browser.driver.active_element().await?.send_keys("put size").await?;
     browser.reload().await?;
-    browser.sees(".terminal .command", "restart n3").await?;
+    browser.sees(ANSWER, "n3: restarting").await?;
     browser.sees(".goal li.done", "another machine").await?;
-    type_line(&browser, "put size 7").await?;
+    type_line(&browser, " 7").await?;
     browser.sees(".goal.done", "").await?;
     browser.driver.back().await?;
     browser.sees(".choice-row.bet.true", "until you time out").await?;

@@ -145,8 +145,7 @@ impl App {
         let view = self.view_of(state);
         let level = self.slots.level(&view);
         let advised = view.rehearsal.as_ref().map(|it| it.advice.command());
-        let terminal =
-            self.slots.terminal(self.words, &state.lab, advised.or(level.command.clone()));
+        let terminal = self.slots.terminal(self.words, state, advised.or(level.command.clone()));
         let lanes = html! {
             <Lanes words={self.words} scene={self.drawn.scene.clone()} size={state.look.lanes.size}
                 table={state.look.lanes.table} on={self.on.clone()} />

@@ -20,7 +20,9 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlInputElement;
 
 impl App {
     /// Does the browser's part of a message, and returns the message for the state.
@@ -60,7 +62,12 @@ impl App {
             Msg::Keep(keep) => {
                 browser::keep(keep, state.lab.timeline(), &state.look.options.journal, &self.on)
             }
-            Msg::Remember => self.remember_for_panic(state),
+            Msg::Remember => {
+                self.remember_for_panic(state);
+                let prompt = dom::find(".prompt input")
+                    .and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
+                state.look.draft = prompt.map(|prompt| prompt.value()).unwrap_or_default();
+            }
             Msg::Theme(theme) => browser::apply_theme(theme),
             Msg::Language(code) => browser::load_language(code, &self.on),
             Msg::Speak(code) => browser::speak(language::known(code).unwrap_or_default()),

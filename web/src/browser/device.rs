@@ -1,11 +1,12 @@
 //! The browser's storage and history, as the state uses them.
 
-use super::{dom, intercept};
+use super::{dom, intercept, language};
 use crate::state::{
     address::repair,
     kept::device::{Device, Entry, NotStored, Shelf},
     msg::Msg,
 };
+use engine::base::Text;
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Storage};
@@ -63,6 +64,10 @@ impl Device for Browser {
 
     fn date(&self) -> f64 {
         js_sys::Date::now()
+    }
+
+    fn translate(&self, text: &Text) -> String {
+        language::SPOKEN.get().engine(text)
     }
 
     fn random(&self) -> u32 {

@@ -5,7 +5,7 @@ use crate::{
     browser::{dom, loaded},
     text::Words,
 };
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 /// Each language's code, as in `<html lang>`, and its own name.
 pub const ALL: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文")];
@@ -54,6 +54,8 @@ pub fn reach_for(code: &'static str) {
 }
 
 thread_local! {
+    /// The language of the page.
+    pub(super) static SPOKEN: Cell<Words> = const { Cell::new(Words::EN) };
     /// The loaded languages, which are never unloaded.
     static LOADED: RefCell<Vec<Words>> = const { RefCell::new(Vec::new()) };
 }

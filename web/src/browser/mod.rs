@@ -329,6 +329,7 @@ pub fn save_licenses(on: &Callback<Msg>) {
 
 /// Sets the language of the document and of the panic message, which works without the application.
 pub fn speak(words: Words) {
+    language::SPOKEN.set(words);
     panic::speak(words);
     dom::mark_root("lang", Some(words.code()));
 }

@@ -124,7 +124,7 @@ impl State {
     pub(super) fn open_stop(&mut self, stop: Stop) {
         let home = self.leave_home();
         let tour = match self.visit.stops.get(&stop.number()) {
-            Some((tour, bookmark)) if bookmark.open(0, &mut self.lab) => {
+            Some((tour, bookmark)) if bookmark.open(&mut self.lab) => {
                 let mut tour = tour.clone();
                 tour.following = bookmark.following(&self.lab);
                 tour
@@ -158,7 +158,7 @@ impl State {
     pub(super) fn open_rehearsal(&mut self, setup: Setup) {
         let home = self.leave_home();
         let left = self.visit.rehearsals.get(&Venue::Rehearsal(setup).to_string());
-        if !left.is_some_and(|bookmark| bookmark.open(0, &mut self.lab)) {
+        if !left.is_some_and(|bookmark| bookmark.open(&mut self.lab)) {
             for line in setup.lines() {
                 self.lab.run_to_end(&with_ids(self.lab.timeline().world(), &line));
             }

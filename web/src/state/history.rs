@@ -7,7 +7,7 @@ use super::{
     kept::device::Entry,
     lab::Edition,
     lesson::name_in_address,
-    look::{level::Level, notice::Noticed},
+    look::{Dialog, level::Level, notice::Noticed},
 };
 
 /// What the browser's address bar has.
@@ -48,6 +48,7 @@ impl State {
             venue,
             sight: is_elsewhere.then(|| self.look.sight()),
             story,
+            lists_lessons: self.look.dialog == Some(Dialog::Lessons),
             is_hall: self.look.presenting,
         }
     }

@@ -67,6 +67,7 @@ impl State {
         place.story.take_if(|_| last.run.is_none() && place.venue == Venue::FreePlay);
         self.read_fragment(fragment);
         self.wants_live = last.is_live;
+        self.look.draft.clone_from(&last.draft);
         let text = last.run.as_ref().and_then(|run| run.text());
         let run = text.and_then(|text| Some((Source::Reload, Opening::parse(&text).ok()?)));
         self.set_out(Arrival {
@@ -264,6 +265,10 @@ impl State {
         if let Some(panes) = address.panes.filter(|_| self.guide.reading().is_none()) {
             self.look.panes = panes;
         }
+        if address.place.lists_lessons {
+            self.library.load();
+            self.show_dialog(Some(Dialog::Lessons));
+        }
         self.keep_up();
         if is_choice {
             self.write_address(true);
@@ -313,8 +318,9 @@ impl State {
     fn resume(&mut self, place: &Place, last: LastSeen) {
         if let Some(run) = &last.run {
             self.lab.return_to(run.playhead);
-            self.lab.recall_with_answers(0);
-            self.runs.offered = None;
+            self.lab.restore(&run.transcript);
+            self.runs.offered =
+                self.earlier_runs().first().filter(|_| last.offers_run).map(|run| run.id);
         }
         // from another site, the browser may have come back to an earlier entry
         if place.to_string() != last.place {

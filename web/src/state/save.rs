@@ -118,9 +118,18 @@ impl State {
         LastSeen {
             fragment: self.bar.fragment.clone(),
             place: self.place().to_string(),
-            run: Bookmark::new(own, if guide.has_text() { own.playhead() } else { playhead }, None),
+            run: Bookmark::new(
+                &*self.device,
+                own,
+                if guide.has_text() { own.playhead() } else { playhead },
+                None,
+            ),
             is_live: own.is_live(),
-            step: guide.reading().and_then(|reading| Work::new(reading, lab, playhead)),
+            offers_run: self.runs.offered.is_some(),
+            draft: if own.timeline().has_files() { String::new() } else { self.look.draft.clone() },
+            step: guide
+                .reading()
+                .and_then(|reading| Work::new(&*self.device, reading, lab, playhead)),
             looked_up_from: guide.reading().and_then(|reading| reading.looked_up_from.clone()),
             in_story: interrupted.map(|_| self.lab.playhead()),
             details: Details::new(&self.look, own.timeline().has_files()),
@@ -129,7 +138,8 @@ impl State {
 
     /// Keeps the run of the tour, a lesson or a rehearsal, so that the visitor finds it again at its address.
     pub(super) fn keep_guided_run(&mut self) {
-        let bookmark = || Bookmark::new(&self.lab, self.lab.playhead(), self.guide.following());
+        let bookmark =
+            || Bookmark::new(&*self.device, &self.lab, self.lab.playhead(), self.guide.following());
         match &self.guide {
             Guide::Visitor | Guide::Story(_) => {}
             Guide::Tour { tour, .. } => {
@@ -160,7 +170,9 @@ impl State {
             reading.stamp = Some(self.device.random());
             reading.is_linked = false;
         }
-        let Some(work) = Work::new(reading, &self.lab, self.lab.playhead()) else { return };
+        let Some(work) = Work::new(&*self.device, reading, &self.lab, self.lab.playhead()) else {
+            return;
+        };
         if reading.is_linked {
             self.visit.work.insert(name, work);
             return;

@@ -100,6 +100,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
         Owed { block, member, left, load: None, keeps_running: false, has_turn: None, then }
     };
     let props = TerminalsProps {
+        draft: String::new(),
         suggestion: "put color blue".into(),
         words: Words::EN,
         open: vec![FIRST],

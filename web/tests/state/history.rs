@@ -5,6 +5,7 @@ use std::fs;
 use web::state::{
     guide::ideas::Idea,
     look::{
+        Dialog,
         level::{Level, Part, Tool},
         notice::Noticed,
     },
@@ -12,11 +13,12 @@ use web::state::{
 };
 
 /// Returns messages that lead from place to place, each with its address.
-fn walk() -> [(Msg, &'static str); 8] {
+fn walk() -> [(Msg, &'static str); 9] {
     [
         (Msg::Show(Level::Member), "inside=n1"),
         (Msg::Show(Level::Part(Part::Wal)), "inside=n1.wal"),
         (Msg::Story(StoryMsg::Begin(Idea::Put)), "story=put.n1.1"),
+        (Msg::Dialog(Some(Dialog::Lessons)), "story=put.n1.1&lessons"),
         (Msg::Lesson(LessonMsg::Open(lesson("07-taken-back"), 0)), "lesson=07-taken-back.1"),
         (Msg::Lesson(LessonMsg::On), "lesson=07-taken-back.2"),
         (Msg::Show(Level::Cluster), "lesson=07-taken-back.2&view=ring"),
@@ -74,14 +76,15 @@ fn a_reload_after_sharing_opens_the_newer_run() {
 }
 
 #[test]
-fn a_reload_keeps_the_answers_and_still_waits_for_the_missing_one() {
+fn a_reload_keeps_the_terminal_and_the_commands_that_are_waiting() {
     let mut tab = Tab::led();
-    tab.script("put a 1");
-    tab.type_line("get a");
+    tab.script("put a 1; crash n3");
+    tab.type_line("get a --endpoints=n1; del a --endpoints=n1");
+    let before = tab.terminal().split_off(1); // the first line has started the cluster
     tab.reload();
-    assert_eq!(tab.terminal(), ["put a 1", "OK", "get a"]);
-    tab.wait(5000.0);
-    assert_eq!(tab.terminal(), ["put a 1", "OK", "get a", "a\n1"]);
+    assert_eq!(tab.terminal(), before);
+    tab.wait(10_000.0);
+    assert_eq!(tab.terminal()[before.len()..], ["a\n1", "del a --endpoints=n1", "1"]);
 }
 
 fn frame(fragment: &str) -> Tab {

@@ -166,7 +166,7 @@ impl Visitor {
             Msg::Tour(TourMsg::End),
             Msg::Why(true),
             Msg::Pane(Pane::Terminal),
-            Msg::Dialog(Some(Dialog::Help)),
+            Msg::Dialog(Some(self.one(&[Dialog::Help, Dialog::Lessons]))),
             Msg::Present,
         ];
         self.one(&all)

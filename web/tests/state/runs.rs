@@ -95,4 +95,7 @@ fn a_run_on_your_own_files_is_never_stored() {
             stored.values().next().expect("the visit").parse().expect("JSON");
         assert_eq!(visit["last"].get("run"), Some(&serde_json::Value::Null));
     }
+    tab.script("get secret; cluster 3; crash n1");
+    let stored = format!("{:?}", tab.window.storage);
+    assert!(stored.contains("crash n1") && !stored.contains("secret"), "{stored}");
 }

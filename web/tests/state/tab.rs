@@ -1,7 +1,9 @@
 //! A tab of a made-up browser. Like the application, it only wakes the state when the state has asked for it.
 
-use engine::base::{MachineId, Rng};
-use engine::lab::lesson::Lesson;
+use engine::{
+    base::{MachineId, Rng, Text},
+    lab::lesson::Lesson,
+};
 use std::{
     cell::{Cell, RefCell},
     collections::BTreeMap,
@@ -84,6 +86,10 @@ impl Device for Window {
 
     fn date(&self) -> f64 {
         self.profile.dice.get() as f64
+    }
+
+    fn translate(&self, text: &Text) -> String {
+        text.to_string()
     }
 
     fn random(&self) -> u32 {

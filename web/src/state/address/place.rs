@@ -15,6 +15,8 @@ pub struct Place {
     /// `None` for what the venue shows by itself.
     pub sight: Option<Sight>,
     pub story: Option<StoryStep>,
+    /// The list of lessons is open. It looks like a page, so Back closes it.
+    pub lists_lessons: bool,
     pub is_hall: bool,
 }
 
@@ -53,6 +55,7 @@ impl Place {
             venue: Venue::parse(fragment).ok_or(Torn::Garbled)?,
             sight: sight.or(ring),
             story: story.transpose()?,
+            lists_lessons: has(fragment, "lessons"),
             is_hall: has(fragment, HALL),
         })
     }
@@ -62,6 +65,7 @@ impl Place {
         let plot = |place: &Place| place.story.map(|story| story.plot);
         self.venue == other.venue
             && self.sight == other.sight
+            && self.lists_lessons == other.lists_lessons
             && self.is_hall == other.is_hall
             && plot(self) == plot(other)
     }
@@ -77,6 +81,9 @@ impl Display for Place {
         }
         if let Some(story) = self.story {
             write!(f, "&story={story}")?;
+        }
+        if self.lists_lessons {
+            f.write_str("&lessons")?;
         }
         if self.is_hall {
             write!(f, "&{HALL}")?;

@@ -54,7 +54,7 @@ pub fn is_known(fragment: &str) -> bool {
         || names.into_iter().any(|name| NAMES.contains(&name) || OTHERS.contains(&name))
 }
 
-const NAMES: [&str; 12] = [
+const NAMES: [&str; 13] = [
     "lesson",
     "lang",
     "panes",
@@ -67,6 +67,7 @@ const NAMES: [&str; 12] = [
     "rehearsal",
     "story",
     "view",
+    "lessons",
 ];
 /// The names for a run, and the target of the skip link.
 const OTHERS: [&str; 5] = ["z", "s", "Z", "S", "terminal"];

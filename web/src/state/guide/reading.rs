@@ -168,6 +168,8 @@ impl Reading {
 
     /// Sets up the step's cluster. The clock is stopped so that the text stays true, except at the end of a lesson.
     pub fn set_up(&mut self, lab: &mut Lab) {
+        // another step's commands may give this one's answer away
+        lab.clear_terminals();
         let (timeline, began) = play::scene(&self.lesson, self.step);
         lab.turn_to(
             timeline.with_room(MOMENTS_MAX),

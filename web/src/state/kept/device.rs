@@ -1,5 +1,7 @@
 //! All that the state needs of a browser. `browser::device` is the real one, and the tests have their own.
 
+use engine::base::Text;
+
 /// Where a text is stored.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Shelf {
@@ -26,7 +28,7 @@ pub struct Entry {
     pub visit: Option<u32>,
 }
 
-/// A browser's storage, history, calendar and dice.
+/// A browser's storage, history, calendar, dice and language.
 pub trait Device {
     fn get(&self, shelf: Shelf, name: &str) -> Option<String>;
     /// Stores a text.
@@ -44,4 +46,6 @@ pub trait Device {
     /// Returns the milliseconds since 1970.
     fn date(&self) -> f64;
     fn random(&self) -> u32;
+    /// Says a text of the engine in the page's language.
+    fn translate(&self, text: &Text) -> String;
 }

@@ -47,6 +47,10 @@ pub struct LastSeen {
     /// The visitor's own run.
     pub run: Option<Bookmark>,
     pub is_live: bool,
+    /// The page was offering an earlier run.
+    pub offers_run: bool,
+    /// The text at the prompt.
+    pub draft: String,
     /// The open step of a lesson, even if the reader hasn't touched it.
     pub step: Option<Work>,
     pub looked_up_from: Option<(String, usize)>,

@@ -10,7 +10,7 @@ use crate::state::{
         following::Following,
         reading::{Answers, Reading},
     },
-    lab::{Lab, playback::Playhead},
+    lab::{Lab, playback::Playhead, transcript::Transcript},
 };
 use engine::{
     base::hash::sum::fnv1a,
@@ -28,11 +28,18 @@ pub struct Bookmark {
     /// The moment at which the story on the map began, and how many of its steps have happened.
     story: Option<(MomentId, usize)>,
     excused: MomentId,
+    #[serde(default)]
+    pub transcript: Transcript,
 }
 
 impl Bookmark {
     /// Returns `None` if the run is never stored: it's live, on the visitor's own files, or too long.
-    pub fn new(lab: &Lab, playhead: Playhead, following: Option<&Following>) -> Option<Bookmark> {
+    pub fn new(
+        device: &dyn Device,
+        lab: &Lab,
+        playhead: Playhead,
+        following: Option<&Following>,
+    ) -> Option<Bookmark> {
         if lab.is_live() {
             return None;
         }
@@ -41,6 +48,7 @@ impl Bookmark {
             playhead,
             story: following.map(|it| (it.story.id, it.done)),
             excused: lab.excused,
+            transcript: lab.transcript(&|text| device.translate(text)),
         })
     }
 
@@ -48,15 +56,15 @@ impl Bookmark {
         unpack_kept(&self.run)
     }
 
-    /// Puts the run into a lab, and lists its actions after the moment `since`. Returns false if the text is damaged.
-    pub fn open(&self, since: MomentId, lab: &mut Lab) -> bool {
+    /// Puts the run into a lab. Returns false if the text is damaged.
+    pub fn open(&self, lab: &mut Lab) -> bool {
         let Some(timeline) = self.text().and_then(|text| open::read(&text).ok()) else {
             return false;
         };
         lab.put(timeline);
         lab.excused = self.excused;
         lab.return_to(self.playhead);
-        lab.recall_with_answers(since);
+        lab.restore(&self.transcript);
         true
     }
 
@@ -78,9 +86,14 @@ pub struct Work {
 }
 
 impl Work {
-    pub fn new(reading: &Reading, lab: &Lab, playhead: Playhead) -> Option<Work> {
+    pub fn new(
+        device: &dyn Device,
+        reading: &Reading,
+        lab: &Lab,
+        playhead: Playhead,
+    ) -> Option<Work> {
         Some(Work {
-            bookmark: Bookmark::new(lab, playhead, reading.following.as_ref())?,
+            bookmark: Bookmark::new(device, lab, playhead, reading.following.as_ref())?,
             answers: reading.answers.clone(),
             task: task(reading),
             stamp: reading.stamp,
@@ -107,7 +120,7 @@ impl Work {
 
     /// Continues the work. Returns false, and changes nothing, if that isn't possible.
     pub fn resume(&self, reading: &mut Reading, lab: &mut Lab) -> bool {
-        if !self.fits(reading) || !self.bookmark.open(self.answers.since, lab) {
+        if !self.fits(reading) || !self.bookmark.open(lab) {
             return false;
         }
         reading.answers = self.answers.clone();

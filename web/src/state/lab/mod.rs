@@ -18,6 +18,7 @@ pub mod shell;
 mod slices;
 mod start;
 mod terminals;
+pub mod transcript;
 mod typed;
 mod what_if;
 

@@ -79,11 +79,10 @@ impl Printer<'_> {
     }
 
     /// Lists the action with this index.
-    pub fn list_action(&mut self, at: usize) -> Block {
+    pub fn list_action(&mut self, at: usize) {
         let (act, kind) = (&self.timeline.acts()[at], LineKind::Command { mistake: None });
         let block = self.scrollback.push(kind, print::readable(&act.action), Some(act.moment));
         self.scrollback.date(block, act.moment, begun_at(self.timeline, act.moment).is_some());
-        block
     }
 
     pub fn print(&mut self, output: &Output, block: Block) {

@@ -108,6 +108,8 @@ pub struct Owed {
 pub struct Scrollback {
     lines: Rc<Vec<Rc<Line>>>,
     next: u64,
+    /// The ID of the first line about the current cluster.
+    first_of_cluster: u64,
 }
 
 /// The most lines that are kept. The oldest are dropped first.
@@ -196,6 +198,7 @@ impl Scrollback {
 
     /// Removes the moments from all lines, because a new cluster replaced the one that these moments belong to.
     pub fn let_go(&mut self) {
+        self.first_of_cluster = self.next;
         for line in Rc::make_mut(&mut self.lines) {
             if line.moment.is_some() {
                 *line = Rc::new(Line { moment: None, has_path: false, ..(**line).clone() });
@@ -231,6 +234,11 @@ impl Scrollback {
     /// Returns the lines of one terminal, oldest first.
     pub fn lines_of(&self, terminal: TerminalId) -> impl Iterator<Item = &Rc<Line>> {
         self.lines.iter().filter(move |line| line.block.terminal == terminal)
+    }
+
+    /// Returns the lines since the cluster was last replaced, oldest first.
+    pub fn lines_of_cluster(&self) -> impl DoubleEndedIterator<Item = &Rc<Line>> {
+        self.lines.iter().filter(|line| line.block.line >= self.first_of_cluster)
     }
 
     /// Returns all lines, oldest first.

@@ -1,14 +1,10 @@
 //! What the visitor does with the terminals themselves: open and close them, press Ctrl+C, and watch the commands that still run.
 
-use super::{Lab, pending::UnderWay, typed::Typed};
+use super::{Lab, pending::UnderWay};
 use crate::state::lab::scrollback::{
     Block, FIRST, LINES_MAX, LineKind, Owed, TERMINALS_MAX, TerminalId,
 };
-use engine::{
-    base::ToText,
-    lab::script::{self, run::Started},
-    sim::{Action, MomentId},
-};
+use engine::{base::ToText, lab::script};
 
 impl Lab {
     /// Opens another terminal if there is room.
@@ -37,42 +33,6 @@ impl Lab {
     pub fn recall(&mut self) {
         self.scrollback.clear(FIRST);
         self.printer().list_actions(0, LINES_MAX);
-    }
-
-    /// Lists the actions after a moment as they were before a reload: each with its answer, or still waiting for it.
-    pub fn recall_with_answers(&mut self, after: MomentId) {
-        self.scrollback.clear(FIRST);
-        let all = self.timeline.acts().len();
-        let first = self.timeline.acts().partition_point(|act| act.moment <= after);
-        for at in first.max(all.saturating_sub(LINES_MAX / 2))..all {
-            let block = self.printer().list_action(at);
-            let act = &self.timeline.acts()[at];
-            let prints =
-                matches!(act.action, Action::Call { .. }) && act.action.relayed().is_none();
-            let sent = self
-                .timeline
-                .moment(act.moment)
-                .filter(|_| prints && act.moment <= self.timeline.cursor());
-            let Some((client, number)) = sent.and_then(|moment| moment.event.request()) else {
-                continue;
-            };
-            let line = script::syntax::print::readable(&act.action);
-            match script::run::command_state(&self.timeline, client, number, Vec::new()) {
-                Started::Done(output) => self.printer().print(&output, block),
-                Started::Waiting(waiting) => {
-                    let then = Typed::default();
-                    self.pending.waiting.push(UnderWay {
-                        waiting,
-                        then,
-                        block,
-                        line,
-                        typed: true,
-                        live: None,
-                    });
-                }
-            }
-        }
-        self.show_live_output();
     }
 
     /// Ctrl+C: ends the command of this block without its answer.

@@ -33,6 +33,8 @@ pub struct Look {
     pub shows_tools: bool,
     /// The visitor has typed a line since the step or the story opened, so its answer must be in sight.
     pub has_typed: bool,
+    /// The text that was at the prompt when the page was last hidden or closed.
+    pub draft: String,
     pub options: Options,
     pub panes: Panes,
     pub as_table: bool,

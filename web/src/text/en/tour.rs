@@ -11,7 +11,7 @@ words! {
         next: "Continue the tour";
         skip: "Skip ahead";
         end: "End the tour";
-        finish: "Now you";
+        finish: "Back to your cluster";
         let_lead: "Elect a leader first";
         leads(leader: MachineId): "{leader} is the leader.";
 

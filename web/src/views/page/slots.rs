@@ -93,12 +93,17 @@ impl Slots {
     }
 
     /// The terminals. An `advised` command replaces the usual suggestion.
-    pub fn terminal(&self, words: Words, lab: &Lab, advised: Option<String>) -> Html {
+    pub fn terminal(
+        &self,
+        words: Words,
+        State { lab, look, .. }: &State,
+        advised: Option<String>,
+    ) -> Html {
         let suggestion = advised.unwrap_or_else(|| suggest::command(&lab.scrollback.commands()));
         html! {
             <Terminals {words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
-                pending={lab.owed()} complete={self.complete.clone()}
+                draft={look.draft.clone()} pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />
         }
     }

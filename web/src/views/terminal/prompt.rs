@@ -26,11 +26,13 @@ pub(super) struct PromptProps {
     pub terminal: TerminalId,
     /// The command that runs if nothing was typed.
     pub suggestion: Option<String>,
+    /// The text to begin with.
+    pub draft: Option<String>,
 }
 
 #[component]
 pub(super) fn Prompt(props: &PromptProps) -> Html {
-    let edit = use_state(Edit::default);
+    let edit = use_state(|| Edit::typed(props.draft.clone().unwrap_or_default()));
     // visitors open another terminal to type in it
     let field = use_element(props.terminal != FIRST, |field, is_another| {
         if *is_another {

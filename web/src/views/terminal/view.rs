@@ -25,6 +25,8 @@ pub struct TerminalsProps {
     pub back: Scrollback,
     /// The command that the empty prompt offers.
     pub suggestion: String,
+    /// The text that the first prompt begins with.
+    pub draft: String,
     /// The answers being waited for.
     #[prop_or_default]
     pub pending: Vec<Owed>,
@@ -122,6 +124,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
             </div>
             <Prompt back={props.back.clone()} {words} terminal={number}
                 suggestion={(number == FIRST).then(|| props.suggestion.clone())}
+                draft={(number == FIRST).then(|| props.draft.clone())}
                 newest={pending.last().map(|owed| owed.block)}
                 complete={props.complete.clone()} on={props.on.clone()} />
         </section>

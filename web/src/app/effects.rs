@@ -64,9 +64,7 @@ impl App {
             }
             Msg::Remember => {
                 self.remember_for_panic(state);
-                let prompt = dom::find(".prompt input")
-                    .and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
-                state.look.draft = prompt.map(|prompt| prompt.value()).unwrap_or_default();
+                state.look.draft = typed_at_prompt().unwrap_or_default();
             }
             Msg::Theme(theme) => browser::apply_theme(theme),
             Msg::Language(code) => browser::load_language(code, &self.on),
@@ -227,3 +225,8 @@ fn shows_panels(State { guide, lab, look, .. }: &State) -> bool {
 const LONG: usize = 500;
 /// How long a confirmation is shown.
 const CONFIRMED_MS: u32 = 6000;
+
+fn typed_at_prompt() -> Option<String> {
+    let prompt: HtmlInputElement = dom::find(".prompt input")?.dyn_into().ok()?;
+    Some(prompt.value())
+}

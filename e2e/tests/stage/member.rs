@@ -125,12 +125,12 @@ async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answe
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn your_first_write_plays_inside_and_time_goes_on_afterwards() -> Answer {
+async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     run(&browser, "put color blue").await?;
     browser.eval("window.lab.play()").await?;
     press(&browser, ".see-inside").await?;
-    browser.until(&format!("{STEP} >= 2 && !window.lab.state().playing")).await?;
+    browser.until(&format!("{STEP} === 1 && !window.lab.state().playing")).await?;
     click(&browser, "Close the story").await?;
     browser.until("window.lab.state().playing && !!document.querySelector('.stories')").await?;
 

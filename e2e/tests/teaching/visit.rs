@@ -30,6 +30,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         browser.sees(ANSWER, "OK").await?;
         browser.point_and_click(".see-inside", "").await?;
         browser.sees(".story-steps", "Key index and batch").await?;
+        browser.point_and_click(".story button", "Next step").await?;
         browser.point_and_click(".crumbs button", "All five members").await?;
         assert_time_passes(&browser).await?;
         assert_eq!(first_controls(&browser).await?, controls, "{viewport:?}");

@@ -79,8 +79,7 @@ impl State {
         {
             reading.answers.bet = Some(*choice);
         } else if *msg == LessonMsg::See {
-            let has_room_for_lanes = !self.look.presenting && !self.is_embedded;
-            reading.see(has_room_for_lanes, &mut self.lab, &mut self.look);
+            reading.see(&mut self.lab, &mut self.look);
         } else if *msg == LessonMsg::Solve {
             reading.solve(&mut self.lab);
         }

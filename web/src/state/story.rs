@@ -32,17 +32,14 @@ impl State {
         }
     }
 
-    /// Opens the story that began at a moment, and plays it.
-    pub(super) fn follow(&mut self, moment: MomentId, now_ms: f64) {
+    /// Opens the story that began at a moment. Like every story, it waits at its first step.
+    pub(super) fn follow(&mut self, moment: MomentId) {
         if self.guide.telling().is_some_and(|telling| matches!(telling.plot, Plot::Menu { .. })) {
             // that moment only exists in this story's cluster
             self.hold().seek(moment);
             return self.show(Level::Member);
         }
         self.open_story(Plot::Recorded(moment));
-        if let Guide::Story(telling) = &mut self.guide {
-            telling.due_ms = next_step_due(&telling.following, now_ms);
-        }
     }
 
     /// Opens a story at its first step, if there is such a story.

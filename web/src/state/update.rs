@@ -46,7 +46,7 @@ impl State {
             Msg::Tour(msg) => self.change_tour(msg),
             Msg::Lesson(msg) => self.change_lesson(msg),
             Msg::Story(msg) => self.change_story(msg),
-            Msg::Follow(moment) => self.follow(moment, now_ms),
+            Msg::Follow(moment) => self.follow(moment),
             Msg::Rehearse(Some(setup)) => self.rehearse(setup),
             Msg::Rehearse(None) => self.go_home(),
             Msg::Escape => self.escape(),

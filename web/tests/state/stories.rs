@@ -115,3 +115,13 @@ fn a_request_in_the_hall_is_answered_although_the_clock_is_stopped() {
     assert_eq!(tab.terminal().last().map(String::as_str), Some("color\ngreen"));
     assert!(!tab.state.is_playing());
 }
+
+#[test]
+fn the_story_of_your_request_waits_at_its_first_step() {
+    let mut tab = Tab::led();
+    tab.script("put a 1");
+    follow_newest(&mut tab);
+    let first = tab.screen();
+    tab.wait(60_000.0);
+    assert_eq!(tab.screen(), first);
+}

@@ -6,14 +6,11 @@ use crate::state::{
     lab::Lab,
     look::{
         Look, Sight, Why,
-        lanes::LanesMsg,
         level::Level,
         panes::{Pane, Panes},
-        window::Window,
     },
 };
 use engine::{
-    base::Time,
     lab::lesson::{Lesson, Step, play},
     sim::{MomentId, timeline::MOMENTS_MAX},
 };
@@ -191,7 +188,7 @@ impl Reading {
     }
 
     /// Replays the outcome that the reader was asked about, in the picture of its step. A second call skips to the end.
-    pub fn see(&mut self, has_room_for_lanes: bool, lab: &mut Lab, look: &mut Look) {
+    pub fn see(&mut self, lab: &mut Lab, look: &mut Look) {
         if let Some(outcome) = &self.answers.outcome {
             return lab.seek(outcome.end);
         }
@@ -199,13 +196,11 @@ impl Reading {
         let Some(predict) = step.predict.as_ref().filter(|_| self.is_undecided()) else { return };
         let mut timeline = play::at(&self.lesson, self.step);
         let since = timeline.cursor();
-        let from = timeline.now();
         // a story plays from the step before the bet to the one after it
         let start =
             step.story(&timeline, false).map_or(since, |(story, at)| story.steps[at].moment);
         predict.then.iter().for_each(|line| play::run(&mut timeline, line));
         let came = predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since));
-        let until = timeline.now();
         let story = step.story(&timeline, true);
         let end = story.as_ref().map_or(timeline.cursor(), |(story, at)| story.steps[*at].moment);
         self.answers.outcome = Some(Outcome { end, came: came.collect() });
@@ -214,12 +209,6 @@ impl Reading {
         self.replay_outcome(lab);
         self.following = story.map(|(story, _)| Following::new(story, lab));
         self.show(look);
-        if has_room_for_lanes && look.level == Level::Cluster {
-            let margin = Time(until.since(from).us() / 20);
-            look.lanes
-                .change(LanesMsg::Show(Window { from: from.since(margin), to: until + margin }));
-            look.panes.show(Pane::Lanes);
-        }
     }
 
     /// Plays from the playhead to the end of the bet's outcome, if that's being shown.
@@ -296,7 +285,6 @@ impl Reading {
             // the story was read when the replay began, so it doesn't know how its request ended
             self.open_story(lab);
             self.show(look);
-            look.lanes.change(LanesMsg::Follow);
         }
     }
 

@@ -120,10 +120,6 @@ fn extras(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     let class =
         format!("#lesson={CLASS}{}&{}", language::place(words), crate::state::address::HALL);
     let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
-    if *progress != Progress::default() {
-        let onclick = send(on, Msg::Lesson(LessonMsg::Forget));
-        links.push(html! { <button class="link" {onclick}>{ text.forget }</button> });
-    }
     let pages = [(CLASS, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
     links.extend(
         pages
@@ -131,6 +127,10 @@ fn extras(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
             .filter(|_| dom::has_folder())
             .map(|(name, label)| on_paper(words, name, label)),
     );
+    if *progress != Progress::default() {
+        let onclick = send(on, Msg::Lesson(LessonMsg::Forget));
+        links.push(html! { <button class="link" {onclick}>{ text.forget }</button> });
+    }
     html! { <p class="row">{ links }</p> }
 }
 

@@ -250,7 +250,7 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
                     { still(&choice.text) }
                     <small>
                         if came == Some(true) { { icon::tick() }{ text.so } }
-                        else if bet { { text.bet } }
+                        else if bet && came.is_some() { { text.bet } }
                     </small>
                 </button>
                 { after }

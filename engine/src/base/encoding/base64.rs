@@ -1,63 +1,50 @@
 //! Base64 after RFC 4648, with the standard letters, which Go's JSON uses for bytes, and with the letters for URLs.
 
+use base64::{
+    Engine,
+    alphabet::{self, Alphabet},
+    engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig},
+};
+
 /// The letters of an encoding, and whether its last group is padded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Code {
-    letters: &'static [u8; 64],
+    letters: &'static Alphabet,
     pads: bool,
 }
 
 /// The standard encoding, as in JSON.
-pub const STANDARD: Code = Code {
-    letters: b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/",
-    pads: true,
-};
+pub const STANDARD: Code = Code { letters: &alphabet::STANDARD, pads: true };
 /// The encoding for URLs. None of its letters has a special meaning there.
-pub const URL: Code = Code {
-    letters: b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_",
-    pads: false,
-};
+pub const URL: Code = Code { letters: &alphabet::URL_SAFE, pads: false };
 /// The encoding of bcrypt's hashes.
-pub const BCRYPT: Code = Code {
-    letters: b"./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789",
-    pads: false,
-};
+pub const BCRYPT: Code = Code { letters: &alphabet::BCRYPT, pads: false };
 
 impl Code {
     /// Encodes bytes as text.
     pub fn encode(self, bytes: &[u8]) -> String {
-        let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
-        for chunk in bytes.chunks(3) {
-            let at = |i: usize| u32::from(chunk.get(i).copied().unwrap_or(0));
-            let group = at(0) << 16 | at(1) << 8 | at(2);
-            for i in 0..=chunk.len() {
-                out.push(char::from(self.letters[(group >> (18 - 6 * i) & 63) as usize]));
-            }
-            if self.pads {
-                out.extend(std::iter::repeat_n('=', 3 - chunk.len()));
-            }
-        }
-        out
+        self.engine().encode(bytes)
     }
 
-    /// Decodes text into bytes.
+    /// Decodes text into bytes. A text that was cut gives the bytes that are whole.
     ///
     /// # Errors
     /// Returns the position, from 1, of the first character that isn't a letter of the encoding. Padding isn't accepted either.
     pub fn decode(self, text: &str) -> Result<Vec<u8>, usize> {
-        let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
-        let (mut bits, mut have) = (0u32, 0u32);
-        for (at, sign) in text.bytes().enumerate() {
-            let letter = self.letters.iter().position(|letter| *letter == sign);
-            bits = bits << 6 | letter.ok_or(at + 1)? as u32;
-            have += 6;
-            if have >= 8 {
-                have -= 8;
-                bytes.push((bits >> have) as u8);
-                bits &= (1 << have) - 1;
-            }
+        if let Some(at) = text.find(|sign| !self.letters.as_str().contains(sign)) {
+            return Err(at + 1);
         }
-        Ok(bytes)
+        // a single letter at the end is less than a byte
+        let whole = if text.len() % 4 == 1 { &text[..text.len() - 1] } else { text };
+        self.engine().decode(whole).map_err(|_| text.len())
+    }
+
+    fn engine(self) -> GeneralPurpose {
+        let config = GeneralPurposeConfig::new()
+            .with_encode_padding(self.pads)
+            .with_decode_padding_mode(DecodePaddingMode::RequireNone)
+            .with_decode_allow_trailing_bits(true);
+        GeneralPurpose::new(self.letters, config)
     }
 }
 
@@ -83,6 +70,13 @@ mod tests {
         assert_eq!(URL.decode("ab%3D"), Err(3));
         assert_eq!(URL.decode("Zg=="), Err(3));
         assert_eq!(STANDARD.decode("_"), Err(1));
+    }
+
+    #[test]
+    fn a_cut_text_gives_its_whole_bytes() {
+        for length in 0..=8 {
+            assert_eq!(URL.decode(&"Zm9vYmFy"[..length]), Ok(b"foobar"[..length * 3 / 4].to_vec()));
+        }
     }
 
     proptest! {

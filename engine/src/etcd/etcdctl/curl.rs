@@ -18,9 +18,26 @@ use crate::{
 };
 use std::hash::{Hash, Hasher};
 
-/// A call that another program than etcdctl makes: how curl prints the answer, or what a real program has sent.
-#[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Http {
+/// A call that another program than etcdctl makes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Http(Caller);
+
+impl Default for Http {
+    fn default() -> Http {
+        Http(Caller::Curl(Options::default()))
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Caller {
+    Curl(Options),
+    /// A real program that's connected to a live cluster.
+    Program(Relayed),
+}
+
+/// How curl prints an answer.
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+struct Options {
     /// The gateway's answer to a request that it can't read.
     refusal: Option<Refusal>,
     /// `--fail`
@@ -29,26 +46,28 @@ pub struct Http {
     is_quiet: bool,
     /// `--write-out`
     write_out: String,
-    relayed: Option<Relayed>,
 }
 
-/// A relayed call never becomes part of a world, so only curl's flags count.
-impl Hash for Http {
+/// Leaves out the variant, which isn't in the digests of saved runs.
+impl Hash for Caller {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.refusal, self.fails, self.is_quiet, &self.write_out).hash(state);
+        match self {
+            Caller::Curl(options) => options.hash(state),
+            Caller::Program(relayed) => relayed.hash(state),
+        }
     }
 }
 
 impl Call {
     /// Creates the call of a real program that's connected to a live cluster.
     pub fn relay(request: Request, relayed: Relayed) -> Call {
-        let http = Http { relayed: Some(relayed), ..Http::default() };
+        let http = Http(Caller::Program(relayed));
         Call { http: Some(Box::new(http)), ..Call::new(request) }
     }
 
     /// What was sent, if this is the call of a real program.
     pub fn relayed(&self) -> Option<&Relayed> {
-        self.http.as_ref()?.relayed.as_ref()
+        pick!(self.http.as_deref()?, Http(Caller::Program(relayed)) => relayed)
     }
 }
 
@@ -126,7 +145,8 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
     let seconds = words
         .text("max-time")
         .and_then(|(text, _)| super::parse::value::span(&format!("{text}s")).ok());
-    let http = Http { refusal, fails: words.on("fail"), is_quiet, write_out, relayed: None };
+    let http =
+        Http(Caller::Curl(Options { refusal, fails: words.on("fail"), is_quiet, write_out }));
     let mut call = Call {
         how: SendTo::Once,
         endpoints: vec![peer.unwrap_or_else(|| place(&endpoint, false))],
@@ -169,8 +189,12 @@ impl Http {
         release: &Release,
         answer: Option<Result<&Response, &RpcError>>,
     ) -> Printed {
+        let options = match &self.0 {
+            Caller::Curl(options) => options,
+            Caller::Program(_) => &Options::default(),
+        };
         let mut printed = Printed::default();
-        let (status, body) = match (answer, &self.refusal) {
+        let (status, body) = match (answer, &options.refusal) {
             (None, _) => (0, String::new()),
             (Some(_), Some(refusal)) => refusal.answer(release),
             (Some(answer), None) => gateway::answer(&call.request, answer, release),
@@ -180,7 +204,7 @@ impl Http {
                 let host = super::dial::authority(&call.named.concat());
                 Some((7, format!("Failed to connect to {host}: Couldn't connect to server")))
             }
-            400.. if self.fails => {
+            400.. if options.fails => {
                 Some((22, format!("The requested URL returned error: {status}")))
             }
             _ => None,
@@ -188,10 +212,11 @@ impl Http {
         if let Some((code, error)) = failure {
             printed.put(Stream::Err, format!("curl: ({code}) {error}\n"));
             printed.code = code;
-        } else if !self.is_quiet {
+        } else if !options.is_quiet {
             printed.put(Stream::Out, body);
         }
-        printed.put(Stream::Out, self.write_out.replace("%{http_code}", &format!("{status:03}")));
+        printed
+            .put(Stream::Out, options.write_out.replace("%{http_code}", &format!("{status:03}")));
         printed
     }
 }

@@ -1,7 +1,9 @@
-//! The paths and names that the engine's first release had. They lead to today's, so that programs written for it still compile.
+//! The paths and names of earlier releases. They lead to today's, so that programs written for them still compile.
 //!
 //! Nothing in the workspace uses them: a house rule checks that. They're deprecated as well as hidden, because only then does
 //! `cargo semver-checks` count them as a part of the public API.
+
+#![allow(deprecated, reason = "an old path may lead to another one")]
 
 use crate::{
     base::MachineId,
@@ -117,6 +119,39 @@ pub(crate) mod below_base {
     pub use crate::base::collections::{cow_tree, shared_vec, small};
     pub use crate::base::encoding::{base64, json, message, wire};
     pub use crate::base::hash::{bcrypt, sha1, sha256, sum};
+
+    forward! {
+        mod order {
+            pub fn gather<T, All: Default + Extend<T>>(items: impl IntoIterator<Item = T>) -> All {
+                let mut all = All::default();
+                all.extend(items);
+                all
+            }
+
+            pub fn sort<T: Ord>(items: &mut [T]) {
+                items.sort();
+            }
+
+            pub fn sort_by<T>(items: &mut [T], order: impl Fn(&T, &T) -> std::cmp::Ordering) {
+                items.sort_by(order);
+            }
+
+            pub fn sort_by_key<T, Key: Ord>(items: &mut [T], key: impl Fn(&T) -> Key) {
+                items.sort_by_key(key);
+            }
+        }
+    }
+}
+
+/// What was directly below `etcd::server::api`.
+pub(crate) mod below_api {
+    forward! {
+        mod sort {
+            pub fn sort<T>(items: &mut [T], less: impl Fn(&T, &T) -> bool) {
+                items.sort_by(|one, other| less(other, one).cmp(&less(one, other)));
+            }
+        }
+    }
 }
 
 /// What was directly below `sim`.

@@ -8,8 +8,8 @@
 //! `sum` has the checksums, `sha1` and `sha256` the hashes, `rng` the labelled random streams, and `digest` the fingerprint of a
 //! whole world. `disk` has the operations on a disk, as data, and `release` what differs between releases of etcd.
 //!
-//! `shared_vec` and `cow_tree` are a list and an ordered map whose clones share what they have in common. `small` and `order` are
-//! for code in which the size of the page counts more than speed. `decisions` gives the enums of decisions their names, and a
+//! `shared_vec` and `cow_tree` are a list and an ordered map whose clones share what they have in common. `small` has a map
+//! and a set for what is few by nature, such as members. `decisions` gives the enums of decisions their names, and a
 //! `sink` collects the decisions.
 
 /// Like `matches!`, but returns values from the pattern: `pick!(event, Event::Tick { member } => member)`. Use it to look for one
@@ -35,7 +35,6 @@ pub mod digest;
 pub mod disk;
 pub mod encoding;
 pub mod hash;
-pub mod order;
 pub mod pasted;
 pub mod quote;
 pub mod release;

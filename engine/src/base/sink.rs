@@ -24,7 +24,6 @@ impl<T> Sink<T> {
     }
 
     /// Creates the reason and keeps it, if reasons are wanted. The reason of a subject is converted into one of the whole.
-    #[inline(always)]
     pub fn push<U: Into<T>>(&mut self, make: impl FnOnce() -> U) {
         if self.on {
             self.keep(make);

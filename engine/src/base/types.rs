@@ -1,6 +1,6 @@
 //! Units and the shared byte string.
 
-use crate::base::{SmallMap, order::gather};
+use crate::base::SmallMap;
 use std::{
     borrow::Borrow,
     cmp::Ordering,
@@ -89,7 +89,7 @@ impl Names {
 
 impl FromIterator<(NodeId, MachineId)> for Names {
     fn from_iter<I: IntoIterator<Item = (NodeId, MachineId)>>(all: I) -> Names {
-        Names(gather(all))
+        Names(all.into_iter().collect())
     }
 }
 

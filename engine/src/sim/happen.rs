@@ -38,7 +38,6 @@ impl World {
         Some(Event::Tick { member })
     }
 
-    #[inline(always)]
     pub(super) fn arrive(&mut self, packet: Box<Packet>) -> Option<Event> {
         let (id, from, to, kind) = (packet.id, packet.from, packet.to, packet.kind());
         if self.network.keeps_back(&packet) {
@@ -55,7 +54,6 @@ impl World {
     }
 
     /// Hands a packet to its receiver.
-    #[inline(always)]
     fn deliver(&mut self, packet: Packet) {
         let (from, to, kind, arrived) = (packet.from, packet.to, packet.kind(), self.now);
         let reply_to = |id, request: &Request, timeout, token| ReplyTo {
@@ -128,7 +126,7 @@ impl World {
 
     /// Hands a client's message on a stream to a process, in the order of sending.
     fn stream_message(&mut self, member: MachineId, to: ReplyTo, number: u64, request: Request) {
-        let inbox = self.machine_mut(member).inboxes.get_or_default((to.caller, to.request));
+        let inbox = self.machine_mut(member).inboxes.entry((to.caller, to.request)).or_default();
         for request in inbox.arrive(number, request) {
             self.input(member, Input::Client(to, request));
         }

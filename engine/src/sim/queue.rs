@@ -232,7 +232,6 @@ impl Queue {
     }
 
     /// Takes the next event, if it's due at or before `until`.
-    #[inline(always)]
     pub fn pop(&mut self, until: Time) -> Option<(Time, MomentId, Due)> {
         let events = &mut self.runs.front_mut()?.events;
         let Scheduled { slot, cause, due } = events.pop_front_if(|it| it.slot.0 <= until)?;

@@ -4,7 +4,8 @@
 //! still running are drawn again too, from the values that are still possible.
 
 use super::{Body, Due, Peer, World};
-use crate::base::{Rng, SmallMap, Time};
+use crate::base::{Rng, Time};
+use std::collections::BTreeMap;
 
 pub(crate) fn reseed(world: &mut World, seed: u64) {
     // mixing in the old seed gives new numbers even if the two are the same
@@ -27,7 +28,7 @@ pub(crate) fn reseed(world: &mut World, seed: u64) {
 /// Gives the packets in flight new times of arrival. Those on one link keep their order, and those sent together stay together.
 fn redraw_latencies(world: &mut World) {
     let (now, network) = (world.now, &mut world.network);
-    let mut last: SmallMap<(Peer, Peer), (Time, Time)> = SmallMap::new();
+    let mut last: BTreeMap<(Peer, Peer), (Time, Time)> = BTreeMap::new();
     world.queue.move_events(|at, due| {
         let Due::Packet(packet) = due else { return at };
         let link = (packet.from, packet.to);

@@ -9,24 +9,11 @@ use crate::{
 };
 
 /// A decision and where it was taken.
-#[derive(Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Trace {
     /// The machine of the member that decided; [`NOWHERE`](crate::base::NOWHERE) for the world around the members.
     pub member: MachineId,
     pub what: What,
-}
-
-// Derived code is compiled again in each crate that uses it. For hundreds of decisions, the page would download both copies.
-impl Clone for Trace {
-    fn clone(&self) -> Trace {
-        Trace { member: self.member, what: self.what.clone() }
-    }
-}
-
-impl PartialEq for Trace {
-    fn eq(&self, Trace { member, what }: &Trace) -> bool {
-        self.member == *member && self.what == *what
-    }
 }
 
 impl Trace {

@@ -20,6 +20,7 @@ use crate::{
     },
 };
 use std::{
+    collections::BTreeMap,
     hash::{Hash, Hasher},
     rc::Rc,
 };
@@ -40,7 +41,7 @@ pub struct World {
     pub(super) now: Time,
     pub(super) machines: Vec<Machine>,
     /// Shared with the copies of the world that are kept along the way.
-    pub(super) clients: SmallMap<ClientId, Rc<Client>>,
+    pub(super) clients: BTreeMap<ClientId, Rc<Client>>,
     pub(super) network: Network,
     pub(super) connections: Connections,
     pub(super) pipelines: Pipelines,
@@ -74,7 +75,7 @@ impl World {
                 .ids()
                 .map(|id| Machine::new(id, scenario, scenario.release, false))
                 .collect(),
-            clients: SmallMap::new(),
+            clients: BTreeMap::new(),
             network: Network::new(scenario),
             connections: Connections::default(),
             pipelines: Pipelines::new(),
@@ -118,7 +119,6 @@ impl World {
     }
 
     /// Lets one due event happen; `None` if it no longer matters.
-    #[inline(always)]
     fn happen(&mut self, due: Due) -> Option<Event> {
         if let Some(Peer::Member(member)) = due.owner()
             && self.machine(member).is_some_and(Machine::is_paused)
@@ -354,7 +354,7 @@ impl World {
 
     /// One client.
     pub fn client(&self, id: ClientId) -> Option<&Client> {
-        self.clients.numbered(id).map(|client| &**client)
+        self.clients.get(&id).map(|client| &**client)
     }
 
     /// How many machines there are, numbered from 1. Not all of them are in the configuration: see [`World::configuration`].

@@ -71,7 +71,7 @@ impl BranchesView {
             let mut children: Vec<usize> = (0..all.len())
                 .filter(|it| all[*it].origin.as_ref().is_some_and(|(of, _)| *of == at))
                 .collect();
-            engine::base::order::sort_by_key(&mut children, |child| began(*child));
+            children.sort_by_key(|child| began(*child));
             next.extend(children.into_iter().map(|child| (child, rows.len())));
             let end = twin.filter(|_| is_compared).map_or(all[at].end, |twin| twin.timeline.end());
             rows.push(Row {

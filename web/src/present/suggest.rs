@@ -2,7 +2,7 @@
 
 use super::cluster::frame::Frame;
 use engine::{
-    base::{MachineId, order},
+    base::MachineId,
     lab::script::{Command, syntax::token::pieces},
     sim::Action,
 };
@@ -71,7 +71,7 @@ pub fn partition(leader: MachineId, members: &[MachineId], learners: &[MachineId
     let few = (members.len().saturating_sub(1) / 2).clamp(1, members.len().max(1));
     let (with, against) = ring.split_at(few.min(ring.len()));
     let mut groups = vec![with.to_vec(), [against, learners].concat()];
-    groups.iter_mut().for_each(|group| order::sort(group));
+    groups.iter_mut().for_each(|group| group.sort());
     Command::Act(Action::Partition { groups })
 }
 

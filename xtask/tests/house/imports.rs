@@ -295,7 +295,8 @@ fn imports_of_the_engine_go_one_way() {
         let part =
             part_of(&module).unwrap_or_else(|| panic!("{name} isn't in the table of imports"));
         for path in below(facts, "crate") {
-            let forwards = path == format!("released::below_{module}::*");
+            let own_name = module.rsplit("::").next().unwrap_or_default();
+            let forwards = path == format!("released::below_{own_name}::*");
             if !forwards && !may_import(part, path) {
                 wrong.push(format!("{name}: {part} must not import crate::{path}"));
             }

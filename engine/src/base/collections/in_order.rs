@@ -1,6 +1,6 @@
 //! Puts the messages of a stream back into the order in which they were sent, as TCP does.
 
-use super::small::SmallMap;
+use std::collections::BTreeMap;
 
 /// Puts messages in order. They're numbered from 0.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -8,12 +8,12 @@ pub(crate) struct InOrder<T> {
     /// How many messages were delivered, which is also the number of the next one.
     pub delivered: u64,
     /// Messages that overtook an earlier one, by number.
-    early: SmallMap<u64, T>,
+    early: BTreeMap<u64, T>,
 }
 
 impl<T> Default for InOrder<T> {
     fn default() -> Self {
-        InOrder { delivered: 0, early: SmallMap::new() }
+        InOrder { delivered: 0, early: BTreeMap::new() }
     }
 }
 

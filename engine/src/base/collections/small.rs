@@ -1,5 +1,7 @@
-//! A map and a set for few entries: a sorted list. In the page, each type of `BTreeMap` takes 8 KB of code, each of these 1 KB.
-//! Use `BTreeMap` if thousands of entries come and go in any order, because here every later entry has to move.
+//! A map and a set for what is few by nature, such as members: a sorted list, which is quick to search and to clone.
+//! Use `BTreeMap` for anything else, because here an insertion moves every later entry.
+//!
+//! The released signatures name the iterators of a slice, so the inside has to stay one.
 
 use std::{
     borrow::Borrow,
@@ -148,25 +150,6 @@ impl<K: Ord, V> SmallMap<K, V> {
     }
 }
 
-/// If the keys are numbered from 1 without a gap, these need no search.
-impl<V> SmallMap<u64, V> {
-    fn place_of(&self, key: u64) -> Option<usize> {
-        let at = (key as usize).wrapping_sub(1);
-        (self.0.get(at)?.0 == key).then_some(at)
-    }
-
-    pub(crate) fn numbered(&self, key: u64) -> Option<&V> {
-        self.place_of(key).map_or_else(|| self.get(&key), |at| Some(&self.0[at].1))
-    }
-
-    pub(crate) fn numbered_or_insert_with(&mut self, key: u64, new: impl FnOnce() -> V) -> &mut V {
-        match self.place_of(key) {
-            Some(at) => &mut self.0[at].1,
-            None => self.get_or_insert_with(key, new),
-        }
-    }
-}
-
 impl<K, V> SmallMap<K, V> {
     pub fn iter(&self) -> Iter<'_, K, V> {
         self.0.iter().map(|(key, value)| (key, value))
@@ -225,7 +208,16 @@ impl<K, V> IntoIterator for SmallMap<K, V> {
 
 impl<K: Ord, V> Extend<(K, V)> for SmallMap<K, V> {
     fn extend<T: IntoIterator<Item = (K, V)>>(&mut self, items: T) {
-        items.into_iter().for_each(|(key, value)| _ = self.insert(key, value));
+        self.0.extend(items);
+        self.0.sort_by(|(one, _), (other, _)| one.cmp(other));
+        // as with `insert`, a key keeps its last value
+        self.0.dedup_by(|(key, value), (kept_key, kept_value)| {
+            let is_same = key == kept_key;
+            if is_same {
+                mem::swap(value, kept_value);
+            }
+            is_same
+        });
     }
 }
 
@@ -358,7 +350,9 @@ impl<T> IntoIterator for SmallSet<T> {
 
 impl<T: Ord> Extend<T> for SmallSet<T> {
     fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
-        items.into_iter().for_each(|item| _ = self.insert(item));
+        self.0.extend(items);
+        self.0.sort();
+        self.0.dedup();
     }
 }
 
@@ -403,6 +397,13 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn it_collects_like_the_large_one(items: Vec<(u8, u8)>) {
+            let theirs = BTreeMap::from_iter(items.clone());
+            prop_assert!(SmallSet::from_iter(items.iter().map(|(key, _)| *key)).iter().eq(theirs.keys()));
+            prop_assert!(SmallMap::from_iter(items).iter().eq(&theirs));
+        }
+
         #[test]
         fn it_does_what_the_large_one_does(actions: Vec<(u8, u8, u8)>, from: u8, to: u8) {
             let (mut ours, mut theirs) = (SmallMap::new(), BTreeMap::new());

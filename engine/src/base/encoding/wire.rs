@@ -3,7 +3,6 @@
 use std::fmt;
 
 /// Appends a base-128 varint.
-#[inline(always)]
 pub fn put_varint(out: &mut Vec<u8>, mut n: u64) {
     while n >= 0x80 {
         out.push(n as u8 | 0x80);
@@ -206,7 +205,6 @@ impl<'a> Fields<'a> {
         Ok(bytes.iter().rev().fold(0, |n, byte| n << 8 | u64::from(*byte)))
     }
 
-    #[inline(always)]
     fn field(&mut self) -> Result<(u32, Value<'a>), WireError> {
         let tag = self.varint()?;
         let number =

@@ -3,7 +3,7 @@
 
 use super::{Backend, Bucket};
 use crate::{
-    base::{Bytes, SharedVec, order::sort_by_key},
+    base::{Bytes, SharedVec},
     etcd::bolt::{self, Db, Written},
 };
 use std::{fmt, rc::Rc};
@@ -147,7 +147,7 @@ impl Backend {
     /// those without rows. Also returns the number of fsyncs that this takes.
     pub fn copy_to_new_file(&self) -> (Db, usize) {
         let mut buckets = Bucket::ALL;
-        sort_by_key(&mut buckets, |bucket| bucket.name());
+        buckets.sort_by_key(|bucket| bucket.name());
         let of = |bucket: Bucket| self.rows(bucket).map(move |row| (bucket, Some(row)));
         let steps = buckets
             .into_iter()

@@ -11,7 +11,7 @@ use super::{
     space::Space,
     tree::Tree,
 };
-use crate::base::{Bytes, CowTree, SmallMap, order::gather};
+use crate::base::{Bytes, CowTree, SmallMap};
 use std::{
     collections::BTreeMap,
     hash::{Hash, Hasher},
@@ -155,7 +155,7 @@ impl Db {
         Written {
             txid: meta.txid,
             grow,
-            pages: gather(written.into_iter().map(|(id, bytes)| (id * size, bytes))),
+            pages: written.into_iter().map(|(id, bytes)| (id * size, bytes)).collect(),
             meta: (id * size, Bytes::from(meta.encode(id))),
         }
     }

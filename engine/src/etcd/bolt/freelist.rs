@@ -3,7 +3,6 @@
 //! A page that a transaction has replaced is *pending*. It must not be overwritten while a reader may still look at the tree that
 //! it belongs to. After that the page is free, and the next write can use it.
 
-use crate::base::SmallMap;
 use std::collections::BTreeMap;
 
 /// Free and pending pages.
@@ -12,7 +11,7 @@ pub struct Freelist {
     /// The free pages, ascending.
     free: Vec<u64>,
     /// Pending pages by the transaction that replaced them.
-    pending: SmallMap<u64, Vec<Pending>>,
+    pending: BTreeMap<u64, Vec<Pending>>,
     /// The transaction that wrote each page, for pages that were written since the file was opened.
     written: BTreeMap<u64, u64>,
 }
@@ -46,7 +45,7 @@ impl Freelist {
     pub fn free(&mut self, txid: u64, page: u64, overflow: u64) {
         let written_by = self.written.remove(&page).unwrap_or(0);
         let pages = (page..=page + overflow).map(|page| Pending { page, written_by });
-        self.pending.get_or_default(txid).extend(pages);
+        self.pending.entry(txid).or_default().extend(pages);
     }
 
     /// Frees the pending pages that no reader can see. `readers` are the transactions that readers are looking at, ascending.

@@ -6,7 +6,7 @@ use super::{
     page::{BUCKET, IS_BUCKET, u64_at},
     space::Space,
 };
-use crate::base::{Bytes, order::sort_by_key};
+use crate::base::Bytes;
 use std::collections::BTreeMap;
 
 /// One bucket.
@@ -246,7 +246,7 @@ impl Tree {
             return;
         }
         let mut children = std::mem::take(&mut self.nodes[n].children);
-        sort_by_key(&mut children, |child| self.first_key(*child));
+        children.sort_by_key(|child| self.first_key(*child));
         children.into_iter().for_each(|child| self.spill_node(space, child));
         self.nodes[n].children.clear();
         for part in self.split(space.page_size, n) {

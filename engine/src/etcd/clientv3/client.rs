@@ -31,7 +31,7 @@ pub struct Client {
     /// The last [`OUTCOMES_KEPT`] outcomes.
     outcomes: VecDeque<(RequestId, Outcome)>,
     /// Running etcdctl commands, by the ID of their first request.
-    pub(crate) commands: SmallMap<RequestId, Running>,
+    pub(crate) commands: BTreeMap<RequestId, Running>,
     /// The output of the last [`OUTCOMES_KEPT`] commands.
     pub(crate) printed: VecDeque<(RequestId, Printed)>,
     /// Files that the client's commands wrote, by name.
@@ -210,7 +210,7 @@ impl Client {
             next_request: 1,
             requests: BTreeMap::new(),
             outcomes: VecDeque::new(),
-            commands: SmallMap::new(),
+            commands: BTreeMap::new(),
             printed: VecDeque::new(),
             files: SmallMap::new(),
             last_member: None,

@@ -8,7 +8,7 @@ use super::{
     trace,
 };
 use crate::{
-    base::{MachineId, NOWHERE, RequestId, SmallMap},
+    base::{MachineId, NOWHERE, RequestId},
     etcd::{
         etcdctl::{
             Call, ClientEffect, Printed, Program, ProgramEvent, Via, program::Tag, settings,
@@ -17,6 +17,7 @@ use crate::{
         transport::Body,
     },
 };
+use std::collections::BTreeMap;
 
 /// A running program.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -25,9 +26,9 @@ pub struct Going {
     /// The command that was typed.
     pub call: Call,
     /// The program's requests, by the program's own tags.
-    requests: SmallMap<Tag, RequestId>,
+    requests: BTreeMap<Tag, RequestId>,
     /// When the program will be woken. A new time replaces the one before it with the same tag.
-    pub(super) wakes: SmallMap<Tag, Slot>,
+    pub(super) wakes: BTreeMap<Tag, Slot>,
     endpoints: Vec<MachineId>,
 }
 
@@ -49,7 +50,7 @@ impl Client {
         let task = call.task.as_ref().expect("it is a command that goes on");
         let mut program = Program::new(task, call.show).after(settings::notes_before(call, cx.now));
         let effects = program.start(cx.now);
-        let (requests, wakes) = (SmallMap::new(), SmallMap::new());
+        let (requests, wakes) = (BTreeMap::new(), BTreeMap::new());
         let going =
             Going { program, call: call.clone(), requests, wakes, endpoints: endpoints.to_vec() };
         let command = self.take_number();

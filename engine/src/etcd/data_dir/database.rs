@@ -2,10 +2,7 @@
 
 use crate::{
     base::{
-        Bytes, Index, Json, SmallMap, Term, Text, Time, ToText,
-        encoding::wire::Fields,
-        hash::sum::crc32c,
-        order::{gather, sort_by_key},
+        Bytes, Index, Json, Term, Text, Time, ToText, encoding::wire::Fields, hash::sum::crc32c,
     },
     etcd::{
         backend::{Backend, Bucket, schema, split_sum},
@@ -224,9 +221,9 @@ pub(super) fn prefix_len(key: &[u8]) -> usize {
 
 /// Groups keys by their prefix.
 fn prefixes(keys: &[Key]) -> Vec<Prefix> {
-    let mut found: SmallMap<&[u8], Prefix> = SmallMap::new();
+    let mut found: BTreeMap<&[u8], Prefix> = BTreeMap::new();
     for key in keys {
-        let prefix = found.get_or_default(&key.key[..prefix_len(&key.key)]);
+        let prefix = found.entry(&key.key[..prefix_len(&key.key)]).or_default();
         prefix.keys += u64::from(key.is_there);
         prefix.all.add(key.all);
     }
@@ -242,7 +239,7 @@ fn first(keys: &[Key], by: impl Fn(&Key) -> u64) -> Vec<Key> {
 
 /// Returns the [`LINES_MAX`] lines with the greatest values of `by`, greatest first.
 pub(super) fn greatest<T>(mut lines: Vec<T>, by: impl Fn(&T) -> u64) -> Vec<T> {
-    sort_by_key(&mut lines, |line| std::cmp::Reverse(by(line)));
+    lines.sort_by_key(|line| std::cmp::Reverse(by(line)));
     lines.truncate(LINES_MAX);
     lines
 }
@@ -262,7 +259,7 @@ fn member(row: &[u8]) -> Option<MemberLine> {
 /// Decodes an `etcdserverpb.AlarmMember`.
 fn alarm(row: &[u8]) -> (u64, &'static str) {
     let numbers = Fields::new(row).flatten().map(|(number, value)| (number, value.uint()));
-    let numbers: SmallMap<_, u64> = gather(numbers);
+    let numbers: BTreeMap<_, u64> = numbers.collect();
     let kind = match numbers.get(&2) {
         Some(1) => "NOSPACE",
         Some(2) => "CORRUPT",

@@ -2,12 +2,13 @@
 
 use super::database::{greatest, prefix_len};
 use crate::{
-    base::{Bytes, SmallMap},
+    base::Bytes,
     etcd::{
         raft::message::Entry,
         server::{EntryData, Request, RequestOp},
     },
 };
+use std::collections::BTreeMap;
 
 /// The puts of one user to keys with the same prefix.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -24,7 +25,7 @@ pub struct Writer {
 /// Returns the writers that sent the most bytes, largest first. The log doesn't say how a transaction was decided, so the puts of
 /// its `success` branch count.
 pub(super) fn writers(entries: &[Entry]) -> Vec<Writer> {
-    let mut found: SmallMap<(String, Bytes), Writer> = SmallMap::new();
+    let mut found: BTreeMap<(String, Bytes), Writer> = BTreeMap::new();
     for entry in entries {
         let Ok(EntryData::Request(proposal)) = EntryData::decode(entry) else { continue };
         let request = &proposal.request;
@@ -34,7 +35,7 @@ pub(super) fn writers(entries: &[Entry]) -> Vec<Writer> {
             let end = Some(prefix_len(&put.key)).filter(|end| *end > 0).unwrap_or(put.key.len());
             let group = (proposal.sender.username.to_string(), Bytes::from(&put.key[..end]));
             if found.len() < GROUPS_MAX || found.contains_key(&group) {
-                let writer = found.get_or_default(group);
+                let writer = found.entry(group).or_default();
                 writer.puts += 1;
                 writer.bytes += (put.key.len() + put.value.len()) as u64;
             }

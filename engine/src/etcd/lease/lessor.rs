@@ -6,12 +6,10 @@ use crate::{
     base::{
         Bytes, CowTree, Sink, SmallSet, Time,
         encoding::wire::{Fields, Value, put_uint_nonzero},
-        order::sort_by_key,
     },
     etcd::backend::{Backend, Bucket},
 };
-use std::fmt;
-use std::rc::Rc;
+use std::{fmt, rc::Rc};
 
 /// The ID of a lease. 0 means no lease. A client may choose any other ID, even a negative one.
 pub type LeaseId = i64;
@@ -202,7 +200,7 @@ impl Lessor {
     /// Returns all leases. On the primary, they're ordered by expiry, and on other members by ID.
     pub fn leases(&self) -> Vec<&Lease> {
         let mut all: Vec<&Lease> = self.leases.iter().map(|(_, lease)| &**lease).collect();
-        sort_by_key(&mut all, |lease| (lease.expiry.unwrap_or(Time(u64::MAX)), lease.id));
+        all.sort_by_key(|lease| (lease.expiry.unwrap_or(Time(u64::MAX)), lease.id));
         all
     }
 

@@ -1,9 +1,8 @@
 //! The index of all keys, after `mvcc/index.go`: a B-tree from user keys to their generations.
 
 use super::{KeyIndex, KeyRange, Revision, key_index::KeyVersion};
-use crate::base::{Bytes, CowTree, order::gather};
-use std::collections::BTreeSet;
-use std::rc::Rc;
+use crate::base::{Bytes, CowTree};
+use std::{collections::BTreeSet, rc::Rc};
 
 /// Every key that the store knows. Deleted keys stay until a compaction removes them. In etcd, the index is a `google/btree` of
 /// degree 32 that only exists in memory.
@@ -62,7 +61,7 @@ impl TreeIndex {
 
     /// Returns the revisions that count for the hash of the store at main revision `at` (etcd `treeIndex.Keep`).
     pub(super) fn keep(&self, at: i64) -> BTreeSet<Revision> {
-        gather(self.iter().filter_map(|(_, key_index)| key_index.keep(at)))
+        self.iter().filter_map(|(_, key_index)| key_index.keep(at)).collect()
     }
 
     /// Returns the generations of one key.

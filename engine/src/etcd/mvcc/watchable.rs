@@ -10,8 +10,11 @@ use super::{
     Event, Ids, Store, WatchStream, Watched, Watcher, WatcherGroup, WatcherId, WatcherResponse,
     watcher::{FirstRevision, StreamId, WatchError, WatchStreams},
 };
-use crate::base::{CowTree, Release, SmallMap, SmallSet, order::gather};
-use std::rc::Rc;
+use crate::base::{CowTree, Release, SmallMap};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
 /// All watchers at one member.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
@@ -27,7 +30,7 @@ pub struct Watchable {
     /// True once a watcher's start revision was forgotten, even if that watcher is gone.
     pub has_forgotten_a_start: bool,
     /// The watchers whose start revision was forgotten, so that they may get events from before it.
-    forgotten_starts: SmallSet<WatcherId>,
+    forgotten_starts: BTreeSet<WatcherId>,
 }
 
 /// Events for one watcher (etcd `eventBatch`).
@@ -236,7 +239,7 @@ impl Watchable {
     pub fn sync(&mut self, store: &Store, release: &Release) -> bool {
         let before = self.unsynced.len();
         let (current, compacted) = (store.revision(), store.compact_revision());
-        let mut chosen: SmallSet<WatcherId> = gather(self.unsynced.iter().take(WATCHERS_MAX));
+        let mut chosen: BTreeSet<WatcherId> = self.unsynced.iter().take(WATCHERS_MAX).collect();
         let mut from = i64::MAX;
         for id in chosen.clone() {
             let Some(watcher) = self.watchers.get_mut(&id) else { continue };
@@ -291,10 +294,10 @@ impl Watchable {
     fn batches(
         &self,
         store: &Store,
-        chosen: &SmallSet<WatcherId>,
+        chosen: &BTreeSet<WatcherId>,
         from: i64,
-    ) -> SmallMap<WatcherId, Batch> {
-        let mut batches: SmallMap<WatcherId, Batch> = SmallMap::new();
+    ) -> BTreeMap<WatcherId, Batch> {
+        let mut batches: BTreeMap<WatcherId, Batch> = BTreeMap::new();
         if chosen.is_empty() || from > store.revision() {
             return batches;
         }
@@ -304,7 +307,7 @@ impl Watchable {
                     // The rows are read from the oldest revision that any watcher needs. The others
                     // already have some of them.
                     if chosen.contains(id) && self.wants(*id, &event) {
-                        batches.get_or_default(*id).add(event.clone());
+                        batches.entry(*id).or_default().add(event.clone());
                     }
                 }
             });

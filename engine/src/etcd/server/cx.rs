@@ -42,7 +42,6 @@ impl Counters {
 
 impl Cx<'_> {
     /// Records a trace, if tracing is on.
-    #[inline(always)]
     pub fn trace<T: Into<Trace>>(&mut self, make: impl FnOnce() -> T) {
         self.out.trace(make);
     }

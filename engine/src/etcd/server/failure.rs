@@ -40,7 +40,6 @@ pub(super) fn fault(result: Result<(), RaftError>) -> Result<(), Fatal> {
 }
 
 /// Returns the result for the client, unless the process has to end.
-#[inline(always)]
 pub(super) fn refused<T>(done: Result<T, Failure>) -> Result<Result<T, RpcError>, Fatal> {
     match done {
         Ok(done) => Ok(Ok(done)),

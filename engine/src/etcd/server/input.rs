@@ -144,7 +144,6 @@ impl Output {
     }
 
     /// Records a trace, if tracing is on.
-    #[inline(always)]
     pub(super) fn trace<T: Into<Trace>>(&mut self, make: impl FnOnce() -> T) {
         self.traces.push(make);
     }

@@ -6,9 +6,10 @@
 
 use super::{Applied, Cx, ReplyTo, Response, RpcError, Timer, TimerToken, api::messages::*};
 use crate::{
-    base::{Peer, RequestId, SmallMap, Time},
+    base::{Peer, RequestId, Time},
     etcd::lease::{self, Checkpoint, LeaseId, Lessor, primary::REVOKE_RATE},
 };
+use std::collections::BTreeMap;
 
 /// The state of the lease service and its loop.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
@@ -19,7 +20,7 @@ pub(super) struct Leases {
     /// primary.
     late: Vec<(LeaseId, ReplyTo)>,
     /// Keepalive streams that need a leader.
-    streams: SmallMap<(Peer, RequestId), ReplyTo>,
+    streams: BTreeMap<(Peer, RequestId), ReplyTo>,
 }
 
 impl Leases {
@@ -38,7 +39,7 @@ impl Leases {
     }
 
     /// Removes and returns the streams that need a leader.
-    pub fn take_streams(&mut self) -> SmallMap<(Peer, RequestId), ReplyTo> {
+    pub fn take_streams(&mut self) -> BTreeMap<(Peer, RequestId), ReplyTo> {
         std::mem::take(&mut self.streams)
     }
 

@@ -10,23 +10,25 @@ use super::{
     WatchCreateRequest, WatchRequest, WatchResponse, WatchSay, trace,
 };
 use crate::{
-    base::{Peer, RequestId, Sink, SmallMap, SmallSet, Time},
+    base::{Peer, RequestId, Sink, Time},
     etcd::mvcc::{
         Event, KeyRange, KeyValue, RangeOptions, Store, Watchable, Watched, Wish,
         watchable::ALL,
         watcher::{StreamId, WatchError, Watcher, WatcherId, WatcherResponse},
     },
 };
-use std::collections::VecDeque;
-use std::rc::Rc;
+use std::{
+    collections::{BTreeMap, BTreeSet, VecDeque},
+    rc::Rc,
+};
 
 /// All watch streams of a process.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
 pub struct Watches {
     watchable: Watchable,
-    streams: SmallMap<StreamId, ServerStream>,
+    streams: BTreeMap<StreamId, ServerStream>,
     /// The stream that belongs to each request.
-    by_request: SmallMap<(Peer, RequestId), StreamId>,
+    by_request: BTreeMap<(Peer, RequestId), StreamId>,
     /// Timer for the next catch-up of watchers that started in the past.
     sync: Option<TimerToken>,
     /// Timer for the next attempt to serve watchers whose client was too slow.
@@ -41,10 +43,10 @@ pub struct ServerStream {
     require_leader: bool,
     /// The watchers that asked for progress notifications. The value is true if the next notification is due, because no events
     /// were sent since the last one.
-    progress: SmallMap<i64, bool>,
+    progress: BTreeMap<i64, bool>,
     progress_timer: Option<TimerToken>,
-    prev_kv: SmallSet<i64>,
-    fragment: SmallSet<i64>,
+    prev_kv: BTreeSet<i64>,
+    fragment: BTreeSet<i64>,
     /// Queued responses about created and cancelled watchers.
     control: VecDeque<WatchResponse>,
     /// How many more bytes the client can take.
@@ -97,10 +99,10 @@ impl Watches {
         let stream = ServerStream {
             to,
             require_leader,
-            progress: SmallMap::new(),
+            progress: BTreeMap::new(),
             progress_timer: None,
-            prev_kv: SmallSet::new(),
-            fragment: SmallSet::new(),
+            prev_kv: BTreeSet::new(),
+            fragment: BTreeSet::new(),
             control: VecDeque::new(),
             window: WINDOW,
         };

@@ -1,7 +1,7 @@
 //! Finds each time that the cluster lost its leader, and looks for the cause in the lines around it.
 
 use super::{Cause, Finding, Incident, Kind, Line, shifted};
-use crate::base::{SmallSet, Term, Time, order::sort};
+use crate::base::{SmallSet, Term, Time};
 use std::ops::Range;
 
 /// The end of one leadership. Lines are given by their indexes.
@@ -86,7 +86,7 @@ fn explain(incident: &Incident, loss: &Loss<'_>) -> Option<Finding> {
     let at = best.at.min(lines[noticed].at);
     let mut evidence: Vec<usize> =
         signs.into_iter().chain(loss.missed).chain(loss.elected).collect();
-    sort(&mut evidence);
+    evidence.sort();
     evidence.dedup();
     Some(Finding { cause, member, is_leader_lost: true, at, sentence, evidence })
 }

@@ -7,7 +7,8 @@ use super::{
     known::Known,
     mend,
 };
-use crate::base::{SmallMap, Time, order::sort_by_key};
+use crate::base::Time;
+use std::collections::BTreeMap;
 
 /// The lines of a file that have the same machine or container in their prefix.
 #[derive(Default)]
@@ -41,7 +42,7 @@ struct Candidate {
 
 impl Incident {
     pub(super) fn read_file(&mut self, file: &str, text: &str, known: &Known<'static>) {
-        let mut sources: SmallMap<String, Source> = SmallMap::new();
+        let mut sources: BTreeMap<String, Source> = BTreeMap::new();
         let candidates = self.candidates(text, known);
         for (name, line) in self.of_etcd(candidates) {
             if sources.len() == MEMBERS_MAX && !sources.contains_key(&name) {
@@ -51,7 +52,7 @@ impl Incident {
             let file = file.strip_suffix(".log").unwrap_or(file);
             let fallback = brief(if name.is_empty() { file } else { &name });
             let source =
-                sources.get_or_insert_with(name, || Source { fallback, ..Source::default() });
+                sources.entry(name).or_insert_with(|| Source { fallback, ..Source::default() });
             // files may have been joined, so a new process may be another member
             source.is_known &= line.kind != Kind::Started;
             if let Some(id) = line.own_id() {
@@ -146,7 +147,7 @@ impl Incident {
     /// Sorts the members by name. Members with the same name get their IDs added.
     pub(super) fn sort_members(&mut self) {
         let mut order: Vec<usize> = (0..self.members.len()).collect();
-        sort_by_key(&mut order, |at| &self.members[*at].name);
+        order.sort_by_key(|at| &self.members[*at].name);
         for line in &mut self.lines {
             line.member = order.iter().position(|at| *at == line.member).unwrap_or(0);
         }

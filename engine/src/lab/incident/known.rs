@@ -13,7 +13,6 @@ use super::{
     kind::{Kind, Weight},
     line::error_fields,
 };
-use crate::base::order::sort_by_key;
 use std::cmp::Reverse;
 
 /// The table in English. The page doesn't use this constant, so that the table isn't part of its first download.
@@ -60,7 +59,7 @@ impl<'a> Known<'a> {
                 all.push(Wording { entry, kind, rule, weight, parts, key });
             }
         }
-        sort_by_key(&mut all, |it| it.key.clone());
+        all.sort_by_key(|it| it.key.clone());
         Known(all)
     }
 
@@ -96,7 +95,7 @@ impl<'a> Known<'a> {
             found.extend(keyed.filter(|it| it.parts.iter().all(|part| text.contains(part))));
         }
         let length = |it: &Wording<'_>| it.parts.iter().map(String::len).sum::<usize>();
-        sort_by_key(&mut found, |it| Reverse((it.weight, length(it))));
+        found.sort_by_key(|it| Reverse((it.weight, length(it))));
         found
     }
 }

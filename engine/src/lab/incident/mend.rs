@@ -1,7 +1,7 @@
 //! Undoes what terminals, pagers and syslog do to a log: colours, escaped tabs, other line ends, and lines that are broken in two.
 
 use super::{form, object::Open, time::leading};
-use crate::base::SmallMap;
+use std::collections::BTreeMap;
 
 /// Returns the lines of a text. Lines that were wrapped, and JSON that's indented, are joined.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = String> {
@@ -52,9 +52,9 @@ fn begins(piece: &str, line: &str, is_json: bool) -> bool {
 
 /// Returns the width of the terminal if it seems to have wrapped these lines, so that many of them have the same length.
 fn width(pieces: impl Iterator<Item = String>) -> Option<usize> {
-    let (mut counts, mut all) = (SmallMap::<usize, usize>::new(), 0);
+    let (mut counts, mut all) = (BTreeMap::<usize, usize>::new(), 0);
     for piece in pieces {
-        *counts.get_or_default(piece.chars().count()) += 1;
+        *counts.entry(piece.chars().count()).or_default() += 1;
         all += 1;
     }
     let (length, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;

@@ -26,7 +26,7 @@ pub use known::Known;
 pub use line::Line;
 
 use crate::{
-    base::{Term, Text, Time, order::sort_by_key, pasted::decode},
+    base::{Term, Text, Time, pasted::decode},
     lab::insight::spans::MemberState,
 };
 use form::Record;
@@ -117,15 +117,15 @@ impl Incident {
         if incident.lines.is_empty() {
             return Err(text!("line 1 and all lines after it lack etcd's time, level or message"));
         }
-        sort_by_key(&mut incident.lines, |line| line.at);
+        incident.lines.sort_by_key(|line| line.at);
         // files may overlap
         incident.lines.dedup();
         incident.sort_members();
         incident.findings = election::findings(&incident);
         incident.findings.extend(trouble::findings(&incident));
-        sort_by_key(&mut incident.findings, |it| Reverse(it.at));
+        incident.findings.sort_by_key(|it| Reverse(it.at));
         incident.findings.extend(ongoing::findings(&incident));
-        sort_by_key(&mut incident.findings, Finding::rank);
+        incident.findings.sort_by_key(Finding::rank);
         incident.find_roles();
         Ok(incident)
     }
@@ -180,7 +180,7 @@ impl Incident {
                 self.members[member].roles.push(Role { from: finding.at, state, term: 0 });
             }
         }
-        self.members.iter_mut().for_each(|it| sort_by_key(&mut it.roles, |role| role.from));
+        self.members.iter_mut().for_each(|it| it.roles.sort_by_key(|role| role.from));
     }
 }
 

@@ -2,15 +2,12 @@
 //! something happened. People often copy a log long after the fault began.
 
 use super::{Cause, Finding, Incident, Kind, Line};
-use crate::{
-    base::{SmallMap, order::sort_by_key},
-    lab::insight::journal::Level,
-};
-use std::cmp::Reverse;
+use crate::lab::insight::journal::Level;
+use std::{cmp::Reverse, collections::BTreeMap};
 
 /// Returns the findings that the others leave out, the most frequent ones first.
 pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
-    let mut groups: SmallMap<(usize, Option<usize>, &str), Vec<usize>> = SmallMap::new();
+    let mut groups: BTreeMap<(usize, Option<usize>, &str), Vec<usize>> = BTreeMap::new();
     for at in worrying(incident) {
         let line = &incident.lines[at];
         let subject = if matches!(line.kind, Kind::PeerDown | Kind::PeerClosed | Kind::PeerSilent) {
@@ -21,11 +18,11 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
             continue;
         };
         if groups.len() < GROUPS_MAX || groups.contains_key(&subject) {
-            groups.get_or_default(subject).push(at);
+            groups.entry(subject).or_default().push(at);
         }
     }
     let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
-    sort_by_key(&mut groups, |lines| Reverse(lines.len()));
+    groups.sort_by_key(|lines| Reverse(lines.len()));
     let found = groups.iter().filter_map(|lines| finding(incident, lines)).take(FINDINGS_MAX);
     let has_no_cause = incident.findings.iter().all(|it| it.cause == Cause::Stopped);
     found.chain(unexplained(incident).filter(|_| has_no_cause)).collect()
@@ -43,13 +40,13 @@ pub(super) fn worrying(incident: &Incident) -> Vec<usize> {
         let is_about_itself = matches!(line.kind, Kind::Published | Kind::Unpublished);
         let subject = if is_about_itself { "self" } else { line.peer() };
         if line.kind == Kind::Started {
-            (*start, is_stopping[line.member]) = (Some(SmallMap::new()), false);
+            (*start, is_stopping[line.member]) = (Some(BTreeMap::new()), false);
         } else if let Some(start) = start.as_mut().filter(|it| it.len() < GROUPS_MAX) {
             if matches!(line.kind, Kind::PeerActive | Kind::Published) {
                 let before = start.insert(subject, None).flatten().unwrap_or_default();
                 before.into_iter().for_each(|at| is_over[at] = true);
             } else if matches!(line.kind, Kind::PeerDown | Kind::Unpublished)
-                && let Some(lines) = start.get_or_insert_with(subject, || Some(Vec::new()))
+                && let Some(lines) = start.entry(subject).or_insert_with(|| Some(Vec::new()))
             {
                 lines.push(at);
             }
@@ -64,7 +61,7 @@ pub(super) fn worrying(incident: &Incident) -> Vec<usize> {
 }
 
 /// The lines that wait for each peer. `None` once it has answered.
-type Start<'a> = SmallMap<&'a str, Option<Vec<usize>>>;
+type Start<'a> = BTreeMap<&'a str, Option<Vec<usize>>>;
 
 /// Returns the finding for one member's lines about the same thing.
 fn finding(incident: &Incident, group: &[usize]) -> Option<Finding> {

@@ -2,9 +2,10 @@
 
 use super::{Finding, Incident, Kind, ongoing::worrying};
 use crate::{
-    base::{Outcome, SmallMap, Text, Verdict},
+    base::{Outcome, Text, Verdict},
     lab::insight::journal::Level,
 };
+use std::collections::BTreeMap;
 
 impl Incident {
     /// Says what happened, and what that rests on.
@@ -61,11 +62,11 @@ impl Incident {
     }
 
     /// Counts the warnings and errors that aren't in the table, by their text.
-    fn unknown(&self) -> SmallMap<String, u64> {
-        let mut counts = SmallMap::new();
+    fn unknown(&self) -> BTreeMap<String, u64> {
+        let mut counts = BTreeMap::new();
         for line in worrying(self).into_iter().map(|at| &self.lines[at]) {
             if line.entry.is_none() && counts.len() < UNKNOWN_MAX {
-                *counts.get_or_default(line.quoted()) += 1;
+                *counts.entry(line.quoted()).or_default() += 1;
             }
         }
         counts

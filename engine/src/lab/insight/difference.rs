@@ -4,7 +4,7 @@
 //! leader or a changed key, and they count as the same if they're at most [`SLACK`] apart.
 
 use crate::{
-    base::{Index, Time, order::gather},
+    base::{Index, Time},
     etcd::raft::{self, trace::Append},
     sim::{MomentId, Trace, timeline::Timeline},
 };
@@ -69,7 +69,7 @@ fn milestones<'a>(run: &'a Timeline, within: &RangeInclusive<Time>) -> Vec<Miles
     let traces = moments.zip(first as MomentId..).flat_map(|(moment, id)| {
         moment.traces.iter().map(move |trace| Milestone { moment: id, at: moment.at, trace })
     });
-    gather(traces.filter(|it| is_milestone(it.trace)))
+    traces.filter(|it| is_milestone(it.trace)).collect()
 }
 
 /// Returns true if a decision is a milestone.

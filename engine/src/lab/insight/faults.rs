@@ -6,7 +6,7 @@
 
 pub use crate::sim::Reach;
 use crate::{
-    base::{MachineId, SmallMap, SmallSet, Time, order::gather},
+    base::{MachineId, SmallMap, SmallSet, Time},
     sim::{Action, MomentId, Network, Peer, RIGHT_CLOCK, Scenario, clock_after, timeline::Act},
 };
 
@@ -147,7 +147,7 @@ fn broken(network: &Network, clocks: impl Iterator<Item = (MachineId, u32)>) -> 
     let shares = shares.into_iter().filter(|(share, _)| *share > 0).map(|(_, what)| what);
     let clocks = clocks.filter(|(_, rate)| *rate != RIGHT_CLOCK).map(|(id, _)| Broken::Clock(id));
     let paused = network.paused().map(Broken::Paused);
-    gather(cuts.chain(holds).chain(shares).chain(clocks).chain(paused))
+    cuts.chain(holds).chain(shares).chain(clocks).chain(paused).collect()
 }
 
 /// Returns true if the action takes over a part that an earlier action broke. A partition sets all links between members again,

@@ -5,7 +5,7 @@
 
 use super::faults::Faults;
 use crate::{
-    base::{MachineId, SmallMap, SmallSet, Term, Time, order::gather},
+    base::{MachineId, SmallMap, SmallSet, Term, Time},
     etcd::{
         raft::{
             self,
@@ -19,6 +19,7 @@ use crate::{
         trace::{Client, Machine, Network},
     },
 };
+use std::collections::BTreeMap;
 
 /// The past, reduced to what rarely changes.
 #[derive(Clone, Debug)]
@@ -30,9 +31,9 @@ pub struct Spans {
     learners: SmallSet<MachineId>,
     requests: Vec<SentRequest>,
     /// Requests without an answer, as indexes into `requests`.
-    open: SmallMap<(ClientId, RequestId), usize>,
+    open: BTreeMap<(ClientId, RequestId), usize>,
     /// The last request of each client that has sent any.
-    last_requests: SmallMap<ClientId, RequestId>,
+    last_requests: BTreeMap<ClientId, RequestId>,
     slow: Vec<Slow>,
     faults: Faults,
 }
@@ -98,8 +99,8 @@ impl Spans {
             members: SmallMap::new(),
             learners: SmallSet::new(),
             requests: Vec::new(),
-            open: SmallMap::new(),
-            last_requests: SmallMap::new(),
+            open: BTreeMap::new(),
+            last_requests: BTreeMap::new(),
             slow: Vec::new(),
             faults: Faults::new(timeline.scenario()),
         };
@@ -131,7 +132,7 @@ impl Spans {
         }
         self.members.retain(|_, changes| !changes.is_empty());
         let learners = self.members.iter().filter(|(_, c)| c.last().is_some_and(|c| c.learner));
-        self.learners = gather(learners.map(|(id, _)| *id));
+        self.learners = learners.map(|(id, _)| *id).collect();
         self.slow.truncate(self.slow.partition_point(|slow| slow.moment < id));
         self.requests.truncate(self.requests.partition_point(|sent| sent.moment < id));
         self.open.clear();

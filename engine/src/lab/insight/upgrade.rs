@@ -81,7 +81,7 @@ impl MemberRelease {
             |id: &u64| world.configuration().is_some_and(|config| config.voters.contains(*id));
         let mut wrong_rows: Vec<MachineId> =
             learners.into_iter().filter(votes).filter_map(|id| world.machine_of(id)).collect();
-        crate::base::order::sort(&mut wrong_rows);
+        wrong_rows.sort();
         MemberRelease {
             id: machine.id,
             release,

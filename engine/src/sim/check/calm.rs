@@ -36,6 +36,7 @@ use crate::{
     },
     sim::{Event, Machine, Moment, PacketKind, Peer, World},
 };
+use std::collections::BTreeMap;
 
 /// What was seen of leaders and their followers.
 #[derive(Clone, Debug, Default)]
@@ -45,9 +46,9 @@ pub struct Calm {
     leads: SmallMap<MachineId, Lead>,
     follows: SmallMap<MachineId, Follows>,
     /// When a member first asked for votes for a term; `None` if it was told to.
-    asked: SmallMap<(Term, NodeId), Option<Time>>,
+    asked: BTreeMap<(Term, NodeId), Option<Time>>,
     /// The terms that were uncalled for.
-    uncalled: SmallMap<Term, Uncalled>,
+    uncalled: BTreeMap<Term, Uncalled>,
 }
 
 /// A member that leads a term.
@@ -101,7 +102,6 @@ pub struct MemberView<'a> {
 
 impl Calm {
     /// Looks at one member.
-    #[inline(never)]
     pub fn observe(&mut self, at: &MemberView, found: &mut Found) {
         let (machine, id) = (at.machine, at.machine.id);
         if !machine.keeps_time() {
@@ -132,7 +132,6 @@ impl Calm {
     }
 
     /// Looks at all leaders again after time has passed. No member has changed.
-    #[inline(never)]
     pub fn time_passes(
         &mut self,
         world: &World,
@@ -183,7 +182,7 @@ impl Calm {
             Event::Act { .. }
                 | Event::Deliver { kind: PacketKind::Raft(MessageType::TimeoutNow), .. }
         );
-        let first = self.asked.get_or_insert_with((term, id), || Some(moment.at));
+        let first = self.asked.entry((term, id)).or_insert_with(|| Some(moment.at));
         if told {
             *first = None;
             // While it campaigns, it knows no leader and has no lease either.
@@ -213,7 +212,7 @@ impl Calm {
             healthy.then_some(Uncalled { by, asked, leader, led: lead.term, quorum })
         });
         if let Some(uncalled) = disturbed {
-            self.uncalled.get_or_insert_with(term, || uncalled);
+            self.uncalled.entry(term).or_insert_with(|| uncalled);
         }
         while self.uncalled.len() > UNCALLED_KEPT {
             self.uncalled.pop_first();
@@ -277,7 +276,7 @@ impl Calm {
             let since = |last: &Time| lead.clock(now).since(*last);
             *other == id || lead.heard.get(other).is_some_and(|last| since(last) <= timeout)
         };
-        let terms = self.uncalled.range(lead.term + 1..=term);
+        let terms = self.uncalled.range(lead.term + 1..).filter(|(later, _)| **later <= term);
         let mut by_this = terms
             .filter(|(_, u)| (u.leader, u.led) == (id, lead.term) && u.quorum.iter().all(heard));
         if let Some((uncalled, u)) = by_this.next_back() {

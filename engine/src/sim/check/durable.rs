@@ -17,13 +17,14 @@ use crate::{
     base::{Index, MachineId, NodeId, SmallMap},
     sim::{ClientId, Event, Moment, PacketKind, Peer, RequestId, World},
 };
+use std::collections::BTreeMap;
 
 /// What disks keep and what clients were told.
 #[derive(Clone, Debug, Default)]
 pub struct Durable {
     disks: SmallMap<MachineId, Kept>,
     /// The last outcome of each client that was looked at.
-    last_outcomes: SmallMap<ClientId, RequestId>,
+    last_outcomes: BTreeMap<ClientId, RequestId>,
     /// The highest revision that clients were told.
     promised_revision: i64,
     /// The entry that made this revision.
@@ -37,7 +38,6 @@ pub struct Durable {
 
 impl Durable {
     /// Reads what's new on one disk.
-    #[inline(never)]
     pub fn observe_disk(&mut self, world: &World, id: MachineId, forgotten: &mut Forgotten) {
         let Some(machine) = world.machine(id) else { return };
         let kept = self.disks.get_or_default(id);
@@ -48,7 +48,6 @@ impl Durable {
     }
 
     /// Looks at what clients were told, and checks whether the disks still keep it.
-    #[inline(never)]
     pub fn observe(
         &mut self,
         world: &World,

@@ -53,7 +53,6 @@ impl Forgotten {
     }
 
     /// Looks at one member.
-    #[inline(never)]
     pub fn observe(&mut self, world: &World, server: &EtcdServer, moment: MomentId) {
         let raft = &server.raft().raft;
         let now = Actions { term: raft.term, vote: raft.vote, lead: raft.lead };

@@ -36,7 +36,6 @@ struct Leader {
 
 impl Leases {
     /// Looks at one member.
-    #[inline(never)]
     pub fn observe(
         &mut self,
         world: &World,

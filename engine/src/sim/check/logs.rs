@@ -6,12 +6,13 @@ use crate::{
     etcd::server::EtcdServer,
     sim::Machine,
 };
+use std::collections::BTreeMap;
 
 /// What was seen of all logs so far.
 #[derive(Clone, Debug, Default)]
 pub struct Logs {
     /// The leader of each term.
-    leaders: SmallMap<Term, (NodeId, MachineId)>,
+    leaders: BTreeMap<Term, (NodeId, MachineId)>,
     /// Members that led a term that already had a leader.
     rivals: Vec<(Term, NodeId)>,
     /// Each member's log when it was last looked at.
@@ -51,7 +52,6 @@ struct MemberHistory {
 
 impl Logs {
     /// Looks at one member.
-    #[inline(never)]
     pub fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
         let id = machine.id;
         if self.members.is_empty() && self.history.is_empty() {
@@ -154,7 +154,7 @@ impl Logs {
         found: &mut Found,
     ) {
         let (id, term) = (machine.id, server.term());
-        let (first, at) = *self.leaders.get_or_insert_with(term, || (server.id(), id));
+        let (first, at) = *self.leaders.entry(term).or_insert_with(|| (server.id(), id));
         if first != server.id() {
             self.rivals.push((term, server.id()));
             broken(found, Property::ElectionSafety, || {

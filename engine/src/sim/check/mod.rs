@@ -276,7 +276,6 @@ type Found = Vec<(Property, Text)>;
 
 /// Records a broken promise. The proof is only written when there is one.
 #[cold]
-#[inline(never)]
 fn broken(found: &mut Found, property: Property, proof: impl FnOnce() -> Text) {
     found.push((property, proof()));
 }

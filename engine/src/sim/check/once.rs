@@ -50,7 +50,6 @@ impl Once {
     }
 
     /// Looks at one member.
-    #[inline(never)]
     pub fn observe(
         &mut self,
         world: &World,

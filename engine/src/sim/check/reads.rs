@@ -7,7 +7,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{Bytes, CowTree, Name, Text, Time, order::gather},
+    base::{Bytes, CowTree, Name, Text, Time},
     etcd::{
         mvcc::KeyValue,
         server::{RangeRequest, Request, Response},
@@ -66,7 +66,6 @@ struct ReadAnswer {
 
 impl Reads {
     /// Looks at what clients send and receive.
-    #[inline(never)]
     pub fn observe(&mut self, world: &World, moment: &Moment, found: &mut Found) {
         if let Event::Deliver { to: Peer::Client(client), .. } = moment.event {
             self.end(world, client, moment.at, found);
@@ -105,7 +104,7 @@ impl Reads {
             && !read.serializable
         {
             let known = covered(&self.floor, &read.key, &read.range_end);
-            floor = gather(known.map(|(key, floor)| (key.clone(), floor.clone())));
+            floor = known.map(|(key, floor)| (key.clone(), floor.clone())).collect();
             revision = self.revision.clone();
         }
         let (request, since) = (waiting.request.clone(), waiting.since);

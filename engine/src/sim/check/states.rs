@@ -6,7 +6,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{Digest, Index, MachineId, SmallMap, order},
+    base::{Digest, Index, MachineId, SmallMap},
     etcd::server::EtcdServer,
     sim::Machine,
 };
@@ -18,11 +18,11 @@ pub struct States {
     /// By index: the fingerprint, and the machine that had it first.
     seen: BTreeMap<Index, (u64, MachineId)>,
     /// The hash after each compaction, and the machine that had it first, by the span of revisions.
-    compactions: SmallMap<(i64, i64), (u32, MachineId)>,
+    compactions: BTreeMap<(i64, i64), (u32, MachineId)>,
     /// For each machine: its incarnation, and the last index at which its state was looked at.
     looked: SmallMap<MachineId, (u32, Index)>,
     /// The revision after each of the newest entries, and the machine that had it first.
-    revisions: SmallMap<Index, (i64, MachineId)>,
+    revisions: BTreeMap<Index, (i64, MachineId)>,
     /// For each machine: its incarnation, and the last index at which its revision was looked at.
     counted: SmallMap<MachineId, (u32, Index)>,
 }
@@ -65,7 +65,7 @@ impl States {
     /// Checks that members that have applied the same entries have the same revision.
     fn observe_revision(&mut self, id: MachineId, server: &EtcdServer, found: &mut Found) {
         let (index, revision) = (server.applied(), server.store().revision());
-        let (had, first) = *self.revisions.get_or_insert_with(index, || (revision, id));
+        let (had, first) = *self.revisions.entry(index).or_insert_with(|| (revision, id));
         if had != revision {
             broken(found, Property::StateMachineSafety, || {
                 text!(
@@ -88,7 +88,7 @@ impl States {
     fn observe_compactions(&mut self, id: MachineId, server: &EtcdServer, found: &mut Found) {
         let Some(last) = server.store().compaction_hashes().last() else { return };
         let span = (last.compact_revision, last.revision);
-        let (had, first) = *self.compactions.get_or_insert_with(span, || (last.hash, id));
+        let (had, first) = *self.compactions.entry(span).or_insert_with(|| (last.hash, id));
         if had != last.hash {
             broken(found, Property::StateMachineSafety, || {
                 text!(
@@ -111,7 +111,7 @@ pub fn fingerprint(server: &EtcdServer) -> u64 {
     let store = server.store();
     let leases = server.lessor().leases().into_iter();
     let mut leases: Vec<_> = leases.map(|lease| (lease.id, lease.ttl, &lease.keys)).collect();
-    order::sort(&mut leases);
+    leases.sort();
     let rows = store.hash_of_rows(store.revision()).hash;
     Digest::fingerprint(&(store.revision(), store.compact_revision(), rows, leases))
 }

@@ -9,7 +9,7 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::{Bytes, CowTree, SmallMap, Text},
+    base::{Bytes, CowTree, Text},
     etcd::{
         etcdctl::watching,
         mvcc::{Event, EventKind, watchable::ALL},
@@ -17,7 +17,7 @@ use crate::{
     },
     sim::{ClientId, Outstanding, Peer, RequestId, World},
 };
-use std::ops::Bound;
+use std::{collections::BTreeMap, ops::Bound};
 
 /// All changes, and how far each watch has come.
 #[derive(Clone, Debug, Default)]
@@ -26,12 +26,12 @@ pub struct Watches {
     changes: Changes,
     /// The last revision that was read from the stores.
     read: i64,
-    streams: SmallMap<(ClientId, RequestId), Stream>,
+    streams: BTreeMap<(ClientId, RequestId), Stream>,
     /// The last request of each client that was looked at.
-    seen: SmallMap<ClientId, RequestId>,
+    seen: BTreeMap<ClientId, RequestId>,
     /// The start revisions that members have forgotten, by the stream on the network and the watch ID. They're kept here because
     /// an event may arrive after its member has died.
-    forgotten_starts: SmallMap<(Peer, RequestId, i64), i64>,
+    forgotten_starts: BTreeMap<(Peer, RequestId, i64), i64>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -73,9 +73,9 @@ impl Watches {
         // only the newest revisions of a store with a past are kept
         let from = (self.read + 1).max(store.revision() - REVISIONS_MAX as i64);
         let compacted = store.compact_revision();
-        let mut changes: SmallMap<i64, Vec<(Bytes, EventKind)>> = SmallMap::new();
+        let mut changes: BTreeMap<i64, Vec<(Bytes, EventKind)>> = BTreeMap::new();
         store.changes(from.max(compacted + 1), store.revision() + 1, |event| {
-            changes.get_or_default(event.kv.mod_revision).push((event.kv.key, event.kind));
+            changes.entry(event.kv.mod_revision).or_default().push((event.kv.key, event.kind));
         });
         self.read = store.revision();
         for (revision, keys) in changes {
@@ -88,7 +88,6 @@ impl Watches {
     }
 
     /// Looks at what a client watches and has received. Events from before a forgotten start go to `known`.
-    #[inline(never)]
     pub fn observe(
         &mut self,
         world: &World,
@@ -97,7 +96,7 @@ impl Watches {
         known: &mut Found,
     ) {
         let Some(state) = world.client(client) else { return };
-        let seen = self.seen.get_or_default(client);
+        let seen = self.seen.entry(client).or_default();
         let new = state.requests.range(*seen + 1..);
         for (id, waiting) in new {
             *seen = *id;

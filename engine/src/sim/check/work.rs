@@ -3,25 +3,24 @@
 
 use super::{Found, Property, broken};
 use crate::{
-    base::SmallMap,
     etcd::etcdctl::{Program, Written},
     sim::{ClientId, World},
 };
+use std::collections::BTreeMap;
 
 /// What was written under each lock, by revision.
 #[derive(Clone, Debug, Default)]
 pub struct Work {
-    written: SmallMap<String, SmallMap<i64, (ClientId, Written)>>,
+    written: BTreeMap<String, BTreeMap<i64, (ClientId, Written)>>,
 }
 
 impl Work {
     /// Looks at what a client has written.
-    #[inline(never)]
     pub fn observe(&mut self, world: &World, client: ClientId, found: &mut Found) {
         let Some(state) = world.client(client) else { return };
         let programs = state.commands().filter_map(|(_, running)| running.program());
         for new in programs.filter_map(Program::written) {
-            let all = self.written.get_or_default(new.lock.clone());
+            let all = self.written.entry(new.lock.clone()).or_default();
             if all.contains_key(&new.revision) {
                 continue;
             }
@@ -29,7 +28,8 @@ impl Work {
             // an answer may come late, so the next write may be the one that has overwritten something
             let later = all.range(new.revision + 1..).next().map(|(_, (by, later))| (*by, later));
             for (by, written) in [Some((client, new)), later].into_iter().flatten() {
-                let unread = all.range(written.read + 1..written.revision).next_back();
+                let unread =
+                    all.range(..written.revision).next_back().filter(|(at, _)| **at > written.read);
                 if let Some((revision, (other, lost))) = unread {
                     broken(found, Property::LockedWork, || {
                         text!(

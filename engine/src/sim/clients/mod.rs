@@ -30,7 +30,7 @@ impl World {
     }
 
     pub(super) fn client_or_new(&mut self, client: ClientId) -> &mut Client {
-        Rc::make_mut(self.clients.numbered_or_insert_with(client, || Rc::new(Client::new(client))))
+        Rc::make_mut(self.clients.entry(client).or_insert_with(|| Rc::new(Client::new(client))))
     }
 
     /// Lets a client take a step, and carries out its effects.
@@ -40,7 +40,7 @@ impl World {
         step: impl FnOnce(&mut Client, &mut Cx<'_>) -> T,
     ) -> T {
         let client =
-            Rc::make_mut(self.clients.numbered_or_insert_with(id, || Rc::new(Client::new(id))));
+            Rc::make_mut(self.clients.entry(id).or_insert_with(|| Rc::new(Client::new(id))));
         let mut cx = Cx {
             now: self.now,
             seed: self.scenario.seed,

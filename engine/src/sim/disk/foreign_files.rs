@@ -6,7 +6,7 @@
 //! with them has no share text.
 
 use crate::{
-    base::{Bytes, DiskOp, MachineId, order::gather},
+    base::{Bytes, DiskOp, MachineId},
     etcd::{
         etcdctl::{Printed, RestoreTask},
         wal,
@@ -53,7 +53,7 @@ pub(crate) fn directory(world: &World, dir: &str) -> Vec<(String, Bytes)> {
     let files = files.filter_map(|(path, bytes)| {
         Some((path.strip_prefix(&inside)?.trim_start_matches('/').to_string(), bytes.clone()))
     });
-    gather(files.filter(|(path, _)| path.starts_with("member/")))
+    files.filter(|(path, _)| path.starts_with("member/")).collect()
 }
 
 /// Starts a process from a restored directory, as after a change of `--data-dir` in its manifest.

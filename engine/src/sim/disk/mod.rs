@@ -13,7 +13,7 @@ pub(crate) mod foreign_files;
 pub mod storage;
 
 use crate::{
-    base::{Bytes, DiskOp, Rng, SmallMap, order},
+    base::{Bytes, DiskOp, Rng, SmallMap},
     etcd::snap,
 };
 pub use content::CHUNK;
@@ -275,7 +275,7 @@ impl Disk {
 
     /// Reads all files whose path begins with `prefix`, as a starting process does.
     pub fn read_all(&self, prefix: &str) -> BTreeMap<String, Vec<u8>> {
-        order::gather(self.paths(prefix).map(|path| (path.to_string(), self.read(path))))
+        self.paths(prefix).map(|path| (path.to_string(), self.read(path))).collect()
     }
 
     /// How many sectors were changed and not synced. [`Torn`] can't keep more than that.
@@ -317,7 +317,7 @@ impl Disk {
         let waiting = self.journal.iter().filter_map(|change| change.link.as_ref());
         let named = self.names.values().chain(self.durable_names.values());
         let mut kept: Vec<u64> = named.copied().chain(waiting.map(|(_, id)| *id)).collect();
-        order::sort(&mut kept);
+        kept.sort();
         self.files.retain(|id, _| kept.binary_search(id).is_ok());
     }
 }

@@ -1,7 +1,7 @@
 //! What processes write, and what happens to it: syncs take time, disks are full or fail, power fails, and bits rot.
 
 use crate::{
-    base::{Bytes, DiskOp, MachineId, encoding::message, order::gather},
+    base::{Bytes, DiskOp, MachineId, encoding::message},
     etcd::{
         backend::{Backend, Bucket},
         mvcc::KeyValue,
@@ -51,7 +51,7 @@ impl Machine {
             false => u64::MAX,
         };
         let read = |path: &str| (path.to_string(), disk.read_range(path, 0, end(path)));
-        gather(disk.paths("member/").map(read))
+        disk.paths("member/").map(read).collect()
     }
 
     /// Returns the position in the database file of the last byte of the newest value, in every page that has a copy of it.

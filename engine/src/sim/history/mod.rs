@@ -8,11 +8,7 @@ mod order;
 pub mod read;
 mod smallest;
 
-use crate::base::{
-    Bytes, Text, ToText,
-    order::{gather, sort, sort_by_key},
-    quote,
-};
+use crate::base::{Bytes, Text, ToText, quote};
 
 /// A key's value, or `None` if the key doesn't exist.
 pub type Value = Option<Bytes>;
@@ -70,15 +66,15 @@ pub fn judge(operations: &[Operation], steps: u64) -> Verdict {
 /// Splits a history by key. Each key's operations are in the order of their calls.
 pub fn by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
     let mut all = operations.to_vec();
-    sort_by_key(&mut all, |operation| (operation.key.clone(), operation.begin));
-    gather(all.chunk_by(|one, other| one.key == other.key).map(<[_]>::to_vec))
+    all.sort_by_key(|operation| (operation.key.clone(), operation.begin));
+    all.chunk_by(|one, other| one.key == other.key).map(<[_]>::to_vec).collect()
 }
 
 /// Returns the times of all calls and returns, in order and each once.
 pub fn instants(operations: &[Operation]) -> Vec<u64> {
     let mut all: Vec<u64> =
-        gather(operations.iter().flat_map(|it| [it.begin].into_iter().chain(it.end)));
-    sort(&mut all);
+        operations.iter().flat_map(|it| [it.begin].into_iter().chain(it.end)).collect();
+    all.sort();
     all.dedup();
     all
 }

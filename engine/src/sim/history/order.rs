@@ -7,10 +7,7 @@
 //! - Of equal operations without an answer, the earliest one is as good as any.
 
 use super::{Operation, Value};
-use crate::base::{
-    Rng,
-    order::{gather, sort_by_key},
-};
+use crate::base::Rng;
 use std::collections::BTreeSet;
 
 /// The search was given up.
@@ -23,7 +20,7 @@ pub(super) fn find(operations: &[Operation], steps: u64) -> Result<Option<Vec<us
     for _ in 0..steps {
         let Some(here) = path.last_mut() else { return Ok(None) };
         if here.first_open == search.answered.len() {
-            return Ok(Some(gather(path.iter().filter_map(|state| state.last))));
+            return Ok(Some(path.iter().filter_map(|state| state.last).collect()));
         }
         let Some(next) = here.choices.pop() else {
             here.last.into_iter().for_each(|last| search.flip(last));
@@ -66,8 +63,8 @@ struct State<'a> {
 
 impl<'a> Search<'a> {
     fn new(operations: &'a [Operation]) -> Search<'a> {
-        let mut all: Vec<usize> = gather(0..operations.len());
-        sort_by_key(&mut all, |at| operations[*at].begin);
+        let mut all: Vec<usize> = (0..operations.len()).collect();
+        all.sort_by_key(|at| operations[*at].begin);
         let is_seen = |value| operations.iter().any(|it| it.kind.looks() && it.kind.fits(value));
         let matters = |at: &usize| {
             operations[*at].end.is_none() && operations[*at].kind.written().is_some_and(is_seen)
@@ -75,12 +72,13 @@ impl<'a> Search<'a> {
         let mut rng = Rng::stream(0, "history", 0);
         Search {
             operations,
-            answered: gather(all.iter().copied().filter(|at| operations[*at].end.is_some())),
-            unanswered: gather(all.iter().copied().filter(matters)),
+            answered: all.iter().copied().filter(|at| operations[*at].end.is_some()).collect(),
+            unanswered: all.iter().copied().filter(matters).collect(),
             is_placed: vec![false; operations.len()],
-            numbers: gather(
-                all.iter().map(|_| u128::from(rng.next_u64()) << 64 | u128::from(rng.next_u64())),
-            ),
+            numbers: all
+                .iter()
+                .map(|_| u128::from(rng.next_u64()) << 64 | u128::from(rng.next_u64()))
+                .collect(),
             fingerprint: 0,
             seen: BTreeSet::new(),
         }
@@ -113,7 +111,7 @@ impl<'a> Search<'a> {
         if let Some(at) = choices.iter().find(|at| all[**at].kind.written().is_none()) {
             return vec![*at];
         }
-        sort_by_key(&mut choices, |at| all[*at].end);
+        choices.sort_by_key(|at| all[*at].end);
         let answered = choices.len();
         for at in self.unanswered.iter().copied().take_while(|at| all[*at].begin <= due) {
             let kind = &all[at].kind;

@@ -2,7 +2,8 @@
 //! lines, and Jepsen's log.
 
 use super::{Kind, Operation, Value};
-use crate::base::{Bytes, Json, SmallMap, Text};
+use crate::base::{Bytes, Json, Text};
+use std::collections::BTreeMap;
 
 /// Reads a history.
 ///
@@ -27,7 +28,7 @@ const EXAMPLE: &str = r#"{"client":1,"op":"put","key":"a","value":"1","call":0,"
 struct Reader {
     operations: Vec<Operation>,
     /// The operation that each process has called, and that hasn't ended.
-    open: SmallMap<u64, Operation>,
+    open: BTreeMap<u64, Operation>,
 }
 
 impl Reader {

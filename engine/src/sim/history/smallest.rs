@@ -5,7 +5,6 @@
 //! of each value that's read also stays, because a stale read makes no sense without it.
 
 use super::{Kind, Operation, instants, order};
-use crate::base::order::gather;
 
 /// Returns a part that has no linearization. The whole history must have none.
 pub(super) fn part(operations: &[Operation], steps: u64) -> Vec<Operation> {
@@ -18,7 +17,7 @@ pub(super) fn part(operations: &[Operation], steps: u64) -> Vec<Operation> {
         let (before, mut at) = (part.len(), 0);
         while at < part.len() {
             let mut rest = part.clone();
-            let gone: Vec<Operation> = gather(rest.drain(at..part.len().min(at + chunk)));
+            let gone: Vec<Operation> = rest.drain(at..part.len().min(at + chunk)).collect();
             if gone.iter().all(|gone| is_unseen(gone, &rest) && !is_last_source(gone, &rest))
                 && fails(&rest)
             {
@@ -38,7 +37,7 @@ pub(super) fn part(operations: &[Operation], steps: u64) -> Vec<Operation> {
 fn until(operations: &[Operation], time: u64) -> Vec<Operation> {
     let begun = operations.iter().filter(|it| it.begin <= time);
     let known = begun.map(|it| Operation { end: it.end.filter(|end| *end <= time), ..it.clone() });
-    gather(known.filter(|it| it.end.is_some() || it.kind.written().is_some()))
+    known.filter(|it| it.end.is_some() || it.kind.written().is_some()).collect()
 }
 
 /// Returns true if none of the other operations can have seen what this one wrote.

@@ -4,7 +4,7 @@
 //! exist between members, so the connections are derived from which processes run and which links are cut. A process that ends
 //! breaks its connections at once. A cut is noticed after nothing has come for [`READ_TIMEOUT`].
 
-use crate::base::{MachineId, SmallMap, SmallSet, Time, order::gather};
+use crate::base::{MachineId, SmallMap, SmallSet, Time};
 use std::hash::{Hash, Hasher};
 
 /// All connections, by their two ends, with the smaller ID first.
@@ -86,10 +86,10 @@ impl Connections {
             return Vec::new();
         }
         let standing = self.pairs.iter().filter(|(_, connection)| connection.stands(now));
-        let standing: SmallSet<(MachineId, MachineId)> = gather(standing.map(|(pair, _)| *pair));
+        let standing: SmallSet<(MachineId, MachineId)> = standing.map(|(pair, _)| *pair).collect();
         let reported = &self.reported.pairs;
         let pairs: SmallSet<(MachineId, MachineId)> =
-            gather(standing.iter().chain(reported).copied());
+            standing.iter().chain(reported).copied().collect();
         let changes = pairs.into_iter().filter_map(|pair| {
             let stands = standing.contains(&pair);
             (stands != reported.contains(&pair)).then_some(Change { pair, stands })
@@ -118,7 +118,7 @@ impl Connections {
             let other = if *a == member { b } else { a };
             (*a == member || *b == member).then_some((*other, connection.since))
         });
-        gather(of_member)
+        of_member.collect()
     }
 }
 

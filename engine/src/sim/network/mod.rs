@@ -19,6 +19,7 @@ use crate::{
 };
 use certificate::Certificate;
 use packet::Packet;
+use std::collections::BTreeMap;
 
 /// All links of a world.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -36,7 +37,7 @@ pub struct Network {
     /// Of 1000 packets between members, how many may overtake others or be overtaken.
     pub reorder_per_mille: u32,
     /// Links by the numbers of both ends, because one word is faster to look up than two pairs.
-    links: SmallMap<u64, Link>,
+    links: BTreeMap<u64, Link>,
     cut: SmallSet<(Peer, Peer)>,
     holding: SmallSet<(Peer, Peer)>,
     /// Peers whose processes are paused, so that nothing reads from their sockets.
@@ -74,7 +75,7 @@ impl Network {
             loss_per_mille: 0,
             duplicate_per_mille: 0,
             reorder_per_mille: 0,
-            links: SmallMap::new(),
+            links: BTreeMap::new(),
             cut: SmallSet::new(),
             holding: SmallSet::new(),
             paused: SmallSet::new(),
@@ -172,7 +173,7 @@ impl Network {
 
     fn link(&mut self, from: Peer, to: Peer) -> &mut Link {
         let (seed, ends) = (self.seed, number(from) << 32 | number(to));
-        self.links.get_or_insert_with(ends, || Link {
+        self.links.entry(ends).or_insert_with(|| Link {
             rng: Rng::stream(seed, "link", ends),
             last_sent: Time(0),
             last_due: Time(0),

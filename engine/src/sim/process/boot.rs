@@ -12,7 +12,7 @@
 
 use super::replace;
 use crate::{
-    base::{MachineId, Time, order},
+    base::{MachineId, Time},
     etcd::server::{Cluster, ClusterState, EtcdServer, Fatal, Member, Refusal, cluster_id},
     sim::{Due, Machine, Peer, World, disk::foreign_files, network::prober::Prober},
 };
@@ -164,7 +164,7 @@ pub(crate) fn initial_cluster(world: &World, id: MachineId) -> Vec<Member> {
     }
     let known = world.cluster().into_iter().flat_map(|cluster| cluster.members());
     let mut machines: Vec<MachineId> = known.filter_map(Member::machine).chain([id]).collect();
-    order::sort(&mut machines);
+    machines.sort();
     machines.dedup();
     machines.into_iter().map(Member::initial).collect()
 }

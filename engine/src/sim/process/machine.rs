@@ -1,7 +1,7 @@
 //! A machine and its disk. Both survive a crash; the process doesn't.
 
 use crate::{
-    base::{MachineId, NONE, NodeId, Release, Rng, SmallMap, Time},
+    base::{MachineId, NONE, NodeId, Release, Rng, Time},
     etcd::{
         clientv3::channel::ChannelId,
         server::{
@@ -15,7 +15,7 @@ use crate::{
         queue::{Slot, Synced},
     },
 };
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// One computer that runs one etcd.
 #[derive(Clone, Hash, Debug)]
@@ -55,7 +55,7 @@ pub struct Machine {
     /// Events that came due while the process is paused; `None` if it's running or down.
     pub(crate) owed: Option<Vec<Due>>,
     /// The streams from clients, with messages that arrived early.
-    pub(crate) inboxes: SmallMap<(Peer, RequestId), Inbox>,
+    pub(crate) inboxes: BTreeMap<(Peer, RequestId), Inbox>,
     /// Client connections that the kernel has accepted, but no process yet.
     pub(crate) backlog: Vec<ChannelId>,
     pub(crate) config: ServerConfig,
@@ -127,7 +127,7 @@ impl Machine {
             failpoint: None,
             timers: VecDeque::new(),
             owed: None,
-            inboxes: SmallMap::new(),
+            inboxes: BTreeMap::new(),
             backlog: Vec::new(),
             config: ServerConfig {
                 id: member,

@@ -5,7 +5,7 @@
 
 use super::{Act, Sample, Timeline, WorldState, again, keyframes::Keyframes, operations::Ended};
 use crate::{
-    base::{Time, order::gather},
+    base::Time,
     sim::{Action, ActionError, Moment, MomentId, check::Violation},
 };
 use std::rc::Rc;
@@ -71,7 +71,7 @@ impl Timeline {
     /// Returns all branches, the oldest first.
     pub fn branches(&self) -> Vec<Branch> {
         let mut all: Vec<Branch> =
-            gather(self.branches.all.iter().map(|(branch, _)| branch.clone()));
+            self.branches.all.iter().map(|(branch, _)| branch.clone()).collect();
         (all[self.branch()].head, all[self.branch()].end) = (self.head(), self.end());
         all
     }

@@ -2,7 +2,7 @@
 //! since the start. A Prometheus scrape collects much the same, less often.
 
 use crate::{
-    base::{Index, MachineId, SmallMap, Time, order::gather},
+    base::{Index, MachineId, SmallMap, Time},
     etcd::{
         mvcc,
         raft::{
@@ -96,7 +96,7 @@ impl Meter {
             gauges: world.server_at(id).map(Gauges::read),
             counts: self.counts.get(&id).copied().unwrap_or_default(),
         };
-        let members = gather(world.machines().map(|machine| (machine.id, measured(machine.id))));
+        let members = world.machines().map(|machine| (machine.id, measured(machine.id))).collect();
         Sample { moment, at, members }
     }
 }

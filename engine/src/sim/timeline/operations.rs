@@ -5,10 +5,7 @@
 
 use super::Timeline;
 use crate::{
-    base::{
-        Bytes,
-        order::{gather, sort, sort_by_key},
-    },
+    base::Bytes,
     etcd::{
         lease::{LeaseId, trace::Trace::Revoked},
         server::{
@@ -90,7 +87,7 @@ impl Timeline {
         self.each_operation(&mut |it| {
             keys.extend(matches!(it.scope, Scope::Key).then(|| it.operation.key.clone()))
         });
-        sort(&mut keys);
+        keys.sort();
         keys.dedup();
         keys
     }
@@ -118,7 +115,7 @@ impl Timeline {
             let (_, begin) = revoked.iter().find(|(id, at)| *id == lease && *at >= expiry.begin)?;
             Some(Operation { begin: *begin, ..expiry })
         }));
-        sort_by_key(&mut all, |operation| operation.begin);
+        all.sort_by_key(|operation| operation.begin);
         all
     }
 
@@ -178,10 +175,13 @@ fn operations(
     }
     // in one moment, a client first gets its answer, and then sends its next request
     let (begin, end) = (2 * u64::from(*begun) + 1, response.map(|_| 2 * u64::from(moment)));
-    gather(effects.into_iter().map(|(key, scope, kind)| {
-        let end = end.filter(|_| kind != Kind::Expiry);
-        Ended { moment, scope, operation: Operation { client, key, kind, begin, end } }
-    }))
+    effects
+        .into_iter()
+        .map(|(key, scope, kind)| {
+            let end = end.filter(|_| kind != Kind::Expiry);
+            Ended { moment, scope, operation: Operation { client, key, kind, begin, end } }
+        })
+        .collect()
 }
 
 fn shows_values(read: &RangeRequest) -> bool {

@@ -3,7 +3,7 @@
 
 use crate::{present::entry, state::look::options::Choice};
 use engine::{
-    base::{Index, collections::small::SmallSet, encoding::wire::Fields},
+    base::{Index, encoding::wire::Fields},
     etcd::{
         backend::{Backend, Bucket, schema},
         bolt::{Db, ItemContent, PageItem, PageKind, PageView, metas},
@@ -13,12 +13,13 @@ use engine::{
     },
     sim::Machine,
 };
+use std::collections::BTreeSet;
 
 /// A database file, and the changes that are waiting for it.
 pub struct Database {
     pub pages: Vec<PageView>,
     /// The pages that the last commit wrote.
-    pub copied: SmallSet<u64>,
+    pub copied: BTreeSet<u64>,
     /// The size of the file, and how much of it is in use, in bytes.
     pub size: u64,
     pub in_use: u64,
@@ -156,9 +157,9 @@ fn root(db: &Db, pages: &[PageView]) -> Option<u64> {
 }
 
 /// Returns the pages that the last commit wrote: those of the tree that no replaced page links to.
-fn copied(db: &Db, pages: &[PageView], root: u64) -> SmallSet<u64> {
+fn copied(db: &Db, pages: &[PageView], root: u64) -> BTreeSet<u64> {
     let (replaced, mut kept, mut copied) =
-        (db.freelist().pending_pages(), SmallSet::new(), SmallSet::new());
+        (db.freelist().pending_pages(), BTreeSet::new(), BTreeSet::new());
     kept.extend(replaced.iter().flat_map(|page| children(db, *page)));
     let mut next = if replaced.is_empty() { Vec::new() } else { vec![root] };
     while let Some(page) = next.pop() {

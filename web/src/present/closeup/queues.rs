@@ -2,7 +2,7 @@
 
 use crate::present::entry::text;
 use engine::{
-    base::{Bytes, MachineId, order::sort_by_key},
+    base::{Bytes, MachineId},
     etcd::{etcdctl::Task, mvcc::Store},
     sim::{Action, ClientId, history::Kind, timeline::Timeline},
 };
@@ -74,7 +74,7 @@ fn keys<'a>(store: &'a Store, name: &str) -> Vec<(i64, &'a Bytes)> {
     for (key, index) in store.key_indices().filter(|(key, _)| key.starts_with(prefix.as_bytes())) {
         keys.extend(index.get(store.revision()).map(|found| (found.created.main, key)));
     }
-    sort_by_key(&mut keys, |(revision, _)| *revision);
+    keys.sort_by_key(|(revision, _)| *revision);
     keys
 }
 

@@ -3,10 +3,7 @@
 //! each peer. A joint configuration has two halves, and both must agree.
 
 use engine::{
-    base::{
-        Index, Name, Names, NodeId,
-        order::{self, sort_by_key},
-    },
+    base::{Index, Name, Names, NodeId},
     etcd::raft::{self, ProgressState, Raft, tracker::quorum::Majority},
 };
 
@@ -177,7 +174,7 @@ pub fn peers(raft: &Raft, names: &Names) -> Vec<PeerProgress> {
         active: progress.recent_active,
     });
     let mut all: Vec<PeerProgress> = all.collect();
-    sort_by_key(&mut all, |peer| peer.id);
+    all.sort_by_key(|peer| peer.id);
     all
 }
 
@@ -193,7 +190,7 @@ fn count(raft: &Raft, names: &Names, answer: impl Fn(NodeId) -> Option<bool>) ->
             }
         }
         for names in [&mut count.yes, &mut count.no, &mut count.open] {
-            order::sort(names);
+            names.sort();
         }
         count
     };
@@ -207,7 +204,7 @@ fn halves(raft: &Raft) -> impl Iterator<Item = &Majority> {
 
 fn named(names: &Names, ids: &Majority) -> Vec<Name> {
     let mut named: Vec<Name> = ids.ids().iter().map(|id| names.name(*id)).collect();
-    order::sort(&mut named);
+    named.sort();
     named
 }
 

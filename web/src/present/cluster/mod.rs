@@ -8,7 +8,7 @@ pub mod message;
 pub mod path;
 
 use engine::{
-    base::{MachineId, Name, Time, collections::small::SmallMap, order},
+    base::{MachineId, Name, Time},
     etcd::{
         etcdctl::humanize_bytes,
         raft::message::Message,
@@ -25,6 +25,7 @@ use engine::{
 };
 use frame::{Answer, ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
 use message::Class;
+use std::collections::BTreeMap;
 
 /// Returns the cluster at the playhead.
 pub fn frame(timeline: &Timeline) -> Frame {
@@ -63,10 +64,10 @@ pub fn frame(timeline: &Timeline) -> Frame {
 /// Returns the first packets of each direction between two ends, and how many more there are in
 /// that direction. There may be a hundred thousand packets.
 fn packets(world: &World) -> (Vec<PacketView>, Vec<(Peer, Peer, usize)>) {
-    let (mut shown, mut ways) = (Vec::new(), SmallMap::new());
+    let (mut shown, mut ways) = (Vec::new(), BTreeMap::new());
     let in_flight = world.packets().map(|packet| (packet, false));
     for (packet, held) in in_flight.chain(world.held().iter().map(|packet| (packet, true))) {
-        let count: &mut usize = ways.get_or_default((packet.from, packet.to));
+        let count: &mut usize = ways.entry((packet.from, packet.to)).or_default();
         *count += 1;
         if *count <= SHOWN_MAX {
             shown.push(packet_view(world, packet, held));
@@ -103,7 +104,7 @@ fn groups(world: &World, network: &Network) -> Vec<GroupView> {
             members.extend(reached);
             at += 1;
         }
-        order::sort(&mut members);
+        members.sort();
         let has = |id| world.machine_of(id).is_some_and(|machine| members.contains(&machine));
         groups.push(GroupView { quorum: world.is_quorum(has), members });
     }

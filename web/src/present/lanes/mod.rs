@@ -5,11 +5,7 @@
 use super::cluster::message::Class;
 use crate::state::look::window::Window;
 use engine::{
-    base::{
-        Term, Time,
-        collections::small::SmallSet,
-        order::{gather, sort_by_key},
-    },
+    base::{Term, Time},
     etcd::{
         raft::{self, trace::Log},
         server::{self, trace::Apply},
@@ -27,6 +23,7 @@ use engine::{
         timeline::Timeline, trace::Network,
     },
 };
+use std::collections::BTreeSet;
 
 /// Everything that happens in one window of time.
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -144,7 +141,7 @@ impl LanesView {
         let (lines, thinned) = found.thin();
         let ticks = found.ticks;
         // the terminal is there from the start
-        let clients: SmallSet<ClientId> = gather(spans.clients().chain([TERMINAL]));
+        let clients: BTreeSet<ClientId> = spans.clients().chain([TERMINAL]).collect();
         let clients = clients.into_iter().map(Peer::Client);
         let members = spans.members().keys().map(|id| Peer::Member(*id));
         let lane = |peer| Lane {
@@ -358,7 +355,7 @@ impl Collector<'_> {
     fn flying(&mut self, end: Time) {
         let world = self.timeline.world();
         let past = self.timeline.in_the_past();
-        let drawn: SmallSet<PacketId> = gather(self.lines.iter().map(|line| line.packet));
+        let drawn: BTreeSet<PacketId> = self.lines.iter().map(|line| line.packet).collect();
         let flying = world.packets().map(|packet| (packet, false));
         let held = world.held().iter().map(|packet| (packet, true));
         let all = flying.chain(held).filter(|(packet, held)| {
@@ -390,7 +387,7 @@ impl Collector<'_> {
         if keep > 1 {
             lines.retain(|line| line.packet.is_multiple_of(u64::from(keep)));
         }
-        sort_by_key(&mut lines, |line| (line.sent, line.packet));
+        lines.sort_by_key(|line| (line.sent, line.packet));
         (lines, keep)
     }
 }

@@ -1,10 +1,7 @@
 //! The Users panel as values: a row for each key and each range of a permission, in the order of the keys, and a column for each user.
 
 use crate::{present::entry, state::look::options::Options};
-use engine::{
-    base::order,
-    etcd::server::{Access, EtcdServer},
-};
+use engine::etcd::server::{Access, EtcdServer};
 
 /// The Users panel.
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -51,7 +48,7 @@ impl UsersView {
         let stored = stored.map(|(key, _)| (&key[..], &[][..])).filter(|it| !ranges.contains(it));
         let mut all: Vec<(&[u8], &[u8])> = ranges.iter().copied().chain(stored).collect();
         // a range comes before the keys in it
-        order::sort_by_key(&mut all, |(key, end)| (*key, end.is_empty()));
+        all.sort_by_key(|(key, end)| (*key, end.is_empty()));
         let row = |(key, end)| {
             let may = |user, access| auth.covers(user, access, key, end);
             let access = users.iter().map(|it| (may(it, Access::Read), may(it, Access::Write)));

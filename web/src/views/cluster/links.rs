@@ -9,7 +9,6 @@ use crate::{
     state::{lab::Selection, msg::Msg},
     text::Words,
 };
-use engine::base::order::sort_by_key;
 use engine::{base::MachineId, sim::Peer};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -32,7 +31,7 @@ pub struct LinksProps {
 pub fn Links(props: &LinksProps) -> Html {
     let mut groups: Vec<&GroupView> = props.groups.iter().collect();
     // small sheets lie on top of large ones
-    sort_by_key(&mut groups, |group| std::cmp::Reverse(group.members.len()));
+    groups.sort_by_key(|group| std::cmp::Reverse(group.members.len()));
     let groups = groups.into_iter().map(|group| sheet(group, &props.layout));
     html! {
         <g class="links">

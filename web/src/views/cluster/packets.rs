@@ -20,13 +20,10 @@ use crate::{
     },
 };
 use engine::{
-    base::{
-        Time,
-        collections::small::{SmallMap, SmallSet},
-        order::gather,
-    },
+    base::Time,
     sim::{PacketId, Peer},
 };
+use std::collections::{BTreeMap, BTreeSet};
 use wasm_bindgen::JsCast;
 use web_sys::{Animation, Element, HtmlElement, KeyframeEffect};
 
@@ -63,8 +60,8 @@ impl Clock {
 /// All packets on the stage.
 #[derive(Default)]
 pub struct Packets {
-    nodes: SmallMap<PacketId, Node>,
-    lost: SmallMap<u32, Element>,
+    nodes: BTreeMap<PacketId, Node>,
+    lost: BTreeMap<u32, Element>,
     /// The element that packets are drawn in. It's another one after the stage was a table.
     layer: Option<Element>,
     /// The clock that the animations were set to.
@@ -110,7 +107,7 @@ impl Packets {
         }
         let kept = self.clock.filter(|kept| kept.agrees(clock));
         let pace = *self.clock.insert(kept.unwrap_or(clock));
-        let there: SmallSet<PacketId> = gather(frame.packets.iter().map(|view| view.id));
+        let there: BTreeSet<PacketId> = frame.packets.iter().map(|view| view.id).collect();
         self.nodes.retain(|id, _| there.contains(id));
         for view in &frame.packets {
             let way = match view.class == Class::Snapshot {
@@ -144,7 +141,7 @@ impl Packets {
     /// still, their places are known, so no text covers a member, a card or another text.
     fn thin_out(&mut self, frame: &Frame, layout: &Layout, clock: Clock) {
         let mut texts: Vec<Area> = Vec::new();
-        let mut last_labelled: SmallMap<(Peer, Peer), Time> = SmallMap::new();
+        let mut last_labelled: BTreeMap<(Peer, Peer), Time> = BTreeMap::new();
         for view in &frame.packets {
             let Some(node) = self.nodes.get_mut(&view.id) else { continue };
             let before = last_labelled.get(&(view.from, view.to));
@@ -175,7 +172,7 @@ impl Packets {
 
     /// Marks the packets that belong to the path the visitor follows.
     pub fn follow(&mut self, followed: &[PacketId]) {
-        let followed: SmallSet<PacketId> = gather(followed.iter().copied());
+        let followed: BTreeSet<PacketId> = followed.iter().copied().collect();
         for (id, node) in &mut self.nodes {
             set_class(&node.element, "followed", &mut node.followed, followed.contains(id));
         }

@@ -268,14 +268,9 @@ impl Ring {
 static OUTLINES: LazyLock<[Vec<Point>; 4]> = LazyLock::new(|| [2.0, 2.6, 3.4, 5.0].map(outline));
 
 fn outline(exponent: f64) -> Vec<Point> {
-    // the browser's functions, because Rust's would add 8 KB to the download
-    #[cfg(target_arch = "wasm32")]
-    use js_sys::Math::{cos, pow, sin};
-    #[cfg(not(target_arch = "wasm32"))]
-    let (cos, pow, sin) = (f64::cos, f64::powf, f64::sin);
-    let bent = |part: f64| pow(part.abs(), 2.0 / exponent).copysign(part);
+    let bent = |part: f64| part.abs().powf(2.0 / exponent).copysign(part);
     let angles = (0..=STEPS).map(|n| n as f64 / STEPS as f64 * TAU - FRAC_PI_2);
-    angles.map(|angle| Point { x: bent(cos(angle)), y: bent(sin(angle)) }).collect()
+    angles.map(|angle| Point { x: bent(angle.cos()), y: bent(angle.sin()) }).collect()
 }
 
 /// The parts of the width and the height that a smaller ring keeps, the smallest change first.

@@ -16,14 +16,14 @@ use crate::{
     views::cluster::member::term_class,
 };
 use engine::{
-    base::{Term, Time, collections::small::SmallMap},
+    base::{Term, Time},
     lab::insight::{
         faults::Reach,
         spans::{Answered, MemberState},
     },
     sim::{Loss, PacketId, Peer},
 };
-use std::fmt::Write;
+use std::{collections::BTreeMap, fmt::Write};
 
 /// A drawing.
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -203,7 +203,7 @@ fn rows(view: &LanesView, at: &Geometry) -> Vec<Shape> {
 }
 
 fn bands(view: &LanesView, at: &Geometry, words: Words) -> Vec<Shape> {
-    let mut paths: SmallMap<(MemberState, &str), String> = SmallMap::new();
+    let mut paths: BTreeMap<(MemberState, &str), String> = BTreeMap::new();
     let mut labels = Vec::new();
     let mut ticks = [String::new(), String::new()];
     let right = at.width - RIGHT;
@@ -220,7 +220,7 @@ fn bands(view: &LanesView, at: &Geometry, words: Words) -> Vec<Shape> {
             if to <= from {
                 continue;
             }
-            let d = paths.get_or_default((band.state, term_class(band.term)));
+            let d = paths.entry((band.state, term_class(band.term))).or_default();
             let _ = write!(d, "M{from:.1} {y:.1}H{to:.1}");
             let next = lane.bands.get(place + 1).map_or(right, |next| at.x(next.from));
             if shown != Some((band.term, spoken(band.state))) && is_named(band) {
@@ -370,7 +370,7 @@ fn row(view: &LanesView, at: &Geometry, peer: Peer) -> Option<(f64, f64)> {
 
 /// All messages, as one path for each look.
 fn lines(view: &LanesView, at: &Geometry) -> Vec<Shape> {
-    let mut paths: SmallMap<(Class, &str, &str, &str), [String; 2]> = SmallMap::new();
+    let mut paths: BTreeMap<(Class, &str, &str, &str), [String; 2]> = BTreeMap::new();
     for line in &view.lines {
         let Some([a, b]) = at.segment(view, line) else { continue };
         let state = match line.end {
@@ -390,7 +390,7 @@ fn lines(view: &LanesView, at: &Geometry) -> Vec<Shape> {
             state,
             weight,
         );
-        let [way, end] = paths.get_or_default(key);
+        let [way, end] = paths.entry(key).or_default();
         let _ = write!(way, "M{:.1} {:.1}L{:.1} {:.1}", a.0, a.1, b.0, b.1);
         if b.0 < at.width - RIGHT && matches!(line.end, End::Arrived { .. }) {
             end.push_str(&mark(line.class(), b));

@@ -118,7 +118,7 @@ impl Hand {
                 window.panned((if aside == 0.0 { down } else { aside }) / 1000.0)
             } else {
                 let part = sees.at.part(sees.point(event).0).clamp(0.0, 1.0);
-                window.zoomed(part, js_sys::Math::pow(2.0, (down / 400.0).clamp(-1.0, 1.0)))
+                window.zoomed(part, (down / 400.0).clamp(-1.0, 1.0).exp2())
             };
             hand.soon(Msg::Lanes(LanesMsg::Show(next)));
         }))

@@ -12,14 +12,8 @@ use crate::{
     },
     text::Words,
 };
-use engine::{
-    base::{
-        collections::small::SmallSet,
-        order::{gather, sort_by_key},
-    },
-    lab::lesson::{Lesson, Paragraph, Piece, Step},
-};
-use std::{cmp::Reverse, rc::Rc, sync::LazyLock};
+use engine::lab::lesson::{Lesson, Paragraph, Piece, Step};
+use std::{cmp::Reverse, collections::BTreeSet, rc::Rc, sync::LazyLock};
 use yew::Callback;
 
 /// A lesson, or an entry of a collection, that matches.
@@ -55,7 +49,7 @@ struct SearchText<'a> {
     step: usize,
     /// The title, and the questions and messages that it answers.
     names: Vec<String>,
-    words: SmallSet<String>,
+    words: BTreeSet<String>,
 }
 
 /// Returns the lessons and entries that match a text, the best one first.
@@ -83,7 +77,7 @@ pub fn search(all: &[Rc<Lesson>], text: &str) -> Vec<SearchHit> {
     let least = (whole * if is_question { 60 } else { 100 }).max(1);
     let mut found: Vec<(usize, &SearchText)> =
         places.iter().map(|it| (it.worth(&text, &terms), it)).collect();
-    sort_by_key(&mut found, |(worth, _)| Reverse(*worth));
+    found.sort_by_key(|(worth, _)| Reverse(*worth));
     for (_, place) in found.iter().take_while(|(worth, _)| *worth >= least).take(MOST) {
         if !hits.iter().any(|hit| Rc::ptr_eq(&hit.lesson, place.lesson) && hit.step == place.step) {
             hits.push(place.found(&terms));
@@ -146,7 +140,7 @@ fn places(lesson: &Rc<Lesson>) -> Vec<SearchText<'_>> {
             .collect();
         let texts =
             texts.iter().flat_map(|step| &step.text).map(|text| plain(text).to_ascii_lowercase());
-        let words = gather(texts.chain(names.iter().cloned()).flat_map(|text| words_of(&text)));
+        let words = texts.chain(names.iter().cloned()).flat_map(|text| words_of(&text)).collect();
         SearchText { lesson, step, names, words }
     };
     if !lesson.apart {
@@ -166,7 +160,7 @@ impl SearchText<'_> {
     /// Returns 100 times the worth of the words in the text, and as much again for those in the best name. The words of a long text
     /// only count in full if they're in the same paragraph.
     fn worth(&self, text: &str, terms: &[(&String, usize)]) -> usize {
-        let sum = |words: &SmallSet<String>| -> usize {
+        let sum = |words: &BTreeSet<String>| -> usize {
             terms
                 .iter()
                 .filter(|(word, _)| words.iter().any(|known| alike(known, word)))
@@ -241,15 +235,15 @@ const ENDINGS: [&str; 10] = ["", "s", "e", "es", "d", "ed", "ing", "ion", "ions"
 fn is_asking(word: &str) -> bool {
     static SORTED: LazyLock<Vec<&str>> = LazyLock::new(|| {
         let mut words: Vec<&str> = ASKING.split(' ').collect();
-        sort_by_key(&mut words, |word| *word);
+        words.sort_by_key(|word| *word);
         words
     });
     SORTED.binary_search(&word).is_ok()
 }
 
 /// Returns the words to search for. Chinese has no spaces, so each pair of characters counts as a word.
-fn words_of(text: &str) -> SmallSet<String> {
-    let mut words = SmallSet::new();
+fn words_of(text: &str) -> BTreeSet<String> {
+    let mut words = BTreeSet::new();
     let latin = text.split(|sign: char| !sign.is_ascii_alphanumeric());
     words.extend(latin.filter(|word| word.len() > 1).map(str::to_string));
     for word in text.split(|sign: char| sign.is_ascii() || !sign.is_alphanumeric()) {

@@ -17,10 +17,7 @@ mod twin;
 
 use crate::{
     browser::embed,
-    present::{
-        cluster::frame::{MemberView, Standing},
-        seldom,
-    },
+    present::cluster::frame::{MemberView, Standing},
     state::{
         guide::{following::Following, reading::Reading},
         lab::news::News,
@@ -69,13 +66,13 @@ pub fn draw(
             tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
             { header(view, tools, on) }
             <div class="notices" aria-live="polite">
-                if let Some(is_fleeting) = view.outdated { { seldom(|| notices::outdated(view, is_fleeting)) } }
-                if let Some(what) = &view.look.notice { { seldom(|| notices::notice(view, what, on)) } }
+                if let Some(is_fleeting) = view.outdated { { notices::outdated(view, is_fleeting) } }
+                if let Some(what) = &view.look.notice { { notices::notice(view, what, on) } }
                 if let Some(run) = view.offered {
-                    { seldom(|| notices::before(view, run, on)) }
+                    { notices::before(view, run, on) }
                 }
-                if let Some(live) = &view.live { { seldom(|| notices::live(view, live.as_deref(), on)) } }
-                if view.full { { seldom(|| notices::full(view, on)) } }
+                if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } }
+                if view.full { { notices::full(view, on) } }
             </div>
             { rules::line(view, on) }
             <main>
@@ -83,17 +80,17 @@ pub fn draw(
                 <div class="middle" ref={places.stage.clone()}>
                     { stage(view, places, on) }
                     // `for` would change the number of children, and Yew would rebuild the stage whose size is watched
-                    if let Some(twin) = twin { { seldom(|| twin::beside(words, twin, &places.twin_layer, on)) } }
-                    if let Some(versions) = rehearsed.filter(|_| at_cluster) { { seldom(|| ladder(words, versions, on)) } }
+                    if let Some(twin) = twin { { twin::beside(words, twin, &places.twin_layer, on) } }
+                    if let Some(versions) = rehearsed.filter(|_| at_cluster) { { ladder(words, versions, on) } }
                     if !at_cluster { { picture } }
                 </div>
                 <div class="lanes-place" id="lanes">{ lanes }</div>
             </main>
-            <div>{ for view.branches.as_ref().map(|branches| seldom(|| timeline::tree(words, branches, on))) }</div>
+            <div>{ for view.branches.as_ref().map(|branches| timeline::tree(words, branches, on)) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
                 zoom={view.state.guide.following().and_then(Following::moments).filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
                 width={view.look.width} breakpoints={view.breakpoints.clone()} way_out={view.state.is_embedded.then(embed::way_out)} {on} />
-            if view.look.dialog.is_some() { { seldom(|| dialogs::dialog(view, on)) } }
+            if view.look.dialog.is_some() { { dialogs::dialog(view, on) } }
             <p class="unseen" role="status" aria-live="polite"
                 translate={view.spoken.and_then(News::translate)}>
                 { view.spoken.map(|news| timeline::news_text(words, news)) }
@@ -110,7 +107,7 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
         <div class="column">
             { crumbs::crumbs(view, on) }
             if let Some(versions) = rehearsed {
-                { seldom(|| rehearsal::headline(words, versions)) }
+                { rehearsal::headline(words, versions) }
             } else if !in_lesson {
                 { say::headline(view, headline, on) }
             }
@@ -124,12 +121,12 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
             } else if look.level == Level::Member {
                 <div class="below">{ below }</div>
             } else if let Some(versions) = rehearsed {
-                { seldom(|| rehearsal::record(words, versions, on)) }
+                { rehearsal::record(words, versions, on) }
             } else if !in_lesson && look.level == Level::Cluster {
                 { next::next(view, on) }
             } else if !in_lesson && matches!(look.level, Level::Part(_)) {
                 { below }
-                { seldom(|| crumbs::parts(view, on)) }
+                { crumbs::parts(view, on) }
             }
         </div>
     }

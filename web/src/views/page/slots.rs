@@ -3,7 +3,7 @@
 use super::view::View;
 use crate::{
     present::{
-        seldom, suggest,
+        suggest,
         tools::{
             inspect::{Header, Read},
             versions::VersionsView,
@@ -113,19 +113,17 @@ impl Slots {
         let View { words, state, look, .. } = *view;
         let mut parts = LevelParts::default();
         if look.level.tab().is_some() || look.why.is_some() || look.shows_tools {
-            parts = seldom(|| self.panels(view)).unwrap_or_default();
+            parts = self.panels(view).unwrap_or_default();
         }
         if let Level::Part(part) = look.level {
-            seldom(|| self.close_up(part, view, &mut parts));
+            self.close_up(part, view, &mut parts);
         }
         if look.level == Level::Member {
-            seldom(|| {
-                let map = &mut self.map.borrow_mut();
-                parts.stage = member::stage(words, state, map, &self.on);
-                parts.headline = member::headline(words, state, map);
-                parts.column = member::column(words, state, &self.on);
-                parts.command = Some(member::suggestion(state));
-            });
+            let map = &mut self.map.borrow_mut();
+            parts.stage = member::stage(words, state, map, &self.on);
+            parts.headline = member::headline(words, state, map);
+            parts.column = member::column(words, state, &self.on);
+            parts.command = Some(member::suggestion(state));
         }
         parts
     }

@@ -22,7 +22,6 @@ mod why;
 use crate::{
     present::{
         cluster::frame::{Frame, MemberView},
-        seldom,
         tools::{
             alerts::AlertsView,
             clients::ClientsView,
@@ -101,34 +100,32 @@ impl Panel {
         let machine = world.machine(member)?;
         let server = machine.server.as_ref();
         Some(match tab {
-            Tab::Journal => seldom(|| {
+            Tab::Journal => {
                 let (options, index) = (&options.journal, &mut read.journal);
                 Panel::Journal(Rc::new(JournalView::new(timeline, member, options, index)))
-            }),
-            Tab::Clients => seldom(|| Panel::Clients(Rc::new(ClientsView::new(timeline)))),
-            Tab::Metrics => seldom(|| {
+            }
+            Tab::Clients => Panel::Clients(Rc::new(ClientsView::new(timeline))),
+            Tab::Metrics => {
                 Panel::Metrics(Rc::new(MetricsView::new(timeline, member, options.stretch)))
-            }),
+            }
             Tab::Alerts => {
-                seldom(|| Panel::Alerts(Rc::new(AlertsView::new(timeline, read.monitor(timeline)))))
+                Panel::Alerts(Rc::new(AlertsView::new(timeline, read.monitor(timeline))))
             }
             Tab::Users => server.map_or(Panel::Down, |server| {
-                seldom(|| Panel::Users(Rc::new(UsersView::new(server, options))))
+                Panel::Users(Rc::new(UsersView::new(server, options)))
             }),
-            Tab::Versions => seldom(|| Panel::Versions(read.versions.view(timeline))),
-            Tab::Odds => seldom(|| Panel::Odds(Rc::new(OddsView::new(timeline, subject.study)))),
-            Tab::Programs => seldom(|| Panel::Programs(Rc::new(ProgramsView::new(world, options)))),
-            Tab::History => {
-                seldom(|| Panel::History(read.history.view(timeline, &options.history_key)))
-            }
-            Tab::Why => seldom(|| {
+            Tab::Versions => Panel::Versions(read.versions.view(timeline)),
+            Tab::Odds => Panel::Odds(Rc::new(OddsView::new(timeline, subject.study))),
+            Tab::Programs => Panel::Programs(Rc::new(ProgramsView::new(world, options))),
+            Tab::History => Panel::History(read.history.view(timeline, &options.history_key)),
+            Tab::Why => {
                 let member = if options.everybody { NOWHERE } else { member };
                 let mut view = WhyView::new(timeline, explained(timeline, subject.event), member);
                 (view.before, view.after) = around(timeline, timeline.cursor(), member);
                 view.ask(timeline, options.ask.as_ref());
                 view.because = subject.because.cloned();
                 Panel::Why(Rc::new(view))
-            }),
+            }
         })
     }
 

@@ -6,7 +6,6 @@ use super::{COMMANDS, CommandKind, ETCDCTL, Spec, changes, cobra, is_command_of,
 use crate::{
     base::{
         Release,
-        order::sort_by_key,
         quote::{go, lossy},
     },
     etcd::etcdctl::{ArgError, Flag, Stream, exit::EXIT_ERROR, parse::flags::ErrorStyle},
@@ -116,12 +115,12 @@ fn commands(release: &Release, group: &Spec, indent: &str) -> Vec<(String, Strin
     let named = COMMANDS.iter().filter(inside).filter(is_listed);
     let word = |spec: &Spec| format!("{indent}{}", spec.name[group.name.len()..].trim_start());
     let mut rows: Vec<_> = named.map(|spec| (word(spec), spec.short.to_string())).collect();
-    sort_by_key(&mut rows, |row| row.clone());
+    rows.sort_by_key(|row| row.clone());
     rows
 }
 
 fn options(mut flags: Vec<Flag>) -> String {
-    sort_by_key(&mut flags, |flag| flag.name);
+    flags.sort_by_key(|flag| flag.name);
     let row = |flag: &Flag| (flag_names(flag) + flag.default, flag.usage.to_string());
     columns("", &flags.iter().map(row).collect::<Vec<_>>())
 }

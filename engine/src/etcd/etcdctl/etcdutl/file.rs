@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     base::{
-        CowTree, Release,
+        Release,
         encoding::json::{Object, quote},
         quote::lossy,
         release::ClusterVersion,
@@ -24,6 +24,7 @@ use crate::{
         server::membership::rows,
     },
 };
+use std::collections::BTreeSet;
 
 /// What a command does with a file on the client's machine.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -113,12 +114,12 @@ fn status_text(show: Show, status: &SnapshotStatus, file: &[u8]) -> Result<Strin
 
 /// Counts the keys that aren't deleted at the last revision.
 fn count_keys(backend: &Backend) -> u64 {
-    let mut keys = CowTree::<_, _>::default();
+    let mut keys = BTreeSet::new();
     for (at, row) in backend.rows(Bucket::Key) {
-        let Ok(KeyValue { key, lease, .. }) = KeyValue::decode(row) else { continue };
+        let Ok(KeyValue { key, .. }) = KeyValue::decode(row) else { continue };
         match Revision::of_row_key(at) {
-            Some((_, true)) => keys.remove(&*key),
-            _ => keys.insert(key, lease),
+            Some((_, true)) => keys.remove(&key),
+            _ => keys.insert(key),
         };
     }
     keys.len() as u64

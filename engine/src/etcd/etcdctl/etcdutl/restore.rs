@@ -5,7 +5,6 @@ use crate::{
     base::{
         DiskOp, NONE, Release, SmallMap, SmallSet, Time,
         encoding::json::{quote, quote_all},
-        order::{gather, sort_by_key},
         quote::{go, lossy},
         url::addresses,
     },
@@ -160,7 +159,7 @@ impl RestoreTask {
         })?;
         matches(name, &mine, theirs, log)?;
         let every: Vec<&String> = cluster.values().flatten().collect();
-        if gather::<&String, SmallSet<&String>>(every.iter().copied()).len() < every.len() {
+        if every.iter().copied().collect::<SmallSet<_>>().len() < every.len() {
             let each = cluster.iter().flat_map(|(name, urls)| named(name, urls));
             let each: Vec<String> = each.collect();
             return Err(format!("initial cluster {} has duplicate url", each.join(",")));
@@ -168,7 +167,7 @@ impl RestoreTask {
         let token = self.flag("initial-cluster-token");
         let member = |(name, urls): (&str, Vec<String>)| Member::founding(name, urls, token);
         let mut members: Vec<Member> = cluster.into_iter().map(member).collect();
-        sort_by_key(&mut members, |member| member.id);
+        members.sort_by_key(|member| member.id);
         Ok(members)
     }
 }

@@ -4,7 +4,7 @@
 use super::{ClientEffect, Out, ProgramEvent, Tag, all_keys, put, step};
 use crate::{
     base::{
-        Bytes, SmallMap, Time,
+        Bytes, Time,
         quote::{go, lossy},
     },
     etcd::{
@@ -18,6 +18,7 @@ use crate::{
         },
     },
 };
+use std::collections::BTreeMap;
 
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
 pub(super) struct CheckPerf {
@@ -30,11 +31,11 @@ pub(super) struct CheckPerf {
     span: Option<(Time, Time)>,
     sent: u64,
     /// The clients that wait for an answer, and since when.
-    busy: SmallMap<u32, Time>,
+    busy: BTreeMap<u32, Time>,
     is_writing: bool,
     /// The times of successful puts, in microseconds.
     took: Vec<u64>,
-    errors: SmallMap<String, u64>,
+    errors: BTreeMap<String, u64>,
 }
 
 impl CheckPerf {
@@ -58,7 +59,7 @@ impl CheckPerf {
                 let since = self.busy.remove(&client).unwrap_or(out.now);
                 match answer {
                     Ok(_) => self.took.push(out.now.since(since).us()),
-                    Err(error) => *self.errors.get_or_default(error) += 1,
+                    Err(error) => *self.errors.entry(error).or_default() += 1,
                 }
                 self.span = self.span.map(|(begun, _)| (begun, out.now));
                 self.clean_up()

@@ -10,5 +10,8 @@ mod loggable;
 pub mod messages;
 pub(crate) mod range_stream;
 pub mod rpc;
-pub mod sort;
 pub mod validate;
+
+#[doc(hidden)]
+#[deprecated = "use the standard library's sorts"]
+pub use crate::released::below_api::*;

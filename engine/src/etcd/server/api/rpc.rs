@@ -115,7 +115,6 @@ macro_rules! rpcs {
             }
 
             /// Reads the request that has this field number in `InternalRaftRequest`. `read` fills in its message.
-            #[inline(always)]
             pub(super) fn of_field(
                 number: u32,
                 read: impl FnOnce(&'static str, &mut dyn Message) -> Result<(), WireError>,

@@ -7,10 +7,13 @@ use super::{
     rpc::{Request, logged, served},
 };
 use crate::{
-    base::{Bytes, Release, SmallSet, encoding::message},
+    base::{Bytes, Release, encoding::message},
     etcd::server::{RequestOp, TxnRequest},
 };
-use std::hash::{Hash, Hasher};
+use std::{
+    collections::BTreeSet,
+    hash::{Hash, Hasher},
+};
 
 /// `--max-request-bytes` and `--max-txn-ops`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -136,7 +139,7 @@ fn check_ops(txn: &TxnRequest, release: &Release, most: usize) -> Result<(), Rpc
 /// The keys that some operations change.
 #[derive(Default)]
 struct Changes {
-    puts: SmallSet<Bytes>,
+    puts: BTreeSet<Bytes>,
     /// Ranges `[from, to)`.
     deletes: Vec<(Bytes, Bytes)>,
 }

@@ -71,7 +71,6 @@ impl Applied {
     }
 
     /// Applies the request of the entry at `index`. If this creates a revision, the index is remembered for it.
-    #[inline(always)]
     pub fn apply(
         &mut self,
         cx: &Cx<'_>,

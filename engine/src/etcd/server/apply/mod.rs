@@ -19,7 +19,6 @@ use super::{
         messages::*,
         range_stream,
         rpc::{logged, served},
-        sort,
     },
     auth::Tokens,
     trace,
@@ -148,7 +147,6 @@ impl Applier<'_> {
     }
 
     /// Changes the store in one transaction.
-    #[inline(always)]
     pub(super) fn write<T>(
         &mut self,
         change: impl FnOnce(&mut WriteTxn<'_>) -> Result<T, Failure>,
@@ -163,10 +161,12 @@ impl Applier<'_> {
     /// Attaches changed keys to their leases, detaches deleted ones, and keeps the events for watchers.
     fn changed(&mut self, events: Vec<Event>) {
         if !self.lessor.is_empty() {
-            for event in &events {
-                match event.kind {
-                    EventKind::Put => self.lessor.attach(&event.kv.key, event.kv.lease),
-                    EventKind::Delete => self.lessor.detach(&event.kv.key),
+            for run in events.chunk_by(|one, next| one.kind == next.kind) {
+                let kvs = run.iter().map(|event| &event.kv);
+                match run[0].kind {
+                    EventKind::Put => kvs.for_each(|kv| self.lessor.attach(&kv.key, kv.lease)),
+                    // Keys are deleted in order. From the front, each would move all later keys of its lease.
+                    EventKind::Delete => kvs.rev().for_each(|kv| self.lessor.detach(&kv.key)),
                 }
             }
         }
@@ -291,19 +291,19 @@ fn sort_kvs(request: &RangeRequest, kvs: &mut [KeyValue]) -> Result<(), Fatal> {
         _ => return Ok(()),
     }
     let descend = request.sort_order == SORT_DESCEND;
-    let less = |a: &KeyValue, b: &KeyValue| {
+    let order = |a: &KeyValue, b: &KeyValue| {
         let (a, b) = if descend { (b, a) } else { (a, b) };
         match request.sort_target {
-            SORT_VERSION => a.version < b.version,
-            SORT_CREATE => a.create_revision < b.create_revision,
-            SORT_MOD => a.mod_revision < b.mod_revision,
-            SORT_VALUE => a.value < b.value,
-            _ => a.key < b.key,
+            SORT_VERSION => a.version.cmp(&b.version),
+            SORT_CREATE => a.create_revision.cmp(&b.create_revision),
+            SORT_MOD => a.mod_revision.cmp(&b.mod_revision),
+            SORT_VALUE => a.value.cmp(&b.value),
+            _ => a.key.cmp(&b.key),
         }
     };
     // The store reads in key order, and keys that tie stay in it.
     if descend || request.sort_target != SORT_KEY {
-        sort::sort(kvs, less);
+        kvs.sort_by(order);
     }
     Ok(())
 }

@@ -6,17 +6,11 @@ use crate::{
         Bytes,
         encoding::{base64, message::encode},
         hash::bcrypt,
-        order,
         quote::lossy,
     },
     etcd::{
         backend::Bucket,
-        server::{
-            Request, Response, RpcError,
-            api::{messages::*, sort},
-            apply::Applier,
-            trace,
-        },
+        server::{Request, Response, RpcError, api::messages::*, apply::Applier, trace},
     },
 };
 
@@ -193,7 +187,7 @@ impl Applier<'_> {
         }
         if !user.has_role(&grant.role) {
             user.roles.push(grant.role.clone());
-            order::sort(&mut user.roles);
+            user.roles.sort();
             self.save_user(&user);
         }
         Ok(respond!(self, AuthUserGrantRole(AuthUserGrantRoleResponse)))
@@ -250,7 +244,7 @@ impl Applier<'_> {
             Some(old) => old.perm_type = new.perm_type,
             None => {
                 all.push(new.clone());
-                sort::sort(all, |a, b| a.key < b.key);
+                all.sort_by(|a, b| a.key.cmp(&b.key));
             }
         }
         self.save_role(&role);

@@ -2,7 +2,8 @@
 //! it, as in `kDfXyTqwLmNbVcZa.17`. Every member that applies the entry knows the token until it restarts, or until the token
 //! hasn't been used there for five minutes.
 
-use crate::base::{Index, SmallMap, Time, hash::sum::crc32c};
+use crate::base::{Index, Time, hash::sum::crc32c};
+use std::collections::BTreeMap;
 
 /// A token as a request carries it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -23,7 +24,7 @@ impl Token {
 
 /// The tokens that a process knows, each with its user and its end by the machine's own clock.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct Tokens(SmallMap<Token, (String, Time)>);
+pub struct Tokens(BTreeMap<Token, (String, Time)>);
 
 impl Tokens {
     pub fn assign(&mut self, token: &str, user: &str, clock: Time) {

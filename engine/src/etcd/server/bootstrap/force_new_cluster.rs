@@ -6,7 +6,6 @@ use crate::{
     base::{
         Bytes, DiskOp, NodeId, Release, Sink, SmallSet,
         encoding::message::{decode, encode},
-        order::gather,
     },
     etcd::{
         backend::schema,
@@ -67,7 +66,7 @@ fn members(release: &Release, snapshot: Option<&Snapshot>, entries: &[Entry]) ->
     let voters = snapshot.into_iter().flat_map(|snapshot| &snapshot.metadata.conf_state.voters);
     let learners = snapshot.iter().flat_map(|snapshot| &snapshot.metadata.conf_state.learners);
     let learners = learners.filter(|_| release.forces_learners_out());
-    let mut known: SmallSet<NodeId> = gather(voters.chain(learners).copied());
+    let mut known: SmallSet<NodeId> = voters.chain(learners).copied().collect();
     for entry in entries.iter().filter(|entry| entry.entry_type == EntryType::ConfChange) {
         // an unreadable change ends the process when it's applied
         let Ok(change) = decode::<ConfChange>(&entry.data) else { continue };

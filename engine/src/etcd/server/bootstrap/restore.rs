@@ -2,11 +2,7 @@
 //! The keys and leases come from the snapshot. The members are new, and their log begins with them.
 
 use crate::{
-    base::{
-        Bytes, DiskOp, NodeId, Sink, Term,
-        encoding::message::encode,
-        order::{gather, sort_by_key},
-    },
+    base::{Bytes, DiskOp, NodeId, Sink, Term, encoding::message::encode},
     etcd::{
         backend::{Backend, Bucket, schema, split_sum},
         mvcc::Revision,
@@ -63,7 +59,7 @@ pub fn restore(saved: &[u8], how: &Restore) -> Result<Restored, String> {
         Some(_) => {}
     }
     let mut members = how.members.clone();
-    sort_by_key(&mut members, |member| member.id);
+    members.sort_by_key(|member| member.id);
     let mut ops = Vec::new();
     let index = members.len() as u64;
     let mut backend = Backend::open(db).map_err(|error| error.to_string())?;
@@ -103,7 +99,7 @@ fn bump(backend: &mut Backend, amount: i64) -> i64 {
 fn with_members(mut backend: Backend, members: &[Member], index: u64) -> Bytes {
     let id = |member: &Member| Bytes::from(&*format!("{:x}", member.id));
     let rows = members.iter().map(|member| (id(member), Bytes::from(&*member.change_json())));
-    schema::set_rows(&mut backend, Bucket::Members, &gather(rows));
+    schema::set_rows(&mut backend, Bucket::Members, &rows.collect());
     schema::set_rows(&mut backend, Bucket::MembersRemoved, &BTreeMap::new());
     schema::reset_consistent_index(&mut backend, index, TERM);
     backend.commit();

@@ -6,7 +6,7 @@
 
 use super::{member::Member, version::ClusterVersion};
 use crate::{
-    base::{NodeId, SmallMap, SmallSet, order::gather},
+    base::{NodeId, SmallMap, SmallSet},
     etcd::{
         raft::{ConfChange, ConfChangeType, ConfState},
         server::RpcError,
@@ -92,8 +92,8 @@ impl Cluster {
         removed: impl IntoIterator<Item = NodeId>,
         version: Option<ClusterVersion>,
     ) -> Cluster {
-        let members = gather(members.into_iter().map(|member| (member.id, member)));
-        Cluster { members, removed: gather(removed), version, downgrade: None }
+        let members = members.into_iter().map(|member| (member.id, member)).collect();
+        Cluster { members, removed: removed.into_iter().collect(), version, downgrade: None }
     }
 
     /// Checks that a change still makes sense (etcd `ValidateConfigurationChange`).
@@ -155,7 +155,7 @@ impl Cluster {
     /// describes the members that join. The outgoing voters of a joint configuration stay members until it's left.
     pub fn follow(&mut self, state: &ConfState, new: &[Member]) {
         let voters = state.voters.iter().chain(&state.voters_outgoing);
-        let all: SmallSet<NodeId> = gather(voters.chain(&state.learners).copied());
+        let all: SmallSet<NodeId> = voters.chain(&state.learners).copied().collect();
         let gone: Vec<NodeId> =
             self.members.keys().filter(|id| !all.contains(id)).copied().collect();
         gone.into_iter().for_each(|id| self.carry_out(MemberChange::Removed(id)));

@@ -9,7 +9,6 @@ use crate::{
             message::messages,
         },
         hash::sha1,
-        order,
     },
     etcd::{
         raft::{ConfChange, ConfChangeType},
@@ -165,7 +164,7 @@ pub(super) fn promotion_json(id: NodeId) -> String {
 /// the cluster's token. For a member that is added later, the hash includes the current second instead.
 fn id_of(peer_urls: &[String], token: &str, second: Option<u64>) -> NodeId {
     let mut urls = peer_urls.to_vec();
-    order::sort(&mut urls);
+    urls.sort();
     let second = second.map(|second| second.to_string()).unwrap_or_default();
     sha1::first_u64(format!("{}{token}{second}", urls.concat()).as_bytes())
 }
@@ -173,7 +172,7 @@ fn id_of(peer_urls: &[String], token: &str, second: Option<u64>) -> NodeId {
 /// Calculates a cluster's ID (etcd `genID`): the beginning of a hash of its initial members' IDs.
 pub fn cluster_id(members: &[Member]) -> u64 {
     let mut ids: Vec<NodeId> = members.iter().map(|member| member.id).collect();
-    order::sort(&mut ids);
+    ids.sort();
     let bytes: Vec<u8> = ids.into_iter().flat_map(NodeId::to_be_bytes).collect();
     sha1::first_u64(&bytes)
 }

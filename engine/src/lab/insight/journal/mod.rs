@@ -28,7 +28,7 @@ mod store;
 mod version;
 
 use crate::{
-    base::{MachineId, NONE, NodeId, Release, SmallMap, Time, V3_5_16, order::gather},
+    base::{MachineId, NONE, NodeId, Release, SmallMap, Time, V3_5_16},
     etcd::{
         etcdctl::{humanize_bytes, parse::value::go_duration},
         raft::trace::Level as RaftLevel,
@@ -148,9 +148,9 @@ impl Setting {
             request_timeout: Time::from_ms(5000) + election + election,
             auto_compaction: world.scenario().upkeep.auto_compaction,
             quota: world.scenario().upkeep.quota,
-            members: gather(world.machines().map(|m| (m.id, m.members().to_vec()))),
-            releases: gather(world.machines().map(|m| (m.id, m.releases.clone()))),
-            flags: gather(world.machines().map(|m| (m.id, m.past_flags.clone()))),
+            members: world.machines().map(|m| (m.id, m.members().to_vec())).collect(),
+            releases: world.machines().map(|m| (m.id, m.releases.clone())).collect(),
+            flags: world.machines().map(|m| (m.id, m.past_flags.clone())).collect(),
         }
     }
 

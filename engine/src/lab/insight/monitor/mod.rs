@@ -14,7 +14,7 @@ pub use rule::{AlertRule, method_is_stream};
 pub use series::{Counters, Histogram, Series};
 
 use crate::{
-    base::{MachineId, NOWHERE, Name, SmallMap, Time, order},
+    base::{MachineId, NOWHERE, Name, SmallMap, Time},
     etcd::{
         raft::{self, trace::Membership},
         server::{self, AlarmType, EtcdServer, trace::Alarm},
@@ -147,7 +147,7 @@ impl Monitor {
             }
             all.push(alert);
         }
-        order::sort_by_key(&mut all, |alert| {
+        all.sort_by_key(|alert| {
             let age = alert.ended_at.map(|at| now.since(at));
             (age, alert.fired_at.is_none(), alert.finding.rule)
         });

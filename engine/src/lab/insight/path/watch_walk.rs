@@ -9,13 +9,14 @@ use super::{
     trail::{Trail, store_steps},
 };
 use crate::{
-    base::{MachineId, SmallSet},
+    base::MachineId,
     etcd::{
         raft::{self, trace::Log},
         server::{self, trace as of},
     },
     sim::{ClientId, Event, MomentId, PacketKind, Peer, What, timeline::Timeline},
 };
+use std::collections::BTreeSet;
 
 /// Returns the path of events.
 pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
@@ -51,10 +52,10 @@ pub(crate) fn follow(timeline: &Timeline, begun: Begun) -> Path {
 }
 
 /// Adds the steps of the moment itself. Returns the clients that will get events.
-fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> SmallSet<ClientId> {
-    let Some(moment) = trail.timeline.moment(id) else { return SmallSet::new() };
+fn walk_moment(trail: &mut Trail<'_>, id: MomentId, member: MachineId) -> BTreeSet<ClientId> {
+    let Some(moment) = trail.timeline.moment(id) else { return BTreeSet::new() };
     let (at, since) = (moment.at, trail.at(moment.cause));
-    let mut clients = SmallSet::new();
+    let mut clients = BTreeSet::new();
     let mut entry = None;
     for (place, trace) in moment.traces.iter().enumerate() {
         let What::Server(what) = &trace.what else { continue };

@@ -1,11 +1,13 @@
 //! Collects the steps of a story, and searches the recording for the next one.
 
 use super::{Focus, Kind, Step, Story};
-use crate::lab::insight::kubernetes;
 use crate::{
-    base::{MachineId, Name, Text, order::sort_by_key},
+    base::{MachineId, Name, Text},
     etcd::server::{self, EtcdServer},
-    lab::insight::path::{Path, PathStep, StepKind},
+    lab::insight::{
+        kubernetes,
+        path::{Path, PathStep, StepKind},
+    },
     sim::{MomentId, What, timeline::Timeline, trace::Client},
 };
 
@@ -138,7 +140,7 @@ pick!(&trace.what, What::Client(Client::RequestEnded { error, .. }) => error.as_
             self.other(&last);
         }
         let steps = &mut self.story.steps;
-        sort_by_key(steps, |step| step.moment);
+        steps.sort_by_key(|step| step.moment);
         if let Some(last) = steps.last_mut().filter(|last| last.kind != Kind::Other) {
             last.details.append(&mut self.details);
         }
@@ -185,7 +187,6 @@ impl<'a> Iterator for Decisions<'a> {
     type Item = (MomentId, &'a server::Trace);
 
     // many searches share this loop
-    #[inline(never)]
     fn next(&mut self) -> Option<Self::Item> {
         while self.moment <= self.until {
             let Some(trace) = self.timeline.moment(self.moment)?.traces.get(self.next) else {

@@ -11,7 +11,7 @@ use super::{
     watch,
 };
 use crate::{
-    base::{Index, MachineId, Name, NodeId, Text, order},
+    base::{Index, MachineId, Name, NodeId, Text},
     etcd::{
         lease::LeaseId,
         raft::tracker::quorum::Joint,
@@ -127,7 +127,7 @@ impl Answer {
         let all = voters.ids();
         let tally = all.ids().iter().map(|id| (world.name(*id), has(*id)));
         let mut tally: Vec<(Name, bool)> = tally.collect();
-        order::sort(&mut tally);
+        tally.sort();
         Answer { tally, halves: halves(voters, has), ..Answer::default() }
     }
 

@@ -1,7 +1,7 @@
 //! The goals that `run until` can wait for, including the names of decisions.
 
 use crate::{
-    base::{Index, MachineId, decisions::kebab, order::gather, quote::go},
+    base::{Index, MachineId, decisions::kebab, quote::go},
     etcd::{
         etcdctl::{Wrong, did_you_mean, nearest},
         server,
@@ -32,7 +32,7 @@ pub(crate) fn decision(name: &str, member: Option<MachineId>) -> Goal {
 
 /// Returns the names of all decisions that a member, its machine or a client can make, in alphabetical order.
 pub fn decisions() -> BTreeSet<String> {
-    gather(What::VARIANTS.iter().map(|variant| kebab(variant).collect::<String>()))
+    What::VARIANTS.iter().map(|variant| kebab(variant).collect::<String>()).collect()
 }
 
 impl Goal {

@@ -4,7 +4,7 @@
 //! more metrics, and prints the counters of every gRPC method and code, even those at zero.
 
 use crate::{
-    base::{MachineId, Text, ToText, order},
+    base::{MachineId, Text, ToText},
     etcd::server::{EtcdServer, Gauges, Method},
     lab::insight::monitor::{self, Histogram, Monitor, Series, method_is_stream},
     sim::{World, timeline::Timeline},
@@ -35,7 +35,7 @@ pub fn monitored(
     blocks
         .extend(counters.iter().map(|(series, histogram)| series_lines(world, *series, histogram)));
     // a histogram is one block, so its buckets keep their order
-    order::sort(&mut blocks);
+    blocks.sort();
     let is_wanted = |line: &&str| filter.map_or(!line.contains("_bucket{"), |it| line.contains(it));
     let lines: Vec<&str> =
         blocks.iter().flat_map(|block| block.lines()).filter(is_wanted).collect();

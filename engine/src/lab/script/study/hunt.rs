@@ -5,7 +5,7 @@
 
 use super::{Failure, actions_of, replay::Replay};
 use crate::{
-    base::{MachineId, Release, Rng, Time, order::gather},
+    base::{MachineId, Release, Rng, Time},
     etcd::server::Rule,
     lab::script::{Clause, parse},
     sim::{Scenario, timeline::Act},
@@ -37,7 +37,7 @@ impl Plan {
         rng.shuffle(&mut kinds);
         let count = rng.between(1, 4);
         let moves =
-            gather((0..STEPS).map(|_| (kinds[rng.below(count) as usize], rng.below(1 << 32))));
+            (0..STEPS).map(|_| (kinds[rng.below(count) as usize], rng.below(1 << 32))).collect();
         Plan { scenario, moves }
     }
 
@@ -225,9 +225,13 @@ impl Hunt {
     }
 
     fn set_apart(&self, member: MachineId) -> String {
-        let others: Vec<String> = gather(
-            self.replay.world.machine_ids().filter(|id| *id != member).map(|id| id.to_string()),
-        );
+        let others: Vec<String> = self
+            .replay
+            .world
+            .machine_ids()
+            .filter(|id| *id != member)
+            .map(|id| id.to_string())
+            .collect();
         format!("partition {member} | {}", others.join(" "))
     }
 

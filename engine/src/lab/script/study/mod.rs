@@ -20,10 +20,7 @@ use super::{
     share::{Shared, to_text},
 };
 use crate::{
-    base::{
-        Text, Time, ToText,
-        order::{gather, sort, sort_by_key},
-    },
+    base::{Text, Time, ToText},
     etcd::server::Rule,
     sim::{
         Action, MomentId, World,
@@ -114,7 +111,7 @@ impl Study {
             branch: timeline.branch(),
             acts,
             story: to_text(&shared),
-            times: gather(timeline.moments()[..=cursor as usize].iter().map(|moment| moment.at)),
+            times: timeline.moments()[..=cursor as usize].iter().map(|moment| moment.at).collect(),
             end: now,
             todo: Vec::new(),
             answered: 0,
@@ -202,10 +199,10 @@ impl Study {
             self.points.iter_mut().find(|point| point.moment == batch.moment)
         {
             point.results.extend(results);
-            sort_by_key(&mut point.results, |(seed, _)| *seed);
+            point.results.sort_by_key(|(seed, _)| *seed);
         } else {
             self.failed.extend(results.filter(|(_, at)| at.is_some()).map(|(seed, _)| seed));
-            sort(&mut self.failed);
+            self.failed.sort();
         }
         self.answered += 1;
         if self.is_done() && !batch.shrinks {
@@ -300,7 +297,7 @@ fn with_first(timeline: &Timeline, command: &Command) -> Result<Vec<Act>, Text> 
     let after = after.iter().map(|act| (act.at, act.action.clone()));
     let rest = first.into_iter().map(|action| (at, action)).chain(after).zip(cursor + 1..);
     let rest = rest.map(|((at, action), moment)| Act { moment, at, action });
-    Ok(gather(before.iter().cloned().chain(rest)))
+    Ok(before.iter().cloned().chain(rest).collect())
 }
 
 /// The runs in one batch. They take a few milliseconds each.

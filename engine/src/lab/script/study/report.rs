@@ -2,10 +2,7 @@
 
 use super::{Point, Question, Study};
 use crate::{
-    base::{
-        Text, Time, ToText,
-        order::{gather, sort},
-    },
+    base::{Text, Time, ToText},
     lab::{
         insight::difference::is_milestone,
         script::{commands::state_output::table, run::by_member, syntax::print},
@@ -39,7 +36,7 @@ pub struct Bar {
 impl Point {
     /// Returns the seeds in whose runs the clause held, or the others.
     pub fn seeds(&self, held: bool) -> Vec<u64> {
-        gather(self.results.iter().filter(|(_, at)| at.is_some() == held).map(|(seed, _)| *seed))
+        self.results.iter().filter(|(_, at)| at.is_some() == held).map(|(seed, _)| *seed).collect()
     }
 
     /// Returns the share of the runs in which the clause held. Only all of them are 100%, and only none are 0%.
@@ -54,8 +51,8 @@ impl Point {
     /// Returns how long it took until the clause held, the shortest time first.
     pub fn times(&self) -> Vec<Time> {
         let mut times: Vec<Time> =
-            gather(self.results.iter().filter_map(|(_, at)| Some(at.as_ref()?.since(self.at))));
-        sort(&mut times);
+            self.results.iter().filter_map(|(_, at)| Some(at.as_ref()?.since(self.at))).collect();
+        times.sort();
         times
     }
 
@@ -73,7 +70,7 @@ impl Point {
                     at.is_some_and(|at| at.since(self.at).us() / width == number)
                 });
                 let took = Some((Time(number * width), Time((number + 1) * width)));
-                bars.push(Bar { took, seeds: gather(within.map(|(seed, _)| *seed)) });
+                bars.push(Bar { took, seeds: within.map(|(seed, _)| *seed).collect() });
             }
         }
         bars.extend(
@@ -88,7 +85,7 @@ const BARS_MAX: u64 = 12;
 impl Study {
     /// Returns the points whose runs have all finished.
     pub fn finished(&self) -> Vec<&Point> {
-        gather(self.points.iter().filter(|point| point.results.len() as u64 == self.seeds()))
+        self.points.iter().filter(|point| point.results.len() as u64 == self.seeds()).collect()
     }
 
     /// Returns the place where the odds change most, if they change at all.

@@ -14,7 +14,7 @@ use super::{
     value::{client_timeout, node},
 };
 use crate::{
-    base::{Bytes, MachineId, Release, Time, V3_5_16, order, quote::lossy},
+    base::{Bytes, MachineId, Release, Time, V3_5_16, quote::lossy},
     etcd::{
         etcdctl::{
             FileTask, Printed, RestoreTask, Stream,
@@ -140,7 +140,7 @@ pub fn subcommands(release: &Release, verb: &str) -> Vec<&'static str> {
     let inside = group.into_iter().flat_map(|group| group.children(release));
     let mut words: Vec<_> =
         inside.filter(|spec| spec.kind != CommandKind::Later).map(Spec::word).collect();
-    order::sort(&mut words);
+    words.sort();
     words
 }
 

@@ -178,3 +178,21 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
     }
     Ok(())
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> Answer {
+    for viewport in [Viewport::DESKTOP, Viewport::PHONE] {
+        let (_site, browser) = arrive(viewport, "").await?;
+        browser.sees(".try", "crash the leader").await?;
+        for line in ["isolate n1", "get color --endpoints=n1", "crash n2", "run 6s"] {
+            type_line(&browser, line).await?;
+        }
+        let error = ".terminal .late :not(:has(*), details *)";
+        browser.sees(error, "Error: ").await?;
+        browser.assert_in_sight(error, "Error: ").await?;
+        type_line(&browser, "heal").await?;
+        browser.until("!document.querySelector('.terminal .late')").await?;
+    }
+    Ok(())
+}

@@ -236,6 +236,16 @@ impl Scrollback {
         self.lines.iter().filter(move |line| line.block.terminal == terminal)
     }
 
+    /// Returns the earlier commands of a terminal that were answered after its newest one began.
+    pub fn answered_late(&self, terminal: TerminalId) -> Vec<Block> {
+        let newest = self.lines_of(terminal).last().map_or(0, |line| line.block.line);
+        let answers = self.lines_of(terminal).filter(|line| line.moment.is_some());
+        answers
+            .filter(|line| line.block.line < newest && newest < line.id)
+            .map(|line| line.block)
+            .collect()
+    }
+
     /// Returns the lines since the cluster was last replaced, oldest first.
     pub fn lines_of_cluster(&self) -> impl DoubleEndedIterator<Item = &Rc<Line>> {
         self.lines.iter().filter(|line| line.block.line >= self.first_of_cluster)

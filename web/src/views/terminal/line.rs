@@ -22,12 +22,14 @@ pub(super) struct LineProps {
     pub later: bool,
     /// The line's command is still running.
     pub runs: bool,
+    /// The line's command was answered after the newest one began.
+    pub is_late: bool,
     pub on: Callback<Msg>,
 }
 
 #[component]
 pub(super) fn LineRow(props: &LineProps) -> Html {
-    let LineProps { line, words, request_moment, later, runs, on } = props;
+    let LineProps { line, words, request_moment, later, runs, is_late, on } = props;
     let seek = line.moment.map(|moment| {
         let onclick = on.reform(move |_| Msg::Seek(moment));
         let label = words.terminal.seek(moment);
@@ -54,6 +56,7 @@ pub(super) fn LineRow(props: &LineProps) -> Html {
         (false, true) => {
             html! { <div class="later" title={words.terminal.later}>{ content }</div> }
         }
+        (false, false) if *is_late => html! { <div class="late">{ content }</div> },
         (false, false) => content,
     }
 }

@@ -82,7 +82,8 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
     let lines: Vec<&Rc<Line>> = props.back.lines_of(number).collect();
     let pending: Vec<&Owed> =
         props.pending.iter().filter(|owed| owed.block.terminal == number).collect();
-    let end = (lines.last().map(|line| line.id), pending.len());
+    let late = props.back.answered_late(number);
+    let end = (lines.last().map(|line| line.id), pending.len(), late.len());
     let log = use_element(end, |log, _| show_newest(&log));
     let mut request_moment = None;
     let rows = lines.iter().enumerate().map(|(at, line)| {
@@ -95,7 +96,8 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
         let owed = pending.iter().filter(|owed| ends && owed.block == line.block);
         html! {
             <key={line.id}>
-                <LineRow line={(*line).clone()} {words} {request_moment} {later} {runs} on={props.on.clone()} />
+                <LineRow line={(*line).clone()} {words} {request_moment} {later} {runs}
+                    is_late={late.contains(&line.block)} on={props.on.clone()} />
                 { for owed.map(|owed| waiting(props, owed, request_moment)) }
             </>
         }
@@ -137,6 +139,8 @@ fn show_newest(log: &web_sys::Element) {
     let commands = log.query_selector_all(".command, .echo, .found");
     let last = commands.ok().and_then(|found| found.item(found.length().checked_sub(1)?));
     let last = last.and_then(|last| last.dyn_into::<web_sys::Element>().ok());
+    // a closed terminal shows only a few lines, and a late answer is the news among them
+    let last = log.query_selector(".page:not(.terminal-open) .late").ok().flatten().or(last);
     let top = |element: &web_sys::Element| element.get_bounding_client_rect().top();
     let above = last.map_or(0.0, |last| (top(&last) - top(log)) / dom::scale(log));
     if above < 0.0 {

@@ -31,12 +31,11 @@ impl Code {
     /// # Errors
     /// Returns the position, from 1, of the first character that isn't a letter of the encoding. Padding isn't accepted either.
     pub fn decode(self, text: &str) -> Result<Vec<u8>, usize> {
-        if let Some(at) = text.find(|sign| !self.letters.as_str().contains(sign)) {
-            return Err(at + 1);
-        }
+        let is_letter = |sign: &u8| self.letters.as_str().as_bytes().contains(sign);
         // a single letter at the end is less than a byte
-        let whole = if text.len() % 4 == 1 { &text[..text.len() - 1] } else { text };
-        self.engine().decode(whole).map_err(|_| text.len())
+        let (whole, rest) = text.as_bytes().split_at(text.len() - usize::from(text.len() % 4 == 1));
+        let bytes = self.engine().decode(whole).ok().filter(|_| rest.iter().all(is_letter));
+        bytes.ok_or_else(|| text.bytes().take_while(is_letter).count() + 1)
     }
 
     fn engine(self) -> GeneralPurpose {

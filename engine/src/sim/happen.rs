@@ -2,11 +2,7 @@
 
 use super::{
     Body, Disk, Due, Event, Loss, Machine, Packet, PacketKind, Peer, Torn, Trace, What, World,
-    clients::{sockets, streams},
-    disk::storage,
-    network::{peers, prober, transport},
-    process::replace,
-    trace,
+    clients::sockets, network::peers, trace,
 };
 use crate::{
     base::{MachineId, NodeId, SmallMap, Time},
@@ -32,8 +28,8 @@ impl World {
         machine.next_tick = now + machine.tick_interval();
         let next = machine.next_tick;
         self.queue.push(next, self.moment, Due::Tick { member, incarnation });
-        transport::probe_clocks(self, member);
-        prober::probe_peers(self, member);
+        self.probe_clocks(member);
+        self.probe_peers(member);
         self.input(member, Input::Tick);
         Some(Event::Tick { member })
     }
@@ -74,7 +70,7 @@ impl World {
             }
             (Body::Connect { command, via }, Peer::Member(member)) => {
                 let Peer::Client(client) = from else { unreachable!("members hold streams") };
-                sockets::connect(self, member, (client, command, via));
+                self.connect_socket(member, (client, command, via));
             }
             (Body::Cancel { id }, Peer::Member(member)) => {
                 self.machine_mut(member).inboxes.remove(&(from, id));
@@ -172,22 +168,22 @@ impl World {
             (Peer::Client(client), Peer::Member(member), Body::Connect { command, via }) => {
                 let (command, via) = (*command, *via);
                 if why != Loss::Down {
-                    return sockets::connect_again(self, (client, command, via), member);
+                    return self.reconnect_socket((client, command, via), member);
                 }
                 let body = Body::Connected { command, via, incarnation: None };
                 self.send(packet.to, packet.from, body);
             }
             (Peer::Member(member), Peer::Client(client), Body::Connected { command, via, .. }) => {
-                return sockets::connect_again(self, (client, *command, *via), member);
+                return self.reconnect_socket((client, *command, *via), member);
             }
             (Peer::Member(from), Peer::Member(to), Body::Raft(message)) if why == Loss::Cut => {
-                transport::queue_in_pipeline(self, from, to, message.msg_type);
+                self.queue_in_pipeline(from, to, message.msg_type);
             }
             _ => {}
         }
         match why {
             Loss::Down => {}
-            Loss::OtherCluster => peers::trace_strangers(self, packet.from, packet.to),
+            Loss::OtherCluster => self.trace_strangers(packet.from, packet.to),
             Loss::Cut | Loss::Chance | Loss::Dropped => return,
         }
         match (packet.from, packet.to, packet.body) {
@@ -302,12 +298,12 @@ impl World {
         if let Some(at) = reached {
             return self.power_fails(member, at);
         }
-        sockets::accept(self, member);
+        self.accept_sockets(member);
         if let Err(fatal) = done {
             self.die(member, fatal);
         } else if self.machines[member.place()].server.as_ref().is_some_and(EtcdServer::has_stopped)
         {
-            replace::exit(self, member);
+            self.exit_for_replacement(member);
         }
     }
 
@@ -349,7 +345,7 @@ impl World {
                         self.send(from, machine, Body::Gone { to });
                     }
                 }
-                Effect::Disk(token, ops) => storage::write(self, member, token, &ops),
+                Effect::Disk(token, ops) => self.write_to_disk(member, token, &ops),
                 Effect::Timer { token, after } => {
                     let machine = &mut self.machines[member.place()];
                     let (end, incarnation) = (self.now + machine.span(after), machine.incarnation);
@@ -369,7 +365,7 @@ impl World {
                     let body = Body::Reply { id: to.request, result };
                     self.send(Peer::Member(member), to.caller, body);
                 }
-                Effect::Push(to, response) => streams::push(self, member, to, *response),
+                Effect::Push(to, response) => self.push_to_stream(member, to, *response),
                 Effect::Forward { to, request_id, request, timeout } => {
                     if let Some(to) = peers::way_to(self, member, to) {
                         let body = Body::Request { id: request_id, request, timeout, token: None };
@@ -394,7 +390,7 @@ impl World {
     fn power_fails(&mut self, member: MachineId, at: Failpoint) {
         self.trace(member, trace::Machine::PowerFailed { at });
         self.end_process(member, None);
-        peers::update(self);
+        self.update_peers();
     }
 
     /// Ends a process that had a fatal error.
@@ -404,7 +400,7 @@ impl World {
         self.machine_mut(member).died = Some(fatal.to_string());
         self.trace(member, trace::Machine::Died(fatal));
         self.end_process(member, None);
-        peers::update(self);
+        self.update_peers();
     }
 
     /// Ends a member's process. Data that wasn't synced is lost, and clients' connections break.
@@ -432,7 +428,7 @@ impl World {
         // no process is left to send these again
         let from = Peer::Member(member);
         self.network.held.retain(|it| it.from != from || !matches!(it.body, Body::Push { .. }));
-        sockets::close_all(self, member);
+        self.close_sockets(member);
     }
 }
 

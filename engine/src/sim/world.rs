@@ -7,10 +7,8 @@
 use super::{
     Body, ClientId, Due, Event, Machine, Moment, MomentId, Network, Packet, PacketId, Peer, Queue,
     Scenario, Trace, What,
-    clients::{self, Members},
-    disk::storage,
+    clients::Members,
     network::{connections::Connections, peers, prober::Prober, transport::Pipelines},
-    process::{boot, pause, replace},
 };
 use crate::{
     base::{Digest, MachineId, Sink, SmallMap, Time},
@@ -100,8 +98,8 @@ impl World {
 
     /// Starts all machines.
     pub(super) fn begin(mut self) -> (World, Moment) {
-        self.machine_ids().for_each(|id| boot::start(&mut self, id));
-        peers::update(&mut self);
+        self.machine_ids().for_each(|id| self.start_process(id));
+        self.update_peers();
         let start = self.end_moment(0, Event::Start);
         (self, start)
     }
@@ -123,20 +121,20 @@ impl World {
         if let Some(Peer::Member(member)) = due.owner()
             && self.machine(member).is_some_and(Machine::is_paused)
         {
-            return pause::owe(self, member, due);
+            return self.owe(member, due);
         }
         if let Some(Peer::Client(client)) = due.owner()
             && let Some(timer) = due.of_client()
         {
-            return clients::fire(self, client, timer);
+            return self.fire_client_timer(client, timer);
         }
         match due {
             Due::Tick { member, incarnation } => self.tick(member, incarnation),
             Due::Packet(packet) => self.arrive(packet),
-            Due::Boot { member, incarnation } => replace::start_next(self, member, incarnation),
+            Due::Boot { member, incarnation } => self.start_replacement(member, incarnation),
             Due::Fsync { member, incarnation, file, token, written, .. } => {
                 let written = written.as_deref().map_err(|error| *error);
-                storage::fsync_returns(self, (member, incarnation), file, token, written)
+                self.fsync_returns((member, incarnation), file, token, written)
             }
             Due::Timer { member, incarnation, token } => self.timer(member, incarnation, token),
             Due::Unreachable { member, incarnation, peer } => {
@@ -156,7 +154,7 @@ impl World {
     }
 
     pub(super) fn end_moment(&mut self, cause: MomentId, event: Event) -> Moment {
-        peers::trace_changes(self);
+        self.trace_peer_changes();
         // a live cluster under load uses up 32 bits within a day
         self.moment = self.moment.wrapping_add(1);
         // allocates the exact size, and keeps the list's capacity for the next moment
@@ -381,7 +379,7 @@ impl World {
 
     /// Submits a request without recording it as an action, for load in benchmarks.
     pub fn submit(&mut self, client: ClientId, request: Request, endpoints: Vec<MachineId>) {
-        clients::submit(self, client, request, endpoints, None);
+        self.submit_request(client, request, endpoints, None);
     }
 }
 

@@ -3,10 +3,7 @@
 pub(super) mod sockets;
 pub(super) mod streams;
 
-use super::{
-    ClientId, Due, Event, Load, Machine, Network, Peer, RequestId, Trace, World,
-    disk::foreign_files,
-};
+use super::{ClientId, Due, Event, Load, Machine, Network, Peer, RequestId, Trace, World};
 use crate::{
     base::{MachineId, NOWHERE, Release, Time},
     etcd::{
@@ -51,31 +48,87 @@ impl World {
             out: &mut self.client_out,
         };
         let result = step(client, &mut cx);
-        carry_out(self, id);
+        self.carry_out_for_client(id);
         result
     }
-}
 
-fn carry_out(world: &mut World, client: ClientId) {
-    for what in world.client_out.traces.list.drain(..) {
-        world.traces.push(|| Trace { member: NOWHERE, what: what.into() });
-    }
-    let mut effects = std::mem::take(&mut world.client_out.effects);
-    for effect in effects.drain(..) {
-        match effect {
-            Effect::Send(member, body) => {
-                world.send(Peer::Client(client), Peer::Member(member), body)
-            }
-            Effect::Timer(at, timer) => {
-                let slot = world.queue.push(at, world.moment, timer.into());
-                if let Some(unwanted) = world.client_or_new(client).timer_is_set(timer, slot) {
-                    world.queue.cancel(unwanted);
-                }
-            }
-            Effect::StopTimer(slot) => world.queue.cancel(slot),
+    fn carry_out_for_client(&mut self, client: ClientId) {
+        for what in self.client_out.traces.list.drain(..) {
+            self.traces.push(|| Trace { member: NOWHERE, what: what.into() });
         }
+        let mut effects = std::mem::take(&mut self.client_out.effects);
+        for effect in effects.drain(..) {
+            match effect {
+                Effect::Send(member, body) => {
+                    self.send(Peer::Client(client), Peer::Member(member), body)
+                }
+                Effect::Timer(at, timer) => {
+                    let slot = self.queue.push(at, self.moment, timer.into());
+                    if let Some(unwanted) = self.client_or_new(client).timer_is_set(timer, slot) {
+                        self.queue.cancel(unwanted);
+                    }
+                }
+                Effect::StopTimer(slot) => self.queue.cancel(slot),
+            }
+        }
+        self.client_out.effects = effects;
     }
-    world.client_out.effects = effects;
+
+    /// Sends a request that belongs to no command.
+    pub(super) fn submit_request(
+        &mut self,
+        client: ClientId,
+        request: Request,
+        endpoints: Vec<MachineId>,
+        timeout: Option<Time>,
+    ) -> RequestId {
+        let endpoints = if endpoints.is_empty() { self.serving().collect() } else { endpoints };
+        self.with_client(client, |it, cx| it.submit(cx, request, endpoints, timeout))
+    }
+
+    /// Starts a load, which sends to all members.
+    pub(super) fn begin_load(&mut self, client: ClientId, load: Load) -> RequestId {
+        let all: Vec<MachineId> = self.serving().collect();
+        self.with_client(client, |it, cx| it.begin_load(cx, load, &all))
+    }
+
+    /// Starts an etcdctl command, or sends the message of a real program. `snapshot restore` writes to a member's disk, so the world
+    /// does it for the client.
+    pub(super) fn begin_command(&mut self, client: ClientId, call: &Call) -> RequestId {
+        if let Some(relayed) = call.relayed() {
+            return self.with_client(client, |it, cx| it.relay(cx, call.request.clone(), relayed));
+        }
+        let printed = match call.for_release(self.etcdctl_release()) {
+            Err(printed) => printed,
+            Ok(Call { file: Some(FileTask::Restore(task)), .. }) => {
+                let saved = self.client_or_new(client).files.get(task.path.as_str()).cloned();
+                self.restore(client, &task, saved.as_deref())
+            }
+            Ok(call) => {
+                let all: Vec<MachineId> = self.serving().collect();
+                return self.with_client(client, |it, cx| it.begin_command(cx, &call, &all));
+            }
+        };
+        self.with_client(client, |it, cx| it.end_at_once(cx, printed))
+    }
+
+    /// Handles a client's timer. A paused client keeps it until it's resumed.
+    pub(super) fn fire_client_timer(&mut self, client: ClientId, timer: Timer) -> Option<Event> {
+        if let Some(owed) = &mut self.client_or_new(client).owed {
+            owed.push(timer);
+            return None;
+        }
+        let request = self.with_client(client, |it, cx| it.fire(cx, timer))?;
+        Some(match timer {
+            Timer::Silence { .. } | Timer::Timeout { .. } => Event::Timeout { client, request },
+            Timer::Retry { .. } => Event::Retry { client, request },
+            Timer::Dial { member, .. } | Timer::Ping { member, .. } => {
+                Event::Dial { client, member }
+            }
+            Timer::Load { .. } => Event::Load { client, request },
+            Timer::Wake { command, .. } => Event::Wake { client, command },
+        })
+    }
 }
 
 /// The members, as far as a client can find out about them without a packet.
@@ -102,60 +155,6 @@ impl Outside for Members<'_> {
         let runs = self.machine(member).is_some_and(|it| it.is_up() && !it.is_paused());
         runs && passes(client, peer) && passes(peer, client)
     }
-}
-
-/// Sends a request that belongs to no command.
-pub(super) fn submit(
-    world: &mut World,
-    client: ClientId,
-    request: Request,
-    endpoints: Vec<MachineId>,
-    timeout: Option<Time>,
-) -> RequestId {
-    let endpoints = if endpoints.is_empty() { world.serving().collect() } else { endpoints };
-    world.with_client(client, |it, cx| it.submit(cx, request, endpoints, timeout))
-}
-
-/// Starts a load, which sends to all members.
-pub(super) fn begin_load(world: &mut World, client: ClientId, load: Load) -> RequestId {
-    let all: Vec<MachineId> = world.serving().collect();
-    world.with_client(client, |it, cx| it.begin_load(cx, load, &all))
-}
-
-/// Starts an etcdctl command, or sends the message of a real program. `snapshot restore` writes to a member's disk, so the world
-/// does it for the client.
-pub(super) fn begin_command(world: &mut World, client: ClientId, call: &Call) -> RequestId {
-    if let Some(relayed) = call.relayed() {
-        return world.with_client(client, |it, cx| it.relay(cx, call.request.clone(), relayed));
-    }
-    let printed = match call.for_release(world.etcdctl_release()) {
-        Err(printed) => printed,
-        Ok(Call { file: Some(FileTask::Restore(task)), .. }) => {
-            let saved = world.client_or_new(client).files.get(task.path.as_str()).cloned();
-            foreign_files::restore(world, client, &task, saved.as_deref())
-        }
-        Ok(call) => {
-            let all: Vec<MachineId> = world.serving().collect();
-            return world.with_client(client, |it, cx| it.begin_command(cx, &call, &all));
-        }
-    };
-    world.with_client(client, |it, cx| it.end_at_once(cx, printed))
-}
-
-/// Handles a client's timer. A paused client keeps it until it's resumed.
-pub(super) fn fire(world: &mut World, client: ClientId, timer: Timer) -> Option<Event> {
-    if let Some(owed) = &mut world.client_or_new(client).owed {
-        owed.push(timer);
-        return None;
-    }
-    let request = world.with_client(client, |it, cx| it.fire(cx, timer))?;
-    Some(match timer {
-        Timer::Silence { .. } | Timer::Timeout { .. } => Event::Timeout { client, request },
-        Timer::Retry { .. } => Event::Retry { client, request },
-        Timer::Dial { member, .. } | Timer::Ping { member, .. } => Event::Dial { client, member },
-        Timer::Load { .. } => Event::Load { client, request },
-        Timer::Wake { command, .. } => Event::Wake { client, command },
-    })
 }
 
 /// Declares that a client's timer and the due event of the same name are the same.

@@ -3,41 +3,74 @@
 use crate::{
     base::{MachineId, Time},
     etcd::clientv3::channel::{ChannelId, ConnectionState},
-    sim::{Body, Due, Peer, RequestId, World, network::certificate},
+    sim::{Body, Due, Peer, RequestId, World},
 };
 
-/// Handles a client's new connection. If the process is paused or doesn't serve clients yet, the connection waits: the kernel has
-/// accepted it, but no answer comes.
-pub fn connect(world: &mut World, member: MachineId, id: ChannelId) {
-    if certificate::refuses_handshake(world, member, id) {
-        return;
+impl World {
+    /// Handles a client's new connection. If the process is paused or doesn't serve clients yet, the connection waits: the kernel has
+    /// accepted it, but no answer comes.
+    pub(crate) fn connect_socket(&mut self, member: MachineId, id: ChannelId) {
+        if self.refuses_handshake(member, id) {
+            return;
+        }
+        let machine = self.machine_mut(member);
+        if !machine.backlog.contains(&id) {
+            machine.backlog.push(id);
+        }
+        self.accept_sockets(member);
     }
-    let machine = world.machine_mut(member);
-    if !machine.backlog.contains(&id) {
-        machine.backlog.push(id);
-    }
-    accept(world, member);
-}
 
-/// Answers the connections that are waiting, if the process serves clients.
-pub fn accept(world: &mut World, member: MachineId) {
-    let machine = world.machine_mut(member);
-    if !machine.backlog.is_empty() && machine.serves() {
-        let incarnation = machine.incarnation;
-        answer_backlog(world, member, Some(incarnation));
+    /// Answers the connections that are waiting, if the process serves clients.
+    pub(crate) fn accept_sockets(&mut self, member: MachineId) {
+        let machine = self.machine_mut(member);
+        if !machine.backlog.is_empty() && machine.serves() {
+            let incarnation = machine.incarnation;
+            self.answer_backlog(member, Some(incarnation));
+        }
     }
-}
 
-fn answer_backlog(world: &mut World, member: MachineId, incarnation: Option<u32>) {
-    for (client, command, via) in std::mem::take(&mut world.machine_mut(member).backlog) {
-        let body = Body::Connected { command, via, incarnation };
-        world.send(Peer::Member(member), Peer::Client(client), body);
+    fn answer_backlog(&mut self, member: MachineId, incarnation: Option<u32>) {
+        for (client, command, via) in std::mem::take(&mut self.machine_mut(member).backlog) {
+            let body = Body::Connected { command, via, incarnation };
+            self.send(Peer::Member(member), Peer::Client(client), body);
+        }
     }
-}
 
-/// Schedules another attempt after the packet that opens a connection was lost. TCP sends it again.
-pub fn connect_again(world: &mut World, id: ChannelId, member: MachineId) {
-    world.queue.push(world.now + SYN_AGAIN, world.moment, Due::Dial { id, member });
+    /// Schedules another attempt after the packet that opens a connection was lost. TCP sends it again.
+    pub(crate) fn reconnect_socket(&mut self, id: ChannelId, member: MachineId) {
+        self.queue.push(self.now + SYN_AGAIN, self.moment, Due::Dial { id, member });
+    }
+
+    /// Closes all connections of a process that has ended. The kernel reports this to every client that was connected or waiting.
+    pub(crate) fn close_sockets(&mut self, member: MachineId) {
+        self.answer_backlog(member, None);
+        let mut closed = Vec::new();
+        for client in self.clients() {
+            for (command, running) in client.commands() {
+                let open =
+                    running.channels.iter().filter(|(_, it)| it.ready().any(|to| to == member));
+                closed.extend(open.map(|(&via, _)| (client.id, Body::Closed { command, via })));
+            }
+        }
+        // a program that's always connected has no channel: its requests fail, unless they're still on their way
+        for client in self.clients() {
+            for request in
+                client.requests.values().filter(|it| it.member == member && it.command.is_none())
+            {
+                let id = request.on_wire();
+                let is_on_its_way = self.packets().any(|packet| {
+                    packet.from == Peer::Client(client.id)
+                        && matches!(packet.body, Body::Request { id: of, .. } if of == id)
+                });
+                closed.extend(
+                    (!is_on_its_way).then_some((client.id, Body::Refused { id, delivered: true })),
+                );
+            }
+        }
+        for (client, body) in closed {
+            self.send(Peer::Member(member), Peer::Client(client), body);
+        }
+    }
 }
 
 /// Returns the channel of a request if this process never accepted its connection, because an earlier process did.
@@ -52,36 +85,6 @@ pub fn stranger(
     let (command, via) = client.of_wire(request)?.command?;
     let (id, incarnation) = ((client.id, command, via), world.machine(member)?.incarnation);
     (client.connection(id, member)?.state != ConnectionState::Ready { incarnation }).then_some(id)
-}
-
-/// Closes all connections of a process that has ended. The kernel reports this to every client that was connected or waiting.
-pub fn close_all(world: &mut World, member: MachineId) {
-    answer_backlog(world, member, None);
-    let mut closed = Vec::new();
-    for client in world.clients() {
-        for (command, running) in client.commands() {
-            let open = running.channels.iter().filter(|(_, it)| it.ready().any(|to| to == member));
-            closed.extend(open.map(|(&via, _)| (client.id, Body::Closed { command, via })));
-        }
-    }
-    // a program that's always connected has no channel: its requests fail, unless they're still on their way
-    for client in world.clients() {
-        for request in
-            client.requests.values().filter(|it| it.member == member && it.command.is_none())
-        {
-            let id = request.on_wire();
-            let is_on_its_way = world.packets().any(|packet| {
-                packet.from == Peer::Client(client.id)
-                    && matches!(packet.body, Body::Request { id: of, .. } if of == id)
-            });
-            closed.extend(
-                (!is_on_its_way).then_some((client.id, Body::Refused { id, delivered: true })),
-            );
-        }
-    }
-    for (client, body) in closed {
-        world.send(Peer::Member(member), Peer::Client(client), body);
-    }
 }
 
 /// How long Linux waits before it sends the first packet of a connection again (`TCP_TIMEOUT_INIT`). The longer pauses after that

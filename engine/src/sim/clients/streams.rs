@@ -9,70 +9,72 @@ use crate::{
     sim::{Body, ClientId, Due, Peer, RequestId, World},
 };
 
-/// Sends a member's message on the stream of a request, which stays open.
-pub fn push(world: &mut World, member: MachineId, to: ReplyTo, response: Response) {
-    let Peer::Client(client) = to.caller else {
-        unreachable!("members hold no streams of requests with each other")
-    };
-    let incarnation = world.machine_mut(member).incarnation;
-    let state = world.client_or_new(client);
-    let id = state.of_wire(to.request).map_or(0, |waiting| waiting.id);
-    let Some(stream) = state.stream(id, member) else {
-        // the client has ended the request or moved it to another member, so it resets the stream
-        return world.send(to.caller, Peer::Member(member), Body::Cancel { id: to.request });
-    };
-    stream.sent += 1;
-    stream.incarnation = incarnation;
-    let number = stream.sent;
-    world.send(Peer::Member(member), to.caller, Body::Push { id: to.request, number, response });
-    if number == 1 {
-        listen(world, client, id, member);
-    }
-}
-
-/// Starts or stops the keepalive timeout of every open stream, because links or processes may have changed.
-pub fn listen_to_all(world: &mut World) {
-    let mut open = Vec::new();
-    for client in world.clients() {
-        let streams = client.requests.values().filter(|it| it.stream.sent > 0);
-        open.extend(streams.map(|it| (client.id, it.id, it.member)));
-    }
-    for (client, request, member) in open {
-        listen(world, client, request, member);
-    }
-}
-
-fn listen(
-    world: &mut World,
-    client: ClientId,
-    request: RequestId,
-    member: MachineId,
-) -> Option<()> {
-    if world.client(client)?.relayed(request).is_some() {
-        return None; // a real program sends its own pings
-    }
-    let (here, there) = (Peer::Client(client), Peer::Member(member));
-    let cut = world.network.is_cut(here, there) || world.network.is_cut(there, here);
-    let stream = world.client_or_new(client).stream(request, member)?;
-    let (silence, incarnation) = (stream.silence, stream.incarnation);
-    let silence = match silence {
-        None if cut => {
-            let due = Due::Silence { client, request, member };
-            Some(world.queue.push(world.now + KEEPALIVE, world.moment, due))
+impl World {
+    /// Sends a member's message on the stream of a request, which stays open.
+    pub(crate) fn push_to_stream(&mut self, member: MachineId, to: ReplyTo, response: Response) {
+        let Peer::Client(client) = to.caller else {
+            unreachable!("members hold no streams of requests with each other")
+        };
+        let incarnation = self.machine_mut(member).incarnation;
+        let state = self.client_or_new(client);
+        let id = state.of_wire(to.request).map_or(0, |waiting| waiting.id);
+        let Some(stream) = state.stream(id, member) else {
+            // the client has ended the request or moved it to another member, so it resets the stream
+            return self.send(to.caller, Peer::Member(member), Body::Cancel { id: to.request });
+        };
+        stream.sent += 1;
+        stream.incarnation = incarnation;
+        let number = stream.sent;
+        self.send(Peer::Member(member), to.caller, Body::Push { id: to.request, number, response });
+        if number == 1 {
+            self.listen_to_stream(client, id, member);
         }
-        Some(slot) if !cut => {
-            world.queue.cancel(slot);
-            // the link works again, and a process that doesn't know the connection resets it
-            if world.running(member, incarnation).is_none() {
-                let id = world.client(client)?.requests.get(&request)?.on_wire();
-                world.send(there, here, Body::Refused { id, delivered: true });
+    }
+
+    /// Starts or stops the keepalive timeout of every open stream, because links or processes may have changed.
+    pub(crate) fn listen_to_streams(&mut self) {
+        let mut open = Vec::new();
+        for client in self.clients() {
+            let streams = client.requests.values().filter(|it| it.stream.sent > 0);
+            open.extend(streams.map(|it| (client.id, it.id, it.member)));
+        }
+        for (client, request, member) in open {
+            self.listen_to_stream(client, request, member);
+        }
+    }
+
+    fn listen_to_stream(
+        &mut self,
+        client: ClientId,
+        request: RequestId,
+        member: MachineId,
+    ) -> Option<()> {
+        if self.client(client)?.relayed(request).is_some() {
+            return None; // a real program sends its own pings
+        }
+        let (here, there) = (Peer::Client(client), Peer::Member(member));
+        let cut = self.network.is_cut(here, there) || self.network.is_cut(there, here);
+        let stream = self.client_or_new(client).stream(request, member)?;
+        let (silence, incarnation) = (stream.silence, stream.incarnation);
+        let silence = match silence {
+            None if cut => {
+                let due = Due::Silence { client, request, member };
+                Some(self.queue.push(self.now + KEEPALIVE, self.moment, due))
             }
-            None
-        }
-        other => other,
-    };
-    world.client_or_new(client).stream(request, member)?.silence = silence;
-    Some(())
+            Some(slot) if !cut => {
+                self.queue.cancel(slot);
+                // the link works again, and a process that doesn't know the connection resets it
+                if self.running(member, incarnation).is_none() {
+                    let id = self.client(client)?.requests.get(&request)?.on_wire();
+                    self.send(there, here, Body::Refused { id, delivered: true });
+                }
+                None
+            }
+            other => other,
+        };
+        self.client_or_new(client).stream(request, member)?.silence = silence;
+        Some(())
+    }
 }
 
 #[cfg(test)]

@@ -11,10 +11,7 @@ use crate::{
         etcdctl::{Printed, RestoreTask},
         wal,
     },
-    sim::{
-        ClientId, Disk, Machine, Moment, Packet, PacketId, Peer, Scenario, World, process::boot,
-        trace,
-    },
+    sim::{ClientId, Disk, Machine, Moment, Packet, PacketId, Peer, Scenario, World, trace},
 };
 use std::collections::BTreeMap;
 
@@ -44,6 +41,73 @@ impl World {
         world.machines.iter_mut().for_each(|machine| machine.config.force_new_cluster = false);
         (world, start)
     }
+
+    /// Starts a process from a restored directory, as after a change of `--data-dir` in its manifest.
+    pub(crate) fn boot_from(&mut self, member: MachineId, dir: &str) {
+        let files = directory(self, dir);
+        let machine = self.machine_mut(member);
+        machine.disk = Disk::default();
+        files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
+        self.trace(member, trace::Machine::DiskRestored { file: dir.into() });
+        self.start_process(member);
+    }
+
+    /// Begins a new history with this member. Earlier connections have ended with their processes, and packets that are still on
+    /// their way between members are discarded.
+    pub(crate) fn begin_new_history(&mut self, member: MachineId) {
+        self.cluster_id = self.machine_mut(member).cluster_id();
+        self.begun = self.moment;
+        let between = |packet: &Packet| {
+            matches!((packet.from, packet.to), (Peer::Member(_), Peer::Member(_)))
+        };
+        let old: Vec<PacketId> = self.packets().filter(|p| between(p)).map(|p| p.id).collect();
+        old.into_iter().for_each(|id| drop(self.queue.take_packet(id)));
+        self.network.held.retain(|packet| !between(packet));
+    }
+
+    /// Runs `snapshot restore`. `n1.etcd` is the data directory of the member on that machine. Any other directory is among the
+    /// client's files.
+    pub(crate) fn restore(
+        &mut self,
+        client: ClientId,
+        task: &RestoreTask,
+        saved: Option<&[u8]>,
+    ) -> Printed {
+        let dir = task.data_dir();
+        let machine = self.machines().find(|machine| dir == format!("{}.etcd", machine.id));
+        let machine = machine.map(|machine| machine.id);
+        let inside = format!("{dir}/");
+        let taken = |asked: &str| match machine.and_then(|id| self.machine(id)) {
+            Some(machine) if asked == dir => machine.disk.paths("member/").next().is_some(),
+            _ => {
+                let files = self.client(client).into_iter().flat_map(|state| state.files.keys());
+                let inside = format!("{asked}/");
+                files.into_iter().any(|path| path.starts_with(&inside))
+            }
+        };
+        let (now, segment_bytes) = (self.now, self.scenario.segment_bytes);
+        let (printed, ops) = task.run(self.etcdctl_release(), saved, taken, now, segment_bytes);
+        match machine {
+            _ if ops.is_empty() => {}
+            // a member here looks for its log in its data directory, so it's put there
+            Some(member) => {
+                self.machine_mut(member).find(&ops);
+                self.trace(member, trace::Machine::DiskRestored { file: task.path.clone() });
+            }
+            None => {
+                let mut disk = Disk::default();
+                ops.iter().for_each(|op| disk.apply(op));
+                let files = disk.read_all("").into_iter();
+                let place = |path: String| match (task.wal_dir(), path.strip_prefix(wal::DIR)) {
+                    (Some(wal_dir), Some(name)) => format!("{wal_dir}/{name}"),
+                    _ => format!("{inside}{path}"),
+                };
+                let named = files.map(|(path, bytes)| (place(path), bytes.into()));
+                self.client_or_new(client).files.extend(named);
+            }
+        }
+        printed
+    }
 }
 
 /// Returns the files of a data directory that a client has restored, by their paths within it.
@@ -54,72 +118,6 @@ pub(crate) fn directory(world: &World, dir: &str) -> Vec<(String, Bytes)> {
         Some((path.strip_prefix(&inside)?.trim_start_matches('/').to_string(), bytes.clone()))
     });
     files.filter(|(path, _)| path.starts_with("member/")).collect()
-}
-
-/// Starts a process from a restored directory, as after a change of `--data-dir` in its manifest.
-pub(crate) fn boot_from(world: &mut World, member: MachineId, dir: &str) {
-    let files = directory(world, dir);
-    let machine = world.machine_mut(member);
-    machine.disk = Disk::default();
-    files.iter().for_each(|(path, bytes)| machine.find_file(path, bytes));
-    world.trace(member, trace::Machine::DiskRestored { file: dir.into() });
-    boot::start(world, member);
-}
-
-/// Begins a new history with this member. Earlier connections have ended with their processes, and packets that are still on
-/// their way between members are discarded.
-pub(crate) fn begin_new_history(world: &mut World, member: MachineId) {
-    world.cluster_id = world.machine_mut(member).cluster_id();
-    world.begun = world.moment;
-    let between =
-        |packet: &Packet| matches!((packet.from, packet.to), (Peer::Member(_), Peer::Member(_)));
-    let old: Vec<PacketId> = world.packets().filter(|p| between(p)).map(|p| p.id).collect();
-    old.into_iter().for_each(|id| drop(world.queue.take_packet(id)));
-    world.network.held.retain(|packet| !between(packet));
-}
-
-/// Runs `snapshot restore`. `n1.etcd` is the data directory of the member on that machine. Any other directory is among the
-/// client's files.
-pub(crate) fn restore(
-    world: &mut World,
-    client: ClientId,
-    task: &RestoreTask,
-    saved: Option<&[u8]>,
-) -> Printed {
-    let dir = task.data_dir();
-    let machine = world.machines().find(|machine| dir == format!("{}.etcd", machine.id));
-    let machine = machine.map(|machine| machine.id);
-    let inside = format!("{dir}/");
-    let taken = |asked: &str| match machine.and_then(|id| world.machine(id)) {
-        Some(machine) if asked == dir => machine.disk.paths("member/").next().is_some(),
-        _ => {
-            let files = world.client(client).into_iter().flat_map(|state| state.files.keys());
-            let inside = format!("{asked}/");
-            files.into_iter().any(|path| path.starts_with(&inside))
-        }
-    };
-    let (now, segment_bytes) = (world.now, world.scenario.segment_bytes);
-    let (printed, ops) = task.run(world.etcdctl_release(), saved, taken, now, segment_bytes);
-    match machine {
-        _ if ops.is_empty() => {}
-        // a member here looks for its log in its data directory, so it's put there
-        Some(member) => {
-            world.machine_mut(member).find(&ops);
-            world.trace(member, trace::Machine::DiskRestored { file: task.path.clone() });
-        }
-        None => {
-            let mut disk = Disk::default();
-            ops.iter().for_each(|op| disk.apply(op));
-            let files = disk.read_all("").into_iter();
-            let place = |path: String| match (task.wal_dir(), path.strip_prefix(wal::DIR)) {
-                (Some(wal_dir), Some(name)) => format!("{wal_dir}/{name}"),
-                _ => format!("{inside}{path}"),
-            };
-            let named = files.map(|(path, bytes)| (place(path), bytes.into()));
-            world.client_or_new(client).files.extend(named);
-        }
-    }
-    printed
 }
 
 impl Machine {

@@ -86,64 +86,66 @@ impl Machine {
     }
 }
 
-/// Writes to the cache at once. Syncs take time: those of the log happen one after the other, and so do those of the
-/// database.
-pub(crate) fn write(world: &mut World, member: MachineId, token: DiskToken, ops: &[DiskOp]) {
-    let machine = &mut world.machines[member.place()];
-    let lacks_room = |op: &DiskOp| {
-        let (path, len) = pick!(op, DiskOp::Truncate { path, len } => (path, *len))?;
-        (machine.full && path.starts_with(wal::DIR) && machine.disk.grows(op)).then_some(len)
-    };
-    if let Some(bytes) = ops.iter().find_map(lacks_room) {
-        world.trace(member, trace::Machine::NotPreallocated { bytes });
-    }
-    let machine = &mut world.machines[member.place()];
-    let written = machine.write(ops).map(Vec::into_boxed_slice);
-    if written.as_ref().is_ok_and(|points| points.is_empty()) {
-        return;
-    }
-    let is_database =
-        |op: &DiskOp| matches!(op, DiskOp::Sync { path } if path.starts_with(snap::DB));
-    let file = if ops.iter().any(is_database) { Synced::Database } else { Synced::Log };
-    let at = match &written {
-        Ok(points) => points.iter().fold(world.now, |_, _| machine.fsync_ends(file, world.now)),
-        Err(_) => world.now,
-    };
-    let incarnation = machine.incarnation;
-    let due = Due::Fsync { member, incarnation, file, token, since: world.now, written };
-    world.queue.push(at, world.moment, due);
-}
-
-pub(crate) fn fsync_returns(
-    world: &mut World,
-    (member, incarnation): (MachineId, u32),
-    file: Synced,
-    token: DiskToken,
-    written: Result<&[SyncPoint], DiskError>,
-) -> Option<Event> {
-    let machine = world.running(member, incarnation)?;
-    let written = if machine.fsync.is_none() { Err(DiskError::Io) } else { written };
-    let input = match written {
-        Ok(points) => {
-            points.iter().for_each(|point| machine.disk.finish_sync(*point));
-            Input::DiskDone(token)
+impl World {
+    /// Writes to the cache at once. Syncs take time: those of the log happen one after the other, and so do those of the
+    /// database.
+    pub(crate) fn write_to_disk(&mut self, member: MachineId, token: DiskToken, ops: &[DiskOp]) {
+        let machine = &mut self.machines[member.place()];
+        let lacks_room = |op: &DiskOp| {
+            let (path, len) = pick!(op, DiskOp::Truncate { path, len } => (path, *len))?;
+            (machine.full && path.starts_with(wal::DIR) && machine.disk.grows(op)).then_some(len)
+        };
+        if let Some(bytes) = ops.iter().find_map(lacks_room) {
+            self.trace(member, trace::Machine::NotPreallocated { bytes });
         }
-        Err(error) => Input::DiskFailed(token, error),
-    };
-    world.input(member, input);
-    Some(file.done(member))
-}
+        let machine = &mut self.machines[member.place()];
+        let written = machine.write(ops).map(Vec::into_boxed_slice);
+        if written.as_ref().is_ok_and(|points| points.is_empty()) {
+            return;
+        }
+        let is_database =
+            |op: &DiskOp| matches!(op, DiskOp::Sync { path } if path.starts_with(snap::DB));
+        let file = if ops.iter().any(is_database) { Synced::Database } else { Synced::Log };
+        let at = match &written {
+            Ok(points) => points.iter().fold(self.now, |_, _| machine.fsync_ends(file, self.now)),
+            Err(_) => self.now,
+        };
+        let incarnation = machine.incarnation;
+        let due = Due::Fsync { member, incarnation, file, token, since: self.now, written };
+        self.queue.push(at, self.moment, due);
+    }
 
-/// Changes the newest value in a member's database. bbolt has no checksums for its data, so the member starts as usual.
-pub(crate) fn corrupt(world: &mut World, member: MachineId) {
-    let places = world.machine_mut(member).newest_value().unwrap_or_default();
-    places.into_iter().for_each(|offset| flip(world, member, DiskFile::Db, offset));
-}
+    pub(crate) fn fsync_returns(
+        &mut self,
+        (member, incarnation): (MachineId, u32),
+        file: Synced,
+        token: DiskToken,
+        written: Result<&[SyncPoint], DiskError>,
+    ) -> Option<Event> {
+        let machine = self.running(member, incarnation)?;
+        let written = if machine.fsync.is_none() { Err(DiskError::Io) } else { written };
+        let input = match written {
+            Ok(points) => {
+                points.iter().for_each(|point| machine.disk.finish_sync(*point));
+                Input::DiskDone(token)
+            }
+            Err(error) => Input::DiskFailed(token, error),
+        };
+        self.input(member, input);
+        Some(file.done(member))
+    }
 
-/// Flips a bit of a file that no process has open.
-pub(crate) fn flip(world: &mut World, member: MachineId, file: DiskFile, offset: u64) {
-    let disk = &mut world.machine_mut(member).disk;
-    let Some(path) = file.path(disk) else { return };
-    disk.flip(&path, offset, 1);
-    world.trace(member, trace::Machine::BitFlipped { path, offset });
+    /// Changes the newest value in a member's database. bbolt has no checksums for its data, so the member starts as usual.
+    pub(crate) fn corrupt(&mut self, member: MachineId) {
+        let places = self.machine_mut(member).newest_value().unwrap_or_default();
+        places.into_iter().for_each(|offset| self.flip_bit(member, DiskFile::Db, offset));
+    }
+
+    /// Flips a bit of a file that no process has open.
+    pub(crate) fn flip_bit(&mut self, member: MachineId, file: DiskFile, offset: u64) {
+        let disk = &mut self.machine_mut(member).disk;
+        let Some(path) = file.path(disk) else { return };
+        disk.flip(&path, offset, 1);
+        self.trace(member, trace::Machine::BitFlipped { path, offset });
+    }
 }

@@ -48,48 +48,51 @@ impl Certificate {
 /// The error that a member logs when the other end rejects its certificate.
 const REJECTED: &str = "remote error: tls: bad certificate";
 
-/// Lets both ends of each link log that this member's certificate is no longer accepted.
-pub(crate) fn changed(world: &mut World, peer: Peer, certificate: Certificate) {
-    let (Peer::Member(owner), Some(error)) = (peer, certificate.rejection()) else { return };
-    let running: Vec<MachineId> = world.servers_by_machine().map(|(id, _)| id).collect();
-    for other in running.iter().copied().filter(|other| *other != owner && running.contains(&owner))
-    {
-        world.trace(other, HandshakeFailed { from: peer, error });
-        world.trace(owner, HandshakeFailed { from: Peer::Member(other), error: REJECTED });
+impl World {
+    /// Lets both ends of each link log that this member's certificate is no longer accepted.
+    pub(crate) fn certificate_changed(&mut self, peer: Peer, certificate: Certificate) {
+        let (Peer::Member(owner), Some(error)) = (peer, certificate.rejection()) else { return };
+        let running: Vec<MachineId> = self.servers_by_machine().map(|(id, _)| id).collect();
+        for other in
+            running.iter().copied().filter(|other| *other != owner && running.contains(&owner))
+        {
+            self.trace(other, HandshakeFailed { from: peer, error });
+            self.trace(owner, HandshakeFailed { from: Peer::Member(other), error: REJECTED });
+        }
     }
-}
 
-/// Refuses a client's connection if one of the two certificates is bad, and returns true then.
-pub(crate) fn refuses_handshake(
-    world: &mut World,
-    member: MachineId,
-    id @ (client, command, via): ChannelId,
-) -> bool {
-    let (from, to) = (Peer::Client(client), Peer::Member(member));
-    let theirs = world.network.certificate(from);
-    let (logged, error) = match (world.network.certificate(to), theirs) {
-        (Certificate::Expired, _) => (
-            Some(REJECTED),
-            "transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid",
-        ),
-        (Certificate::WrongName, _) => (
-            Some(REJECTED),
-            "transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate is valid for 10.9.9.9, not 127.0.0.1",
-        ),
-        (_, Certificate::Expired) => (
-            theirs.rejection(),
-            "error reading server preface: remote error: tls: expired certificate",
-        ),
-        (_, Certificate::Missing) => (
-            theirs.rejection(),
-            "error reading server preface: remote error: tls: certificate required",
-        ),
-        _ => return false,
-    };
-    world.trace(member, HandshakeFailed { from, error: logged.unwrap_or_default() });
-    if let Some(channel) = world.client_or_new(client).channel(id) {
-        channel.handshake_error = Some(error);
+    /// Refuses a client's connection if one of the two certificates is bad, and returns true then.
+    pub(crate) fn refuses_handshake(
+        &mut self,
+        member: MachineId,
+        id @ (client, command, via): ChannelId,
+    ) -> bool {
+        let (from, to) = (Peer::Client(client), Peer::Member(member));
+        let theirs = self.network.certificate(from);
+        let (logged, error) = match (self.network.certificate(to), theirs) {
+            (Certificate::Expired, _) => (
+                Some(REJECTED),
+                "transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid",
+            ),
+            (Certificate::WrongName, _) => (
+                Some(REJECTED),
+                "transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate is valid for 10.9.9.9, not 127.0.0.1",
+            ),
+            (_, Certificate::Expired) => (
+                theirs.rejection(),
+                "error reading server preface: remote error: tls: expired certificate",
+            ),
+            (_, Certificate::Missing) => (
+                theirs.rejection(),
+                "error reading server preface: remote error: tls: certificate required",
+            ),
+            _ => return false,
+        };
+        self.trace(member, HandshakeFailed { from, error: logged.unwrap_or_default() });
+        if let Some(channel) = self.client_or_new(client).channel(id) {
+            channel.handshake_error = Some(error);
+        }
+        self.send(to, from, Body::Connected { command, via, incarnation: None });
+        true
     }
-    world.send(to, from, Body::Connected { command, via, incarnation: None });
-    true
 }

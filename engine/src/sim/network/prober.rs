@@ -42,37 +42,39 @@ impl Prober {
     }
 }
 
-/// Runs a member's prober if a second has passed.
-pub(crate) fn probe_peers(world: &mut World, member: MachineId) {
-    let is_due = world.probers.get(&member).is_some_and(|it| it.next_second <= world.now);
-    let server = world.machines[member.place()].server.as_ref();
-    let Some(server) = server.filter(|_| is_due && world.traces.on) else { return };
-    if server.cluster().members().next().is_none() {
-        // the timers begin with the first members that the process learns from its log
-        return;
-    }
-    let ids = server.cluster().members().map(|it| it.id).filter(|id| *id != server.id());
-    let answers: Vec<_> = ids.map(|peer| (peer, answer_to_probe(world, member, peer))).collect();
-    let Some(prober) = world.probers.get_mut(&member) else { return };
-    // a paused process doesn't make up for the seconds that it has missed
-    let second = Time::from_ms(1_000);
-    prober.next_second = prober.next_second.max(world.now.since(second)) + second;
-    prober.peers.retain(|peer, _| answers.iter().any(|(id, _)| id == peer));
-    for (peer, answer) in answers {
-        let Some(probe) = prober.peers.get_mut(&peer) else {
-            prober.peers.insert(peer, Probe { asks_in: ASK, looks_in: LOOK_SOON, answer });
-            continue;
-        };
-        (probe.asks_in, probe.looks_in) = (probe.asks_in - 1, probe.looks_in - 1);
-        if probe.asks_in == 0 {
-            (probe.asks_in, probe.answer) = (ASK, answer);
+impl World {
+    /// Runs a member's prober if a second has passed.
+    pub(crate) fn probe_peers(&mut self, member: MachineId) {
+        let is_due = self.probers.get(&member).is_some_and(|it| it.next_second <= self.now);
+        let server = self.machines[member.place()].server.as_ref();
+        let Some(server) = server.filter(|_| is_due && self.traces.on) else { return };
+        if server.cluster().members().next().is_none() {
+            // the timers begin with the first members that the process learns from its log
+            return;
         }
-        if probe.looks_in == 0 && probe.answer == Answer::Healthy {
-            probe.looks_in = LOOK;
-        } else if probe.looks_in == 0 {
-            probe.looks_in = LOOK_SOON;
-            let what = Network::ProbeFailed { peer, refused: probe.answer == Answer::Refused };
-            world.traces.push(|| Trace { member, what: what.into() });
+        let ids = server.cluster().members().map(|it| it.id).filter(|id| *id != server.id());
+        let answers: Vec<_> = ids.map(|peer| (peer, answer_to_probe(self, member, peer))).collect();
+        let Some(prober) = self.probers.get_mut(&member) else { return };
+        // a paused process doesn't make up for the seconds that it has missed
+        let second = Time::from_ms(1_000);
+        prober.next_second = prober.next_second.max(self.now.since(second)) + second;
+        prober.peers.retain(|peer, _| answers.iter().any(|(id, _)| id == peer));
+        for (peer, answer) in answers {
+            let Some(probe) = prober.peers.get_mut(&peer) else {
+                prober.peers.insert(peer, Probe { asks_in: ASK, looks_in: LOOK_SOON, answer });
+                continue;
+            };
+            (probe.asks_in, probe.looks_in) = (probe.asks_in - 1, probe.looks_in - 1);
+            if probe.asks_in == 0 {
+                (probe.asks_in, probe.answer) = (ASK, answer);
+            }
+            if probe.looks_in == 0 && probe.answer == Answer::Healthy {
+                probe.looks_in = LOOK;
+            } else if probe.looks_in == 0 {
+                probe.looks_in = LOOK_SOON;
+                let what = Network::ProbeFailed { peer, refused: probe.answer == Answer::Refused };
+                self.traces.push(|| Trace { member, what: what.into() });
+            }
         }
     }
 }

@@ -10,47 +10,45 @@ use crate::{
 /// For each link without a connection: when its pipeline will have given up all the messages that it holds.
 pub(crate) type Pipelines = SmallMap<(MachineId, MachineId), Time>;
 
-/// Compares clocks with all connected peers, if that's due at this tick (`monitorProbingStatus`). Only a member whose clock is
-/// ahead notices a difference.
-pub(crate) fn probe_clocks(world: &mut World, member: MachineId) {
-    let clock = |world: &World, id: MachineId| world.machines[id.place()].clock(world.now);
-    let own = clock(world, member);
-    if !world.traces.on || own.us() % PROBE.us() >= world.scenario.timings.heartbeat.us() {
-        return;
-    }
-    for peer in world.connections.connected_to(member, world.now).keys() {
-        let (by, peer) = (own.since(clock(world, *peer)), world.member_at(*peer));
-        if by > DRIFT_MAX {
-            world.trace(member, Network::ClockAhead { peer, by });
+impl World {
+    /// Compares clocks with all connected peers, if that's due at this tick (`monitorProbingStatus`). Only a member whose clock is
+    /// ahead notices a difference.
+    pub(crate) fn probe_clocks(&mut self, member: MachineId) {
+        let clock = |world: &World, id: MachineId| world.machines[id.place()].clock(world.now);
+        let own = clock(self, member);
+        if !self.traces.on || own.us() % PROBE.us() >= self.scenario.timings.heartbeat.us() {
+            return;
+        }
+        for peer in self.connections.connected_to(member, self.now).keys() {
+            let (by, peer) = (own.since(clock(self, *peer)), self.member_at(*peer));
+            if by > DRIFT_MAX {
+                self.trace(member, Network::ClockAhead { peer, by });
+            }
         }
     }
-}
 
-/// Returns true if a peer's process is back before the member has noticed that it can't write to the old one. A leader notices
-/// at once, because it writes all the time. A follower only notices at the stream's own heartbeat.
-pub(crate) fn replaces_stream(world: &mut World, member: MachineId, peer: MachineId) -> bool {
-    let ended = world.ended_peers.remove(&(member, peer));
-    let is_leader = world.machines[member.place()].server.as_ref().is_some_and(|it| it.is_leader());
-    !is_leader && ended.is_some_and(|at| world.now.since(at) < STREAM_HEARTBEAT)
-}
-
-/// Counts a message on a cut link. Once the streams have broken, messages go through a pipeline, and a full pipeline drops them
-/// (`peer.send`).
-pub(crate) fn queue_in_pipeline(
-    world: &mut World,
-    from: MachineId,
-    to: MachineId,
-    kind: MessageType,
-) {
-    if !world.traces.on || world.connections.connected_to(from, world.now).contains_key(&to) {
-        return;
+    /// Returns true if a peer's process is back before the member has noticed that it can't write to the old one. A leader notices
+    /// at once, because it writes all the time. A follower only notices at the stream's own heartbeat.
+    pub(crate) fn replaces_stream(&mut self, member: MachineId, peer: MachineId) -> bool {
+        let ended = self.ended_peers.remove(&(member, peer));
+        let is_leader =
+            self.machines[member.place()].server.as_ref().is_some_and(|it| it.is_leader());
+        !is_leader && ended.is_some_and(|at| self.now.since(at) < STREAM_HEARTBEAT)
     }
-    let (now, peer) = (world.now, world.member_at(to));
-    let empty_at = world.pipelines.get_or_default((from, to));
-    if empty_at.since(now).us() < PIPELINE_SIZE * GIVE_UP_EVERY.us() {
-        *empty_at = now.max(*empty_at) + GIVE_UP_EVERY;
-    } else {
-        world.trace(from, Network::SendBufferFull { peer, kind });
+
+    /// Counts a message on a cut link. Once the streams have broken, messages go through a pipeline, and a full pipeline drops them
+    /// (`peer.send`).
+    pub(crate) fn queue_in_pipeline(&mut self, from: MachineId, to: MachineId, kind: MessageType) {
+        if !self.traces.on || self.connections.connected_to(from, self.now).contains_key(&to) {
+            return;
+        }
+        let (now, peer) = (self.now, self.member_at(to));
+        let empty_at = self.pipelines.get_or_default((from, to));
+        if empty_at.since(now).us() < PIPELINE_SIZE * GIVE_UP_EVERY.us() {
+            *empty_at = now.max(*empty_at) + GIVE_UP_EVERY;
+        } else {
+            self.trace(from, Network::SendBufferFull { peer, kind });
+        }
     }
 }
 

@@ -10,121 +10,124 @@
 //! in the order of addresses, and ends if that member hasn't heard of the joining one yet. Here the member that has applied most
 //! answers, because this network is so slow that a user could start the new member before all others have heard of it.
 
-use super::replace;
 use crate::{
     base::{MachineId, Time},
     etcd::server::{Cluster, ClusterState, EtcdServer, Fatal, Member, Refusal, cluster_id},
-    sim::{Due, Machine, Peer, World, disk::foreign_files, network::prober::Prober},
+    sim::{Due, Machine, Peer, World, network::prober::Prober},
 };
 
-/// Starts a member's process from its disk with `--force-new-cluster`, so that it continues alone.
-pub(crate) fn start_alone(world: &mut World, id: MachineId) {
-    let machine = world.machine_mut(id);
-    (machine.config.force_new_cluster, machine.begins_new_history) = (true, true);
-    start(world, id);
-    let machine = world.machine_mut(id);
-    // a start that has failed hasn't begun a new history
-    (machine.config.force_new_cluster, machine.begins_new_history) = (false, false);
-}
+impl World {
+    /// Starts a member's process from its disk with `--force-new-cluster`, so that it continues alone.
+    pub(crate) fn start_alone(&mut self, id: MachineId) {
+        let machine = self.machine_mut(id);
+        (machine.config.force_new_cluster, machine.begins_new_history) = (true, true);
+        self.start_process(id);
+        let machine = self.machine_mut(id);
+        // a start that has failed hasn't begun a new history
+        (machine.config.force_new_cluster, machine.begins_new_history) = (false, false);
+    }
 
-/// Starts a member's process, for the first time or from its disk.
-pub(crate) fn start(world: &mut World, id: MachineId) {
-    let (now, seed, moment) = (world.now, world.scenario.seed, world.moment);
-    let (rules, reads) = (world.rules, world.reads);
-    let machine = world.machine_mut(id);
-    (machine.config.rules, machine.config.reads) = (rules, reads);
-    machine.incarnation += 1;
-    machine.started = moment;
-    machine.died = None;
-    machine.fsyncs.iter_mut().for_each(|(_, free)| *free = now);
-    let rng = machine.process_rng(seed);
-    let files = machine.data_dir();
-    if let Err(fatal) = replace::configure(world, id) {
-        return world.die(id, fatal);
+    /// Starts a member's process, for the first time or from its disk.
+    pub(crate) fn start_process(&mut self, id: MachineId) {
+        let (now, seed, moment) = (self.now, self.scenario.seed, self.moment);
+        let (rules, reads) = (self.rules, self.reads);
+        let machine = self.machine_mut(id);
+        (machine.config.rules, machine.config.reads) = (rules, reads);
+        machine.incarnation += 1;
+        machine.started = moment;
+        machine.died = None;
+        machine.fsyncs.iter_mut().for_each(|(_, free)| *free = now);
+        let rng = machine.process_rng(seed);
+        let files = machine.data_dir();
+        if let Err(fatal) = self.configure_process(id) {
+            return self.die(id, fatal);
+        }
+        if files.is_empty()
+            && let Err(fatal) = self.find_out(id)
+        {
+            return self.die(id, fatal);
+        }
+        let mut ops = Vec::new();
+        let (machine, out) = (&mut self.machines[id.place()], &mut self.out);
+        let clock = machine.clock(now);
+        let times = (now, clock);
+        let started = match files.is_empty() {
+            true => Ok(EtcdServer::bootstrap(&machine.config, times, rng, &mut ops, out)),
+            false => EtcdServer::restart(&machine.config, times, rng, &files, &mut ops, out),
+        };
+        let written = machine
+            .write(&ops)
+            .map_err(|error| Fatal::Disk { what: "failed to create WAL", error });
+        written.iter().flatten().for_each(|point| machine.disk.finish_sync(*point));
+        let started = written.and(started);
+        match started.and_then(|mut server| server.start(now, clock, out).map(|()| server)) {
+            Ok(server) => self.comes_up(id, server),
+            Err(fatal) => self.die(id, fatal),
+        }
     }
-    if files.is_empty()
-        && let Err(fatal) = find_out(world, id)
-    {
-        return world.die(id, fatal);
-    }
-    let mut ops = Vec::new();
-    let (machine, out) = (&mut world.machines[id.place()], &mut world.out);
-    let clock = machine.clock(now);
-    let times = (now, clock);
-    let started = match files.is_empty() {
-        true => Ok(EtcdServer::bootstrap(&machine.config, times, rng, &mut ops, out)),
-        false => EtcdServer::restart(&machine.config, times, rng, &files, &mut ops, out),
-    };
-    let written =
-        machine.write(&ops).map_err(|error| Fatal::Disk { what: "failed to create WAL", error });
-    written.iter().flatten().for_each(|point| machine.disk.finish_sync(*point));
-    let started = written.and(started);
-    match started.and_then(|mut server| server.start(now, clock, out).map(|()| server)) {
-        Ok(server) => comes_up(world, id, server),
-        Err(fatal) => world.die(id, fatal),
-    }
-}
 
-fn comes_up(world: &mut World, id: MachineId, server: EtcdServer) {
-    let (now, moment) = (world.now, world.moment);
-    let others_run = world.machines().any(|machine| machine.is_up());
-    let machine = world.machine_mut(id);
-    // the log says which member it belongs to
-    machine.hosts(server.id(), moment);
-    machine.config.cluster_id = server.cluster_id();
-    machine.server = Some(server);
-    if std::mem::take(&mut machine.begins_new_history) && !others_run {
-        foreign_files::begin_new_history(world, id);
+    fn comes_up(&mut self, id: MachineId, server: EtcdServer) {
+        let (now, moment) = (self.now, self.moment);
+        let others_run = self.machines().any(|machine| machine.is_up());
+        let machine = self.machine_mut(id);
+        // the log says which member it belongs to
+        machine.hosts(server.id(), moment);
+        machine.config.cluster_id = server.cluster_id();
+        machine.server = Some(server);
+        if std::mem::take(&mut machine.begins_new_history) && !others_run {
+            self.begin_new_history(id);
+        }
+        let machine = self.machine_mut(id);
+        let first = match now {
+            Time(0) => machine.next_tick,
+            now => now + machine.tick_interval(),
+        };
+        machine.next_tick = first;
+        let incarnation = machine.incarnation;
+        self.probers.insert(id, Prober::new(now));
+        self.ended_peers.retain(|(member, _), _| *member != id);
+        self.queue.push(first, self.moment, Due::Tick { member: id, incarnation });
+        self.collect(id);
     }
-    let machine = world.machine_mut(id);
-    let first = match now {
-        Time(0) => machine.next_tick,
-        now => now + machine.tick_interval(),
-    };
-    machine.next_tick = first;
-    let incarnation = machine.incarnation;
-    world.probers.insert(id, Prober::new(now));
-    world.ended_peers.retain(|(member, _), _| *member != id);
-    world.queue.push(first, world.moment, Due::Tick { member: id, incarnation });
-    world.collect(id);
-}
 
-/// Finds out the member's ID and cluster, from the process's configuration and from the other members.
-fn find_out(world: &mut World, id: MachineId) -> Result<(), Fatal> {
-    let moment = world.moment;
-    let (member, cluster) = match world.machines[id.place()].config.state {
-        ClusterState::New => {
-            let (me, members) =
-                (Member::initial(id).id, &world.machines[id.place()].config.members);
-            let cluster = cluster_id(members);
-            let known = answering_peer(world, id).and_then(|peer| peer.cluster().member(me));
-            if known.is_some_and(|member| !member.client_urls.is_empty()) {
-                let why = format!("member {me:x} has already been bootstrapped");
-                return Err(Fatal::Start(why));
+    /// Finds out the member's ID and cluster, from the process's configuration and from the other members.
+    fn find_out(&mut self, id: MachineId) -> Result<(), Fatal> {
+        let moment = self.moment;
+        let (member, cluster) = match self.machines[id.place()].config.state {
+            ClusterState::New => {
+                let (me, members) =
+                    (Member::initial(id).id, &self.machines[id.place()].config.members);
+                let cluster = cluster_id(members);
+                let known = answering_peer(self, id).and_then(|peer| peer.cluster().member(me));
+                if known.is_some_and(|member| !member.client_urls.is_empty()) {
+                    let why = format!("member {me:x} has already been bootstrapped");
+                    return Err(Fatal::Start(why));
+                }
+                (me, cluster)
             }
-            (me, cluster)
-        }
-        ClusterState::Existing => {
-            // the world knows which member this would be, even if the process doesn't find out
-            let known = world.known_at(id).map(|member| member.id).unwrap_or_default();
-            world.machine_mut(id).hosts(known, moment);
-            let Some(peer) = answering_peer(world, id) else {
-                return Err(Fatal::Start(NOBODY_ANSWERS.into()));
-            };
-            let (cluster, of) = (peer.cluster(), peer.cluster_id());
-            check_joining(world, id, cluster)?;
-            let Some(member) = cluster.members().find(|member| member.machine() == Some(id)) else {
-                let there = cluster.described(of);
-                let why = format!("error validating peerURLs {there}: member count is unequal");
-                return Err(Fatal::Start(why));
-            };
-            (member.id, of)
-        }
-    };
-    let machine = world.machine_mut(id);
-    machine.hosts(member, moment);
-    machine.config.cluster_id = cluster;
-    Ok(())
+            ClusterState::Existing => {
+                // the world knows which member this would be, even if the process doesn't find out
+                let known = self.known_at(id).map(|member| member.id).unwrap_or_default();
+                self.machine_mut(id).hosts(known, moment);
+                let Some(peer) = answering_peer(self, id) else {
+                    return Err(Fatal::Start(NOBODY_ANSWERS.into()));
+                };
+                let (cluster, of) = (peer.cluster(), peer.cluster_id());
+                check_joining(self, id, cluster)?;
+                let Some(member) = cluster.members().find(|member| member.machine() == Some(id))
+                else {
+                    let there = cluster.described(of);
+                    let why = format!("error validating peerURLs {there}: member count is unequal");
+                    return Err(Fatal::Start(why));
+                };
+                (member.id, of)
+            }
+        };
+        let machine = self.machine_mut(id);
+        machine.hosts(member, moment);
+        machine.config.cluster_id = cluster;
+        Ok(())
+    }
 }
 
 /// Checks that a new member's release fits the cluster (`isCompatibleWithCluster`, `ValidateMaxLearnerConfig`).

@@ -12,56 +12,58 @@
 
 use crate::{
     base::MachineId,
-    sim::{ClientId, Due, Event, World, clients::sockets, trace},
+    sim::{ClientId, Due, Event, World, trace},
 };
 
-/// Pauses a member's process.
-pub(crate) fn stop(world: &mut World, member: MachineId) {
-    world.machine_mut(member).owed = Some(Vec::new());
-    world.trace(member, trace::Machine::Paused);
-}
+impl World {
+    /// Pauses a member's process.
+    pub(crate) fn pause_member(&mut self, member: MachineId) {
+        self.machine_mut(member).owed = Some(Vec::new());
+        self.trace(member, trace::Machine::Paused);
+    }
 
-/// Resumes a member's process. Its packets continue as on a released link, and everything else that it missed happens now.
-pub(crate) fn resume_member(world: &mut World, member: MachineId) {
-    let now = world.now;
-    let owed = world.machine_mut(member).owed.take().unwrap_or_default();
-    world.trace(member, trace::Machine::Resumed { owed: owed.len() as u64 });
-    for due in owed {
-        let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
-        if matches!(due, Due::Tick { .. }) {
-            world.machine_mut(member).next_tick = now;
+    /// Resumes a member's process. Its packets continue as on a released link, and everything else that it missed happens now.
+    pub(crate) fn resume_member(&mut self, member: MachineId) {
+        let now = self.now;
+        let owed = self.machine_mut(member).owed.take().unwrap_or_default();
+        self.trace(member, trace::Machine::Resumed { owed: owed.len() as u64 });
+        for due in owed {
+            let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
+            if matches!(due, Due::Tick { .. }) {
+                self.machine_mut(member).next_tick = now;
+            }
+            let slot = self.queue.push(now, self.moment, due);
+            if let Some(token) = timer {
+                self.machine_mut(member).set_timer(token, slot);
+            }
         }
-        let slot = world.queue.push(now, world.moment, due);
-        if let Some(token) = timer {
-            world.machine_mut(member).set_timer(token, slot);
+        self.accept_sockets(member);
+    }
+
+    /// Resumes a client's programs. What they missed happens now.
+    pub(crate) fn resume_client(&mut self, client: ClientId) {
+        for timer in self.client_or_new(client).owed.take().unwrap_or_default() {
+            self.queue.push(self.now, self.moment, timer.into());
         }
     }
-    sockets::accept(world, member);
-}
 
-/// Resumes a client's programs. What they missed happens now.
-pub(crate) fn resume_client(world: &mut World, client: ClientId) {
-    for timer in world.client_or_new(client).owed.take().unwrap_or_default() {
-        world.queue.push(world.now, world.moment, timer.into());
-    }
-}
-
-/// Keeps an event for a paused process until the process is resumed. Only an fsync is a moment already now, because the
-/// kernel does it.
-pub(crate) fn owe(world: &mut World, member: MachineId, mut due: Due) -> Option<Event> {
-    let machine = world.machine_mut(member);
-    let owed = machine.owed.as_mut()?;
-    let mut event = None;
-    if let Due::Fsync { incarnation, file, written, .. } = &mut due {
-        if *incarnation != machine.incarnation {
-            return None;
+    /// Keeps an event for a paused process until the process is resumed. Only an fsync is a moment already now, because the
+    /// kernel does it.
+    pub(crate) fn owe(&mut self, member: MachineId, mut due: Due) -> Option<Event> {
+        let machine = self.machine_mut(member);
+        let owed = machine.owed.as_mut()?;
+        let mut event = None;
+        if let Due::Fsync { incarnation, file, written, .. } = &mut due {
+            if *incarnation != machine.incarnation {
+                return None;
+            }
+            // a disk that fails makes nothing durable in the meantime
+            if let (Some(_), Ok(points)) = (machine.fsync, written) {
+                std::mem::take(points).iter().for_each(|point| machine.disk.finish_sync(*point));
+            }
+            event = Some(file.done(member));
         }
-        // a disk that fails makes nothing durable in the meantime
-        if let (Some(_), Ok(points)) = (machine.fsync, written) {
-            std::mem::take(points).iter().for_each(|point| machine.disk.finish_sync(*point));
-        }
-        event = Some(file.done(member));
+        owed.push(due);
+        event
     }
-    owed.push(due);
-    event
 }

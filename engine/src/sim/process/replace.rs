@@ -1,10 +1,10 @@
 //! Replaces a member's process, as an operator does in an upgrade: a clean stop, then a start with another release or other flags.
 
-use super::{boot, flags};
+use super::flags;
 use crate::{
     base::{DiskOp, MachineId, Release, Time},
     etcd::server::{EtcdServer, Fatal, Input, ServerConfig},
-    sim::{Due, Event, Machine, World, clients::streams, network::peers, trace},
+    sim::{Due, Event, Machine, World, trace},
 };
 
 /// Changes to the way a machine starts etcd.
@@ -47,66 +47,74 @@ impl World {
         }
         Ok(())
     }
-}
 
-/// Adds a machine for a new member. Unless it's given a release, it gets the oldest one that a member runs.
-fn add_machine(world: &mut World, id: MachineId, release: Option<&'static Release>) {
-    debug_assert_eq!(id, world.next_machine());
-    let oldest = world.serving_machines().map(Machine::release).min();
-    let release = release.or(oldest).unwrap_or(world.scenario.release);
-    world.machines.push(Machine::new(id, &world.scenario, release, true));
-}
-
-/// Starts a process with these changes. If one is running, it's stopped first.
-pub(crate) fn begin(world: &mut World, member: MachineId, how: Replacement) {
-    if world.machine(member).is_none() {
-        add_machine(world, member, how.release);
+    /// Adds a machine for a new member. Unless it's given a release, it gets the oldest one that a member runs.
+    fn add_machine(&mut self, id: MachineId, release: Option<&'static Release>) {
+        debug_assert_eq!(id, self.next_machine());
+        let oldest = self.serving_machines().map(Machine::release).min();
+        let release = release.or(oldest).unwrap_or(self.scenario.release);
+        self.machines.push(Machine::new(id, &self.scenario, release, true));
     }
-    let machine = world.machine_mut(member);
-    machine.replacement = Some(how);
-    if machine.is_up() { world.input(member, Input::Terminate) } else { boot::start(world, member) }
-}
 
-/// Ends a process that has stopped. It has synced all its files, so nothing is lost.
-pub(crate) fn exit(world: &mut World, member: MachineId) {
-    let machine = world.machine_mut(member);
-    let paths: Vec<String> = machine.disk.paths("").map(str::to_string).collect();
-    paths.into_iter().for_each(|path| machine.disk.apply(&DiskOp::Sync { path }));
-    if machine.replacement.is_some() {
-        let due = Due::Boot { member, incarnation: machine.incarnation };
-        world.queue.push(world.now + START_TIME, world.moment, due);
-    }
-    world.remove_process(member, trace::Machine::Exited);
-    streams::listen_to_all(world);
-    peers::update(world);
-}
-
-/// Starts the process that replaces a stopped one, unless another has been started meanwhile.
-pub(crate) fn start_next(world: &mut World, member: MachineId, incarnation: u32) -> Option<Event> {
-    world.machine(member).filter(|machine| machine.incarnation == incarnation)?;
-    boot::start(world, member);
-    streams::listen_to_all(world);
-    peers::update(world);
-    world.process_held_messages(crate::sim::Peer::Member(member));
-    Some(Event::Boot { member })
-}
-
-/// Takes over the changes that are waiting for this start, and reads the flags.
-pub(crate) fn configure(world: &mut World, member: MachineId) -> Result<(), Fatal> {
-    let machine = &mut world.machines[member.place()];
-    if let Some(how) = machine.replacement.take() {
-        machine.flags = how.flags_after(&machine.flags);
-        if let Some(release) = how.release.filter(|release| *release != machine.release()) {
-            machine.config.release = release;
-            machine.releases.push((world.moment, release));
+    /// Starts a process with these changes. If one is running, it's stopped first.
+    pub(crate) fn begin_replacement(&mut self, member: MachineId, how: Replacement) {
+        if self.machine(member).is_none() {
+            self.add_machine(member, how.release);
+        }
+        let machine = self.machine_mut(member);
+        machine.replacement = Some(how);
+        if machine.is_up() {
+            self.input(member, Input::Terminate)
+        } else {
+            self.start_process(member)
         }
     }
-    if machine.past_flags.last().map_or(&[][..], |(_, flags)| flags) != machine.flags {
-        machine.past_flags.push((world.moment, machine.flags.clone()));
+
+    /// Ends a process that has stopped. It has synced all its files, so nothing is lost.
+    pub(crate) fn exit_for_replacement(&mut self, member: MachineId) {
+        let machine = self.machine_mut(member);
+        let paths: Vec<String> = machine.disk.paths("").map(str::to_string).collect();
+        paths.into_iter().for_each(|path| machine.disk.apply(&DiskOp::Sync { path }));
+        if machine.replacement.is_some() {
+            let due = Due::Boot { member, incarnation: machine.incarnation };
+            self.queue.push(self.now + START_TIME, self.moment, due);
+        }
+        self.remove_process(member, trace::Machine::Exited);
+        self.listen_to_streams();
+        self.update_peers();
     }
-    let release = machine.release();
-    flags::configure(&mut machine.config, &world.scenario, &machine.flags)
-        .map_err(|why| why.by(release))
+
+    /// Starts the process that replaces a stopped one, unless another has been started meanwhile.
+    pub(crate) fn start_replacement(
+        &mut self,
+        member: MachineId,
+        incarnation: u32,
+    ) -> Option<Event> {
+        self.machine(member).filter(|machine| machine.incarnation == incarnation)?;
+        self.start_process(member);
+        self.listen_to_streams();
+        self.update_peers();
+        self.process_held_messages(crate::sim::Peer::Member(member));
+        Some(Event::Boot { member })
+    }
+
+    /// Takes over the changes that are waiting for this start, and reads the flags.
+    pub(crate) fn configure_process(&mut self, member: MachineId) -> Result<(), Fatal> {
+        let machine = &mut self.machines[member.place()];
+        if let Some(how) = machine.replacement.take() {
+            machine.flags = how.flags_after(&machine.flags);
+            if let Some(release) = how.release.filter(|release| *release != machine.release()) {
+                machine.config.release = release;
+                machine.releases.push((self.moment, release));
+            }
+        }
+        if machine.past_flags.last().map_or(&[][..], |(_, flags)| flags) != machine.flags {
+            machine.past_flags.push((self.moment, machine.flags.clone()));
+        }
+        let release = machine.release();
+        flags::configure(&mut machine.config, &self.scenario, &machine.flags)
+            .map_err(|why| why.by(release))
+    }
 }
 
 /// The time between the end of one process and the start of the next.

@@ -13,7 +13,7 @@ use web::text::Words;
 #[test]
 fn every_phrase_has_a_translation_with_the_same_gaps() {
     let mut phrases = BTreeSet::new();
-    for folder in ["src", "../engine/src", "../shell/src"] {
+    for folder in ["src", "../engine/src", "shell/src"] {
         collect_phrases(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut phrases);
     }
     // the phrases that stand in tables

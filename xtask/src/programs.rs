@@ -5,7 +5,7 @@ use crate::releases;
 use crate::step::{Outcome, root, run};
 use std::fs;
 
-const FOLDER: &str = "programs";
+const FOLDER: &str = "static/programs";
 const NAMES: [&str; 6] = ["Discovery", "Cache", "Election", "Lock", "Queue", "Transfer"];
 /// A narrow stage keeps the lines with these pieces.
 const MAIN: [&str; 9] =

@@ -1,7 +1,7 @@
 //! Checks which tools the tasks need, and installs the missing ones.
 //!
 //! Versions are pinned: Rust in rust-toolchain.toml, wasm-bindgen in Cargo.lock through the crate `tools`, axe-core in
-//! e2e/package-lock.json, and the others below. Browsers come from the system.
+//! web/e2e/package-lock.json, and the others below. Browsers come from the system.
 
 use crate::etcd;
 use crate::step::{Outcome, both, cargo, cargo_for_all, root, run, succeeds};
@@ -194,11 +194,11 @@ pub fn node() -> Outcome {
 
 /// Installs axe-core, which checks the page's accessibility, in the version of the lock file.
 pub fn axe() -> Outcome {
-    let e2e = root().join("e2e");
+    let e2e = root().join("web/e2e");
     // npm writes a copy of the lock file into node_modules once everything is installed
     let stamp = e2e.join("node_modules/axe-core/axe.min.js");
     let (lock, copy) = (e2e.join("package-lock.json"), e2e.join("node_modules/.lock-copy"));
-    let wanted = fs::read(&lock).map_err(|e| format!("e2e/package-lock.json: {e}"))?;
+    let wanted = fs::read(&lock).map_err(|e| format!("web/e2e/package-lock.json: {e}"))?;
     if stamp.is_file() && fs::read(&copy).is_ok_and(|have| have == wanted) {
         return Ok(());
     }
@@ -207,7 +207,7 @@ pub fn axe() -> Outcome {
     npm.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(&e2e);
     run("fetch axe-core", &mut npm)
         .map_err(|e| format!("{e}\nThis needs the npm registry, but only once."))?;
-    fs::write(&copy, wanted).map_err(|e| format!("e2e/node_modules: {e}"))
+    fs::write(&copy, wanted).map_err(|e| format!("web/e2e/node_modules: {e}"))
 }
 
 /// Installs a browser and its WebDriver, unless CHROMEDRIVER names a WebDriver or one is on PATH.

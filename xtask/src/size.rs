@@ -11,7 +11,7 @@ use std::{
 /// A larger download gets a warning, in bytes after gzip. It fails nothing.
 const WARN_ABOVE: usize = 2_400_000;
 /// The ends of the names of the files that a visitor needs until the first put is shown inside a member.
-/// `e2e/tests/whole/page.rs` checks that the page needs no others.
+/// `web/e2e/tests/whole/page.rs` checks that the page needs no others.
 const COUNTED: [&str; 5] = ["index.html", ".wasm", ".js", ".css", "words-en.txt"];
 
 /// One file of the page.

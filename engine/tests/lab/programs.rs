@@ -87,8 +87,8 @@ fn only_the_wrong_cache_stays_on_a_member_that_is_cut_off() {
 #[test]
 fn every_line_that_a_program_reaches_is_in_its_go_function() {
     for recipe in Recipe::ALL {
-        let path =
-            Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../programs/{}.go", recipe.name()));
+        let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join(format!("../static/programs/{}.go", recipe.name()));
         let code = fs::read_to_string(path).expect("a Go file");
         let mut timeline = tried(recipe, 7);
         for moment in 0..=timeline.head() {

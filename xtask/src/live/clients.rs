@@ -255,7 +255,7 @@ fn api_server(side: Side) -> Outcome<Score> {
 
 /// Returns `go test` for the programs of the course, which start their own clusters.
 fn go_test(side: Side) -> Outcome<Command> {
-    let mut tests = releases::go(&root().join("programs"));
+    let mut tests = releases::go(&root().join("static/programs"));
     tests.args(["test", "-v", "-count=1", "-timeout=30m"]).env("ETCD_CLIENT_DEBUG", "error");
     match side {
         Side::Real => tests.env("ETCD", &etcd::three_five()?[0]),
@@ -285,7 +285,7 @@ fn examples() -> Outcome {
         fs::write(folder.join("test_example.py"), block("python").unwrap_or_default())?;
         fs::write(folder.join("example_test.go"), block("go").unwrap_or_default())?;
         ["go.mod", "go.sum"].iter().try_for_each(|it| {
-            fs::copy(root().join("programs").join(it), folder.join(it)).map(drop)
+            fs::copy(root().join("static/programs").join(it), folder.join(it)).map(drop)
         })
     };
     write().map_err(|e| format!("{}: {e}", folder.display()))?;

@@ -111,7 +111,9 @@ fn nothing_turns_off_the_warning_about_deprecated_items() {
     let mut wrong = vec![];
     let mut manifests = BTreeSet::from(["Cargo.toml".to_string(), ".cargo/config.toml".into()]);
     for Facts { source, allowances, .. } in ALL.iter() {
-        manifests.extend(source.name.split('/').next().map(|krate| format!("{krate}/Cargo.toml")));
+        manifests.extend(
+            source.name.split_once("/src/").map(|(krate, _)| format!("{krate}/Cargo.toml")),
+        );
         if source.name != RELEASED {
             wrong.extend(allowances.iter().map(|line| format!("{}:{line}", source.name)));
         }

@@ -9,7 +9,8 @@ const PROGRAMS: [&str; 2] = ["main", "wasm"];
 #[test]
 fn every_file_of_tests_is_declared() {
     let mut wrong = vec![];
-    for (krate, more_than) in [("engine", 10), ("shell", 2), ("web", 10), ("e2e", 10), ("xtask", 2)]
+    for (krate, more_than) in
+        [("engine", 10), ("web/shell", 2), ("web", 10), ("web/e2e", 10), ("xtask", 2)]
     {
         let files: BTreeMap<&str, &str> = sources(&format!("{krate}/tests/"))
             .iter()

@@ -65,7 +65,7 @@ fn only_tests(mut syntax: syn::File) -> syn::File {
 
 /// Every source of the workspace.
 pub static ALL: LazyLock<Vec<Facts>> = LazyLock::new(|| {
-    let folders = ["engine", "shell", "web", "heap", "cluster", "e2e", "bench", "tools", "xtask"];
+    let folders = ["engine", "web", "cluster", "xtask"];
     let mut sources: Vec<Source> = folders.iter().flat_map(|folder| read(folder)).collect();
     let second = sources.split_off(sources.len() / 2);
     let facts = |sources: Vec<Source>| sources.into_iter().map(Facts::of).collect::<Vec<_>>();

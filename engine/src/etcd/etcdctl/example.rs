@@ -1,4 +1,4 @@
-//! The names of the example programs, and the lines at which they can be. Their Go code is in `programs/`, and
+//! The names of the example programs, and the lines at which they can be. Their Go code is in `static/programs/`, and
 //! [`super::program`] runs the same requests in the simulator.
 
 use super::Wrong;

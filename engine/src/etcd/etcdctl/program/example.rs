@@ -1,4 +1,4 @@
-//! `program`: runs one of the Go programs in `programs/`. Each call of the Go code is a [`Line`]. [`Running::go`] makes the
+//! `program`: runs one of the Go programs in `static/programs/`. Each call of the Go code is a [`Line`]. [`Running::go`] makes the
 //! call, and [`Running::after`] picks the next one from its result.
 
 use super::{

@@ -141,7 +141,7 @@ async fn a_study_can_be_cancelled_and_a_bar_opens_one_of_its_runs() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_single_file_has_workers_and_a_page_without_them_gets_the_same_answer() -> Answer {
     let browser = Browser::start().await?;
-    let file = format!("file://{}/../dist/etcdscope.html", env!("CARGO_MANIFEST_DIR"));
+    let file = e2e::single_file();
     let counted = "window.answers = 0; window.Worker = class extends Worker { \
         constructor(url) { super(url); this.addEventListener('message', (event) => window.answers += !!event.data) } }; 0";
     let mut results = Vec::new();

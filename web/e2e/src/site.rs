@@ -94,7 +94,7 @@ fn answer(mut stream: TcpStream, served: &Served) {
     }
     let target = request.split(' ').nth(1).unwrap_or_default();
     let file = target.strip_prefix(&served.path).and_then(|rest| match rest {
-        "ear.js" if served.heard => Some(super::root().join("e2e/src/ear.js")),
+        "ear.js" if served.heard => Some(super::root().join("web/e2e/src/ear.js")),
         rest => locate(&served.folder, rest),
     });
     let (status, kind, mut body) = match file.and_then(|f| fs::read(&f).ok().map(|b| (kind(&f), b)))

@@ -16,7 +16,7 @@ def binaries(version):
     releases = os.environ.get('ETCD_RELEASES', os.path.join(ROOT, '.tools', 'releases'))
     folder = os.path.abspath(os.path.join(releases, version))
     if not os.path.exists(os.path.join(folder, 'etcdctl')):
-        raise SystemExit("there's no etcdctl %s: run recorder/build-etcd %s" % (version, version))
+        raise SystemExit("there's no etcdctl %s: run engine/recorder/build-etcd %s" % (version, version))
     return folder
 
 
@@ -185,7 +185,7 @@ def main():
     a.add_argument('--append', action='store_true', help='add to the file instead of replacing it')
     a = a.parse_args()
     if not DATA:
-        raise SystemExit('start this with recorder/lines/record, which gives it a private network')
+        raise SystemExit('start this with engine/recorder/lines/record, which gives it a private network')
     lines, complete = read_lines(a.lines)
     began, n, c, before = time.time(), 0, None, []
     with open(a.out, 'a' if a.append else 'w', encoding='utf-8') as f:

@@ -5,7 +5,7 @@ use serde_json::json;
 use std::time::Duration;
 use thirtyfour::{By, Key};
 
-const NO_SPACE: &str = include_str!("../../../engine/tests/recorded/runbooks/6-no-space.txt");
+const NO_SPACE: &str = include_str!("../../../../engine/tests/recorded/runbooks/6-no-space.txt");
 
 /// Runs a line as a script does, and returns its output.
 async fn run(browser: &Browser, line: &str) -> Answer<String> {

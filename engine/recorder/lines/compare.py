@@ -1,6 +1,6 @@
 """Prints where two recordings of the same lines differ, apart from IDs, times and sizes.
 
-usage: python3 recorder/lines/compare.py A.jsonl B.jsonl
+usage: python3 engine/recorder/lines/compare.py A.jsonl B.jsonl
 """
 import json, re, sys
 

@@ -3,7 +3,7 @@
 use crate::{host::now_ms, report::Report};
 use engine::lab::lesson::{play, read::read};
 
-const FIGURE_8: &str = include_str!("../../../static/lessons/en/10-figure-8.md");
+const FIGURE_8: &str = include_str!("../../../../static/lessons/en/10-figure-8.md");
 
 pub fn measure(report: &mut Report) {
     report.line("lesson_played", checked(FIGURE_8), "ms");

@@ -55,7 +55,7 @@ async fn dropped_logs_name_the_leader_that_was_killed() -> Answer {
 async fn a_pasted_log_gets_its_verdict_and_its_entry() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let log = include_str!(
-        "../../../engine/tests/recorded/trouble/logs/03-rke2-pod-file-cannot-join.log"
+        "../../../../engine/tests/recorded/trouble/logs/03-rke2-pod-file-cannot-join.log"
     );
     let paste = format!(
         "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {});

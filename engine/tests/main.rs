@@ -27,6 +27,8 @@ mod goldens;
 mod hostile;
 
 // beside a real etcd
+#[cfg(unix)]
 mod drills;
 mod interop;
+#[cfg(unix)]
 mod lines;

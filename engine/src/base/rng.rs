@@ -71,9 +71,10 @@ mod tests {
     }
 
     #[test]
-    fn below_stays_below() {
+    fn every_number_of_a_range_comes_and_no_other() {
         let mut rng = Rng::stream(1, "t", 0);
-        assert!((0..1000).all(|_| rng.below(3) < 3));
-        assert!((0..1000).all(|_| (4..=6).contains(&rng.between(4, 6))));
+        let drawn: std::collections::BTreeSet<_> =
+            (0..1000).map(|_| (rng.below(2), rng.between(4, 5))).collect();
+        assert_eq!(drawn, [(0, 4), (0, 5), (1, 4), (1, 5)].into());
     }
 }

@@ -6,7 +6,7 @@
 //! instead, and are played if a folder has the same session.
 
 mod alike;
-mod bash;
+pub mod bash;
 mod directions;
 mod look;
 mod player;

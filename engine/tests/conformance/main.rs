@@ -137,7 +137,8 @@ fn astray() -> Vec<String> {
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
             let path = entry.path();
-            let name = path.strip_prefix(&root).map(|name| name.display().to_string());
+            let name =
+                path.strip_prefix(&root).map(|name| name.display().to_string().replace('\\', "/"));
             match path.is_dir() {
                 true => folders.push(path),
                 false => drop(there.insert(name.unwrap_or_default())),
@@ -171,6 +172,11 @@ fn main() -> ExitCode {
             );
             continue;
         };
+        if *folder == "cases" && !cases::bash::is_there() {
+            println!("not run: cases: their lines need Linux with bash, awk, flock and jq");
+            all.failed += u64::from(cfg!(target_os = "linux") && std::env::var_os("CI").is_some());
+            continue;
+        }
         let mut here = Count::default();
         let inherited = requests::release_of(folder).map(requests::inherited);
         for path in paths.into_iter().chain(inherited.into_iter().flatten()) {

@@ -22,6 +22,7 @@ pub fn real(text: &str) -> (String, u8) {
 
 #[test]
 #[cfg(target_os = "linux")]
+#[ignore = "needs bash and GNU's tools: cargo xtask test"]
 fn lines_print_what_bash_prints() {
     let mut different = Vec::new();
     for line in include_str!("like_bash.txt").lines().map(|line| line.replace('⏎', "\n")) {

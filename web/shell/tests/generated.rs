@@ -31,6 +31,7 @@ impl Generator {
 }
 
 #[test]
+#[ignore = "needs bash and GNU's tools: cargo xtask test"]
 fn generated_lines_do_what_bash_does_or_are_refused() {
     let setting = |name| std::env::var(name).ok()?.parse::<usize>().ok();
     let count = setting("SHELL_LINES").unwrap_or(LINES);

@@ -18,7 +18,7 @@ use engine::{
 use std::{
     fs::{self, File},
     hint::black_box,
-    os::unix::fs::FileExt,
+    io::{Seek, SeekFrom, Write},
     path::{Path, PathBuf},
 };
 
@@ -80,7 +80,10 @@ fn ours(path: &Path) {
                 tx.put(b"key", Bytes::from(key), Bytes::from(value));
             }
         });
-        let write = |(offset, data): &(u64, Bytes)| file.write_all_at(data, *offset);
+        let write = |(offset, data): &(u64, Bytes)| {
+            (&file).seek(SeekFrom::Start(*offset))?;
+            (&file).write_all(data)
+        };
         written.pages.iter().try_for_each(write).expect("room");
         file.sync_data().expect("a disk");
         write(&written.meta).expect("room");

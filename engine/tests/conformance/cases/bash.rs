@@ -8,12 +8,19 @@ use engine::{
     lab::script::{Command, TERMINAL, run_line},
     sim::{Action, ClientId, timeline::Timeline},
 };
+#[cfg(unix)]
+use std::os::unix::fs::PermissionsExt;
 use std::{
     env, fs,
-    os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
     process,
 };
+
+/// Returns true if this system has the programs that the recorded lines use.
+pub fn is_there() -> bool {
+    let asked = || process::Command::new("bash").args(["-c", "type awk flock jq mkfifo"]).output();
+    cfg!(target_os = "linux") && asked().is_ok_and(|answer| answer.status.success())
+}
 
 /// The script that replaces etcdctl. If it has to start a command, it does so, and asks again when the command has ended.
 const ETCDCTL: &str = r#"#!/usr/bin/env bash
@@ -87,8 +94,9 @@ impl Lab {
         let others = [("etcdutl", OTHER), ("curl", OTHER), ("timeout", TIMEOUT), ("sleep", SLEEP)];
         for (program, text) in [("etcdctl", ETCDCTL)].into_iter().chain(others) {
             lab.put(program, text);
-            let executable = fs::Permissions::from_mode(0o755);
-            fs::set_permissions(lab.0.join(program), executable).expect("it may be run");
+            #[cfg(unix)]
+            fs::set_permissions(lab.0.join(program), PermissionsExt::from_mode(0o755))
+                .expect("it may be run");
         }
         let pipes = ["ask", "answer"].map(|pipe| lab.0.join(pipe));
         let made = process::Command::new("mkfifo").args(pipes).status();

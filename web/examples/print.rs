@@ -1,5 +1,5 @@
 //! `cargo run --example print -- FOLDER`: every lesson as a page without script, with pictures of what the cluster did.
-//! `cargo xtask dist` puts them beside the page.
+//! Every build puts them beside the page.
 
 #[path = "print/html.rs"]
 mod html;
@@ -14,9 +14,6 @@ use engine::lab::lesson::{
 use html::{Page, escape};
 use std::{fs, path::Path, process::ExitCode};
 use web::text::Words;
-
-/// The languages, by their names in `static/lessons` and in HTML.
-const LANGUAGES: [(&str, &str); 2] = [("en", "en"), ("zh", "zh-Hans")];
 
 fn main() -> ExitCode {
     let Some(folder) = std::env::args().nth(1) else {
@@ -40,13 +37,8 @@ fn all(folder: &Path) -> Result<usize, String> {
     let text = |path: &str| {
         fs::read_to_string(sources.join(path)).map_err(|error| format!("{path}: {error}"))
     };
-    let chinese = web::text::chinese();
     let mut count = 0;
-    for (short, code) in LANGUAGES {
-        let words = match short {
-            "en" => Words::EN,
-            _ => Words::parse(code, &chinese).ok_or("the Chinese texts are incomplete")?,
-        };
+    for (short, words) in [("en", Words::EN), ("zh", Words::chinese())] {
         let place = folder.join(short);
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
         let lessons = lessons(&sources.join("static/lessons").join(short))?;

@@ -76,7 +76,7 @@ const A_SENTENCE: usize = 4;
 
 #[test]
 fn the_engines_messages_are_printed_in_chinese() {
-    let words = Words::parse("zh-Hans", &web::text::chinese()).expect("the words are whole");
+    let words = Words::chinese();
     let mut timeline = Timeline::new(Scenario::new(3, 7));
     let (mut english, mut said) = (Vec::new(), 0);
     for line in include_str!("provoke.txt").lines() {

@@ -29,10 +29,6 @@ fn lab(scenario: Scenario) -> Lab {
     Lab::paused(Timeline::new(scenario))
 }
 
-fn chinese() -> Words {
-    Words::parse("zh", &web::text::chinese()).expect("it's complete")
-}
-
 fn ideas() -> impl Iterator<Item = Idea> {
     GROUPS.into_iter().flatten().copied()
 }
@@ -133,7 +129,7 @@ fn check_lit(lab: &mut Lab, story: &Story) {
 
 #[test]
 fn every_story_of_the_menu_plays_in_every_release() {
-    let chinese = chinese();
+    let chinese = Words::chinese();
     let mut seen = Vec::new();
     for (release, seed) in Release::ALL.into_iter().zip(1..) {
         for idea in ideas() {
@@ -332,7 +328,7 @@ fn nothing_overlaps_or_leaves_its_part_at_2000_moments_of_random_runs() {
             release,
             ..if seed % 2 == 0 { tiny } else { Scenario::new(members, seed) }
         });
-        let words = if seed % 3 == 0 { chinese() } else { Words::EN };
+        let words = if seed % 3 == 0 { Words::chinese() } else { Words::EN };
         lab.run_to_end("run until leader; run 300ms");
         for _ in 0..40 {
             lab.run_to_end(&random_line(&mut rng, members));

@@ -3,18 +3,19 @@
 use crate::{
     page,
     setup::{self, Tools, WASM},
-    step::{Outcome, cargo, cargo_for_all, root, run, run_lines},
+    step::{cargo, cargo_for_all, root, run, run_lines, target_dir},
 };
+use anyhow::{Result, bail};
 use std::process::Command;
 
 /// Runs both builds, then prints all figures together, one on each line.
-pub fn figures(tools: &Tools, words: &[String]) -> Outcome {
+pub fn figures(words: &[String]) -> Result<()> {
     let mut native = cargo();
     native.args(["run", "--locked", "--release", "--package", "bench", "--"]).args(words);
     let mut figures = printed("figures, native", &mut native)?;
 
-    setup::node()?;
-    let script = node_program(tools)?;
+    setup::node::install()?;
+    let script = node_program(&Tools::ready()?)?;
     let mut node = Command::new("node");
     node.arg(script).args(words).current_dir(root());
     figures.extend(printed("figures, WebAssembly under Node.js", &mut node)?);
@@ -25,46 +26,46 @@ pub fn figures(tools: &Tools, words: &[String]) -> Outcome {
     for figure in &figures {
         println!("{figure}");
     }
-    if figures.is_empty() { Err(format!("there's no figure called {words:?}")) } else { Ok(()) }
+    if figures.is_empty() { bail!("there's no figure called {words:?}") } else { Ok(()) }
 }
 
 /// Measures in a real browser how much work the page is for a machine.
-fn page_figures() -> Outcome<Vec<String>> {
-    setup::browser()?;
-    page::release(&[])?;
+fn page_figures() -> Result<Vec<String>> {
+    setup::browsers::chromium()?;
+    page::dist(&[])?;
     let mut speed = cargo_for_all("test");
     speed.args(["--test", "page", "--", "--ignored", "--nocapture", "--test-threads=1", "speed::"]);
     printed("figures of the page", &mut speed)
 }
 
 /// Records the README's animation in a real browser.
-pub fn picture() -> Outcome {
-    setup::browser()?;
-    page::release(&[])?;
+pub fn picture() -> Result<()> {
+    setup::browsers::chromium()?;
+    page::dist(&[])?;
     let mut record = cargo_for_all("test");
     run("record the page", record.args(["--test", "page", "--", "--ignored", "picture::"]))
 }
 
 /// Runs a program and returns the figures that it prints.
-fn printed(what: &str, program: &mut Command) -> Outcome<Vec<String>> {
+fn printed(what: &str, program: &mut Command) -> Result<Vec<String>> {
     let mut figures = Vec::new();
     run_lines(what, program, |line| figures.extend(is_figure(line).then(|| line.to_string())))?;
     Ok(figures)
 }
 
-/// Compiles the crate `bench` for Node.js, and repacks it, in the same way as the page.
-fn node_program(tools: &Tools) -> Outcome<std::path::PathBuf> {
+/// Compiles the crate `bench` for Node.js, in the same way as the page.
+fn node_program(tools: &Tools) -> Result<std::path::PathBuf> {
     let mut build = cargo();
     build.args(["build", "--locked", "--profile", "page", "--package", "bench", "--target", WASM]);
-    run("compile the figures to WebAssembly", &mut build)?;
-    let target = setup::target_dir();
+    run("compile the figures to WebAssembly", build.envs(page::without_home()))?;
+    let target = target_dir();
     let out = target.join("bench-node");
     let mut bindgen = Command::new(tools.bin.join("wasm-bindgen"));
     bindgen.args(["--target=nodejs", &format!("--out-dir={}", out.display())]);
     bindgen.arg(target.join(WASM).join("page/bench.wasm"));
     run("glue for Node.js", &mut bindgen)?;
-    let script = out.join("bench.js");
-    page::shipped::slim(&out.join("bench_bg.wasm"), &script).map(|()| script)
+    setup::wasm_opt::shrink(&out.join("bench_bg.wasm"))?;
+    Ok(out.join("bench.js"))
 }
 
 /// Returns true for a line like `name: value unit`.

@@ -2,12 +2,13 @@
 //! answers. It takes minutes and isn't part of `cargo xtask test`. Words after it select drills by name.
 
 use crate::{
-    etcd, setup,
-    step::{Outcome, cargo_for_all, run},
+    setup::{self, etcd},
+    step::{cargo_for_all, run},
 };
+use anyhow::Result;
 
 /// Runs the drills one after the other. Each has a cluster of its own, and a busy machine would be an additional fault.
-pub fn run_all(names: &[String]) -> Outcome {
+pub fn run_all(names: &[String]) -> Result<()> {
     let [etcd, etcdctl] = etcd::three_five()?;
     setup::strace()?;
     let mut drills = cargo_for_all("test");

@@ -2,21 +2,22 @@
 //! build needs no further tool. A test fails if it lacks a crate.
 
 use crate::{
-    lessons::Text,
     setup,
-    step::{Outcome, cargo, root, run},
+    step::{cargo, root, run},
 };
-use std::{fs, process::Command};
+use anyhow::Result;
+use fs_err as fs;
+use std::process::Command;
 
-/// The two programs that are shipped. Each has its list in `static/licenses`.
-const PROGRAMS: [&str; 2] = ["web", "shell"];
+/// The folders of the two programs that are shipped. Each has its list in `static/licenses`.
+const PROGRAMS: [&str; 2] = ["web", "web/shell"];
 
 fn list(program: &str) -> String {
-    format!("static/licenses/{program}.txt")
+    format!("static/licenses/{}.txt", program.trim_start_matches("web/"))
 }
 
 /// Rewrites the lists.
-pub fn collect() -> Outcome {
+pub fn collect() -> Result<()> {
     run("fetch the crates", cargo().args(["fetch", "--locked"]))?;
     for program in PROGRAMS {
         let mut about = Command::new(setup::about()?);
@@ -29,10 +30,10 @@ pub fn collect() -> Outcome {
 }
 
 /// Returns what the page carries: our notice, our licence, and those of the crates.
-pub fn text() -> Outcome<Text> {
+pub fn text() -> Result<String> {
     let names = ["NOTICE", "LICENSE"].map(String::from).into_iter().chain(PROGRAMS.map(list));
-    let read = |name| fs::read_to_string(root().join(&name)).map_err(|e| format!("{name}: {e}"));
-    Ok(("licenses".into(), "txt", names.map(read).collect::<Outcome<Vec<_>>>()?.join("\n\n")))
+    let read = |name| fs::read_to_string(root().join(&name));
+    Ok(names.map(read).collect::<Result<Vec<_>, _>>()?.join("\n\n"))
 }
 
 #[cfg(test)]
@@ -62,7 +63,8 @@ mod tests {
             .lines()
             .map(|line| line.trim_end_matches(" (*)"))
             .filter(|line| line.split(' ').count() == 2);
-        let (theirs, (_, _, text)) = (theirs.collect::<Vec<_>>(), text().expect("it's there"));
+        let theirs: Vec<_> = theirs.collect();
+        let text = text().expect("it's there");
         assert!(theirs.len() > 20, "{tree}");
         let missing: Vec<_> =
             theirs.iter().filter(|name| !text.contains(&format!("  {name}\n"))).collect();

@@ -1,8 +1,8 @@
 //! `cargo xtask …`: every task of this project, on any machine that has cargo. Each task first installs the tools it needs.
 
+mod api;
 mod bench;
 mod drills;
-mod etcd;
 mod lessons;
 mod licenses;
 mod linearize;
@@ -12,97 +12,183 @@ mod page;
 mod programs;
 mod releases;
 mod report;
+mod scripts;
 mod setup;
-mod shell;
 mod size;
 mod soak;
 mod sources;
 mod step;
 mod test;
 
-use setup::Tools;
-use std::process::ExitCode;
-use step::Outcome;
+use anyhow::Result;
+use clap::{Args, CommandFactory, Parser, Subcommand};
+use page::Build;
+use std::{path::PathBuf, process::ExitCode};
 
-const USAGE: &str = "\
-usage: cargo xtask <task> [flags]
+/// The tasks of etcdscope. Each installs the tools that it needs.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask")]
+#[command(
+    after_help = "Flags after serve, dev, build and dist go to trunk: `cargo xtask serve --port 8081 --open`."
+)]
+struct CommandLine {
+    #[command(subcommand)]
+    task: Option<Task>,
+}
 
-  serve   build the release page and serve it on http://127.0.0.1:8080/
-  dev     serve the page without optimisation, and rebuild and reload it on every change
-  build   build the page without optimisation in dist/, with trunk
-  dist    build the release page in dist/, and the single file dist/etcdscope.html
-  cluster run a cluster in real time that your own programs can connect to, and serve the page that follows it.
-          `cargo xtask cluster --help` lists its flags
-  clients run other people's programs against that cluster and against a real etcd. Takes minutes, and needs
-          Python, Go and a conda client. To run only some: `cargo xtask clients aetcd speed`
-  test    run all tests: native, against a real etcd, in WebAssembly, and the whole page in a real browser.
-          To run only some: `cargo xtask test page tour`. The parts are native, etcd, wasm and page
-  soak    run 10 000 seeded simulations with faults and all checks: `cargo xtask soak --runs 1000 --seed 5`.
-          To find the smallest run that a safety rule prevents: `cargo xtask soak --rule pre-vote=off`
-  linearize
-          judge whether a history of clients' operations is linearizable: `cargo xtask linearize history.jsonl`
-  drills  cause the same faults in a real and a simulated cluster, and compare the answers. Takes minutes.
-          To run only some: `cargo xtask drills disk learner`
-  releases
-          build real servers of etcd 3.5.36, 3.6.17 and 3.7.4, and start them from the engine's exports. Needs Go
-  programs
-          run the Go programs of the course against a real etcd: the wrong ones must fail. Needs Go
-  sources find every function that the page cites in the source of each release, and rewrite the links. Needs Go
-  mutants plant small bugs in the engine, one at a time, and list the ones that no test finds. All of them take
-          a night. To run only some: `cargo xtask mutants --sample 60 --seed 4`, `--in etcd/` for a folder
-          of engine/src, or `--in-diff HEAD~1` for the code that has changed since a commit
-  bench   measure the figures of docs/performance.md; add a word to pick figures by name
-  lesson  play lessons and list what isn't true, with advice: `cargo xtask lesson check static/lessons/en/*.md`
-  picture record docs/put.gif, the README's animation, from the page. Needs the typeface Inter
-  monkey  click and type at random in the page, on all levels: `cargo xtask monkey --minutes 20 --seed 5`
-  licenses
-          collect the licences of the page's crates, after a change of its dependencies
-  size    print the size of the download
-  setup   install the tools that the tasks need
+#[derive(Subcommand, Debug, PartialEq)]
+enum Task {
+    /// Build the page and serve it at 127.0.0.1:8080
+    Serve(Passed),
+    /// Serve the page without optimisation, and reload it after every change
+    Dev(Passed),
+    /// Build the page without optimisation in dist/
+    Build(Passed),
+    /// Build the page for a web server in dist/, and the single file dist/etcdscope.html
+    Dist(Passed),
+    /// Run a cluster in real time for your own programs, and serve the page that follows it
+    Cluster(Passed),
+    /// Run other people's programs against that cluster and a real etcd. Needs Python, Go and conda
+    Clients {
+        /// Only these, such as `aetcd speed`
+        names: Vec<String>,
+    },
+    /// Run every test that this system can run, or only some: `cargo xtask test page tour`
+    Test {
+        part: Option<test::Part>,
+        /// Parts of the tests' names, and flags for the test runner
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        names: Vec<String>,
+    },
+    /// Run seeded simulations with faults: `--runs 1000 --seed 5`, or `--rule pre-vote=off`
+    Soak(Passed),
+    /// Judge whether histories of clients' operations are linearizable
+    Linearize(Passed),
+    /// Cause the same faults in a real and a simulated cluster. To run some: `drills disk learner`
+    Drills(Passed),
+    /// Build real servers of the later releases, and start them from our exports. Needs Go
+    Releases,
+    /// Run the Go programs of the course against a real etcd. Needs Go
+    Programs,
+    /// Find each function that the page cites in etcd's source, and rewrite the links. Needs Go
+    Sources,
+    /// Plant bugs in the engine, and list those that no test finds. All of them take a night
+    Mutants(mutants::Flags),
+    /// Measure the figures of docs/performance.md
+    Bench {
+        /// Only figures with one of these words in their name
+        words: Vec<String>,
+    },
+    /// Play lessons and list what isn't true: `cargo xtask lesson check FILE…`
+    #[command(subcommand)]
+    Lesson(LessonTask),
+    /// Record the README's animation from the page. Needs the typeface Inter
+    Picture,
+    /// Click and type at random in the page
+    Monkey {
+        #[arg(long, default_value_t = 20)]
+        minutes: u32,
+        #[arg(long, default_value_t = 2)]
+        seed: u32,
+    },
+    /// Check that programs written for the released engine still compile
+    Api,
+    /// Lint the JavaScript, and check its types
+    Scripts,
+    /// Collect the licences of the page's crates, after a change of its dependencies
+    Licenses,
+    /// Print the size of the download
+    Size,
+    /// Install the tools that the tests need
+    Setup,
+    /// trunk calls this after a build
+    #[command(hide = true)]
+    Hook,
+}
 
-Flags after serve, dev, build and dist are passed to trunk: `cargo xtask serve --port 8081 --open`.";
+#[derive(Subcommand, Debug, PartialEq)]
+enum LessonTask {
+    /// Play lessons and list what isn't true, with advice
+    Check {
+        #[arg(required = true)]
+        files: Vec<PathBuf>,
+    },
+}
+
+/// The arguments of another program, which also answers `--help`.
+#[derive(Args, Debug, PartialEq)]
+#[command(disable_help_flag = true)]
+struct Passed {
+    #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+    flags: Vec<String>,
+}
 
 fn main() -> ExitCode {
-    let args: Vec<String> = std::env::args().skip(1).collect();
-    let flags = args.get(1..).unwrap_or_default();
-    match task(args.first().map_or("", String::as_str), flags) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(e) => {
-            eprintln!("\nerror: {e}");
-            ExitCode::FAILURE
-        }
+    if let Err(error) = run(CommandLine::parse().task) {
+        eprintln!("\nerror: {error:#}");
+        return ExitCode::FAILURE;
+    }
+    ExitCode::SUCCESS
+}
+
+fn run(task: Option<Task>) -> Result<()> {
+    let Some(task) = task else { return Ok(CommandLine::command().print_help()?) };
+    match task {
+        Task::Serve(Passed { flags }) => page::serve(Build::Local, &flags),
+        Task::Dev(Passed { flags }) => page::serve(Build::Debug, &flags),
+        Task::Build(Passed { flags }) => page::build(Build::Debug, &flags),
+        Task::Dist(Passed { flags }) => page::dist(&flags),
+        Task::Cluster(Passed { flags }) => live::cluster(&flags),
+        Task::Clients { names } => live::clients::check(&names),
+        Task::Test { part: Some(part), names } => test::run_part(part, &names),
+        Task::Test { part: None, .. } => test::run_all(),
+        Task::Soak(Passed { flags }) => soak::run_many(&flags),
+        Task::Linearize(Passed { flags }) => linearize::judge(&flags),
+        Task::Drills(Passed { flags }) => drills::run_all(&flags),
+        Task::Releases => releases::check(),
+        Task::Programs => programs::check(),
+        Task::Sources => sources::check(),
+        Task::Mutants(flags) => mutants::run(&flags),
+        Task::Bench { words } => bench::figures(&words),
+        Task::Lesson(LessonTask::Check { files }) => lessons::check(&files),
+        Task::Picture => bench::picture(),
+        Task::Monkey { minutes, seed } => test::monkey(minutes, seed),
+        Task::Api => api::check(),
+        Task::Scripts => scripts::check(),
+        Task::Licenses => licenses::collect(),
+        Task::Size => size::report(),
+        Task::Setup => setup::everything(),
+        Task::Hook => page::hook::run(),
     }
 }
 
-fn task(name: &str, flags: &[String]) -> Outcome {
-    match name {
-        "serve" => page::serve(&["--release", "--no-autoreload"], flags),
-        "dev" => page::serve(&[], flags),
-        "build" => page::build(&Tools::ready()?, flags),
-        "dist" => page::dist(flags).and_then(|()| size::report()),
-        "cluster" => live::cluster(flags),
-        "clients" => live::clients::check(flags),
-        "test" => test::run(flags),
-        "bench" => bench::figures(&Tools::ready()?, flags),
-        "picture" => bench::picture(),
-        "drills" => drills::run_all(flags),
-        "releases" => releases::check(),
-        "programs" => programs::check(),
-        "sources" => sources::check(),
-        "soak" => soak::run_many(flags),
-        "linearize" => linearize::judge(flags),
-        "mutants" => mutants::run(flags),
-        "lesson" => lessons::check(flags),
-        "licenses" => licenses::collect(),
-        "monkey" => test::monkey(flags),
-        "size" => size::report(),
-        "setup" => setup::everything(),
-        // trunk calls this after a build
-        "hook" => page::after_build(),
-        "" | "help" | "--help" | "-h" => {
-            println!("{USAGE}");
-            Ok(())
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words(line: &str) -> Vec<String> {
+        line.split(' ').map(String::from).collect()
+    }
+
+    fn task(line: &str) -> Option<Task> {
+        CommandLine::try_parse_from(words(&format!("xtask {line}"))).ok()?.task
+    }
+
+    #[test]
+    fn flags_of_other_programs_are_passed_on() {
+        let passed = |line| Passed { flags: words(line) };
+        assert_eq!(task("cluster --help"), Some(Task::Cluster(passed("--help"))));
+        assert_eq!(task("serve -p 81 --open"), Some(Task::Serve(passed("-p 81 --open"))));
+        let some = Task::Test { part: Some(test::Part::Page), names: words("--skip tour") };
+        assert_eq!(task("test page --skip tour"), Some(some));
+    }
+
+    #[test]
+    fn our_own_flags_are_checked() {
+        assert_eq!(task("monkey --seed=5"), Some(Task::Monkey { minutes: 20, seed: 5 }));
+        assert!(task("mutants --sample 60 --seed 4 --in-diff HEAD~1 --in etcd/").is_some());
+        for wrong in ["mutants --sample many", "test pages", "test --all", "lesson check"] {
+            assert_eq!(task(wrong), None, "{wrong}");
         }
-        other => Err(format!("there's no task called '{other}'\n\n{USAGE}")),
     }
 }

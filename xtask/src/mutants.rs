@@ -2,25 +2,31 @@
 //! cargo-mutants makes the bugs and runs the tests. This file draws the sample and counts.
 
 use crate::{
-    setup::{self, target_dir},
-    step::{Outcome, root},
+    setup,
+    step::{root, target_dir},
 };
+use anyhow::{Result, bail};
+use fs_err as fs;
 use std::{
     collections::{BTreeMap, BTreeSet},
-    env, fs,
+    env,
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
 
 /// The command's flags.
-#[derive(Debug, PartialEq, Eq)]
-struct Flags {
-    /// The number of bugs. `None` means all of them.
+#[derive(clap::Args, Debug, PartialEq)]
+pub struct Flags {
+    /// The number of bugs. Without it, all are planted.
+    #[arg(long)]
     sample: Option<usize>,
+    #[arg(long, default_value_t = 0)]
     seed: u64,
     /// Plant bugs only in lines that differ from this commit.
+    #[arg(long)]
     in_diff: Option<String>,
     /// Plant bugs only in this folder or file of `engine/src`.
+    #[arg(long = "in")]
     within: Option<String>,
 }
 
@@ -28,12 +34,11 @@ struct Flags {
 const EMPTY_TREE: &str = "4b825dc642cb6eb9a060e54bf8d69288fbee4904";
 
 /// Plants the bugs and prints the result. Bugs that survive are reported, but they aren't a failure.
-pub fn run(flags: &[String]) -> Outcome {
-    let flags = parse(flags)?;
+pub fn run(flags: &Flags) -> Result<()> {
     let sources = sources(flags.within.as_deref())?;
     let tool = setup::mutants()?;
     let folder = target_dir().join("mutants");
-    fs::create_dir_all(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
+    fs::create_dir_all(&folder)?;
     let mut only = Vec::new();
     // A folder is selected with a diff too, because cargo-mutants respects that for every kind of bug: see `selectable`.
     if flags.in_diff.is_some() || flags.within.is_some() {
@@ -51,7 +56,7 @@ pub fn run(flags: &[String]) -> Outcome {
         return Ok(());
     }
     if flags.sample.is_some() && list(&tool, &only)? != names {
-        return Err("cargo-mutants would plant different bugs from the ones that were drawn".into());
+        bail!("cargo-mutants would plant different bugs from the ones that were drawn");
     }
     let mut mutants = Command::new(&tool);
     mutants.args(["mutants", "--jobs", "1", "--colors", "never", "--output"]).arg(&folder);
@@ -60,69 +65,47 @@ pub fn run(flags: &[String]) -> Outcome {
     mutants.env("CARGO_TARGET_DIR", folder.join("build"));
     // Forty fault runs catch as many bugs as thousands, which are for `cargo xtask soak`.
     mutants.env("FAULT_RUNS", env::var("FAULT_RUNS").unwrap_or("40".into()));
-    let status = mutants.status().map_err(|e| format!("cargo-mutants: {e}"))?;
+    let status = mutants.status()?;
     // 0: all caught; 2: some survived; 3: some ran into the timeout. Any other code means that cargo-mutants failed.
     if !matches!(status.code(), Some(0 | 2 | 3)) {
-        return Err(format!("cargo-mutants ended with {status}"));
+        bail!("cargo-mutants ended with {status}");
     }
     report(&folder.join("mutants.out"))
 }
 
-fn parse(flags: &[String]) -> Outcome<Flags> {
-    let mut parsed = Flags { sample: None, seed: 0, in_diff: None, within: None };
-    let mut flags = flags.iter();
-    while let Some(flag) = flags.next() {
-        let value = flags.next().ok_or(format!("{flag} needs a value"))?;
-        let number =
-            || value.parse().map_err(|_| format!("{flag} needs a whole number, not {value}"));
-        match flag.as_str() {
-            "--sample" => parsed.sample = Some(number()? as usize),
-            "--seed" => parsed.seed = number()?,
-            "--in-diff" => parsed.in_diff = Some(value.clone()),
-            "--in" => parsed.within = Some(value.clone()),
-            _ => {
-                return Err(format!(
-                    "mutants takes --sample, --seed, --in and --in-diff, but not {flag}"
-                ));
-            }
-        }
-    }
-    Ok(parsed)
-}
-
 /// Returns the path from the workspace's root of the sources that get bugs.
-fn sources(within: Option<&str>) -> Outcome<String> {
+fn sources(within: Option<&str>) -> Result<String> {
     let within = within.unwrap_or_default();
     let path = format!("engine/src/{}", within.trim_start_matches("engine/src/"));
     if within.contains("..") || !root().join(&path).exists() {
-        return Err(format!(
+        bail!(
             "--in needs a folder or a file of engine/src, such as etcd/ or etcd/raft/, not {within}"
-        ));
+        );
     }
     Ok(path)
 }
 
 /// Lists the names of all bugs that can be planted.
-fn list(tool: &Path, only: &[String]) -> Outcome<Vec<String>> {
+fn list(tool: &Path, only: &[String]) -> Result<Vec<String>> {
     let mut list = Command::new(tool);
     list.args(["mutants", "--list", "--colors", "never"]).args(only).current_dir(root());
-    let out = list.stderr(Stdio::inherit()).output().map_err(|e| format!("cargo-mutants: {e}"))?;
+    let out = list.stderr(Stdio::inherit()).output()?;
     if !out.status.success() {
-        return Err(format!("cargo-mutants --list ended with {}", out.status));
+        bail!("cargo-mutants --list ended with {}", out.status);
     }
     Ok(String::from_utf8_lossy(&out.stdout).lines().map(String::from).collect())
 }
 
 /// Writes the difference of these sources from a commit to a file and returns its path.
-fn diff(folder: &Path, revision: &str, sources: &str) -> Outcome<String> {
+fn diff(folder: &Path, revision: &str, sources: &str) -> Result<String> {
     let mut git = Command::new("git");
     git.args(["diff", "--no-color", revision, "--", sources]).current_dir(root());
-    let out = git.output().map_err(|e| format!("git: {e}"))?;
+    let out = git.output()?;
     if !out.status.success() {
-        return Err(format!("git diff: {}", String::from_utf8_lossy(&out.stderr)));
+        bail!("git diff: {}", String::from_utf8_lossy(&out.stderr));
     }
     let file = folder.join("in.diff");
-    fs::write(&file, out.stdout).map_err(|e| format!("{}: {e}", file.display()))?;
+    fs::write(&file, out.stdout)?;
     Ok(file.to_string_lossy().into_owned())
 }
 
@@ -144,14 +127,14 @@ fn place(name: &str) -> Option<(String, usize)> {
 }
 
 /// Returns the flags that select these bugs: their names, and a diff in which exactly their lines have changed.
-fn selection(folder: &Path, names: &[String]) -> Outcome<Vec<String>> {
+fn selection(folder: &Path, names: &[String]) -> Result<Vec<String>> {
     let mut lines: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for (file, line) in names.iter().filter_map(|name| place(name)) {
         lines.entry(file).or_default().insert(line);
     }
     let mut changed = String::new();
     for (file, lines) in lines {
-        let text = fs::read_to_string(root().join(&file)).map_err(|e| format!("{file}: {e}"))?;
+        let text = fs::read_to_string(root().join(&file))?;
         changed += &format!("--- a/{file}\n+++ b/{file}\n");
         for line in lines {
             let is = text.lines().nth(line - 1).unwrap_or_default();
@@ -159,7 +142,7 @@ fn selection(folder: &Path, names: &[String]) -> Outcome<Vec<String>> {
         }
     }
     let file = folder.join("sample.diff");
-    fs::write(&file, changed).map_err(|e| format!("{}: {e}", file.display()))?;
+    fs::write(&file, changed)?;
     let mut flags = vec!["--in-diff".to_string(), file.to_string_lossy().into_owned()];
     flags.extend(names.iter().flat_map(|name| ["--re".into(), format!("^{}$", escape(name))]));
     Ok(flags)
@@ -201,13 +184,13 @@ fn escape(name: &str) -> String {
 }
 
 /// Prints the counts for each area, and the name of each bug that survived.
-fn report(out: &Path) -> Outcome {
+fn report(out: &Path) -> Result<()> {
     let mut areas: BTreeMap<String, [usize; 4]> = BTreeMap::new();
     let mut survived = vec![];
     for (at, file) in ["caught.txt", "timeout.txt", "missed.txt", "unviable.txt"].iter().enumerate()
     {
         let path: PathBuf = out.join(file);
-        let text = fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
+        let text = fs::read_to_string(&path)?;
         for name in text.lines() {
             areas.entry(area(name).to_string()).or_default()[at] += 1;
             if *file == "missed.txt" {
@@ -282,12 +265,12 @@ mod tests {
 
     #[test]
     fn bugs_can_be_limited_to_a_folder_of_the_engine() {
-        assert_eq!(sources(None), Ok("engine/src/".into()));
+        assert_eq!(sources(None).unwrap(), "engine/src/");
         for within in ["etcd/", "engine/src/etcd/"] {
-            assert_eq!(sources(Some(within)), Ok("engine/src/etcd/".into()));
+            assert_eq!(sources(Some(within)).unwrap(), "engine/src/etcd/");
         }
         for wrong in ["raft/", "../tests"] {
-            assert!(sources(Some(wrong)).is_err_and(|why| why.ends_with(wrong)));
+            assert!(sources(Some(wrong)).is_err_and(|why| why.to_string().ends_with(wrong)));
         }
     }
 
@@ -298,21 +281,5 @@ mod tests {
             let before_glob = path.split('*').next().unwrap_or(path);
             assert!(root().join(before_glob).exists(), "{path} isn't there");
         }
-    }
-
-    #[test]
-    fn flags_are_read() {
-        let flags =
-            |text: &str| parse(&text.split_whitespace().map(String::from).collect::<Vec<_>>());
-        let expected = Flags {
-            sample: Some(60),
-            seed: 4,
-            in_diff: Some("HEAD~1".into()),
-            within: Some("etcd/".into()),
-        };
-        assert_eq!(flags("--sample 60 --seed 4 --in-diff HEAD~1 --in etcd/"), Ok(expected));
-        assert!(flags("--sample").is_err());
-        assert!(flags("--sample many").is_err());
-        assert!(flags("--shard 1").is_err());
     }
 }

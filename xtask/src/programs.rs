@@ -1,9 +1,11 @@
 //! The Go programs of the course: their code for the page, and `cargo xtask programs`, which runs them against a real etcd.
 
-use crate::lessons::Text;
-use crate::releases;
-use crate::step::{Outcome, root, run};
-use std::fs;
+use crate::{
+    releases,
+    step::{root, run},
+};
+use anyhow::{Result, bail};
+use fs_err as fs;
 
 const FOLDER: &str = "static/programs";
 const NAMES: [&str; 6] = ["Discovery", "Cache", "Election", "Lock", "Queue", "Transfer"];
@@ -14,7 +16,7 @@ const MAIN: [&str; 9] =
 const WIDTH: usize = 48;
 
 /// Runs each pair with its fault. It needs Go and takes minutes, so it isn't part of `cargo xtask test`.
-pub fn check() -> Outcome {
+pub fn check() -> Result<()> {
     let (etcd, folder) = (releases::newest()?, root().join(FOLDER));
     run("go vet", releases::go(&folder).args(["vet", "."]))?;
     let mut tests = releases::go(&folder);
@@ -24,20 +26,20 @@ pub fn check() -> Outcome {
 
 /// Returns the bodies of both versions of each program, with as many lines each. A line begins with `*` if the other version
 /// doesn't have it, with `+` if both have it and it's one of the [`MAIN`] ones, and with a space otherwise.
-pub fn text() -> Outcome<Text> {
+pub fn text() -> Result<String> {
     let mut text = String::new();
     for name in NAMES {
         let file = name.to_lowercase();
         let path = root().join(FOLDER).join(format!("{file}.go"));
-        let code = fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
+        let code = fs::read_to_string(&path)?;
         let [wrong, right] = ["Wrong", "Right"].map(|it| body(&code, &format!("{name}{it}")));
         if wrong.is_empty() || right.is_empty() {
-            return Err(format!("{} lacks {name}Wrong or {name}Right", path.display()));
+            bail!("{} lacks {name}Wrong or {name}Right", path.display());
         }
         let [wrong, right] = beside(&wrong, &right);
         text += &format!("=== {file} wrong\n{wrong}=== {file} right\n{right}");
     }
-    Ok(("programs".into(), "txt", text))
+    Ok(text)
 }
 
 /// Returns the lines of a function's body, with short blocks on one line.
@@ -112,7 +114,7 @@ mod tests {
 
     #[test]
     fn every_program_fits_the_rows_of_the_page() {
-        let (_, _, text) = text().expect("the programs are there");
+        let text = text().expect("the programs are there");
         let lengths: Vec<usize> =
             text.split("=== ").skip(1).map(|it| it.lines().count() - 1).collect();
         assert!(

@@ -2,10 +2,13 @@
 //! directories that the engine exports. They also follow each kind of advice that a report gives.
 //! It needs Go and takes minutes, so it isn't part of `cargo xtask test`.
 
-use crate::etcd;
-use crate::step::{Outcome, cargo_for_all, root, run, succeeds};
+use crate::{
+    setup::etcd,
+    step::{cargo_for_all, root, run, succeeds},
+};
+use anyhow::{Result, bail};
+use fs_err as fs;
 use std::{
-    fs,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -16,7 +19,7 @@ const VERSIONS: [&str; 3] = ["3.5.36", "3.6.17", "3.7.4"];
 const FOLDER: &str = ".tools/releases";
 const SERVER: &str = "go.etcd.io/etcd/server/v3";
 
-pub fn check() -> Outcome {
+pub fn check() -> Result<()> {
     let folder = root().join(FOLDER);
     for version in VERSIONS {
         build(version, &folder.join(version))?;
@@ -40,28 +43,25 @@ pub fn check() -> Outcome {
 }
 
 /// Returns the server of the newest release, which is built if it isn't there.
-pub fn newest() -> Outcome<PathBuf> {
+pub fn newest() -> Result<PathBuf> {
     let [.., version] = VERSIONS;
     let folder = root().join(FOLDER).join(version);
     build(version, &folder).map(|()| folder.join("etcd"))
 }
 
 /// Builds a server into `folder`, unless it's there.
-fn build(version: &str, folder: &Path) -> Outcome {
+fn build(version: &str, folder: &Path) -> Result<()> {
     let printed = Command::new(folder.join("etcd")).arg("--version").output();
     let first_line = format!("etcd Version: {version}\n");
     if printed.is_ok_and(|printed| printed.stdout.starts_with(first_line.as_bytes())) {
         return Ok(());
     }
     if !succeeds(Command::new("go").arg("version")) {
-        return Err(format!(
-            "building etcd {version} needs Go 1.21 or later on PATH: https://go.dev/doc/install"
-        ));
+        bail!("building etcd {version} needs Go 1.21 or later on PATH: https://go.dev/doc/install");
     }
     // Go fetches the toolchain that a release asks for
     fs::create_dir_all(folder)
-        .and_then(|()| fs::write(folder.join("go.mod"), "module build\n\ngo 1.21\n"))
-        .map_err(|e| format!("{}: {e}", folder.display()))?;
+        .and_then(|()| fs::write(folder.join("go.mod"), "module build\n\ngo 1.21\n"))?;
     let module = format!("{SERVER}@v{version}");
     run(&format!("download etcd {version}"), go(folder).args(["get", &module]))?;
     // these servers only run for seconds, so a quick build matters more than a quick program

@@ -1,12 +1,15 @@
 //! The report at the end of a test run: the last lines of each part, the suites that didn't run, then each failed test with its
 //! message and the command that runs it alone.
 
-use crate::step::{Outcome, run_lines};
+use crate::step::run_lines;
+use anyhow::{Result, bail};
 use std::process::Command;
 
 /// The results of `cargo xtask test`.
 #[derive(Default)]
 pub struct Report {
+    /// A missing tool is a failure.
+    is_strict: bool,
     summaries: Vec<(&'static str, Vec<String>)>,
     /// The suites that didn't run, each with the way to run it.
     not_run: Vec<String>,
@@ -27,16 +30,33 @@ const NOT_RUN: &str = "not run: ";
 const LINES_MAX: usize = 40;
 
 impl Report {
+    pub fn new(is_strict: bool) -> Report {
+        Report { is_strict, ..Report::default() }
+    }
+
+    /// Returns a tool that some tests need. If it can't be had, they're named as not run.
+    pub fn tool<T>(&mut self, tests: &str, tool: Result<T>) -> Option<T> {
+        if let Err(error) = &tool {
+            self.leave_out(tests, &format!("{error:#}"));
+            self.failures.extend(self.is_strict.then(|| format!("{error:#}")));
+        }
+        tool.ok()
+    }
+
     /// Runs the tests of a part, shows their output, and keeps what the report needs. `again` is the command that runs tests of
     /// this part; a test's name is added to it.
     pub fn run(&mut self, what: &'static str, again: &str, tests: &mut Command) {
         let mut lines = Vec::new();
         let outcome = run_lines(what, tests, |line| lines.push(line.to_string()));
+        self.add(what, again, &lines, outcome);
+    }
+
+    fn add(&mut self, what: &'static str, again: &str, lines: &[String], outcome: Result<()>) {
         let summary = lines.iter().filter(|line| is_summary(line)).cloned().collect();
         self.summaries.push((what, summary));
         self.not_run
             .extend(lines.iter().filter_map(|line| line.strip_prefix(NOT_RUN)).map(String::from));
-        let failures = failures(&lines);
+        let failures = failures(lines);
         self.failures.extend(failures.iter().map(|failure| failure.repeated(again)));
         // if no test failed, the build or a tool did, and its own message is reported
         if failures.is_empty() {
@@ -45,8 +65,8 @@ impl Report {
     }
 
     /// Adds a failure outside of a test, if there was one.
-    pub fn check(&mut self, outcome: Outcome) {
-        self.failures.extend(outcome.err());
+    pub fn check(&mut self, outcome: Result<()>) {
+        self.failures.extend(outcome.err().map(|error| format!("{error:#}")));
     }
 
     /// Adds a suite that didn't run, and says how to run it.
@@ -61,12 +81,12 @@ impl Report {
     }
 
     /// Prints the summary. The last lines say what failed.
-    pub fn end(self) -> Outcome {
+    pub fn end(self) -> Result<()> {
         print!("\n=== summary\n{}", self.summary());
         if self.failures.is_empty() {
             return Ok(());
         }
-        Err(format!("{} failed\n\n{}", self.failures.len(), self.failures.join("\n\n")))
+        bail!("{} failed\n\n{}", self.failures.len(), self.failures.join("\n\n"))
     }
 }
 
@@ -169,14 +189,23 @@ test result: FAILED. 1 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out; 
     #[test]
     fn the_summary_names_the_suites_that_did_not_run() {
         let mut report = Report::default();
-        let mut tests = Command::new("echo");
-        tests.arg("not run: histories: no such folder\ntotal: 3 of 3");
-        report.run("native", "cargo xtask test native", &mut tests);
+        let lines = ["not run: histories: no such folder", "total: 3 of 3"].map(String::from);
+        report.add("native", "cargo xtask test native", &lines, Ok(()));
         report.leave_out("drills", "cargo xtask drills");
         assert_eq!(
             report.summary(),
             "\nnative:\ntotal: 3 of 3\n\nnot run:\nhistories: no such folder\ndrills: cargo xtask drills\n"
         );
+    }
+
+    #[test]
+    fn a_missing_tool_is_always_named_and_fails_a_strict_run() {
+        for is_strict in [false, true] {
+            let mut report = Report::new(is_strict);
+            assert_eq!(report.tool::<()>("WebKit", Err(anyhow::anyhow!("no Xvfb"))), None);
+            assert_eq!(report.not_run, ["WebKit: no Xvfb"]);
+            assert_eq!(report.failures.len(), usize::from(is_strict));
+        }
     }
 
     #[test]

@@ -1,9 +1,10 @@
 //! Reports the size of the page's download, compressed with gzip as most web servers do.
 
-use crate::step::{Outcome, root};
+use crate::step::root;
+use anyhow::{Result, bail};
 use flate2::{Compression, write::GzEncoder};
+use fs_err as fs;
 use std::{
-    fs,
     io::{self, Write},
     path::Path,
 };
@@ -12,7 +13,7 @@ use std::{
 const WARN_ABOVE: usize = 2_400_000;
 /// The ends of the names of the files that a visitor needs until the first put is shown inside a member.
 /// `web/e2e/tests/whole/page.rs` checks that the page needs no others.
-const COUNTED: [&str; 5] = ["index.html", ".wasm", ".js", ".css", "words-en.txt"];
+const COUNTED: [&str; 4] = ["index.html", "_bg.wasm", ".js", ".css"];
 
 /// One file of the page.
 struct Asset {
@@ -22,12 +23,12 @@ struct Asset {
 }
 
 /// `cargo xtask size`: prints one line for each file, then the total.
-pub fn report() -> Outcome {
+pub fn report() -> Result<()> {
     let dist = root().join("dist");
     if !dist.join(crate::page::single::NAME).is_file() {
-        return Err("dist/ has no release build: run `cargo xtask dist` first".into());
+        bail!("dist/ has no release build: run `cargo xtask dist` first");
     }
-    let assets = measure(&dist).map_err(|e| format!("dist/: {e}"))?;
+    let assets = measure(&dist)?;
     for asset in &assets {
         println!("{:>9} raw {:>8} gzip  {}", asset.raw, asset.gzip, asset.name);
     }

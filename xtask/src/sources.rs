@@ -3,8 +3,10 @@
 //!
 //! The sources come as Go modules, so this needs Go, but nothing is built.
 
-use crate::step::{Outcome, root};
-use std::{fs, mem::replace, path::PathBuf, process::Command};
+use crate::step::root;
+use anyhow::{Context, Result, anyhow, bail};
+use fs_err as fs;
+use std::{mem::replace, path::PathBuf, process::Command};
 
 /// The releases that the engine knows, in the order of `Release::ALL`.
 const VERSIONS: [&str; 4] = ["3.5.16", "3.5.36", "3.6.17", "3.7.4"];
@@ -45,11 +47,11 @@ struct Row<'a> {
     lines: [Option<usize>; VERSIONS.len()],
 }
 
-pub fn check() -> Outcome {
+pub fn check() -> Result<()> {
     let folder = root().join("web/src/explain");
-    let read = |name| fs::read_to_string(folder.join(name)).map_err(|e| format!("{name}: {e}"));
+    let read = |name| fs::read_to_string(folder.join(name));
     let (rules, steps, moved) = (read("sources.txt")?, read("steps.txt")?, read("moved.txt")?);
-    let trees = VERSIONS.into_iter().map(Tree::download).collect::<Outcome<Vec<_>>>()?;
+    let trees = VERSIONS.into_iter().map(Tree::download).collect::<Result<Vec<_>>>()?;
     let (mut rows, mut faults) = (Vec::new(), Vec::new());
     let cited = pairs(&rules).map(|it| (it, false)).chain(pairs(&steps).map(|it| (it, true)));
     let mut count = 0;
@@ -66,11 +68,11 @@ pub fn check() -> Outcome {
     }
     if !faults.is_empty() {
         let list = faults.join("\n");
-        return Err(format!("correct these citations, or add their places to moved.txt:\n{list}"));
+        bail!("correct these citations, or add their places to moved.txt:\n{list}");
     }
     println!("{count} citations are checked in {}", VERSIONS.join(", "));
-    fs::write(folder.join("places.txt"), table(rows, &trees))
-        .map_err(|e| format!("places.txt: {e}"))
+    fs::write(folder.join("places.txt"), table(rows, &trees))?;
+    Ok(())
 }
 
 /// Reads lines such as `a = b | c` as the pairs (a, b) and (a, c).
@@ -96,19 +98,19 @@ fn look_up<'a>(
     moved: &str,
     trees: &[Tree],
     rows: &mut Vec<Row<'a>>,
-) -> Outcome<Vec<&'static str>> {
+) -> Result<Vec<&'static str>> {
     let mut missing = VERSIONS.to_vec();
     for place in places(cite, moved) {
         let mut lines = [None; VERSIONS.len()];
         for ((line, tree), version) in lines.iter_mut().zip(trees).zip(VERSIONS) {
             if missing.contains(&version) {
-                *line = tree.line(&place).map_err(|fault| format!("in {version}, {fault}"))?;
+                *line = tree.line(&place).map_err(|fault| anyhow!("in {version}, {fault}"))?;
                 missing.retain(|other| *other != version || line.is_none());
             }
         }
         if lines.iter().all(Option::is_none) {
             if place == cite {
-                return Err("it's in no release".into());
+                bail!("it's in no release");
             }
             continue;
         }
@@ -129,14 +131,14 @@ fn split(place: &str) -> (&str, &str, &str) {
 
 impl Tree {
     /// Downloads a release, with the raft and the bbolt that its server's `go.mod` names.
-    fn download(version: &str) -> Outcome<Tree> {
+    fn download(version: &str) -> Result<Tree> {
         eprintln!("==> download etcd {version}");
         let mut folders = Vec::new();
         for (folder, name) in MODULES {
             let module = module(&format!("go.etcd.io/etcd/{name}@v{version}"))?;
             folders.push((format!("etcd {folder}"), module));
         }
-        let needs = fs::read_to_string(folders[0].1.join("go.mod")).map_err(|e| e.to_string())?;
+        let needs = fs::read_to_string(folders[0].1.join("go.mod"))?;
         let tag = |name: &str| {
             let mut rests = needs.lines().filter_map(|line| line.trim().strip_prefix(name));
             rests.find_map(|rest| rest.split_whitespace().next().filter(|it| it.starts_with('v')))
@@ -147,14 +149,15 @@ impl Tree {
             Some(tag) => (format!("go.etcd.io/raft/v3@{tag}"), format!("raft/blob/{tag}")),
             None => (format!("go.etcd.io/etcd/raft/v3@v{version}"), format!("{etcd}/raft")),
         };
-        let bbolt = tag("go.etcd.io/bbolt ").ok_or(format!("etcd {version} names no bbolt"))?;
+        let bbolt =
+            tag("go.etcd.io/bbolt ").with_context(|| format!("etcd {version} names no bbolt"))?;
         folders.push(("raft ".into(), module(&raft_module)?));
         folders.push(("bbolt ".into(), module(&format!("go.etcd.io/bbolt@{bbolt}"))?));
         Ok(Tree { folders, addresses: [etcd, raft, format!("bbolt/blob/{bbolt}")] })
     }
 
     /// Returns the line of a place, if this release has it. A section is in every release, at line 0.
-    fn line(&self, place: &str) -> Outcome<Option<usize>> {
+    fn line(&self, place: &str) -> Result<Option<usize>> {
         let (work, file, symbol) = split(place);
         if matches!(work, "paper" | "thesis") {
             return Ok(Some(0));
@@ -162,20 +165,20 @@ impl Tree {
         let file = format!("{work} {file}");
         let mut folders = self.folders.iter();
         let path = folders.find_map(|(start, folder)| Some(folder.join(file.strip_prefix(start)?)));
-        let path = path.ok_or("it's in none of the modules that xtask/src/sources.rs lists")?;
+        let path = path.context("it's in none of the modules that xtask/src/sources.rs lists")?;
         fs::read_to_string(path).map_or(Ok(None), |source| find(&source, symbol))
     }
 }
 
 /// Downloads a module into Go's cache, unless it's there. Returns its folder.
-fn module(name: &str) -> Outcome<PathBuf> {
+fn module(name: &str) -> Result<PathBuf> {
     let mut go = Command::new("go");
     let printed = go.args(["mod", "download", "-json", name]).current_dir(root()).output();
     let printed = printed
-        .map_err(|e| format!("this task needs Go on PATH ({e}): https://go.dev/doc/install"))?;
+        .map_err(|e| anyhow!("this task needs Go on PATH ({e}): https://go.dev/doc/install"))?;
     let said = String::from_utf8_lossy(&[printed.stdout, printed.stderr].concat()).into_owned();
     let folder = said.lines().find_map(|line| line.trim().strip_prefix("\"Dir\": \""));
-    let folder = folder.ok_or_else(|| format!("Go couldn't download {name}:\n{said}"))?;
+    let folder = folder.with_context(|| format!("Go couldn't download {name}:\n{said}"))?;
     Ok(folder.trim_end_matches(['"', ',']).replace("\\\\", "\\").into())
 }
 
@@ -194,7 +197,7 @@ fn words(code: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the line of `name`, `Type.name` or `name, word` in a file of Go, counted from 1.
-fn find(source: &str, symbol: &str) -> Outcome<Option<usize>> {
+fn find(source: &str, symbol: &str) -> Result<Option<usize>> {
     let (name, word) = symbol.split_once(", ").map_or((symbol, None), |(a, b)| (a, Some(b)));
     let all = source.lines().enumerate().filter_map(|(at, line)| Some((at, declared(line)?)));
     let mut alike: Vec<_> =
@@ -205,7 +208,7 @@ fn find(source: &str, symbol: &str) -> Outcome<Option<usize>> {
     let start = match &alike[..] {
         [] => return Ok(None),
         [(start, _)] => *start,
-        [(_, one), (_, other), ..] => return Err(format!("it could be {one} or {other}")),
+        [(_, one), (_, other), ..] => bail!("it could be {one} or {other}"),
     };
     let Some(word) = word else { return Ok(Some(start + 1)) };
     let body = source.lines().enumerate().skip(start + 1);
@@ -273,12 +276,12 @@ func (r *raft) stop() { MsgBeat }
         let lines =
             [("Config, PreVote", 3), ("raft.Step, MsgProp", 7), ("fake.Step", 9), ("stop", 10)];
         for (symbol, line) in lines {
-            assert_eq!(find(GO, symbol), Ok(Some(line)), "{symbol}");
+            assert_eq!(find(GO, symbol).unwrap(), Some(line), "{symbol}");
         }
         for absent in ["Ste", "raft.Step, MsgBeat", "fake.Step, MsgBeat"] {
-            assert_eq!(find(GO, absent), Ok(None), "{absent}");
+            assert_eq!(find(GO, absent).unwrap(), None, "{absent}");
         }
-        assert_eq!(find(GO, "Step"), Err("it could be raft.Step or fake.Step".into()));
+        assert_eq!(find(GO, "Step").unwrap_err().to_string(), "it could be raft.Step or fake.Step");
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! One step of a task: runs a command, measures its time, and names it if it fails.
 
+use anyhow::{Result, anyhow, bail};
 use std::{
     env,
     io::{BufRead, BufReader},
@@ -8,9 +9,6 @@ use std::{
     thread,
     time::Instant,
 };
-
-/// The result of a step. The error says what failed and what to do about it, as a sentence for the terminal.
-pub type Outcome<T = ()> = Result<T, String>;
 
 /// The folder of the workspace.
 pub fn root() -> PathBuf {
@@ -35,7 +33,7 @@ pub fn cargo_for_all(verb: &str) -> Command {
 }
 
 /// Runs a command with its output shown.
-pub fn run(what: &str, command: &mut Command) -> Outcome {
+pub fn run(what: &str, command: &mut Command) -> Result<()> {
     eprintln!("==> {what}");
     let start = Instant::now();
     let status = command.status().map_err(|e| not_started(what, command, &e))?;
@@ -43,7 +41,7 @@ pub fn run(what: &str, command: &mut Command) -> Outcome {
 }
 
 /// Runs a command, shows its output, and passes each line of its standard output to `read`.
-pub fn run_lines(what: &str, command: &mut Command, mut read: impl FnMut(&str)) -> Outcome {
+pub fn run_lines(what: &str, command: &mut Command, mut read: impl FnMut(&str)) -> Result<()> {
     eprintln!("==> {what}");
     let start = Instant::now();
     let mut child =
@@ -55,7 +53,7 @@ pub fn run_lines(what: &str, command: &mut Command, mut read: impl FnMut(&str)) 
             read(&line);
         }
     }
-    let status = child.wait().map_err(|e| format!("{what}: {e}"))?;
+    let status = child.wait().map_err(|e| anyhow!("{what}: {e}"))?;
     finish(what, start, status.success(), &status.to_string())
 }
 
@@ -72,15 +70,39 @@ pub fn succeeds(command: &mut Command) -> bool {
     command.stdout(Stdio::null()).stderr(Stdio::null()).status().is_ok_and(|s| s.success())
 }
 
-fn finish(what: &str, start: Instant, success: bool, status: &str) -> Outcome {
+fn finish(what: &str, start: Instant, success: bool, status: &str) -> Result<()> {
     let seconds = start.elapsed().as_secs_f64();
     if !success {
-        return Err(format!("{what} failed after {seconds:.1} s ({status}); its output is above"));
+        bail!("{what} failed after {seconds:.1} s ({status}); its output is above");
     }
     eprintln!("    {what}: {seconds:.1} s");
     Ok(())
 }
 
-fn not_started(what: &str, command: &Command, error: &std::io::Error) -> String {
-    format!("{what}: {} couldn't be started: {error}", command.get_program().to_string_lossy())
+fn not_started(what: &str, command: &Command, error: &std::io::Error) -> anyhow::Error {
+    anyhow!("{what}: {} couldn't be started: {error}", command.get_program().to_string_lossy())
+}
+
+/// Returns the path of a program in a folder, with the ending that the system gives it.
+pub fn program(folder: &Path, name: &str) -> PathBuf {
+    folder.join(format!("{name}{}", env::consts::EXE_SUFFIX))
+}
+
+/// Returns true in CI, where no one answers a question and a missing tool is a failure.
+pub fn is_ci() -> bool {
+    env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&value.as_str()))
+}
+
+/// Compiles an example and returns the command that runs it.
+pub fn example(name: &str) -> Result<Command> {
+    // Without the tool, cargo would compile a library that it shares with the page's macros in another way than for the tests, and
+    // then the whole page again.
+    let targets = ["--example", name, "--bin", "wasm-bindgen"];
+    run(&format!("compile `{name}`"), cargo_for_all("build").args(targets))?;
+    Ok(Command::new(program(&target_dir().join("debug/examples"), name)))
+}
+
+/// The folder in which cargo puts its builds.
+pub fn target_dir() -> PathBuf {
+    env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |d| root().join(d))
 }

@@ -9,8 +9,6 @@ mod host;
 mod report;
 
 use figures as f;
-#[cfg(target_arch = "wasm32")]
-use heap as _;
 use report::{Figure, On, Report};
 
 /// Both sides of every comparison use the same allocator.

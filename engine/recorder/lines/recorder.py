@@ -5,7 +5,7 @@ engine/tests/recorded/README.md the output.
 """
 import argparse, atexit, json, os, re, shutil, signal, subprocess, time, urllib.request
 
-ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), '..', '..'))
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), '..', '..', '..'))
 DATA = os.environ.get('RECORDER_DATA')
 CLIENT, PEER = 26790, 26800            # n1 is 26791 and 26801, and so on
 HOME = '/root'                         # as in the page's shell: one line stores $HOME, so the hashes depend on it

@@ -317,7 +317,7 @@ impl Browser {
     /// colours differ between the two, so the second run checks only the rules about colours.
     pub async fn assert_no_barriers(&self, place: &str) -> Answer {
         if self.eval("typeof axe === 'object'").await? == false {
-            let script = crate::root().join("web/e2e/node_modules/axe-core/axe.min.js");
+            let script = crate::root().join("xtask/js/node_modules/axe-core/axe.min.js");
             let axe = fs::read_to_string(&script).unwrap_or_else(|e| {
                 panic!("{}: {e}; `cargo xtask setup` fetches axe-core", script.display())
             });

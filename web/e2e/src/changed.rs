@@ -4,6 +4,7 @@ use crate::{dist, root};
 use std::{fs, io, path::PathBuf};
 
 /// Writes a changed copy of the page to a folder with this name in `target/`. `change` gets each file's name and content.
+/// The copy has no service worker, which would refuse the changed files.
 ///
 /// # Errors
 /// If a file can't be read or written.
@@ -22,6 +23,8 @@ pub fn changed(to: &str, change: impl Fn(&str, Vec<u8>) -> Vec<u8>) -> io::Resul
             fs::write(folder.join(&name), change(&name.to_string_lossy(), fs::read(path)?))?;
         }
     }
+    let index = folder.join("index.html");
+    fs::write(&index, fs::read_to_string(&index)?.replace("\"deployment\"", "\"changed\""))?;
     folder.canonicalize()
 }
 
@@ -30,7 +33,7 @@ pub fn changed(to: &str, change: impl Fn(&str, Vec<u8>) -> Vec<u8>) -> io::Resul
 /// # Errors
 /// If a file can't be read or written.
 pub fn with_memory(pages: u32) -> io::Result<PathBuf> {
-    changed("small-dist", |name, bytes| match name.ends_with(".wasm") {
+    changed("small-dist", |name, bytes| match name.ends_with("_bg.wasm") {
         true => limited(&bytes, pages),
         false => bytes,
     })

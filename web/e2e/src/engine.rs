@@ -1,7 +1,7 @@
 //! The three browser engines, with the name and the settings of each one's driver.
 
 use serde_json::json;
-use std::{env, ffi::OsString};
+use std::{env, ffi::OsString, process::Command};
 use thirtyfour::{error::WebDriverResult, prelude::*};
 
 /// A browser engine.
@@ -44,6 +44,10 @@ fn chromium() -> WebDriverResult<Capabilities> {
     for flag in FLAGS {
         capabilities.add_arg(flag)?;
     }
+    // Chromium's sandbox doesn't start for root, as in a container
+    if Command::new("id").arg("-u").output().is_ok_and(|user| user.stdout == b"0\n") {
+        capabilities.add_arg("--no-sandbox")?;
+    }
     if let Some(chrome) = env::var_os("CHROME") {
         capabilities.set_binary(&chrome.to_string_lossy())?;
     }
@@ -52,10 +56,9 @@ fn chromium() -> WebDriverResult<Capabilities> {
     Ok(capabilities.into())
 }
 
-/// Flags for a browser without a window that connects to no server of its own and can run as root in a container.
+/// Flags for a browser without a window that connects to no server of its own.
 const FLAGS: &[&str] = &[
     "--headless=new",
-    "--no-sandbox",
     "--disable-gpu",
     "--disable-quic",
     "--no-first-run",

@@ -46,5 +46,5 @@ pub fn dist() -> PathBuf {
 
 /// Returns the address of the single file on this disk.
 pub fn single_file() -> String {
-    format!("file://{}", dist().join("etcdscope.html").display())
+    url::Url::from_file_path(dist().join("etcdscope.html")).expect("the path is absolute").into()
 }

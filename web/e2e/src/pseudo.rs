@@ -25,21 +25,16 @@ pub fn site() -> io::Result<PathBuf> {
 /// Marks the texts. Words are declared as `word = text`, and translated phrases of the engine as `= text` on the line after the
 /// phrase.
 fn marked(words: &str) -> String {
-    let (words, phrases) = words.split_once(PHRASES).unwrap_or((words, ""));
-    let word = |line: &str| match line.split_once(" = ") {
-        Some((name, text)) => format!("{name} = ⟦{text}⟧\n"),
-        None => format!("{line}\n"),
+    let mut file = "";
+    let mark = |line| {
+        file = str::strip_prefix(line, "=== ").unwrap_or(file);
+        let parts = line
+            .split_once("= ")
+            .filter(|(key, _)| *key != "==" && (file != "phrases" || key.is_empty()));
+        parts.map_or(format!("{line}\n"), |(key, text)| format!("{key}= ⟦{text}⟧\n"))
     };
-    let phrase = |line: &str| match line.strip_prefix("= ") {
-        Some(text) => format!("= ⟦{text}⟧\n"),
-        None => format!("{line}\n"),
-    };
-    let [words, phrases]: [String; 2] =
-        [words.lines().map(word).collect(), phrases.lines().map(phrase).collect()];
-    format!("{words}{PHRASES}{phrases}")
+    words.lines().map(mark).collect()
 }
-
-const PHRASES: &str = "=== phrases\n";
 
 #[cfg(test)]
 mod tests {
@@ -47,8 +42,8 @@ mod tests {
 
     #[test]
     fn it_marks_what_is_declared() {
-        let words = "# page\nof = {a} = {b}\n=== phrases\nread {a} = 1\n= 读 {a}\n";
-        let all = "# page\nof = ⟦{a} = {b}⟧\n=== phrases\nread {a} = 1\n= ⟦读 {a}⟧\n";
+        let words = "=== page\nof = {a} = {b}\n=== phrases\nread {a} = 1\n= 读 {a}\n";
+        let all = "=== page\nof = ⟦{a} = {b}⟧\n=== phrases\nread {a} = 1\n= ⟦读 {a}⟧\n";
         assert_eq!(marked(words), all);
     }
 }

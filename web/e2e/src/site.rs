@@ -5,7 +5,7 @@ use std::{
     io::{BufRead, BufReader, Write},
     net::{TcpListener, TcpStream},
     path::{Component, Path, PathBuf},
-    sync::Arc,
+    sync::{Arc, Mutex},
     thread,
 };
 
@@ -20,6 +20,18 @@ pub struct Site {
     pub origin: String,
     /// The address of the page: the origin and the path, with `/` at the end.
     pub url: String,
+    fault: Arc<Mutex<Option<Fault>>>,
+}
+
+/// What goes wrong with the requests whose address contains a text.
+#[derive(Clone, Copy, Debug)]
+pub enum Fault {
+    /// The connection closes without an answer.
+    Blocked(&'static str),
+    /// The answer has only the first half of the file.
+    Cut(&'static str),
+    /// After the first half, nothing more comes.
+    Stalled(&'static str),
 }
 
 /// The settings of a server.
@@ -59,6 +71,11 @@ impl Site {
         Site::serve(Served { folder, path: "/".into(), heard: false, strict: false })
     }
 
+    /// Lets later requests fail, or succeed again.
+    pub fn set_fault(&self, fault: Option<Fault>) {
+        *self.fault.lock().expect("no holder panics") = fault;
+    }
+
     fn under(folder: PathBuf, path: &str) -> Site {
         assert!(path.starts_with('/') && path.ends_with('/'), "a path between slashes, not {path}");
         Site::serve(Served { folder, path: path.into(), heard: false, strict: true })
@@ -68,12 +85,14 @@ impl Site {
         let listener = TcpListener::bind(("127.0.0.1", 0)).expect("a free port");
         let address = listener.local_addr().expect("a bound listener has an address");
         let origin = format!("http://{address}");
-        let site = Site { url: format!("{origin}{}", served.path), origin };
+        let site = Site { url: format!("{origin}{}", served.path), origin, fault: Arc::default() };
+        let fault = Arc::clone(&site.fault);
         let served = Arc::new(served);
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let served = Arc::clone(&served);
-                thread::spawn(move || answer(stream, &served));
+                let fault = Arc::clone(&fault);
+                thread::spawn(move || answer(stream, &served, &fault));
             }
         });
         site
@@ -81,7 +100,7 @@ impl Site {
 }
 
 /// Answers one request and closes the connection. A client that disconnects early is no error.
-fn answer(mut stream: TcpStream, served: &Served) {
+fn answer(mut stream: TcpStream, served: &Served, fault: &Mutex<Option<Fault>>) {
     let mut request = String::new();
     let mut reader = BufReader::new(&stream);
     if reader.read_line(&mut request).is_err() {
@@ -106,14 +125,27 @@ fn answer(mut stream: TcpStream, served: &Served) {
         let html = String::from_utf8_lossy(&body);
         body = html.replacen("<script", "<script src=\"ear.js\"></script><script", 1).into_bytes();
     }
+    let mut length = body.len();
+    match *fault.lock().expect("no holder panics") {
+        Some(Fault::Blocked(text)) if target.contains(text) => return,
+        Some(Fault::Cut(text)) if target.contains(text) => {
+            length /= 2;
+            body.truncate(length);
+        }
+        Some(Fault::Stalled(text)) if target.contains(text) => body.truncate(length / 2),
+        _ => {}
+    }
     let policy = if served.strict { POLICY } else { "" };
     let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n\
          Content-Security-Policy: {policy}\r\nX-Content-Type-Options: nosniff\r\n\
-         Cache-Control: no-store\r\nConnection: close\r\n\r\n",
-        body.len()
+         Cache-Control: no-store\r\nConnection: close\r\n\r\n"
     );
     let _ = stream.write_all(head.as_bytes()).and_then(|()| stream.write_all(&body));
+    if body.len() < length {
+        // until the browser gives up
+        let _ = stream.peek(&mut [0]);
+    }
 }
 
 /// Returns the file that a request names, if it's inside `dist`.

@@ -191,7 +191,7 @@ impl App {
             because: self.because.as_ref().filter(|_| look.why == Some(Why::Headline)),
             has_real_messages: (look.notice.is_some() || shows_qr) && lab.has_real_messages(),
             fresh: !lab.has_actions(),
-            rehearsal: self.slots.rehearsal(self.words, state),
+            rehearsal: self.slots.rehearsal(state),
         }
     }
 }

@@ -11,9 +11,7 @@ use crate::{
     state::{
         State,
         address::link::share_text,
-        guide::Guide,
-        lab::Selection,
-        look::{level::Level, notice::Noticed, panes::Pane},
+        look::notice::Noticed,
         msg::{LessonMsg, Msg},
     },
     views::{files, lesson},
@@ -127,7 +125,6 @@ impl App {
         self.keep_up_with_live(state);
         self.save_changes(state);
         self.fade(state);
-        self.load_words(state);
         self.hall.fit(state);
         self.post_place(state);
     }
@@ -165,19 +162,6 @@ impl App {
         }
     }
 
-    /// Loads the words of the panels once each time that something opens. Visitors who are offline see a notice and can try again.
-    fn load_words(&mut self, state: &State) {
-        let needs = !self.words.is_whole() && shows_panels(state);
-        // a visitor who has done something will soon open a member, and shouldn't wait then
-        let may_need = !self.words.is_whole() && state.lab.has_actions();
-        if needs && !self.asks_for_words {
-            browser::load_all_words(&self.on);
-        } else if may_need && !std::mem::replace(&mut self.has_prefetched, true) {
-            spawn_local(async { _ = language::whole_english().await });
-        }
-        self.asks_for_words = needs;
-    }
-
     fn post_place(&mut self, state: &State) {
         let reading = state.guide.below_story().reading();
         let place = LessonPlace {
@@ -207,18 +191,6 @@ fn warn_of_secrets(state: &mut State) {
     if state.lab.has_real_messages() {
         state.look.warn(Noticed::SavedSecrets);
     }
-}
-
-/// Returns true if something is open whose words aren't part of the first screen.
-fn shows_panels(State { guide, lab, look, .. }: &State) -> bool {
-    !matches!(guide, Guide::Visitor)
-        || matches!(lab.selection, Selection::Packet(_))
-        || lab.session.twin.is_some()
-        || look.dialog.is_some()
-        || look.level != Level::Cluster
-        || look.why.is_some()
-        || look.shows_tools
-        || look.panes.is_visible(Pane::Lanes, look.width)
 }
 
 /// Runs with more actions than this take some time to write down.

@@ -71,10 +71,6 @@ pub struct App {
     posted_place: LessonPlace,
     /// The selector of the element that gets the focus once it's drawn.
     focus: Option<String>,
-    /// The words of the panels were already requested for what is open.
-    asks_for_words: bool,
-    /// They were requested ahead of time.
-    has_prefetched: bool,
     _listeners: Vec<EventListener>,
     _observers: [Option<browser::SizeObserver>; 2],
 }
@@ -109,8 +105,6 @@ impl Component for App {
             fading: None,
             posted_place: LessonPlace::default(),
             focus: None,
-            asks_for_words: false,
-            has_prefetched: false,
             _listeners: browser::listen(&state, &on),
             _observers: [None, None],
             state,

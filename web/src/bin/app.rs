@@ -1,6 +1,5 @@
 //! The program that the page runs. Its workers run it too.
 
-use heap as _;
 use web::{
     app::App,
     browser::{dom, language, panic},

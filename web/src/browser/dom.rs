@@ -12,14 +12,9 @@ pub fn document() -> Document {
     window().document().expect("a window has a document")
 }
 
-/// Returns true if the page comes from a web server, not from a local file.
-pub fn is_served() -> bool {
-    window().location().protocol().is_ok_and(|protocol| protocol.starts_with("http"))
-}
-
-/// Returns true if the files that ship with the page are next to it.
+/// Returns true if the files that ship with the page are next to it. The single file may be alone.
 pub fn has_folder() -> bool {
-    !cfg!(debug_assertions) && is_served()
+    cfg!(target_arch = "wasm32") && find("script[data-wasm]").is_some()
 }
 
 /// Returns the milliseconds since the page was opened.

@@ -1,5 +1,5 @@
-//! Chooses the page's language: the one in the link, the visitor's last choice, or the browser's. The English of the first screen
-//! is part of the program. All other text is loaded when it's needed.
+//! Chooses the page's language: the one in the link, the visitor's last choice, or the browser's. English is part of
+//! the program, and another language is loaded when it's needed.
 
 use crate::{
     browser::{dom, loaded},
@@ -16,27 +16,17 @@ pub async fn first() -> Words {
     load(in_link(&hash).or_else(stored).unwrap_or_else(preferred)).await.unwrap_or(Words::EN)
 }
 
-/// Returns the words of a language, or `None` if they can't be loaded. English is always available, with the words that are
-/// loaded so far.
+/// Returns the words of a language, or `None` if they can't be loaded.
 pub async fn load(code: &'static str) -> Option<Words> {
-    if code == ALL[0].0 { known(code).or(Some(Words::EN)) } else { fetch(code).await }
-}
-
-/// Returns English with the words of all panels.
-pub async fn whole_english() -> Option<Words> {
-    fetch(ALL[0].0).await
-}
-
-async fn fetch(code: &'static str) -> Option<Words> {
     if let Some(words) = known(code) {
         return Some(words);
     }
-    let text = loaded::text(&format!("words-{}", short(code)), "txt").await?;
+    let text = loaded::text(&format!("words-{}.txt", short(code))).await?;
     // another caller may have loaded it in the meantime
     if let Some(words) = known(code) {
         return Some(words);
     }
-    let words = Words::parse(code, &text)?;
+    let words = Words::parse(code, text.leak());
     LOADED.with_borrow_mut(|all| all.push(words));
     Some(words)
 }
@@ -57,7 +47,7 @@ thread_local! {
     /// The language of the page.
     pub(super) static SPOKEN: Cell<Words> = const { Cell::new(Words::EN) };
     /// The loaded languages, which are never unloaded.
-    static LOADED: RefCell<Vec<Words>> = const { RefCell::new(Vec::new()) };
+    static LOADED: RefCell<Vec<Words>> = RefCell::new(vec![Words::EN]);
 }
 
 /// Returns the short code, such as `zh` for `zh-Hans`. Files and links use it.

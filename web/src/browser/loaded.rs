@@ -1,29 +1,40 @@
-//! Loads texts when they're needed. They're files next to the page, or part of it if the page is a single file.
+//! Loads files when they're needed. They're files next to the page, or part of it if the page is a single file.
 //!
 //! After a new deployment, the files next to an open page belong to another build. So the page has the checksum of each, and
 //! uses no file with another one.
 
 use crate::browser::dom;
-use engine::base::hash::sum::fnv1a;
+use engine::base::{encoding::base64, hash::sha256::sha256};
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// Returns the text of the file `name.end`, or `None` if it can't be loaded.
-pub async fn text(name: &str, end: &str) -> Option<String> {
-    match inside(name) {
-        Some(text) => Some(text),
-        None => checked(name, fetched(&address(name, end), None).await.ok()?),
+/// Returns a file, or `None` if it can't be loaded.
+pub async fn bytes(name: &str) -> Option<Vec<u8>> {
+    if let Some(bytes) = inside(name) {
+        return Some(bytes);
     }
+    let answer = JsFuture::from(dom::window().fetch_with_str(&address(name))).await.ok()?;
+    let answer = answer.dyn_into().ok().filter(web_sys::Response::ok)?;
+    let buffer = JsFuture::from(answer.array_buffer().ok()?).await.ok()?;
+    checked(name, js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
-/// Does the same as [`text`], but the page stands still until the text is there.
-pub fn text_now(name: &str, end: &str) -> Option<String> {
+/// Does the same as [`bytes`] for a text.
+pub async fn text(name: &str) -> Option<String> {
+    String::from_utf8(bytes(name).await?).ok()
+}
+
+/// Does the same as [`bytes`], but the page stands still until the file is there.
+pub fn bytes_now(name: &str) -> Option<Vec<u8>> {
     inside(name).or_else(|| {
         let request = web_sys::XmlHttpRequest::new().ok()?;
-        request.open_with_async("GET", &address(name, end), false).ok()?;
+        request.open_with_async("GET", &address(name), false).ok()?;
+        // Such a request only returns text. With this charset, each character ends in one byte.
+        request.override_mime_type("text/plain; charset=x-user-defined").ok()?;
         request.send().ok()?;
-        checked(name, request.response_text().ok()?.filter(|_| request.status() == Ok(200))?)
+        let text = request.response_text().ok()?.filter(|_| request.status() == Ok(200))?;
+        checked(name, text.chars().map(|sign| sign as u8).collect())
     })
 }
 
@@ -34,24 +45,26 @@ pub fn is_outdated() -> bool {
 
 thread_local!(static IS_OUTDATED: Cell<bool> = const { Cell::new(false) });
 
-fn inside(name: &str) -> Option<String> {
-    dom::find(&format!("#{name}"))?.text_content()
+/// Returns a file that the single file carries, in base64.
+fn inside(name: &str) -> Option<Vec<u8>> {
+    let code = dom::find(&format!("script[data-file='{name}']"))?.text_content()?;
+    base64::STANDARD.decode(&code).ok()
 }
 
 /// The checksum of a file of this build; `cargo xtask hook` writes it.
 fn sum(name: &str) -> Option<String> {
-    dom::find(&format!("meta[name=sum-{name}]"))?.get_attribute("content")
+    dom::find(&format!("meta[name='sum-{name}']"))?.get_attribute("content")
 }
 
-fn checked(name: &str, text: String) -> Option<String> {
-    let is_ours = sum(name).is_none_or(|sum| sum == fnv1a(text.as_bytes()).to_string());
+fn checked(name: &str, bytes: Vec<u8>) -> Option<Vec<u8>> {
+    let is_ours = sum(name).is_none_or(|sum| sum == base64::URL.encode(&sha256(&bytes)));
     IS_OUTDATED.set(is_outdated() || !is_ours);
-    is_ours.then_some(text)
+    is_ours.then_some(bytes)
 }
 
-fn address(name: &str, end: &str) -> String {
-    // the checksum in the address keeps the browser from using an older file
-    format!("{name}.{end}?{}", sum(name).unwrap_or_default())
+/// Returns a file's address. The checksum in it keeps the browser from using an older file.
+pub fn address(name: &str) -> String {
+    format!("{name}?{}", sum(name).unwrap_or_default())
 }
 
 /// Gets the text at an address beside the page, or posts a body there.

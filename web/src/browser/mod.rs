@@ -103,7 +103,7 @@ pub fn width() -> Width {
 
 /// Loads all lessons of a language.
 pub async fn lessons(code: &str) -> Option<Vec<Rc<Lesson>>> {
-    let text = loaded::text(&format!("lessons-{}", language::short(code)), "md").await?;
+    let text = loaded::text(&format!("lessons-{}.md", language::short(code))).await?;
     Some(library::lessons(&text))
 }
 
@@ -299,20 +299,12 @@ pub fn load_language(code: &'static str, on: &Callback<Msg>) {
     });
 }
 
-/// Loads the words of the panels. The page is then redrawn, or a notice reports the failure.
-pub fn load_all_words(on: &Callback<Msg>) {
-    let on = on.clone();
-    wasm_bindgen_futures::spawn_local(async move {
-        let words = language::whole_english().await;
-        on.emit(words.map_or_else(no_words, |_| Msg::Refresh));
-    });
-}
-
 /// Reports that words didn't load. If a newer build is the reason, the page has a line of its own for that.
 fn no_words() -> Msg {
-    match crate::browser::loaded::is_outdated() {
-        true => Msg::Refresh,
-        false => Msg::Notify(Notice { what: Noticed::NoWords, bad: true }),
+    if loaded::is_outdated() {
+        Msg::Refresh
+    } else {
+        Msg::Notify(Notice { what: Noticed::NoWords, bad: true })
     }
 }
 
@@ -320,7 +312,7 @@ fn no_words() -> Msg {
 pub fn save_licenses(on: &Callback<Msg>) {
     let on = on.clone();
     wasm_bindgen_futures::spawn_local(async move {
-        match crate::browser::loaded::text("licenses", "txt").await {
+        match crate::browser::loaded::text("licenses.txt").await {
             Some(text) => _ = dom::save("licenses.txt", &text, "text/plain"),
             None => on.emit(no_words()),
         }

@@ -1,19 +1,19 @@
 //! Reaches the shell's interpreter: a WebAssembly module that is loaded when a line first needs it (`shell/src/exports.rs`).
 
 use crate::{
-    browser::{dom, loaded},
+    browser::loaded,
     state::lab::shell::{Interpreter, may_need_shell},
 };
 use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
 
-const NAME: &str = "shell-module";
+const NAME: &str = "shell.wasm";
 
 thread_local! {
     static IS_REQUESTED: Cell<bool> = const { Cell::new(false) };
-    /// The module in base64, once it has arrived. Each lab starts its own copy.
-    static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The module, once it has arrived. Each lab starts its own copy.
+    static BYTES: RefCell<Option<Vec<u8>>> = const { RefCell::new(None) };
 }
 
 /// The exports of a running module.
@@ -28,7 +28,7 @@ pub fn load() -> Option<Interpreter> {
 /// Starts to load the module in the background, if a text that is being typed looks as if it will need it.
 pub fn prepare_for(text: &str) {
     if may_need_shell(text) && !IS_REQUESTED.replace(true) {
-        wasm_bindgen_futures::spawn_local(async { TEXT.set(loaded::text(NAME, "txt").await) });
+        wasm_bindgen_futures::spawn_local(async { BYTES.set(loaded::bytes(NAME).await) });
     }
 }
 
@@ -36,10 +36,9 @@ impl Module {
     /// Starts the module. If it hasn't arrived yet, this waits for it, because `window.lab.run` has to answer at once.
     fn load() -> Option<Module> {
         IS_REQUESTED.set(true);
-        let text = TEXT.take().or_else(|| loaded::text_now(NAME, "txt"))?;
-        let bytes: Vec<u8> = dom::window().atob(&text).ok()?.chars().map(|c| c as u8).collect();
-        TEXT.set(Some(text));
+        let bytes = BYTES.take().or_else(|| loaded::bytes_now(NAME))?;
         let module = WebAssembly::Module::new(&Uint8Array::from(&bytes[..])).ok()?;
+        BYTES.set(Some(bytes));
         Some(Module(WebAssembly::Instance::new(&module, &Object::new()).ok()?.exports()))
     }
 

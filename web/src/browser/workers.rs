@@ -2,7 +2,7 @@
 //! answers batches. If the browser refuses workers, the page answers one batch at a time between its frames.
 
 use crate::{
-    browser::dom,
+    browser::{dom, loaded},
     state::{
         lab::Lab,
         msg::{Msg, WorkerMsg},
@@ -111,12 +111,12 @@ impl Workers {
 
 fn start(at: usize, on: &Callback<Msg>) -> Option<Running> {
     let (script, glue) = match dom::find("script[data-wasm]") {
-        Some(glue) => ("worker.js".into(), glue.get_attribute("src")?),
+        Some(glue) => (loaded::address("worker.js"), glue.get_attribute("src")?),
         None => {
             // the single file has no neighbours, so the worker's script is put together here
             let text = dom::find("#glue")?.text_content()?
                 + ";\n"
-                + include_str!("../../../static/worker.js");
+                + include_str!("../../../static/scripts/worker.js");
             let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
             (Url::create_object_url_with_blob(&blob).ok()?, String::new())
         }

@@ -1,15 +1,12 @@
 //! Every word that the visitor reads, in one place per language. No other part of the page contains
-//! a sentence. English declares the words ([`words`]). [Another language](other) is a text beside
-//! `en/`, and the page compiles only if that text is complete.
+//! a sentence. English declares the words ([`words`]). It's compiled in, and a [`translation`] is loaded
+//! when a visitor chooses it.
 
 mod en;
 mod insight;
 pub mod measure;
-pub mod other;
 mod phrases;
-mod rules;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod section;
+pub mod translation;
 mod why;
 pub mod words;
 
@@ -17,11 +14,12 @@ use crate::explain::rule::Rule;
 use en::Groups;
 use engine::base::{MachineId, Name, Time, ToText};
 use phrases::Phrases;
-pub use rules::RuleText;
 use std::{
     fmt::{self, Display},
     ops::Deref,
+    sync::LazyLock,
 };
+use translation::{Entries, entries, file, translate};
 
 /// A language of the page. It's cheap to copy, and two values are equal if they're the same language.
 #[derive(Clone, Copy)]
@@ -32,28 +30,48 @@ pub struct Language {
     /// The language code, as in `<html lang>`.
     pub code: &'static str,
     groups: Groups,
-    /// The rules behind the decisions of the engine.
-    rules: rules::Rules,
+    /// Translations of [`RULES`].
+    rules: Entries,
     /// Translations of what the engine says itself.
     phrases: Phrases,
+}
+
+/// The rules behind the engine's decisions. Each name has a title and a sentence.
+const RULES: &str = include_str!("en/rules.txt");
+
+/// A rule, in one language.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct RuleText {
+    /// What was decided, in a few words.
+    pub title: &'static str,
+    /// The rule that decided, in a sentence or two.
+    pub rule: &'static str,
 }
 
 impl Words {
     pub const EN: Words = Words(&Language {
         code: "en",
         groups: Groups::EN,
-        rules: rules::Rules::EN,
+        rules: Entries::new(),
         phrases: Phrases::EMPTY,
     });
 
-    /// Reads a language that was loaded. Returns None if its text doesn't belong to this version of the page.
-    pub fn parse(code: &'static str, text: &str) -> Option<Words> {
-        let (words, phrases) = text.split_once(PHRASES)?;
-        let mut lines = other::Lines::parse(words);
-        let groups = Words::EN.0.groups.translated(&mut lines, code == Words::EN.code());
-        let rules = rules::Rules::parse(lines.rest()?);
-        let phrases = Phrases::parse(Box::<str>::leak(phrases.into()));
-        Some(Words(Box::leak(Box::new(Language { code, groups, rules, phrases }))))
+    /// Reads a translation. It stays in memory until the page is closed.
+    pub fn parse(code: &'static str, text: &'static str) -> Words {
+        let mut groups = Groups::EN;
+        for (name, words) in groups.words() {
+            translate(words, entries(file(text, name)));
+        }
+        let rules = entries(file(text, "rules"));
+        let phrases = Phrases::parse(file(text, "phrases"));
+        Words(Box::leak(Box::new(Language { code, groups, rules, phrases })))
+    }
+
+    /// Returns Chinese without loading it.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn chinese() -> Words {
+        static CHINESE: LazyLock<Words> = LazyLock::new(|| Words::parse("zh-Hans", Groups::ZH));
+        *CHINESE
     }
 
     /// Says a text or a value of the engine in this language.
@@ -63,9 +81,9 @@ impl Words {
 
     /// Returns a rule's title and what the rule says.
     pub fn rule(&self, rule: Rule) -> RuleText {
-        let title = |name| self.0.rules.named(name).title;
+        let title = |name| self.named_rule(name).title;
         match rule {
-            Rule::Of(name) => self.0.rules.named(name),
+            Rule::Of(name) => self.named_rule(name),
             Rule::Switched { rule, on } => RuleText {
                 title: title(if on { "SwitchedOn" } else { "SwitchedOff" }),
                 rule: self.safety.rule(rule).1,
@@ -82,15 +100,14 @@ impl Words {
         names.join(self.inspect.comma)
     }
 
-    /// Returns all words and rules of the language.
-    fn parts(&self) -> (&'static Groups, &'static rules::Rules) {
-        (&self.0.groups, &self.0.rules)
-    }
-
-    /// Returns false for the English of a released page until the words of its panels are loaded:
-    /// see [`words::later`].
-    pub fn is_whole(&self) -> bool {
-        !self.why.causes.is_empty()
+    /// Returns the words of a rule, or empty ones if no rule has this name.
+    fn named_rule(&self, name: &str) -> RuleText {
+        static ENGLISH: LazyLock<Entries> = LazyLock::new(|| entries(RULES));
+        let find = |rules: &Entries| {
+            let texts = rules.get(name)?;
+            Some(RuleText { title: texts.front()?, rule: texts.get(1)? })
+        };
+        find(&self.0.rules).or_else(|| find(&ENGLISH)).unwrap_or_default()
     }
 
     /// Returns the language code, as in `<html lang>`.
@@ -98,18 +115,6 @@ impl Words {
         self.0.code
     }
 }
-
-/// Returns the text that the page loads for Chinese.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn chinese() -> String {
-    [Groups::ZH, PHRASES, include_str!("zh/phrases.txt")].concat()
-}
-
-/// The line between the words and the phrases of a language. `cargo xtask hook` writes it.
-const PHRASES: &str = "=== phrases\n";
-
-// if Chinese lacks a word, the compiler stops here and its message names the word
-const _: () = other::complete(Groups::ZH, Groups::SHAPES, include_str!("en/rules.txt"));
 
 /// A point or span of virtual time, short enough for a button: `840 µs`, `12.5 ms`, `3.207 s`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -178,8 +183,7 @@ impl Deref for Words {
 
 impl PartialEq for Words {
     fn eq(&self, other: &Words) -> bool {
-        // English may be there before the words of its panels
-        self.code() == other.code() && self.is_whole() == other.is_whole()
+        self.code() == other.code()
     }
 }
 
@@ -197,35 +201,12 @@ impl Default for Words {
 
 #[cfg(test)]
 mod tests {
-    use super::{Words, other, span};
+    use super::{Words, span};
     use engine::base::Time;
 
     #[test]
     fn gaps_are_filled_by_name() {
         assert_eq!(Words::EN.page.members(5), "5 members");
-    }
-
-    /// A text in another language has the same gaps. The compiler checks that it has the same words.
-    #[test]
-    fn every_language_fills_the_same_gaps() {
-        let gaps = |text: &str| -> Vec<String> {
-            let parts = text.split('{').skip(1).filter_map(|part| part.split_once('}'));
-            let mut gaps: Vec<String> = parts.map(|(gap, _)| gap.to_string()).collect();
-            gaps.sort();
-            gaps.dedup();
-            gaps
-        };
-        let chinese = Words::parse("zh-Hans", &super::chinese());
-        let chinese = other::written(chinese.expect("it is complete"));
-        let english = other::written(Words::EN);
-        for (one, other) in english.lines().zip(chinese.lines()) {
-            assert_eq!(
-                gaps(one),
-                gaps(other),
-                "{one}
-{other}"
-            );
-        }
     }
 
     #[test]

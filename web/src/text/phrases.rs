@@ -9,12 +9,13 @@
 //! `tests/chinese.rs` finds phrases that are missing and phrases that are no longer used.
 
 use engine::base::Text;
+use std::collections::BTreeMap;
 
 /// The phrases of a language, each with its translation.
-pub struct Phrases(Vec<(&'static str, &'static str)>);
+pub struct Phrases(BTreeMap<&'static str, &'static str>);
 
 impl Phrases {
-    pub const EMPTY: Phrases = Phrases(Vec::new());
+    pub const EMPTY: Phrases = Phrases(BTreeMap::new());
 
     pub fn parse(text: &'static str) -> Phrases {
         let lines = text.lines().zip(text.lines().skip(1));
@@ -25,8 +26,6 @@ impl Phrases {
 
     /// Translates a text. A phrase without a translation stays in English.
     pub fn translate(&self, text: &Text) -> String {
-        text.translate(&|phrase| {
-            self.0.iter().find(|(known, _)| *known == phrase).map_or(phrase, |(_, other)| other)
-        })
+        text.translate(&|phrase| self.0.get(phrase).copied().unwrap_or(phrase))
     }
 }

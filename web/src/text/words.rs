@@ -25,10 +25,7 @@
 //!   missing, and none can take the place of another.
 //! - To put a time into a gap, use [`Span`](super::Span). A gap may hold a name or a phrase that is complete by itself, such
 //!   as a role, but never half a sentence.
-//! - `words! { later: pub struct …` declares words that no visitor sees at first, such as those of the panels. The released
-//!   page loads them when they're needed, as it loads another language.
-//! - Add `DemoWords` to the list of groups in `text/en/mod.rs`. Another language is a text with the same words in the same
-//!   order ([`super::other`]). It's loaded when a visitor chooses it.
+//! - Add `DemoWords` to the list of groups in `text/en/mod.rs`, and write its [translation](super::translation).
 //!
 //! These don't compile because a gap doesn't exist, or isn't used:
 //!
@@ -45,7 +42,6 @@
 //! web::words! { pub struct TimeWords { moment(n: u32): "moment {n:08x}"; } }
 //! ```
 
-use super::other::Lines;
 use std::fmt::{Display, Write};
 
 /// Fills the gaps of a text. Braces without a known gap stay as they are.
@@ -83,46 +79,61 @@ pub const fn has_plain_gaps(text: &str) -> bool {
     true
 }
 
-/// The shape of a group: for each word in order, its name, its cases (one without a name if there
-/// are none), and how many texts each case has.
-pub type Shape = &'static [(&'static str, &'static [&'static str], usize)];
+/// A word of a group, for translating it.
+pub struct Word<'a> {
+    pub name: &'static str,
+    /// The patterns by which a text is chosen, if there are any.
+    pub cases: &'static [&'static str],
+    pub texts: &'a mut dyn Texts,
+}
 
-/// The texts of one word.
+impl Word<'_> {
+    /// Returns each text after its key, such as `play` or `members(1)`.
+    pub fn keyed(&self) -> Vec<(String, &'static str)> {
+        let texts = self.texts.all();
+        // every case has the same number of texts
+        let key = |at: usize| match self.cases.get(at * self.cases.len() / texts.len()) {
+            Some(case) => format!("{}({case})", self.name),
+            None => self.name.to_string(),
+        };
+        texts.iter().enumerate().map(|(at, text)| (key(at), *text)).collect()
+    }
+}
+
+/// The texts of one word: a single one, a list, or a list of pairs.
 pub trait Texts {
-    /// Adds the texts to a list.
-    fn add(&self, all: &mut Vec<&'static str>);
-    /// Replaces the texts with as many from another language.
-    fn take(&mut self, from: &mut Lines);
+    fn all(&self) -> Vec<&'static str>;
+    /// Replaces the texts with as many others.
+    fn set(&mut self, texts: Vec<&'static str>);
 }
 
 impl Texts for &'static str {
-    fn add(&self, all: &mut Vec<&'static str>) {
-        all.push(self);
+    fn all(&self) -> Vec<&'static str> {
+        vec![self]
     }
 
-    #[inline(never)]
-    fn take(&mut self, from: &mut Lines) {
-        *self = from.text();
+    fn set(&mut self, texts: Vec<&'static str>) {
+        *self = texts[0];
     }
 }
 
 impl Texts for &'static [&'static str] {
-    fn add(&self, all: &mut Vec<&'static str>) {
-        all.extend(*self);
+    fn all(&self) -> Vec<&'static str> {
+        self.to_vec()
     }
 
-    fn take(&mut self, from: &mut Lines) {
-        *self = Box::leak(self.iter().map(|_| from.text()).collect());
+    fn set(&mut self, texts: Vec<&'static str>) {
+        *self = texts.leak();
     }
 }
 
 impl Texts for &'static [(&'static str, &'static str)] {
-    fn add(&self, all: &mut Vec<&'static str>) {
-        all.extend(self.iter().flat_map(|(one, other)| [one, other]));
+    fn all(&self) -> Vec<&'static str> {
+        self.iter().flat_map(|&(one, other)| [one, other]).collect()
     }
 
-    fn take(&mut self, from: &mut Lines) {
-        *self = Box::leak(self.iter().map(|_| (from.text(), from.text())).collect());
+    fn set(&mut self, texts: Vec<&'static str>) {
+        *self = Vec::leak(texts.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect());
     }
 }
 
@@ -136,7 +147,7 @@ pub const fn place(cases: &[&str], case: &str) -> usize {
 }
 
 /// Compares bytes like `==`, but at compile time.
-pub(super) const fn same(one: &[u8], other: &[u8]) -> bool {
+const fn same(one: &[u8], other: &[u8]) -> bool {
     if one.len() != other.len() {
         return false;
     }
@@ -150,58 +161,27 @@ pub(super) const fn same(one: &[u8], other: &[u8]) -> bool {
     true
 }
 
-/// Marks a text that the page has from the start.
-pub const fn now(text: &'static str) -> &'static str {
-    text
-}
-
-/// Marks a text that the released page loads when it's needed. Until then, the program has an empty
-/// text in its place.
-pub const fn later(text: &'static str) -> &'static str {
-    if cfg!(all(target_arch = "wasm32", not(debug_assertions))) { "" } else { text }
-}
-
 /// Declares a group of words by its English texts. The top of `words.rs` explains how.
 #[macro_export]
 macro_rules! words {
-    (later: $($group:tt)*) => { $crate::words!(@group later $($group)*); };
-    ($(#[$doc:meta])* $vis:vis struct $($group:tt)*) => {
-        $crate::words!(@group now $(#[$doc])* $vis struct $($group)*);
-    };
-    (@group $when:ident $(#[$doc:meta])* $vis:vis struct $Words:ident {
+    ($(#[$doc:meta])* $vis:vis struct $Words:ident {
         $( $(#[$about:meta])* $name:ident $(($($gap:tt)*))? : $wording:tt ; )*
     }) => {
         $(#[$doc])*
-        #[derive(Clone)]
         $vis struct $Words {
             $( $(#[$about])* pub $name: $crate::words!(@type $(($($gap)*))? $wording), )*
         }
 
         impl $Words {
-            pub const EN: $Words = $Words { $( $name: $crate::words!(@value $when $wording), )* };
+            pub const EN: $Words = $Words { $( $name: $crate::words!(@value $wording), )* };
 
-            /// The words, cases and texts that another language must have.
-            pub const SHAPE: $crate::text::words::Shape =
-                &[$( (stringify!($name), $crate::words!(@cases $wording), $crate::words!(@texts $wording)) ),*];
-
-            /// The English texts as the page loads them, one on each line. It loads none that it has from the start.
-            pub const LINES: &str = match stringify!($when).as_bytes() {
-                b"later" => concat!($( $crate::words!(@lines $wording) ),*),
-                _ => "",
-            };
-
-            /// Returns the same words in another language.
-            pub fn translated(&self, from: &mut $crate::text::other::Lines) -> $Words {
-                let mut words = self.clone();
-                $( $crate::text::words::Texts::take(&mut words.$name, from); )*
-                words
-            }
-
-            /// Returns all texts, in the order of the shape.
-            pub fn all(&self) -> Vec<&'static str> {
-                let mut all = Vec::new();
-                $( $crate::text::words::Texts::add(&self.$name, &mut all); )*
-                all
+            /// Returns all words of the group.
+            pub fn declared(&mut self) -> Vec<$crate::text::words::Word<'_>> {
+                vec![$( $crate::text::words::Word {
+                    name: stringify!($name),
+                    cases: $crate::words!(@cases $wording),
+                    texts: &mut self.$name,
+                } ),*]
             }
 
             $( $crate::words!(@method [$(#[$about])*] $name $(($($gap)*))? $wording); )*
@@ -218,29 +198,12 @@ macro_rules! words {
     };
 
     // the English texts
-    (@value $when:ident $text:literal) => { $crate::text::words::$when($text) };
-    (@value $when:ident [$($text:literal),* $(,)?]) => { &[$($crate::text::words::$when($text)),*] };
-    (@value $when:ident [$(($a:literal, $b:literal)),* $(,)?]) => {
-        &[$(($crate::text::words::$when($a), $crate::text::words::$when($b))),*]
-    };
-    (@value $when:ident { $($case:pat => $text:literal),* $(,)? }) => { &[$($crate::text::words::$when($text)),*] };
-    (@value $when:ident { $($case:pat => ($a:literal, $b:literal)),* $(,)? }) => {
-        &[$(($crate::text::words::$when($a), $crate::text::words::$when($b))),*]
-    };
+    (@value $text:literal) => { $text };
+    (@value [$($wording:tt),* $(,)?]) => { &[$($wording),*] };
+    (@value { $($case:pat => $wording:tt),* $(,)? }) => { &[$($wording),*] };
 
-    (@lines $text:literal) => { concat!(" = ", $text, "\n") };
-    (@lines ($a:literal, $b:literal)) => { $crate::words!(@lines [$a, $b]) };
-    (@lines [$($wording:tt),* $(,)?]) => { concat!($($crate::words!(@lines $wording)),*) };
-    (@lines { $($case:pat => $wording:tt),* $(,)? }) => { $crate::words!(@lines [$($wording),*]) };
-
-    // the cases of a word, and how many texts each has
-    (@cases $text:literal) => { &[""] };
-    (@cases [$($wording:tt),* $(,)?]) => { &[$($crate::words!(@none $wording)),*] };
     (@cases { $($case:pat => $wording:tt),* $(,)? }) => { &[$(stringify!($case)),*] };
-    (@none $wording:tt) => { "" };
-    (@texts [($a:literal, $b:literal) $($rest:tt)*]) => { 2 };
-    (@texts { $case:pat => ($a:literal, $b:literal) $($rest:tt)* }) => { 2 };
-    (@texts $wording:tt) => { 1 };
+    (@cases $wording:tt) => { &[] };
 
     // a method for each word that takes arguments
     (@method [$($about:tt)*] $name:ident ($Of:ident) { $($Variant:ident => $text:literal),* $(,)? }) => {
@@ -311,7 +274,10 @@ macro_rules! words {
 #[cfg(test)]
 mod tests {
     use super::fill;
-    use crate::text::{Span, other::Lines};
+    use crate::text::{
+        Span,
+        translation::{entries, translate},
+    };
     use engine::base::Time;
 
     #[derive(Clone, Copy)]
@@ -321,7 +287,6 @@ mod tests {
     }
 
     words! {
-        later:
         /// One word of each form.
         struct DemoWords {
             play: "Play";
@@ -371,8 +336,6 @@ mod tests {
             "play or pause",
         ];
         assert_eq!(all(&DemoWords::EN), texts);
-        assert_eq!(all(&DemoWords::EN.translated(&mut Lines::parse(DemoWords::LINES))), texts);
-        assert_eq!(DemoWords::EN.all().len(), DE.lines().count() - 1);
     }
 
     const DE: &str = "\
@@ -397,7 +360,6 @@ keys = los oder halt
 
     #[test]
     fn another_language_is_a_text() {
-        const _: () = crate::text::other::complete(DE, &[DemoWords::SHAPE], "");
         let texts = [
             "Los",
             "12.0 ms: Augenblick 7",
@@ -413,12 +375,17 @@ keys = los oder halt
             "Leertaste",
             "los oder halt",
         ];
-        let mut lines = Lines::parse(DE);
-        assert_eq!(all(&DemoWords::EN.translated(&mut lines)), texts);
-        assert!(!lines.lacks);
-        let mut torn = Lines::parse(&DE[..DE.len() / 2]);
-        let _ = DemoWords::EN.translated(&mut torn);
-        assert!(torn.lacks);
+        let mut words = DemoWords::EN;
+        translate(words.declared(), entries(DE));
+        assert_eq!(all(&words), texts);
+    }
+
+    #[test]
+    fn a_translation_is_found_by_its_key_and_a_missing_one_stays_english() {
+        let mut words = DemoWords::EN;
+        translate(words.declared(), entries("role(Follower) = folgt\nnew = neu\nplay = Los"));
+        assert_eq!(words.play, "Los");
+        assert_eq!(words.role, ["leader", "folgt"]);
     }
 
     #[test]

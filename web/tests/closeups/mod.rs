@@ -97,7 +97,7 @@ fn faults(sheet: &Sheet) -> Vec<String> {
 
 #[test]
 fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
-    let chinese = Words::parse("zh", &web::text::chinese()).expect("it's complete");
+    let chinese = Words::chinese();
     let mut found = std::collections::BTreeSet::new();
     for seed in 0..18 {
         let (mut rng, members) = (Rng::stream(seed, "close-up", 0), 1 + seed % 9);

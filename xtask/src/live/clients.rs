@@ -8,12 +8,15 @@ use super::{
     servers::{self, Servers, Side, VERSION},
 };
 use crate::{
-    etcd, releases, setup,
-    step::{Outcome, cargo, root, run, run_lines, succeeds},
+    releases,
+    setup::{self, etcd},
+    step::{cargo, root, run, run_lines, succeeds},
 };
+use anyhow::{Result, bail};
+use fs_err as fs;
 use std::{
     collections::BTreeMap,
-    env, fs,
+    env,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -21,13 +24,13 @@ use std::{
 /// The name of each test, and whether it has passed.
 pub type Score = BTreeMap<String, bool>;
 
-type Step = fn() -> Outcome;
+type Step = fn() -> Result<()>;
 
 /// A group of tests.
 struct Suite {
     name: &'static str,
     install: Step,
-    score: fn(Side) -> Outcome<Score>,
+    score: fn(Side) -> Result<Score>,
 }
 
 const SUITES: [Suite; 4] = [
@@ -49,17 +52,17 @@ const KUBERNETES: &str = "1.34.3";
 /// Set for the second run of this program, in which everything is installed.
 const INSTALLED: &str = "XTASK_CLIENTS_INSTALLED";
 
-pub fn check(names: &[String]) -> Outcome {
+pub fn check(names: &[String]) -> Result<()> {
     let all: Vec<&str> = SUITES.iter().map(|it| it.name).chain(OTHERS.map(|it| it.0)).collect();
     if let Some(unknown) = names.iter().find(|name| !all.contains(&name.as_str())) {
-        return Err(format!("there's nothing called '{unknown}'; choose among {}", all.join(", ")));
+        bail!("there's nothing called '{unknown}'; choose among {}", all.join(", "));
     }
     let is_chosen =
         |name: &str| names.iter().any(|it| it == name) || names.is_empty() && name != "memory";
     let suites = || SUITES.iter().filter(|suite| is_chosen(suite.name));
     if env::var_os(INSTALLED).is_none() {
         for folder in [tools(), servers::folder()] {
-            fs::create_dir_all(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
+            fs::create_dir_all(&folder)?;
         }
         etcd::three_five()?;
         super::program()?;
@@ -93,15 +96,19 @@ pub fn check(names: &[String]) -> Outcome {
         }
     }
     failures.extend(
-        OTHERS.iter().filter(|(name, _)| is_chosen(name)).filter_map(|(_, check)| check().err()),
+        OTHERS
+            .iter()
+            .filter(|(name, _)| is_chosen(name))
+            .filter_map(|(_, check)| check().err())
+            .map(|error| format!("{error:#}")),
     );
     println!("\n{}", lines.join("\n"));
-    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
+    if failures.is_empty() { Ok(()) } else { bail!(failures.join("\n")) }
 }
 
 /// Returns this program, to be run with nothing but loopback.
-fn in_own_network() -> Outcome<Command> {
-    let own = env::current_exe().map_err(|e| e.to_string())?;
+fn in_own_network() -> Result<Command> {
+    let own = env::current_exe()?;
     let inside = |program: &Path| {
         let mut unshare = Command::new("unshare");
         unshare
@@ -141,7 +148,7 @@ fn python() -> Command {
     python
 }
 
-fn install_aetcd() -> Outcome {
+fn install_aetcd() -> Result<()> {
     if tools().join(AETCD).is_dir() {
         return Ok(());
     }
@@ -170,7 +177,7 @@ fn install_aetcd() -> Outcome {
     run("unpack its tests", python().args(["-m", "tarfile", "-e", &archive, "."]))
 }
 
-fn aetcd(side: Side) -> Outcome<Score> {
+fn aetcd(side: Side) -> Result<Score> {
     let (servers, [_, etcdctl]) = (Servers::start(side, 1)?, etcd::three_five()?);
     let old = env::var_os("PATH").unwrap_or_default();
     let path = env::join_paths(
@@ -188,7 +195,7 @@ fn aetcd(side: Side) -> Outcome<Score> {
         "--tb=short",
         "tests/integration",
     ]);
-    tests.current_dir(tools().join(AETCD)).env("PATH", path.map_err(|e| e.to_string())?);
+    tests.current_dir(tools().join(AETCD)).env("PATH", path?);
     Ok(verdicts(side, tests.env("TEST_ETCD_HTTP_URL", &servers.urls[0]), |line| {
         let (verdict, rest) = line.split_once(" tests/integration/")?;
         ["PASSED", "FAILED", "ERROR"]
@@ -210,7 +217,7 @@ fn etcd_client_tests() -> Command {
 }
 
 /// `cargo vendor` is the way to get a crate's source with its tests.
-fn install_etcd_client() -> Outcome {
+fn install_etcd_client() -> Result<()> {
     let folder = tools().join("rust");
     if !folder.join("vendor").join(ETCD_CLIENT).is_dir() {
         setup::conda("libprotobuf", "", &tools().join("libprotobuf"))?;
@@ -221,7 +228,7 @@ fn install_etcd_client() -> Outcome {
         );
         let write = fs::create_dir_all(&folder)
             .and_then(|()| fs::write(folder.join("Cargo.toml"), manifest));
-        write.map_err(|e| format!("{}: {e}", folder.display()))?;
+        write?;
         run(
             "download etcd-client",
             cargo().args(["vendor", "--quiet", "--versioned-dirs"]).current_dir(&folder),
@@ -230,7 +237,7 @@ fn install_etcd_client() -> Outcome {
     run("compile the tests of etcd-client", etcd_client_tests().args(["--quiet", "--no-run"]))
 }
 
-fn etcd_client(side: Side) -> Outcome<Score> {
+fn etcd_client(side: Side) -> Result<Score> {
     let (servers, [_, etcdctl]) = (Servers::start(side, 1)?, etcd::three_five()?);
     // its authors begin with this user
     for line in ["user add root:rootpwd", "user grant-role root root"] {
@@ -245,16 +252,16 @@ fn etcd_client(side: Side) -> Outcome<Score> {
     }))
 }
 
-fn install_kubernetes() -> Outcome {
+fn install_kubernetes() -> Result<()> {
     setup::conda("kubernetes-server", KUBERNETES, &tools().join("kubernetes"))
 }
 
-fn api_server(side: Side) -> Outcome<Score> {
+fn api_server(side: Side) -> Result<Score> {
     kubernetes::score(&tools().join("kubernetes/bin/kube-apiserver"), side)
 }
 
 /// Returns `go test` for the programs of the course, which start their own clusters.
-fn go_test(side: Side) -> Outcome<Command> {
+fn go_test(side: Side) -> Result<Command> {
     let mut tests = releases::go(&root().join("static/programs"));
     tests.args(["test", "-v", "-count=1", "-timeout=30m"]).env("ETCD_CLIENT_DEBUG", "error");
     match side {
@@ -264,11 +271,11 @@ fn go_test(side: Side) -> Outcome<Command> {
     Ok(tests)
 }
 
-fn install_programs() -> Outcome {
+fn install_programs() -> Result<()> {
     run("compile the programs of the course", go_test(Side::Ours)?.arg("-run=^$"))
 }
 
-fn programs(side: Side) -> Outcome<Score> {
+fn programs(side: Side) -> Result<Score> {
     Ok(verdicts(side, &mut go_test(side)?, |line| {
         let (verdict, rest) = line.trim().strip_prefix("--- ")?.split_once(": ")?;
         Some((rest.split(' ').next().filter(|test| test.contains('/'))?, verdict == "PASS"))
@@ -276,9 +283,9 @@ fn programs(side: Side) -> Outcome<Score> {
 }
 
 /// Runs the tests that docs/live.md shows.
-fn examples() -> Outcome {
+fn examples() -> Result<()> {
     let (page, folder) = (root().join("docs/live.md"), servers::folder());
-    let text = fs::read_to_string(&page).map_err(|e| format!("{}: {e}", page.display()))?;
+    let text = fs::read_to_string(&page)?;
     let block =
         |language: &str| text.split(&format!("```{language}\n")).nth(1)?.split("```").next();
     let write = || {
@@ -288,7 +295,7 @@ fn examples() -> Outcome {
             fs::copy(root().join("static/programs").join(it), folder.join(it)).map(drop)
         })
     };
-    write().map_err(|e| format!("{}: {e}", folder.display()))?;
+    write()?;
     let _servers = Servers::start(Side::Ours, 3)?;
     run("the example in Go", releases::go(&folder).args(["test", "-count=1", "."]))?;
     run(
@@ -299,7 +306,7 @@ fn examples() -> Outcome {
     )
 }
 
-fn speed() -> Outcome {
+fn speed() -> Result<()> {
     let mut rates = [Vec::new(), Vec::new()];
     for (at, side) in [Side::Real, Side::Ours].into_iter().enumerate().cycle().take(6) {
         run_lines(
@@ -318,7 +325,7 @@ fn speed() -> Outcome {
     Ok(())
 }
 
-fn memory() -> Outcome {
+fn memory() -> Result<()> {
     run(
         "64 clients put for twelve minutes",
         go_test(Side::Ours)?.args(["-run=^$", "-bench=Memory", "-benchtime=1x"]),

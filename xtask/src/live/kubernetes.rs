@@ -4,14 +4,16 @@ use super::{
     clients::Score,
     servers::{Process, Servers, Side, curl, folder, until},
 };
-use crate::step::{Outcome, run};
-use std::{fs, path::Path, process::Command};
+use crate::step::run;
+use anyhow::Result;
+use fs_err as fs;
+use std::{path::Path, process::Command};
 
 const SERVER: &str = "https://127.0.0.1:6443";
 const MAPS: &str = "/api/v1/namespaces/default/configmaps";
 const DEMO: &str = "/api/v1/namespaces/default/configmaps/demo";
 
-pub fn score(program: &Path, side: Side) -> Outcome<Score> {
+pub fn score(program: &Path, side: Side) -> Result<Score> {
     let mut servers = Servers::start(side, 3)?;
     let _api_server = start(program, &servers.urls.join(","))?;
     let is_ready = until("the API server", || ask("GET", "/readyz", "").0 == 200).is_ok();
@@ -39,9 +41,8 @@ pub fn score(program: &Path, side: Side) -> Outcome<Score> {
 }
 
 /// Starts the API server as docs/live.md does.
-fn start(program: &Path, endpoints: &str) -> Outcome<Process> {
-    fs::write(folder().join("tokens.csv"), "demo,demo,1\n")
-        .map_err(|e| format!("tokens.csv: {e}"))?;
+fn start(program: &Path, endpoints: &str) -> Result<Process> {
+    fs::write(folder().join("tokens.csv"), "demo,demo,1\n")?;
     run(
         "make a key",
         Command::new("openssl").args(["genrsa", "-out", "sa.key", "2048"]).current_dir(folder()),

@@ -1,8 +1,9 @@
 //! Starts a cluster at etcd's usual port: ours, or real servers of the same release.
 
-use crate::{etcd, setup::target_dir, step::Outcome};
+use crate::{setup::etcd, step::target_dir};
+use anyhow::{Context, Result, anyhow, bail};
+use fs_err as fs;
 use std::{
-    fs,
     net::TcpListener,
     path::PathBuf,
     process::{Child, Command, Stdio},
@@ -25,12 +26,18 @@ pub struct Process(Child);
 
 impl Process {
     /// Starts a process that writes to a file in `target/clients`.
-    pub fn start(name: &str, command: &mut Command) -> Outcome<Process> {
+    pub fn start(name: &str, command: &mut Command) -> Result<Process> {
         let log = || {
             fs::File::options().create(true).append(true).open(folder().join(format!("{name}.log")))
         };
-        let mut spawn = || command.stdin(Stdio::null()).stdout(log()?).stderr(log()?).spawn();
-        spawn().map(Process).map_err(|e| format!("{name} couldn't be started: {e}"))
+        let mut spawn = || {
+            command
+                .stdin(Stdio::null())
+                .stdout(log()?.into_file())
+                .stderr(log()?.into_file())
+                .spawn()
+        };
+        spawn().map(Process).map_err(|e| anyhow!("{name} couldn't be started: {e}"))
     }
 }
 
@@ -53,13 +60,13 @@ pub struct Servers {
 }
 
 impl Servers {
-    pub fn start(side: Side, members: u16) -> Outcome<Servers> {
+    pub fn start(side: Side, members: u16) -> Result<Servers> {
         let url = |port: u16| format!("http://127.0.0.1:{port}");
         let urls: Vec<String> = (0..members).map(|at| url(2379 + at)).collect();
         // the suites delete all keys, so they must never reach a server that someone else has started
         for port in (2378..2379 + members).chain(23801..23801 + members) {
             TcpListener::bind(("127.0.0.1", port))
-                .map_err(|e| format!("the suites need port {port}: {e}"))?;
+                .map_err(|e| anyhow!("the suites need port {port}: {e}"))?;
         }
         let mut processes = Vec::new();
         if side == Side::Ours {
@@ -88,11 +95,11 @@ impl Servers {
         Ok(Servers { side, processes, urls })
     }
 
-    pub fn crash_leader(&mut self) -> Outcome {
+    pub fn crash_leader(&mut self) -> Result<()> {
         let leads = |url: &String| {
             curl(&[&format!("{url}/metrics")]).1.contains("\netcd_server_is_leader 1\n")
         };
-        let leader = self.urls.iter().position(leads).ok_or("no member leads")?;
+        let leader = self.urls.iter().position(leads).context("no member leads")?;
         match self.side {
             Side::Real => drop(self.processes.remove(leader)),
             Side::Ours => _ = curl(&["http://127.0.0.1:2378/run", "-d", "crash leader"]),
@@ -120,10 +127,10 @@ pub fn curl(args: &[&str]) -> (u16, String) {
 }
 
 /// Asks until something is true, but at most 240 times.
-pub fn until(what: &str, mut holds: impl FnMut() -> bool) -> Outcome {
+pub fn until(what: &str, mut holds: impl FnMut() -> bool) -> Result<()> {
     let mut tries = (0..240).inspect(|_| thread::sleep(Duration::from_millis(250)));
     match tries.any(|_| holds()) {
         true => Ok(()),
-        false => Err(format!("waited in vain for {what}; the logs are in {}", folder().display())),
+        false => bail!("waited in vain for {what}; the logs are in {}", folder().display()),
     }
 }

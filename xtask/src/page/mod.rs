@@ -1,81 +1,113 @@
-//! Builds and serves the page with trunk, and completes release builds with a hook.
+//! Builds and serves the page with trunk. `docs/build.md` describes the steps.
 
+mod files;
+pub mod hook;
+mod offline;
 mod policy;
-pub mod shipped;
 pub mod single;
 mod style;
 
 use crate::{
-    lessons,
     setup::{self, Tools},
-    step::{Outcome, both, cargo, root, run},
+    step::{both, cargo, example, root, run},
 };
+use anyhow::{Result, anyhow, bail};
 use std::{
-    env, fs,
+    env,
     io::{Read, Write},
     net::{TcpListener, TcpStream},
-    path::Path,
     process::Command,
     thread,
     time::Duration,
 };
 
+/// What a build is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Build {
+    /// For working on the page: not optimised.
+    Debug,
+    /// For using the page on this machine.
+    Local,
+    /// For a web server: smaller, and with a service worker.
+    Published,
+}
+
 /// Runs `trunk serve`, and prints the address once the page is ready.
-pub fn serve(fixed: &[&str], flags: &[String]) -> Outcome {
+pub fn serve(build: Build, flags: &[String]) -> Result<()> {
     let host = flag(flags, &["--address", "-a"]).unwrap_or("127.0.0.1").to_string();
     let port = match flag(flags, &["--port", "-p"]) {
-        Some(text) => text.parse().map_err(|_| format!("--port {text} isn't a port number"))?,
+        Some(text) => text.parse().map_err(|_| anyhow!("--port {text} isn't a port number"))?,
         None => 8080,
     };
     if let Err(e) = TcpListener::bind((host.as_str(), port)) {
         let other = port.checked_add(1).unwrap_or(8080);
-        return Err(format!(
-            "{host}:{port} can't be used ({e}); try `cargo xtask serve --port {other}`"
-        ));
+        bail!("{host}:{port} can't be used ({e}); try `cargo xtask serve --port {other}`");
     }
     // these threads end with the program
     thread::spawn(move || announce(&host, port));
-    let tools = if fixed.contains(&"--release") { compile()? } else { Tools::ready()? };
-    run(
-        "trunk serve (Ctrl-C ends it)",
-        tools.trunk().arg("serve").args(fixed).args(flags).envs(build_id()),
-    )
+    let mut trunk = trunk("serve", build)?;
+    trunk.args((build != Build::Debug).then_some("--no-autoreload"));
+    run("trunk serve (Ctrl-C ends it)", trunk.args(flags))
 }
 
-/// Runs `trunk build` with the flags of the command line.
-pub fn build(tools: &Tools, flags: &[String]) -> Outcome {
-    run("trunk build", tools.trunk().arg("build").args(flags))
+/// Builds the page in `dist/`.
+pub fn build(build: Build, flags: &[String]) -> Result<()> {
+    run("build the page", trunk("build", build)?.args(flags))
 }
 
-/// Compiles the release, its tools and the shell side by side. trunk would do one after the other, mostly on one core.
-fn compile() -> Outcome<Tools> {
+fn trunk(verb: &str, build: Build) -> Result<Command> {
+    let tools = if build == Build::Debug { Tools::ready()? } else { compile()? };
+    let mut trunk = tools.trunk();
+    trunk.arg(verb).envs(build_id());
+    if build != Build::Debug {
+        trunk.arg("--release").envs(without_home());
+    }
+    if build == Build::Published {
+        // the hook couldn't ask before it installs something
+        setup::wasm_opt::command()?;
+        trunk.env(hook::PUBLISH, "1");
+    }
+    Ok(trunk)
+}
+
+/// Compiles the release beside what the hook needs. trunk would do one after the other, mostly on one core.
+fn compile() -> Result<Tools> {
     setup::wasm_target()?;
     let mut page = cargo();
     page.args(["build", "--locked", "--package", "web", "--bin", "app"]);
-    page.args(["--profile", "page", "--target", setup::WASM]).envs(build_id());
+    page.args(["--profile", "page", "--target", setup::WASM]).envs(build_id()).envs(without_home());
     let others = || {
-        let tools = Tools::ready()?;
-        setup::tool("repack").and(crate::shell::text()).map(|_| tools)
+        example("print")?;
+        files::compile_shell()?;
+        Tools::ready()
     };
     let (page, tools) = both(|| run("compile the page", &mut page), others);
     page.and(tools)
 }
 
-/// Builds the release in `dist/`, without the lessons for paper.
-pub fn release(flags: &[String]) -> Outcome {
-    let mut trunk = compile()?.trunk();
-    run("build the page", trunk.args(["build", "--release"]).args(flags).envs(build_id()))
+/// Returns the variable that keeps this machine's paths of libraries out of the messages of panics.
+pub fn without_home() -> Option<(&'static str, String)> {
+    let home = env::var("CARGO_HOME").ok()?;
+    // cargo splits this variable at spaces
+    if home.contains(' ') {
+        eprintln!(
+            "warning: the page will name {home}. To avoid that, use a CARGO_HOME without spaces"
+        );
+        return None;
+    }
+    let flag = format!("--remap-path-prefix={home}=cargo");
+    Some(("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flag))
 }
 
 /// Builds everything that is shipped.
-pub fn dist(flags: &[String]) -> Outcome {
-    release(flags)?;
+pub fn dist(flags: &[String]) -> Result<()> {
+    build(Build::Published, flags)?;
     let dist = root().join("dist");
-    run("draw the lessons for paper", lessons::example("print")?.arg(dist.join("lessons")))?;
     if dist.join(single::NAME).is_file() {
         eprintln!("    dist/                the page, for any folder of any web server");
         eprintln!("    dist/{}  the same in one file; open it from a disk", single::NAME);
         eprintln!("    dist/lessons/        every lesson as a page without script, good on paper");
+        crate::size::report()?;
     }
     Ok(())
 }
@@ -89,37 +121,8 @@ fn build_id() -> Option<(&'static str, String)> {
     (!id.is_empty()).then(|| ("ETCDSCOPE_BUILD", format!("{} ({id})", env!("CARGO_PKG_VERSION"))))
 }
 
-/// Completes a build. trunk calls this every time, and a release also gets its policy and the single file.
-pub fn after_build() -> Outcome {
-    let profile = env::var("TRUNK_PROFILE").unwrap_or_default();
-    let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("only trunk calls `hook`")?;
-    let (staging, mut texts) = (Path::new(&staging), lessons::texts()?);
-    if profile != "release" {
-        return lessons::write(staging, &texts);
-    }
-    texts.push(slim(staging)?);
-    lessons::write(staging, &texts)?;
-    style::join(staging)?;
-    single::write(staging, &texts)?;
-    let index = staging.join("index.html");
-    let html = fs::read_to_string(&index).map_err(|e| format!("index.html: {e}"))?;
-    let html = policy::insert(&html, &policy::served()).ok_or("index.html has no <head>")?;
-    fs::write(&index, html).map_err(|e| format!("index.html: {e}"))
-}
-
-/// Removes everything from program and glue that isn't needed to run them. Returns the English words, which are among that.
-fn slim(staging: &Path) -> Outcome<lessons::Text> {
-    let place = |end: &str| {
-        single::find(staging, |name| name.starts_with("app-") && name.ends_with(end))
-            .map(|name| staging.join(name))
-    };
-    let (at, glue_at) = (place("_bg.wasm")?, place(".js")?);
-    let english = lessons::english(&fs::read(&at).map_err(|e| format!("{}: {e}", at.display()))?)?;
-    shipped::slim(&at, &glue_at).map(|()| english)
-}
-
 /// Returns the value of a flag, written `--flag value` or `--flag=value`.
-pub fn flag<'a>(flags: &'a [String], names: &[&str]) -> Option<&'a str> {
+fn flag<'a>(flags: &'a [String], names: &[&str]) -> Option<&'a str> {
     flags.iter().enumerate().find_map(|(i, flag)| match flag.split_once('=') {
         Some((name, value)) => names.contains(&name).then_some(value),
         None => names.contains(&flag.as_str()).then(|| flags.get(i + 1).map(String::as_str))?,

@@ -2,57 +2,70 @@
 //!
 //! The program is included as gzip in base64. Only the two inline scripts whose hashes are in the document's policy may run.
 
-use super::policy;
-use crate::{lessons::Text, step::Outcome};
-use base64::{Engine, prelude::BASE64_STANDARD};
-use std::{fs, io::Write, path::Path};
+use super::{
+    files::{self, File},
+    policy,
+};
+use anyhow::{Context, Result, bail};
+use base64::{
+    Engine,
+    prelude::{BASE64_STANDARD, BASE64_STANDARD_NO_PAD},
+};
+use fs_err as fs;
+use std::{io::Write, path::Path};
 
 /// The name of the single file in `dist/`.
 pub const NAME: &str = "etcdscope.html";
 
-/// The scripts of the served page. boot.js takes the program from the document if it's there.
-const BOOT: &str =
-    concat!(include_str!("../../../static/broke.js"), include_str!("../../../static/boot.js"));
-
 /// Reads trunk's output in `dist` and writes the single file beside it.
-pub fn write(dist: &Path, texts: &[Text]) -> Outcome {
+pub fn write(dist: &Path, files: &[File]) -> Result<()> {
     let html = read(dist, |name| name == "index.html")?;
-    let wasm = fs::read(dist.join(find(dist, |name| name.ends_with("_bg.wasm"))?));
-    let wasm = wasm.map_err(|e| format!("the program in {}: {e}", dist.display()))?;
+    let wasm = fs::read(dist.join(find(dist, |name| name.ends_with("_bg.wasm"))?))?;
+    let boot = read(dist, |name| name.starts_with("broke-"))?
+        + &read(dist, |name| name.starts_with("boot-"))?;
     let glue = read(dist, |name| name.starts_with("app-") && name.ends_with(".js"))?;
     let mut style = String::new();
     for name in stylesheets(&html) {
         style += &read(dist, |file| file == name)?;
     }
     let mut zip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
-    let packed = zip.write_all(&wasm).and_then(|()| zip.finish()).map_err(|e| e.to_string())?;
-    let page = fold(&html, &glue, &style, &BASE64_STANDARD.encode(packed), &elements(texts))?;
-    fs::write(dist.join(NAME), page).map_err(|e| format!("{NAME}: {e}"))
+    let packed = zip.write_all(&wasm).and_then(|()| zip.finish())?;
+    let page =
+        fold(&html, &glue, &boot, &style, &BASE64_STANDARD.encode(packed), &elements(files))?;
+    fs::write(dist.join(NAME), page)?;
+    Ok(())
 }
 
-/// Puts each text that the page would load on demand into an element of its own.
-fn elements(texts: &[Text]) -> String {
-    let texts = texts.iter().map(|(name, _, text)| {
-        let text = text.replace("</script", "<\\/script");
-        format!("<script id=\"{name}\" type=\"text/plain\">{text}</script>\n")
+/// Puts each file that the page would load on demand into an element of its own.
+fn elements(files: &[File]) -> String {
+    let elements = files.iter().map(|File { name, bytes }| {
+        let code = BASE64_STANDARD_NO_PAD.encode(bytes);
+        format!("<script data-file=\"{name}\" type=\"text/plain\">{code}</script>\n")
     });
-    texts.collect()
+    elements.collect()
 }
 
 /// Joins the parts into one document.
-fn fold(html: &str, glue: &str, style: &str, program: &str, texts: &str) -> Outcome<String> {
+fn fold(
+    html: &str,
+    glue: &str,
+    boot: &str,
+    style: &str,
+    program: &str,
+    files: &str,
+) -> Result<String> {
     let glue = glue.replace("</script", "<\\/script").replace("<!--", "<\\!--");
     let style = style.replace("</style", "<\\/style");
     let page = without_links(html);
-    let (head, rest) = page.split_once("</head>").ok_or("index.html has no </head>")?;
-    let (body, end) = rest.rsplit_once("</body>").ok_or("index.html has no </body>")?;
+    let (head, rest) = page.split_once("</head>").context("index.html has no </head>")?;
+    let (body, end) = rest.rsplit_once("</body>").context("index.html has no </body>")?;
     let page = format!(
         "{head}<style>{style}</style>\n</head>{body}<script id=\"glue\">{glue}</script>\n\
-         <script id=\"wasm\" type=\"text/plain\">{program}</script>\n{texts}\
-         <script>{BOOT}</script>\n</body>{end}"
+         <script id=\"wasm\" type=\"text/plain\">{program}</script>\n{files}\
+         <script>{boot}</script>\n</body>{end}"
     );
-    let policy = policy::single(&[&glue, BOOT], &style);
-    policy::insert(&page, &policy).ok_or_else(|| "index.html has no <head>".into())
+    let policy = policy::single(&[&glue, boot], &style);
+    policy::insert(&page, &policy).context("index.html has no <head>")
 }
 
 /// Returns the stylesheets that the document names, in its order, because a later one overrides an earlier one.
@@ -91,22 +104,20 @@ fn without_links(html: &str) -> String {
 }
 
 /// Reads the one file that `pick` accepts.
-pub fn read(dist: &Path, pick: impl Fn(&str) -> bool) -> Outcome<String> {
+pub fn read(dist: &Path, pick: impl Fn(&str) -> bool) -> Result<String> {
     let name = find(dist, pick)?;
-    fs::read_to_string(dist.join(&name)).map_err(|e| format!("{name}: {e}"))
+    Ok(fs::read_to_string(dist.join(&name))?)
 }
 
 /// Returns the name of the one file that `pick` accepts.
-pub fn find(dist: &Path, pick: impl Fn(&str) -> bool) -> Outcome<String> {
-    let entries = fs::read_dir(dist).map_err(|e| format!("{}: {e}", dist.display()))?;
-    let names = entries.flatten().filter_map(|e| e.file_name().into_string().ok());
-    let found: Vec<String> = names.filter(|n| pick(n)).collect();
+pub fn find(dist: &Path, pick: impl Fn(&str) -> bool) -> Result<String> {
+    let found: Vec<String> = files::names(dist)?.into_iter().filter(|n| pick(n)).collect();
     match <[String; 1]>::try_from(found) {
         Ok([name]) => Ok(name),
-        Err(found) => Err(format!(
+        Err(found) => bail!(
             "{}: expected one file of this kind, but found {found:?}; single.rs doesn't know how to handle that yet",
             dist.display()
-        )),
+        ),
     }
 }
 
@@ -120,7 +131,8 @@ mod tests {
 
     #[test]
     fn nothing_in_the_single_file_names_another_file() {
-        let page = fold(PAGE, "let a = '</script><!--';", "p { color: red }", "QUJD", "").unwrap();
+        let page =
+            fold(PAGE, "let a = '</script><!--';", "", "p { color: red }", "QUJD", "").unwrap();
         assert!(!page.contains("app-1.js") && !page.contains("style-1.css"), "{page}");
         assert!(page.contains("href=\"data:,\"") && page.contains("<p>1 < 2</p>"), "{page}");
         assert!(page.contains("<style>p { color: red }</style>"), "{page}");
@@ -139,6 +151,6 @@ mod tests {
 
     #[test]
     fn a_page_without_a_body_is_refused() {
-        assert!(fold("<html><head></head></html>", "", "", "", "").is_err());
+        assert!(fold("<html><head></head></html>", "", "", "", "", "").is_err());
     }
 }

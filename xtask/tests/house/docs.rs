@@ -21,7 +21,6 @@ const ELSEWHERE: &[&str] = &[
     "dist/",
     "target/",
     "licenses.txt",
-    "shell-module.txt",
     "lessons/en/07-taken-back.html",
     "lessons/zh/07-taken-back.html",
     // what a teacher saves
@@ -201,11 +200,13 @@ fn every_button_and_menu_in_the_docs_is_on_the_page() {
 
 #[test]
 fn every_task_in_the_docs_exists() {
-    let main = read("/xtask/src/main.rs");
+    let main = read("/xtask/src/main.rs").to_lowercase();
+    let arms = main.split("task::").skip(1);
+    let known: Vec<&str> = arms.filter_map(|arm| arm.split([' ', '(']).next()).collect();
     assert_nothing_missing("`cargo xtask` lists the tasks.", |_, text| {
         let uses = text.split("cargo xtask ").skip(1);
         let tasks = uses.filter_map(|rest| rest.split(|sign: char| !sign.is_alphabetic()).next());
-        let is_known = |task: &&str| task.is_empty() || main.contains(&format!("\"{task}\" =>"));
+        let is_known = |task: &&str| task.is_empty() || known.contains(task);
         tasks.filter(|task| !is_known(task)).map(String::from).collect()
     });
 }

@@ -286,6 +286,7 @@ async fn the_next_step_opens_while_another_language_is_loading() -> Answer {
     browser.open(&format!("{}#lesson=07-taken-back.2", site.url)).await?;
     browser.until("!!document.querySelector('.lesson')").await?;
     browser.cdp("Network.enable", json!({})).await?;
+    browser.cdp("Network.setBypassServiceWorker", json!({ "bypass": true })).await?;
     let slow = json!({ "offline": false, "latency": 1500, "downloadThroughput": -1, "uploadThroughput": -1 });
     browser.cdp("Network.emulateNetworkConditions", slow).await?;
     click(&browser, "简体中文").await?;
@@ -304,6 +305,7 @@ async fn lessons_that_fail_to_load_are_requested_again() -> Answer {
     browser.open(&site.url).await?;
     browser.until(READY).await?;
     browser.cdp("Network.enable", json!({})).await?;
+    browser.cdp("Network.setBypassServiceWorker", json!({ "bypass": true })).await?;
     browser.cdp("Network.setBlockedURLs", json!({ "urls": ["*/lessons-*"] })).await?;
     click(&browser, "Lessons").await?;
     browser.until("!!document.querySelector('dialog[open] [role=alert]')").await?;

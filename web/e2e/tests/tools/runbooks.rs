@@ -72,7 +72,7 @@ async fn a_full_database_is_shown_everywhere_and_the_runbook_repairs_it() -> Ans
 async fn the_shell_is_only_loaded_for_a_line_that_needs_it() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     let is_loaded =
-        "performance.getEntriesByType('resource').some(it => it.name.includes('shell-module'))";
+        "performance.getEntriesByType('resource').some(it => it.name.includes('shell.wasm'))";
     run(&browser, "put a 1; partition n1 n2 | n3; heal; expect commit >= 1").await?;
     assert_eq!(browser.eval(is_loaded).await?, json!(false));
     assert_eq!(run(&browser, "get a -w json | jq -r '.kvs[0].value | @base64d'").await?, "1");

@@ -286,14 +286,13 @@ async fn a_new_deployment_offers_a_reload_and_keeps_the_run() -> Answer {
     let folder = changed("deployed-dist", |_, bytes| bytes)?;
     let (site, browser) = (Site::at_root(folder.clone()), Browser::start().await?);
     for (file, needs_it) in [
-        ("words-en.txt", "location.hash = 'inside=n1'"),
         ("words-zh.txt", "document.querySelector('.language').click()"),
         ("lessons-en.md", "location.hash = 'lesson=01-three-machines.1'"),
-        ("shell-module.txt", "window.lab.run('echo a | cat')"),
+        ("shell.wasm", "window.lab.run('echo a | cat')"),
     ] {
         reopen(&browser, &site).await?;
-        let ours = fs::read_to_string(folder.join(file))?;
-        fs::write(folder.join(file), format!("new = A new line\n{ours}"))?;
+        let ours = fs::read(folder.join(file))?;
+        fs::write(folder.join(file), [b"new = A new line\n", &ours[..]].concat())?;
         run(&browser, "run until leader; put a 1").await?;
         let before = work(&browser).await?;
         browser.eval(needs_it).await?;

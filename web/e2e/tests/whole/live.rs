@@ -73,6 +73,10 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
     let live = Live::start(&[]);
     let browser = live.open().await?;
     assert_eq!(live.etcdctl("put color blue"), "OK\n");
+    assert_eq!(
+        browser.eval("navigator.serviceWorker.getRegistrations().then(all => all.length)").await?,
+        0
+    );
     says(&browser, "#terminal", "c2: put color blue").await?;
     assert_eq!(browser.faults(e2e::sight::LEAST).await?, [""; 0]);
     browser.assert_no_barriers("beside a live cluster").await?;

@@ -4,7 +4,9 @@
 mod cleanup;
 mod engines;
 mod kept;
+mod links;
 mod live;
+mod loading;
 mod monkey;
 mod page;
 mod screens;

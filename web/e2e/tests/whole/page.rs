@@ -29,7 +29,7 @@ async fn the_first_put_inside_a_member_needs_only_the_counted_files() -> Answer 
     browser.until("!!document.querySelector('.member-map .revision')").await?;
     for url in browser.assert_only_asks(&site.url).await? {
         let path = url.split(['?', '#']).next().unwrap_or_default();
-        let ends = ["/", ".wasm", ".js", ".css", "/words-en.txt"];
+        let ends = ["/", "_bg.wasm", ".js", ".css"];
         assert!(ends.iter().any(|end| path.ends_with(end)), "{url}");
     }
     Ok(())

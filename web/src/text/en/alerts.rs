@@ -4,7 +4,6 @@ use crate::{text::Span, words};
 use engine::{etcd::server::AlarmType, lab::insight::monitor::AlertRule};
 
 words! {
-    later:
     /// The Alerts panel.
     pub struct AlertsWords {
         empty: "These are the rules that etcd ships for Prometheus. To see one fire, slow down a disk and keep it busy:";

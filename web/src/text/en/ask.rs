@@ -3,7 +3,6 @@
 use crate::words;
 
 words! {
-    later:
     /// The questions that can be asked, and the possible reasons.
     pub struct AskWords {
         title: "Why not yet?";

@@ -8,7 +8,6 @@ use crate::{
 use engine::{base::MachineId, sim::ClientId};
 
 words! {
-    later:
     /// The Clients panel.
     pub struct ClientsWords {
         idle: "no command is running";

@@ -7,7 +7,6 @@ use engine::{
 };
 
 words! {
-    later:
     /// A band's name has to fit on a phone. The note after it may be left out there.
     pub struct CloseUpWords {
         down: "down";

@@ -4,7 +4,6 @@ use crate::words;
 use engine::sim::Failpoint;
 
 words! {
-    later:
     /// The dialog about disk failures.
     pub struct DisksWords {
         title: "What a failing disk does to a member";

@@ -3,7 +3,6 @@
 use crate::words;
 
 words! {
-    later:
     /// The dialog that opens files and shows what they contain.
     pub struct FilesWords {
         title: "Open";

@@ -3,7 +3,6 @@
 use crate::words;
 
 words! {
-    later:
     /// The help.
     pub struct HelpWords {
         offline: "Download the whole page as one file that works offline";

@@ -4,7 +4,6 @@ use crate::{text::Span, words};
 use engine::base::MachineId;
 
 words! {
-    later:
     /// The Journal panel.
     pub struct JournalWords {
         lines: "The member’s log lines. Click one to go to its moment";

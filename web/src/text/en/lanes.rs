@@ -4,7 +4,6 @@ use crate::{text::Exact, words};
 use engine::{lab::insight::spans::MemberState, sim::MomentId};
 
 words! {
-    later:
     /// The space-time diagram.
     pub struct LanesWords {
         title: "Lanes: who sent what to whom, and when";

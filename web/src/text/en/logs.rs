@@ -4,7 +4,6 @@ use crate::words;
 use engine::base::{Index, MachineId, Term};
 
 words! {
-    later:
     /// The log matrix.
     pub struct LogsWords {
         empty: "No log has an entry yet.";

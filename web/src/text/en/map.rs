@@ -4,7 +4,6 @@ use crate::{state::guide::ideas::Idea, words};
 use engine::base::MachineId;
 
 words! {
-    later:
     /// The names on the map. Those in the gutters have room for about ten letters.
     pub struct MapWords {
         name(member: MachineId): "The inside of {member}";
@@ -76,7 +75,6 @@ words! {
 }
 
 words! {
-    later:
     /// The column beside the map.
     pub struct StoryWords {
         holds(member: MachineId, revision: i64): "{member}’s store is at revision {revision}.";

@@ -4,7 +4,6 @@ use crate::{present::tools::metrics::Measure, state::look::options::Stretch, tex
 use engine::base::MachineId;
 
 words! {
-    later:
     /// The Metrics panel.
     pub struct MetricsWords {
         title: "Metrics of this member";

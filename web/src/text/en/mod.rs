@@ -38,7 +38,7 @@ mod what_if;
 mod why;
 
 crate::groups! {
-    /// Words, grouped by the part of the page that uses them. Other languages have the groups in the same order.
+    /// Words, grouped by the part of the page that uses them.
     pub struct Groups {
         page: page::PageWords,
         help: help::HelpWords,

@@ -3,7 +3,6 @@
 use crate::{explain::compare::Operand, words};
 
 words! {
-    later:
     pub struct OperandWords {
         name(Operand): {
             Alarm => "alarm",

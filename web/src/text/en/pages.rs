@@ -4,7 +4,6 @@ use crate::{present::closeup::pages::MetaState, words};
 use engine::{base::Index, etcd::bolt::PageKind};
 
 words! {
-    later:
     /// The Pages panel.
     pub struct PagesWords {
         none: "There’s no intact database on this disk.";

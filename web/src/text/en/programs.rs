@@ -4,7 +4,6 @@ use crate::words;
 use engine::etcd::etcdctl::example::Recipe;
 
 words! {
-    later:
     /// Two versions of a program, and what they believe.
     pub struct ProgramsWords {
         none: "no program is running";

@@ -7,7 +7,6 @@ use engine::{
 };
 
 words! {
-    later:
     /// The Raft panel, and the contents of log entries.
     pub struct RaftWords {
         election_timer_hint: "Every message from the leader resets it. When it runs out, the member starts an \

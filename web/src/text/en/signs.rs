@@ -4,7 +4,6 @@
 use crate::{present::cluster::message::Class, words};
 
 words! {
-    later:
     /// The legend of all symbols.
     pub struct SignsWords {
         what: "What";

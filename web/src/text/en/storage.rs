@@ -3,7 +3,6 @@
 use crate::words;
 
 words! {
-    later:
     /// The Storage panel.
     pub struct StorageWords {
         /// Before the name of a kind of file.

@@ -3,7 +3,6 @@
 use crate::words;
 
 words! {
-    later:
     /// The Users panel.
     pub struct UsersWords {
         empty: "There are no users yet. These commands give alice the keys under /app/ and turn authentication on:";

@@ -4,7 +4,6 @@ use crate::words;
 use engine::base::MachineId;
 
 words! {
-    later:
     /// The Versions panel and the rehearsal of an upgrade.
     pub struct VersionsWords {
         level(release: &str): "etcd {release}";

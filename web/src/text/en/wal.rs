@@ -4,7 +4,6 @@ use crate::{present::closeup::wal::RecordKind, text::Span, words};
 use engine::base::{Index, Term};
 
 words! {
-    later:
     /// The WAL panel.
     pub struct WalWords {
         empty: "Nothing is written yet.";

@@ -3,7 +3,6 @@
 use crate::{present::closeup::watch::Group, words};
 
 words! {
-    later:
     /// The Watch panel.
     pub struct WatchWords {
         empty: "No client is watching here. Try: watch greeting — then put greeting hello";
@@ -25,7 +24,6 @@ words! {
 }
 
 words! {
-    later:
     /// The Leases panel.
     pub struct LeasesWords {
         empty: "There are no leases. Try: lease grant 30 — or: lock job";

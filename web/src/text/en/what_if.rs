@@ -3,7 +3,6 @@
 use crate::{text::Span, words};
 
 words! {
-    later:
     /// What else could have happened.
     pub struct WhatIfWords {
         no_study: "no odds yet: pick a question";

@@ -5,7 +5,6 @@ use engine::base::{MachineId, Name};
 use engine::sim::Loss;
 
 words! {
-    later:
     /// The Why panel.
     pub struct WhyWords {
         when(at: Exact, moment: u32): "{at} · moment {moment}";
@@ -42,7 +41,6 @@ words! {
 }
 
 words! {
-    later:
     /// What happened at a moment.
     pub struct EventWords {
         start: "The cluster starts, and so does every member.";

@@ -55,7 +55,7 @@ impl Table {
 
 #[cfg(target_arch = "wasm32")]
 fn text(language: &str) -> Option<String> {
-    crate::browser::loaded::text_now(&format!("lessons-{language}"), "md")
+    String::from_utf8(crate::browser::loaded::bytes_now(&format!("lessons-{language}.md"))?).ok()
 }
 
 /// Outside a browser there's only the table itself, in English.

@@ -30,7 +30,7 @@ use yew::prelude::*;
 pub fn stage(words: Words, state: &State, cache: &mut MapCache, on: &Callback<Msg>) -> Html {
     let State { lab, look, guide, .. } = state;
     let MapCache { reader, drawn } = cache;
-    let is_ready = words.is_whole() && look.stage.0 > 0;
+    let is_ready = look.stage.0 > 0;
     let Some(member) = state.member().filter(|_| is_ready) else { return Html::default() };
     let room = (look.stage.0.saturating_sub(MARGIN), look.stage.1.saturating_sub(MARGIN));
     let geometry = Geometry::new(room);

@@ -103,7 +103,8 @@ fn help(view: &View, on: &Callback<Msg>) -> Html {
             { list(text.which) }
             <h3>{ text.simple_title }</h3>
             { list(text.simple) }
-            if dom::has_folder() {
+            // a debug build would be too large for a single file
+            if dom::has_folder() && !cfg!(debug_assertions) {
                 <p><a href="etcdscope.html" download="etcdscope.html">{ text.offline }</a></p>
             }
             <p><button onclick={move |_| browser::save_licenses(&licenses)}>{ text.licenses }</button></p>

@@ -83,12 +83,8 @@ impl Slots {
     }
 
     /// The releases and the next step, during a rehearsal.
-    pub fn rehearsal(
-        &self,
-        words: Words,
-        State { guide, lab, .. }: &State,
-    ) -> Option<Rc<VersionsView>> {
-        let is_shown = matches!(guide, Guide::Rehearsal { .. }) && words.is_whole();
+    pub fn rehearsal(&self, State { guide, lab, .. }: &State) -> Option<Rc<VersionsView>> {
+        let is_shown = matches!(guide, Guide::Rehearsal { .. });
         is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
     }
 
@@ -133,7 +129,7 @@ impl Slots {
         let State { lab, look, guide, .. } = view.state;
         let (timeline, options) = (lab.timeline(), &look.options);
         let machine = view.state.member().and_then(|id| timeline.world().machine(id));
-        let Some(machine) = machine.filter(|_| view.words.is_whole()) else { return };
+        let Some(machine) = machine else { return };
         let source =
             closeup::Source { words: view.words, timeline, machine, choice: &options.choice };
         let ((size, percent), index) = (closeup::room(look.stage), &mut self.read(lab).wal);

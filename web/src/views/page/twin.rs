@@ -47,7 +47,7 @@ pub(super) fn beside(
             </p>
             <div class="stage twin" inert=true><div class={classes!("canvas", able.then_some("able"))}>{ picture(&stage) }</div></div>
             <div class="difference">
-                if let Some(first) = twin.difference.as_ref().filter(|_| words.is_whole()) {
+                if let Some(first) = &twin.difference {
                     { difference(words, first, on) }
                 } else {
                     <p>{ text.alike(Span(twin.compared_until)) }</p>

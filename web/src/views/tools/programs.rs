@@ -33,7 +33,7 @@ pub(super) fn ProgramsPanel(props: &PanelProps<ProgramsView>) -> Html {
     let setter = files.setter();
     use_effect_with((), |()| {
         wasm_bindgen_futures::spawn_local(async move {
-            setter.set(loaded::text("programs", "txt").await.unwrap_or_default());
+            setter.set(loaded::text("programs.txt").await.unwrap_or_default());
         });
     });
     let mut buttons = Vec::new();

@@ -1,18 +1,18 @@
 //! Finds the real etcds that the tests compare with ours: Debian's version, and 3.5 from Debian's next release, which is the
 //! version that the engine models. Both are unpacked into .tools/. Installing them would start a service and change the system.
 
-use crate::{
-    setup::{unpack, unpack_downloaded},
-    step::{Outcome, root, run, succeeds},
-};
+use super::apt::{unpack, unpack_downloaded};
+use crate::step::{root, run, succeeds};
+use anyhow::{Result, anyhow, bail};
+use fs_err as fs;
 use std::{
-    env, fs,
+    env,
     path::{Path, PathBuf},
     process::Command,
 };
 
 /// Returns a real etcd and its `etcdctl`: those that ETCD and ETCDCTL name, those on PATH, or Debian's.
-pub fn debians() -> Outcome<[PathBuf; 2]> {
+pub fn debians() -> Result<[PathBuf; 2]> {
     let own = root().join(".tools/etcd");
     let [first, unpacked] = choices(["ETCD", "ETCDCTL"], &own);
     if starts(&first) {
@@ -25,13 +25,14 @@ pub fn debians() -> Outcome<[PathBuf; 2]> {
     if !chosen && starts(&unpacked) {
         return Ok(unpacked);
     }
-    Err("the tests against a real etcd need `etcd` and `etcdctl` on PATH, or their paths in ETCD and ETCDCTL: \
+    bail!(
+        "the tests against a real etcd need `etcd` and `etcdctl` on PATH, or their paths in ETCD and ETCDCTL: \
         https://etcd.io/docs/latest/install"
-        .into())
+    )
 }
 
 /// Returns an etcd 3.5 and its `etcdctl`: those that ETCD_3_5 and ETCDCTL_3_5 name, or those of Debian's next release.
-pub fn three_five() -> Outcome<[PathBuf; 2]> {
+pub fn three_five() -> Result<[PathBuf; 2]> {
     let own = root().join(".tools/etcd-3.5");
     let [named, unpacked] = choices(["ETCD_3_5", "ETCDCTL_3_5"], &own);
     let found = |pair: &[PathBuf; 2]| starts(pair) && is_three_five(&pair[0]);
@@ -40,12 +41,12 @@ pub fn three_five() -> Outcome<[PathBuf; 2]> {
     }
     if !found(&unpacked) {
         unpack_next(&own).map_err(|e| {
-            format!(
+            anyhow!(
                 "{e}\nOr install etcd 3.5 yourself, and set ETCD_3_5 and ETCDCTL_3_5 to its paths."
             )
         })?;
     }
-    if found(&unpacked) { Ok(unpacked) } else { Err("the unpacked program isn't etcd 3.5".into()) }
+    if found(&unpacked) { Ok(unpacked) } else { bail!("the unpacked program isn't etcd 3.5") }
 }
 
 /// Returns the programs that the variables name or PATH has, and those in a folder of ours.
@@ -65,11 +66,11 @@ fn is_three_five(etcd: &Path) -> bool {
 
 /// Unpacks packages of Debian's next release, from the mirror that this system uses. apt reads its configuration and writes its
 /// lists in a folder of ours, so that the system's own stay unchanged.
-fn unpack_next(folder: &Path) -> Outcome {
+fn unpack_next(folder: &Path) -> Result<()> {
     let work = folder.join("apt");
     for part in ["lists/partial", "cache/archives/partial", "etc"] {
         let part = work.join(part);
-        fs::create_dir_all(&part).map_err(|e| format!("{}: {e}", part.display()))?;
+        fs::create_dir_all(&part)?;
     }
     let place = first_line(
         Command::new("apt-get").args([
@@ -84,7 +85,7 @@ fn unpack_next(folder: &Path) -> Outcome {
         line.ends_with("debian-archive-keyring.gpg") || line.ends_with("debian-archive-keyring.pgp")
     });
     let (Some(place), Some(key)) = (place, key) else {
-        return Err("etcd 3.5 can only be downloaded on Debian".into());
+        bail!("etcd 3.5 can only be downloaded on Debian");
     };
     let sources =
         format!("Types: deb\nURIs: {place}\nSuites: {NEXT}\nComponents: main\nSigned-By: {key}\n");
@@ -95,7 +96,7 @@ fn unpack_next(folder: &Path) -> Outcome {
     );
     let write = |name: &str, text: &str| {
         let file = work.join(name);
-        fs::write(&file, text).map_err(|e| format!("{}: {e}", file.display()))
+        fs::write(&file, text)
     };
     write("etc/next.sources", &sources)?;
     write("apt.conf", &settings)?;
@@ -107,7 +108,8 @@ fn unpack_next(folder: &Path) -> Outcome {
     run("look for etcd 3.5 in Debian's next release", &mut apt(&["update"]))?;
     run("download etcd 3.5", apt(&["download"]).args(PACKAGES))?;
     unpack_downloaded("etcd 3.5", folder)?;
-    fs::remove_dir_all(&work).map_err(|e| format!("{}: {e}", work.display()))
+    fs::remove_dir_all(&work)?;
+    Ok(())
 }
 
 /// Returns the first line of a command's output that `fits` accepts.

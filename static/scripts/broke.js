@@ -4,13 +4,14 @@
   window.showBroken = (said) => {
     const card = document.getElementById('broken');
     if (!card?.hidden) return;
-    const area = card.querySelector('textarea');
-    card.querySelector('pre').append(said);
+    const run = card.querySelector('textarea')?.value ?? '';
+    card.querySelector('pre')?.append(said);
     // a run on the visitor's own files has no text
-    if (!area.value) card.querySelectorAll('.of-run').forEach((part) => part.remove());
-    card.querySelector('.copy')?.addEventListener('click', () => navigator.clipboard?.writeText(area.value));
+    if (!run) card.querySelectorAll('.of-run').forEach((part) => part.remove());
+    card.querySelector('.copy')?.addEventListener('click', () => navigator.clipboard?.writeText(run));
+    /** @type {HTMLElement | null} */
     const again = card.querySelector('.primary');
-    again.addEventListener('click', () => {
+    again?.addEventListener('click', () => {
       // neither a link nor the stored visit may lead into the same mistake again
       history.replaceState(null, '', location.href.split('#')[0]);
       location.reload();
@@ -18,8 +19,9 @@
     document.getElementById('app')?.setAttribute('inert', '');
     card.hidden = false;
     card.className = 'panic';
-    again.focus();
+    again?.focus();
   };
+  /** @param {unknown} error */
   const broke = (error) => error instanceof WebAssembly.RuntimeError && window.showBroken(String(error));
   addEventListener('error', (event) => broke(event.error));
   addEventListener('unhandledrejection', (event) => broke(event.reason));

@@ -1,0 +1,107 @@
+// Loads and starts the program, and says what's wrong if it can't. This is a file of its own because
+// the page's Content-Security-Policy allows no inline script.
+(() => {
+  /** Without a new byte for this long, the page offers to try again. */
+  const PATIENCE_MS = 10_000;
+
+  /** @param {string} name */
+  const meta = (name) => document.querySelector(`meta[name='${name}']`)?.getAttribute('content');
+
+  /** @param {'loading' | 'slow' | 'lost' | 'failed'} state */
+  function show(state) {
+    document.getElementById('boot')?.setAttribute('data-state', state);
+    document.getElementById('boot-again')?.parentElement?.toggleAttribute('hidden', state === 'loading');
+    for (const trouble of ['slow', 'lost', 'failed']) {
+      document.getElementById(`boot-${trouble}`)?.toggleAttribute('hidden', trouble !== state);
+    }
+  }
+
+  /**
+   * Shows how much of the program has arrived, and returns true if all of it has.
+   * @param {Response} answer
+   */
+  async function arrives(answer) {
+    // Content-Length counts compressed bytes, so the build says how many there are
+    const total = Number(meta('program-bytes'));
+    const reader = answer.body?.getReader();
+    let arrived = 0;
+    while (reader) {
+      const { value } = await patiently(reader.read());
+      if (!value) break;
+      arrived += value.length;
+      const percent = Math.min(100, Math.floor((100 * arrived) / total));
+      document.querySelector('#boot progress')?.setAttribute('value', String(percent));
+      document.getElementById('boot-percent')?.replaceChildren(`${percent}%`);
+    }
+    return arrived === total;
+  }
+
+  /**
+   * Waits for the network, and says so if that takes long.
+   * @template T
+   * @param {Promise<T>} next
+   */
+  async function patiently(next) {
+    const timer = setTimeout(() => show('slow'), PATIENCE_MS);
+    try {
+      return await next;
+    } finally {
+      clearTimeout(timer);
+      show('loading');
+    }
+  }
+
+  /** Starts the program from a web server. */
+  async function download() {
+    const address = document.querySelector('script[data-wasm]')?.getAttribute('data-wasm');
+    const hasScripts = typeof wasm_bindgen === 'function' && 'showBroken' in window;
+    const hasStyle = getComputedStyle(document.body).getPropertyValue('--ink') !== '';
+    if (!address || !hasScripts || !hasStyle) return show('lost');
+    const answer = await patiently(fetch(address)).catch(() => null);
+    if (!answer?.ok) return show('lost');
+    const isWhole = arrives(answer.clone()).catch(() => false);
+    try {
+      await wasm_bindgen({ module_or_path: answer });
+    } catch (error) {
+      // a program that's cut doesn't compile either, but that isn't the browser's fault
+      if (await isWhole) throw error;
+      return show('lost');
+    }
+    // private windows and some frames refuse this, and then the page needs the network
+    await keepForOffline().catch(console.info);
+  }
+
+  /**
+   * Starts the program of the single file.
+   * @param {string} code The program as gzip in base64.
+   */
+  async function unpack(code) {
+    const packed = Uint8Array.from(atob(code), (sign) => sign.charCodeAt(0));
+    const program = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+    await wasm_bindgen({ module_or_path: new Response(program).arrayBuffer() });
+  }
+
+  async function keepForOffline() {
+    const script = new URL('offline.js', document.baseURI).href;
+    if (meta('deployment') && !document.querySelector('meta[name=live]')) {
+      await navigator.serviceWorker?.register(script);
+      return;
+    }
+    // a published page may have been served at this address before
+    const earlier = await navigator.serviceWorker?.getRegistration();
+    if (earlier?.active?.scriptURL === script) await earlier.unregister();
+  }
+
+  document.getElementById('boot-again')?.addEventListener('click', (event) => {
+    // the link by itself would lose the place in the address
+    event.preventDefault();
+    location.reload();
+  });
+  if (typeof WebAssembly !== 'object') return show('failed');
+  show('loading');
+  const inside = document.getElementById('wasm')?.textContent;
+  (inside ? unpack(inside) : download()).catch((error) => {
+    console.error(error);
+    show('failed');
+  });
+})();

@@ -1,0 +1,68 @@
+//! No link to our own site is dead.
+
+use e2e::{
+    Browser, Site,
+    browser::Answer,
+    lab::READY,
+    sight::SETTLED,
+    story::{choose, click},
+};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+const COLLECT: &str =
+    "void (window.links ??= []).push(...[...document.links].map(link => link.href))";
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn every_link_to_our_own_site_leads_somewhere() -> Answer {
+    let site = Site::below("/course/");
+    let browser = Browser::start().await?;
+    for (language, lessons, help) in
+        [("en", "Lessons", "Keys and help"), ("zh", "课程", "按键和帮助")]
+    {
+        browser.open("about:blank").await?;
+        browser.open(&format!("{}#lesson=01-three-machines.6&lang={language}", site.url)).await?;
+        browser
+            .until(&format!("{READY} && !!document.querySelector('.lesson a[href^=lessons]')"))
+            .await?;
+        browser.eval(COLLECT).await?;
+        click(&browser, lessons).await?;
+        browser.sees("dialog[open] .chapters", "").await?;
+        browser.eval(COLLECT).await?;
+        choose(&browser, help).await?;
+        browser.until("!!document.querySelector('dialog[open] a[download]')").await?;
+        browser.eval(COLLECT).await?;
+        let found =
+            browser.eval(&format!("({})(links)", include_str!("../../src/links.js"))).await?;
+        assert_eq!(found["dead"], serde_json::json!([]));
+        let list = |name: &str| -> Vec<&str> {
+            found[name].as_array().into_iter().flatten().filter_map(Value::as_str).collect()
+        };
+        for file in ["class.html", "teachers.html", "template.md", "07-taken-back.html"] {
+            let file = format!("/course/lessons/{language}/{file}");
+            assert!(list("files").contains(&file.as_str()), "nothing links to {file}");
+        }
+        assert_lessons_open(&browser, &list("places")).await?;
+    }
+    Ok(())
+}
+
+/// Opens the highest step that a link names in each lesson. The page corrects the address of a step that it doesn't have.
+async fn assert_lessons_open(browser: &Browser, places: &[&str]) -> Answer {
+    let mut highest = BTreeMap::new();
+    for place in places.iter().filter_map(|place| place.strip_prefix("#lesson=")?.split('&').next())
+    {
+        let (name, step) = place.split_once('.').unwrap_or((place, "1"));
+        let known = highest.entry(name).or_insert(1);
+        *known = step.parse::<usize>().expect("a step is a number").max(*known);
+    }
+    assert!(highest.len() > 30, "{highest:?}");
+    for (name, step) in highest {
+        let place = format!("#lesson={name}.{step}");
+        browser.eval(&format!("location.hash = '{place}'")).await?;
+        browser.eval(SETTLED).await?;
+        browser.until(&format!("location.hash.split('&')[0] === '{place}' && !document.querySelector('dialog[open]')")).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,36 @@
+//! binaryen's `wasm-opt`, which makes the published programs smaller.
+
+use super::{conda_program, download, node};
+use crate::step::{root, run};
+use anyhow::{Context, Result};
+use std::{path::Path, process::Command};
+
+const BINARYEN: &str = "121";
+
+/// Rewrites a program.
+pub fn shrink(program: &Path) -> Result<()> {
+    run("wasm-opt", command()?.arg("-Oz").arg(program).arg("-o").arg(program))
+}
+
+/// Installs the tool from conda-forge. Without a conda client it comes from npm, whose build is slower.
+pub fn command() -> Result<Command> {
+    let folder = root().join(".tools").join(format!("binaryen-{BINARYEN}"));
+    let script = folder.join("node_modules/binaryen/bin/wasm-opt");
+    let find = || {
+        let mut node = Command::new("node");
+        node.arg(&script);
+        let native = [Path::new("wasm-opt"), &conda_program(&folder, "wasm-opt")].map(Command::new);
+        native.into_iter().chain([node]).find(has_our_version)
+    };
+    if find().is_none() && download("binaryen", BINARYEN, &folder).is_err() {
+        let mut npm = node::npm("install")?;
+        npm.arg("--prefix").arg(&folder).arg(format!("binaryen@{BINARYEN}.0.0"));
+        run("download binaryen into .tools/", &mut npm)?;
+    }
+    find().with_context(|| format!("put wasm-opt of binaryen {BINARYEN} on PATH"))
+}
+
+fn has_our_version(tool: &Command) -> bool {
+    let printed = Command::new(tool.get_program()).args(tool.get_args()).arg("--version").output();
+    printed.is_ok_and(|it| it.stdout.starts_with(format!("wasm-opt version {BINARYEN}").as_bytes()))
+}

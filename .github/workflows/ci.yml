@@ -21,29 +21,43 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # The tests take their browsers and real etcds from Debian's packages, which Ubuntu doesn't have.
-    # rustup installs the Rust of rust-toolchain.toml.
     container:
       image: rust:bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
-      - name: Keep the tools that are compiled from source
-        uses: actions/cache@v4
-        with:
-          path: .tools/bin
-          key: tools-${{ hashFiles('xtask/src/setup.rs') }}
-      - name: Run .ci/run
-        run: |
-          # Firefox and git refuse folders of another user, and the runner's aren't root's.
-          export HOME=/root
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          apt-get update
-          rustup toolchain install
-          .ci/run
+      - uses: ./.github/actions/prepare
+      # Firefox refuses a home that belongs to another user
+      - run: HOME=/root .ci/run
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v4
         with:
           path: dist
+
+  api:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    container: rust:bookworm
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: ./.github/actions/prepare
+      - run: cargo xtask api
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/prepare
+      - run: cargo check --locked --workspace --all-targets
+      - run: cargo test --locked
+      - run: cargo xtask build --release
 
   publish:
     if: github.ref == 'refs/heads/main'

@@ -1,0 +1,21 @@
+name: Prepare
+description: Installs the Rust of rust-toolchain.toml, and restores compiled libraries and tools.
+
+runs:
+  using: composite
+  steps:
+    - if: runner.os == 'Linux'
+      shell: bash
+      run: |
+        # git refuses folders of another user, and the runner's aren't root's.
+        git config --system --add safe.directory '*'
+        apt-get update
+    - shell: bash
+      run: rustup toolchain install
+    - uses: Swatinem/rust-cache@v2
+    - uses: actions/cache@v4
+      with:
+        path: |
+          .tools/bin
+          .tools/releases
+        key: tools-${{ runner.os }}-${{ github.job }}-${{ strategy.job-index }}-${{ hashFiles('xtask/src/setup/*', 'xtask/src/releases.rs') }}

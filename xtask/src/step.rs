@@ -98,7 +98,11 @@ pub fn example(name: &str) -> Result<Command> {
     // Without the tool, cargo would compile a library that it shares with the page's macros in another way than for the tests, and
     // then the whole page again.
     let targets = ["--example", name, "--bin", "wasm-bindgen"];
-    run(&format!("compile `{name}`"), cargo_for_all("build").args(targets))?;
+    // the hook inherits the page's version, which would have the same effect
+    run(
+        &format!("compile `{name}`"),
+        cargo_for_all("build").args(targets).env_remove("ETCDSCOPE_BUILD"),
+    )?;
     Ok(Command::new(program(&target_dir().join("debug/examples"), name)))
 }
 

@@ -127,7 +127,7 @@ fn code(words: Words, timeline: &Timeline) -> String {
     let Some(recipe) = programs::all(timeline.world()).first().map(|it| it.example.recipe) else {
         return String::new();
     };
-    let path = format!("{}/../programs/{}.go", env!("CARGO_MANIFEST_DIR"), recipe.name());
+    let path = format!("{}/../static/programs/{}.go", env!("CARGO_MANIFEST_DIR"), recipe.name());
     let file = std::fs::read_to_string(path).expect("each program has its file");
     let figures = [Side::A, Side::B].map(|side| {
         let example = Example { recipe, side };

@@ -51,12 +51,24 @@
     }
   }
 
+  async function hasStyle() {
+    const isApplied = () => getComputedStyle(document.body).getPropertyValue('--ink') !== '';
+    // WebKit doesn't wait for the style before it runs this script
+    if (!isApplied()) {
+      await patiently(new Promise((resolve) => {
+        addEventListener('load', resolve);
+        document.querySelector('link[rel=stylesheet]')?.addEventListener('load', resolve);
+      }));
+    }
+    return isApplied();
+  }
+
   /** Starts the program from a web server. */
   async function download() {
     const address = document.querySelector('script[data-wasm]')?.getAttribute('data-wasm');
     const hasScripts = typeof wasm_bindgen === 'function' && 'showBroken' in window;
-    const hasStyle = getComputedStyle(document.body).getPropertyValue('--ink') !== '';
-    if (!address || !hasScripts || !hasStyle) return show('lost');
+    if (!address || !hasScripts || !(await hasStyle())) return show('lost');
+    await holdKeptFiles().catch(console.info);
     const answer = await patiently(fetch(address)).catch(() => null);
     if (!answer?.ok) return show('lost');
     const isWhole = arrives(answer.clone()).catch(() => false);
@@ -81,10 +93,25 @@
     await wasm_bindgen({ module_or_path: new Response(program).arrayBuffer() });
   }
 
+  /** Reads the kept files for the program. It may need one at once, and such a request bypasses the service worker. */
+  async function holdKeptFiles() {
+    if (!navigator.serviceWorker?.controller) return;
+    const sums = [...document.getElementsByTagName('meta')].filter(({ name }) => name.startsWith('sum-'));
+    await Promise.all(sums.map(async ({ name, content }) => {
+      const address = `${name.replace('sum-', '')}?${content}`;
+      if (window.keptFiles?.[address]) return;
+      const file = await caches.match(address, { ignoreVary: true });
+      if (file) (window.keptFiles ??= {})[address] = new Uint8Array(await file.arrayBuffer());
+    }));
+  }
+
   async function keepForOffline() {
     const script = new URL('offline.js', document.baseURI).href;
     if (meta('deployment') && !document.querySelector('meta[name=live]')) {
+      navigator.serviceWorker?.addEventListener('controllerchange', holdKeptFiles);
       await navigator.serviceWorker?.register(script);
+      // a new worker may have taken over while the program was loading
+      await holdKeptFiles();
       return;
     }
     // a published page may have been served at this address before

@@ -9,5 +9,7 @@ declare const wasm_bindgen: (from: {
 declare const DEPLOYMENT: { id: string; files: { address: string; integrity: string }[] };
 
 interface Window {
+  /** For web/src/browser/loaded.rs, by address. */
+  keptFiles?: Record<string, Uint8Array>;
   showBroken(said: string): void;
 }

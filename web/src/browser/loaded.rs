@@ -27,7 +27,7 @@ pub async fn text(name: &str) -> Option<String> {
 
 /// Does the same as [`bytes`], but the page stands still until the file is there.
 pub fn bytes_now(name: &str) -> Option<Vec<u8>> {
-    inside(name).or_else(|| {
+    inside(name).or_else(|| kept(name)).or_else(|| {
         let request = web_sys::XmlHttpRequest::new().ok()?;
         request.open_with_async("GET", &address(name), false).ok()?;
         // Such a request only returns text. With this charset, each character ends in one byte.
@@ -49,6 +49,13 @@ thread_local!(static IS_OUTDATED: Cell<bool> = const { Cell::new(false) });
 fn inside(name: &str) -> Option<Vec<u8>> {
     let code = dom::find(&format!("script[data-file='{name}']"))?.text_content()?;
     base64::STANDARD.decode(&code).ok()
+}
+
+/// Returns a file that `static/scripts/boot.js` has taken from the service worker.
+fn kept(name: &str) -> Option<Vec<u8>> {
+    let files = js_sys::Reflect::get(&dom::window(), &"keptFiles".into()).ok()?;
+    let file = js_sys::Reflect::get(&files, &address(name).into()).ok()?;
+    Some(file.dyn_ref::<js_sys::Uint8Array>()?.to_vec())
 }
 
 /// The checksum of a file of this build; `cargo xtask hook` writes it.

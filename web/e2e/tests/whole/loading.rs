@@ -80,18 +80,29 @@ async fn after_one_visit_the_page_works_offline_in_webkitgtk() -> Answer {
     works_offline(Engine::WebKit).await
 }
 
+/// Loads the same address again. The reload of Firefox's driver would bypass the service worker.
+async fn reopen(browser: &Browser) -> Answer {
+    let address = browser.driver.current_url().await?;
+    browser.open("about:blank").await?;
+    browser.open(address.as_str()).await
+}
+
 async fn works_offline(engine: Engine) -> Answer {
     let site = Site::below("/course/");
     let browser = Browser::start_engine(engine).await?;
     browser.open(&site.url).await?;
     until_kept(&browser).await?;
     site.set_fault(OFFLINE);
-    browser.reload().await?;
+    reopen(&browser).await?;
     browser.until(READY).await?;
     browser.until("window.lab.run('echo etcd | tr a-z A-Z').text.trim() === 'ETCD'").await?;
     browser.eval("location.hash = 'lesson=01-three-machines.2&lang=zh'").await?;
     browser.sees(".lesson", "下一").await?;
-    browser.reload().await?;
+    if engine == Engine::Chromium {
+        browser.reload().await?;
+    } else {
+        reopen(&browser).await?;
+    }
     browser.sees(".lesson", "下一").await
 }
 
@@ -117,7 +128,6 @@ fn deploy(folder: &Path, name: &str) -> Answer {
 
 async fn assert_reloads_into(browser: &Browser, deployment: &str) -> Answer {
     browser.reload().await?;
-    browser.until(READY).await?;
     assert_eq!(browser.eval(DEPLOYMENT).await?, deployment);
     assert_eq!(browser.eval("window.lab.run('get a').text.trim()").await?, "a\n1");
     Ok(())

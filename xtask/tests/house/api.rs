@@ -9,7 +9,13 @@ fn items(variable: &str) -> BTreeSet<String> {
         .omit_blanket_impls(true)
         .omit_auto_trait_impls(true)
         .build();
-    api.expect("public-api knows this rustdoc").items().map(ToString::to_string).collect()
+    let lines =
+        api.expect("public-api knows this rustdoc").into_items().map(|item| item.to_string());
+    // no program can see how methods are grouped, a private field, or how `derive` names a hasher
+    lines
+        .filter(|line| !line.starts_with("impl") || line.contains(" for "))
+        .map(|line| line.replace("(_)", "").replace("__H", "H"))
+        .collect()
 }
 
 #[test]

@@ -27,8 +27,6 @@ mod goldens;
 mod hostile;
 
 // beside a real etcd
-#[cfg(unix)]
 mod drills;
 mod interop;
-#[cfg(unix)]
 mod lines;

@@ -12,7 +12,7 @@ use figures as f;
 use report::{Figure, On, Report};
 
 /// Both sides of every comparison use the same allocator.
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(target_os = "linux")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -1,10 +1,13 @@
 //! A real cluster of three on loopback, and a shell in which `etcdctl` talks to it.
 
+#[cfg(unix)]
+use std::os::unix::fs::symlink;
+#[cfg(windows)]
+use std::os::windows::fs::symlink_file as symlink;
 use std::{
     env,
     fs::{self, OpenOptions},
     net::TcpListener,
-    os::unix::fs::symlink,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
     thread,

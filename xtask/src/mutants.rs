@@ -5,7 +5,7 @@ use crate::{
     setup,
     step::{root, target_dir},
 };
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use fs_err as fs;
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -100,7 +100,7 @@ fn list(tool: &Path, only: &[String]) -> Result<Vec<String>> {
 fn diff(folder: &Path, revision: &str, sources: &str) -> Result<String> {
     let mut git = Command::new("git");
     git.args(["diff", "--no-color", revision, "--", sources]).current_dir(root());
-    let out = git.output()?;
+    let out = git.output().context("git")?;
     if !out.status.success() {
         bail!("git diff: {}", String::from_utf8_lossy(&out.stderr));
     }

@@ -18,18 +18,18 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const FIGURES: &[Figure] = &[
     // This figure comes first because it reads the process's memory, which must be nearly empty.
-    Figure { name: "seek_moment", on: On::BothAimWasm, measure: f::seek::measure },
+    Figure { name: "seek_moment", on: On::MainlyWasm, measure: f::seek::measure },
     Figure { name: "puts", on: On::Both, measure: f::puts::measure },
     Figure { name: "store", on: On::Native, measure: f::store::measure },
     #[cfg(not(target_arch = "wasm32"))]
     Figure { name: "disk", on: On::Native, measure: f::disk::measure },
     Figure { name: "odds", on: On::Both, measure: f::odds::measure },
     Figure { name: "lesson", on: On::Both, measure: f::lesson::measure },
-    Figure { name: "idle_speed", on: On::BothAimNative, measure: f::idle::measure },
+    Figure { name: "idle_speed", on: On::MainlyNative, measure: f::idle::measure },
     #[cfg(not(target_arch = "wasm32"))]
     Figure { name: "raft_vs_raft_rs", on: On::Native, measure: f::raft_vs_raft_rs::measure },
     Figure { name: "raft_entries", on: On::Both, measure: f::raft_entries::measure },
-    Figure { name: "cost_per_entry", on: On::BothAimNative, measure: f::cost_per_entry::measure },
+    Figure { name: "cost_per_entry", on: On::MainlyNative, measure: f::cost_per_entry::measure },
 ];
 
 fn main() {

@@ -20,10 +20,10 @@ pub enum On {
     Wasm,
     /// The names of lines end in `_native` or `_wasm`.
     Both,
-    /// The target value is for the native figure, which has the plain name. The other one ends in `_wasm`.
-    BothAimNative,
-    /// The target value is for WebAssembly, which has the plain name. The other one ends in `_native`.
-    BothAimWasm,
+    /// The native figure has the plain name. The other one ends in `_wasm`.
+    MainlyNative,
+    /// The figure of WebAssembly has the plain name. The other one ends in `_native`.
+    MainlyWasm,
 }
 
 impl On {
@@ -31,7 +31,7 @@ impl On {
         match self {
             On::Native => !host::IS_WASM,
             On::Wasm => host::IS_WASM,
-            On::Both | On::BothAimNative | On::BothAimWasm => true,
+            On::Both | On::MainlyNative | On::MainlyWasm => true,
         }
     }
 }
@@ -44,8 +44,8 @@ pub struct Report {
 impl Report {
     pub fn new(on: On) -> Report {
         let suffix = match (on, host::IS_WASM) {
-            (On::Both | On::BothAimNative, true) => "_wasm",
-            (On::Both | On::BothAimWasm, false) => "_native",
+            (On::Both | On::MainlyNative, true) => "_wasm",
+            (On::Both | On::MainlyWasm, false) => "_native",
             _ => "",
         };
         Report { suffix }

@@ -1,5 +1,5 @@
 //! Shows a message when the page breaks, because of a bug or a lack of memory. The message says what happened, offers the text of
-//! the current run and reloads the page. It's written in advance and shown by `static/broke.js`, because the program itself may
+//! the current run and reloads the page. It's written in advance and shown by `static/scripts/broke.js`, because the program itself may
 //! not be able to run any more.
 
 use crate::{VERSION, browser::dom, text::Words};

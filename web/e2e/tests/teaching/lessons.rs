@@ -74,10 +74,11 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    // a step that shows a close-up keeps it
-    for (step, picture) in
-        [("07-taken-back.2", ".at-part"), ("02-one-slow-disk.2", ".chart svg .line")]
-    {
+    // a step keeps its picture, and no lanes open by themselves
+    for (step, picture) in [
+        ("07-taken-back.2", ".at-part"),
+        ("02-one-slow-disk.2", ".at-cluster:not(:has(.chart svg .line))"),
+    ] {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson={step}", site.url)).await?;
         browser.until("!!document.querySelector('.predict')").await?;

@@ -1,6 +1,12 @@
 //! Runbooks, pasted into the page.
 
-use e2e::{Browser, browser::Answer, lab::led, story::pane};
+use e2e::{
+    Browser, Site,
+    browser::Answer,
+    changed::changed,
+    lab::{lead, led},
+    story::pane,
+};
 use serde_json::json;
 use std::time::Duration;
 use thirtyfour::{By, Key};
@@ -70,7 +76,10 @@ async fn a_full_database_is_shown_everywhere_and_the_runbook_repairs_it() -> Ans
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_shell_is_only_loaded_for_a_line_that_needs_it() -> Answer {
-    let (_site, browser) = led(3, 7).await?;
+    // this copy has no service worker, which would fetch the shell in the background
+    let site = Site::at_root(changed("online-dist", |_, bytes| bytes)?);
+    let browser = Browser::start().await?;
+    lead(&browser, &site, 3, 7).await?;
     let is_loaded =
         "performance.getEntriesByType('resource').some(it => it.name.includes('shell.wasm'))";
     run(&browser, "put a 1; partition n1 n2 | n3; heal; expect commit >= 1").await?;

@@ -9,7 +9,7 @@
 //! whole world. `disk` has the operations on a disk, as data, and `release` what differs between releases of etcd.
 //!
 //! `shared_vec` and `cow_tree` are a list and an ordered map whose clones share what they have in common. `small` has a map
-//! and a set for what is few by nature, such as members. `decisions` gives the enums of decisions their names, and a
+//! and a set for a few entries. `decisions` gives the enums of decisions their names, and a
 //! `sink` collects the decisions.
 
 /// Like `matches!`, but returns values from the pattern: `pick!(event, Event::Tick { member } => member)`. Use it to look for one

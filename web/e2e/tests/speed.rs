@@ -125,7 +125,7 @@ async fn figures_of_the_page_and_its_lessons() -> Answer {
     // a browser that has just started is busy with its own work
     tokio::time::sleep(SETTLED).await;
     browser.slow_down(4).await?;
-    // the second time, the browser has run the page before, but downloads it again: the site allows no caching
+    // the second time, the browser has run the page before, and its service worker may have the files
     for name in ["", "_again"] {
         browser.open("about:blank").await?;
         browser.open(&site.url).await?;

@@ -1,4 +1,4 @@
-//! Loads files when they're needed. They're files next to the page, or part of it if the page is a single file.
+//! Loads files when they're needed. They're next to the page, or part of it if the page is a single file.
 //!
 //! After a new deployment, the files next to an open page belong to another build. So the page has the checksum of each, and
 //! uses no file with another one.
@@ -30,7 +30,7 @@ pub fn bytes_now(name: &str) -> Option<Vec<u8>> {
     inside(name).or_else(|| kept(name)).or_else(|| {
         let request = web_sys::XmlHttpRequest::new().ok()?;
         request.open_with_async("GET", &address(name), false).ok()?;
-        // Such a request only returns text. With this charset, each character ends in one byte.
+        // Such a request only returns text. With this charset, each character's low byte is one byte of the file.
         request.override_mime_type("text/plain; charset=x-user-defined").ok()?;
         request.send().ok()?;
         let text = request.response_text().ok()?.filter(|_| request.status() == Ok(200))?;

@@ -61,7 +61,7 @@ impl Tools {
     }
 }
 
-/// Installs everything that `.ci/run` needs. It continues after a failure, because no other system has all of it.
+/// Installs everything that `.ci/run` needs. It continues after a failure, because only Debian has all of it.
 pub fn everything() -> Result<()> {
     let results = [
         components(),

@@ -1,4 +1,4 @@
-//! A map and a set for what is few by nature, such as members: a sorted list, which is quick to search and to clone.
+//! A map and a set for a few entries, such as members: a sorted list, which is quick to search and to clone.
 //! Use `BTreeMap` for anything else, because here an insertion moves every later entry.
 //!
 //! The released signatures name the iterators of a slice, so the inside has to stay one.

@@ -18,7 +18,7 @@ use crate::{
 };
 use std::hash::{Hash, Hasher};
 
-/// A call that another program than etcdctl makes.
+/// A call from curl or from a real program.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Http(Caller);
 

@@ -126,6 +126,16 @@ fn deploy(folder: &Path, name: &str) -> Answer {
     Ok(())
 }
 
+async fn visit_a_deployment() -> Answer<(Scratch, Site, Browser)> {
+    let folder = Scratch::create();
+    let site = Site::at_root(folder.to_path_buf());
+    let browser = Browser::start().await?;
+    deploy(&folder, "first")?;
+    browser.open(&site.url).await?;
+    until_kept(&browser).await?;
+    Ok((folder, site, browser))
+}
+
 async fn assert_reloads_into(browser: &Browser, deployment: &str) -> Answer {
     browser.reload().await?;
     assert_eq!(browser.eval(DEPLOYMENT).await?, deployment);
@@ -136,12 +146,7 @@ async fn assert_reloads_into(browser: &Browser, deployment: &str) -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_new_deployment_arrives_with_the_next_load_and_is_only_kept_whole() -> Answer {
-    let folder = Scratch::create();
-    let site = Site::at_root(folder.to_path_buf());
-    let browser = Browser::start().await?;
-    deploy(&folder, "first")?;
-    browser.open(&site.url).await?;
-    until_kept(&browser).await?;
+    let (folder, site, browser) = visit_a_deployment().await?;
     run(&browser, "run until leader; put a 1").await?;
 
     deploy(&folder, "second")?;
@@ -159,12 +164,7 @@ async fn a_new_deployment_arrives_with_the_next_load_and_is_only_kept_whole() ->
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_local_build_at_the_same_address_ends_the_service_worker() -> Answer {
-    let folder = Scratch::create();
-    let site = Site::at_root(folder.to_path_buf());
-    let browser = Browser::start().await?;
-    deploy(&folder, "first")?;
-    browser.open(&site.url).await?;
-    until_kept(&browser).await?;
+    let (folder, _site, browser) = visit_a_deployment().await?;
     let index = folder.join("index.html");
     fs::write(&index, fs::read_to_string(&index)?.replace("\"deployment\"", "\"other\""))?;
     browser.reload().await?;

@@ -139,7 +139,7 @@ fn show_newest(log: &web_sys::Element) {
     let commands = log.query_selector_all(".command, .echo, .found");
     let last = commands.ok().and_then(|found| found.item(found.length().checked_sub(1)?));
     let last = last.and_then(|last| last.dyn_into::<web_sys::Element>().ok());
-    // a closed terminal shows only a few lines, and a late answer is the news among them
+    // a closed terminal shows only a few lines, so it scrolls to a late answer
     let last = log.query_selector(".page:not(.terminal-open) .late").ok().flatten().or(last);
     let top = |element: &web_sys::Element| element.get_bounding_client_rect().top();
     let above = last.map_or(0.0, |last| (top(&last) - top(log)) / dom::scale(log));

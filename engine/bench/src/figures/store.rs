@@ -36,6 +36,7 @@ pub fn measure(report: &mut Report) {
     });
     report.line("compaction_longest_pause", longest, "ms");
     grown(report, "leases_expire", "/s", 100_000, leases);
+    grown(report, "large_lease", "keys/s", 100_000, large_lease);
 }
 
 /// Prints the work per second, and how the time grows with ten times the work.
@@ -166,6 +167,19 @@ fn leases(leases: u64) -> f64 {
         for id in lessor.find_expired(Time::from_ms(6_000), 500, &mut sink) {
             lessor.end(&mut backend, id, 0, &mut sink);
         }
+    }
+    now_ms() - start
+}
+
+/// Milliseconds to attach keys to one lease, in no particular order.
+fn large_lease(keys: u64) -> f64 {
+    let mut lessor = Lessor::new(LessorConfig::default());
+    let granted = lessor.grant(&mut Backend::default(), (1, 60), Time(0), &mut Sink::off());
+    granted.expect("the ID is free");
+    let start = now_ms();
+    for n in 0..keys {
+        // a prime visits every key once
+        lessor.attach(&key(n * 7_919 % keys), 1);
     }
     now_ms() - start
 }

@@ -12,6 +12,7 @@ mod lanes;
 mod links;
 mod member;
 mod panels;
+mod promises;
 mod rules;
 mod shell;
 mod state;

@@ -236,7 +236,7 @@ impl ReadWalk<'_> {
         match *trace {
             Read(ref trace) => self.server_read(id, moment, here, trace),
             Propose(of::Propose::Refused { ref error })
-                if error.is_of_auth() && self.index.is_some() =>
+                if here || error.is_of_auth() && self.index.is_some() =>
             {
                 self.replying = Some(id);
                 self.trail.after_last(id, StepKind::Denied { member, error: error.clone() });

@@ -7,10 +7,11 @@ use super::{
     write,
 };
 use crate::{
-    base::{Index, Sink, name_list},
+    base::{Index, Sink, Text, name_list},
     etcd::{
         mvcc::{self, KeyRange, RangeOptions},
-        server::{RangeRequest, Request, Trace},
+        raft::Role,
+        server::{RangeRequest, Request, Trace, trace::Propose},
     },
     lab::insight::path::{Path, PathStep, StepKind},
     sim::MomentId,
@@ -29,7 +30,11 @@ pub(super) fn add_steps(builder: &mut Builder<'_>, path: &Path, request: &Reques
             StepKind::Arrived { .. } => {
                 let is_local = range.is_some_and(|range| range.serializable);
                 arrives(builder, moment, is_local);
-                range.into_iter().filter(|_| is_local).for_each(|it| look_up(builder, moment, it));
+                // etcd checks the permission first, and then reads nothing (`doSerialize`)
+                let refusal = find!(builder.during(moment), Trace::Propose(Propose::Refused { ref error }) if error.is_of_auth() => ());
+                if let Some(range) = range.filter(|_| is_local && refusal.is_none()) {
+                    look_up(builder, moment, range);
+                }
             }
             StepKind::Served { member, index, .. } if member == builder.story.member => {
                 caught_up(builder, moment, index);
@@ -43,25 +48,32 @@ pub(super) fn add_steps(builder: &mut Builder<'_>, path: &Path, request: &Reques
 
 fn arrives(builder: &mut Builder<'_>, moment: MomentId, is_local: bool) {
     let me = builder.story.member;
-    let (headline, text) = match builder.server_at(moment).is_some_and(|it| it.is_leader()) {
+    let server = builder.server_at(moment);
+    let is_learner = server.as_ref().is_some_and(|it| it.cluster().is_learner(it.id()));
+    let may_be_old = text!(
+        "It has a copy of the store. But on its own, it can't know whether that's still the latest."
+    );
+    let (headline, text) = match server.map(|server| server.raft().raft.role) {
         _ if is_local => (
             text!("You ask {} for a serializable read.", me),
             text!(
                 "It answers from its own store and asks no other member. That's fast, but the value may be old."
             ),
         ),
-        true => (
+        _ if is_learner => (
+            text!("You ask {}, a learner.", me),
+            text!("A learner gets the log, but doesn't vote. It only serves serializable reads."),
+        ),
+        Some(Role::Leader) => (
             text!("You ask {}, the leader.", me),
             text!(
                 "Even a leader can't be sure that its store is the latest. The others may have elected a new one."
             ),
         ),
-        false => (
-            text!("You ask {}, a follower.", me),
-            text!(
-                "It has a copy of the store. But on its own, it can't know whether that's still the latest."
-            ),
-        ),
+        Some(Role::PreCandidate | Role::Candidate) => {
+            (text!("You ask {}, which is trying to become the leader.", me), may_be_old)
+        }
+        Some(Role::Follower) | None => (text!("You ask {}, a follower.", me), may_be_old),
     };
     builder.step(moment, Kind::ReadArrives, [text!("Your read arrives"), headline, text]);
 }
@@ -139,10 +151,21 @@ fn known(builder: &mut Builder<'_>, moment: MomentId, index: Index, applied: Ind
         false => (
             Kind::IndexKnown,
             text!("The read index is {}, and {} has applied it.", index, me),
-            text!("So its store has every write that was confirmed before you asked."),
+            promise(builder),
         ),
     };
     builder.step(moment, kind, [title, headline, text]);
+}
+
+/// Returns what it means that the member has applied the read index.
+fn promise(builder: &Builder<'_>) -> Text {
+    if builder.has(Kind::Trusted) {
+        text!(
+            "But no majority has confirmed that index. A newer leader may have confirmed writes that this store lacks."
+        )
+    } else {
+        text!("So its store has every write that was confirmed before you asked.")
+    }
 }
 
 /// Adds a step of a read that goes through the log, or to the leader.
@@ -186,7 +209,7 @@ fn caught_up(builder: &mut Builder<'_>, moment: MomentId, index: Index) {
     if builder.has(Kind::Behind) || builder.has(Kind::Committed) {
         let title = text!("Entry {} is applied", index);
         let headline = text!("Now {} has applied entry {}.", builder.story.member, index);
-        let text = text!("So its store has every write that was confirmed before you asked.");
+        let text = promise(builder);
         builder.step(moment, Kind::CaughtUp, [title, headline, text]);
     }
 }

@@ -116,31 +116,46 @@ pub(super) fn committed(
     let all = world.machines().filter(|machine| votes(machine.member())).count().max(has.len());
     let title = text!("{} of {}: committed", has.len(), all);
     let headline = text!("{} of {} have confirmed it. It's committed.", has.len(), all);
-    let text = text!(
-        "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",
-        leader,
-        name_list(&has),
-        index
-    );
+    let text = if world.rules().persist_before_answer {
+        text!(
+            "{} knows that a majority has it on disk: {}. So every later leader will have entry {}.",
+            leader,
+            name_list(&has),
+            index
+        )
+    } else {
+        text!(
+            "{} believes that a majority has entry {} on disk: {}. But a safeguard is off, so followers confirm before their fsync, and a crash may still lose it.",
+            leader,
+            index,
+            name_list(&has)
+        )
+    };
     builder.step(moment, Kind::Committed, [title, headline, text]).acks = machines(&has);
 }
 
 fn answered(builder: &mut Builder<'_>, moment: MomentId) {
     let (me, index) = (builder.story.member, builder.story.focus.index.unwrap_or_default());
     let is_in_file = builder.moment_of(Kind::Batch).is_some_and(|batch| batch <= moment);
-    let (headline, text) = match builder.story.focus.changes > 0 && !is_in_file {
-        true => (
-            text!("You get your answer before the database file has the change."),
-            text!(
-                "That's safe. Reads already see it, and after a crash, {} would find entry {} in its log and apply it again.",
-                me,
-                index
-            ),
-        ),
-        false => (
-            text!("You get your answer."),
-            text!("{} sent it as soon as it had applied entry {}.", me, index),
-        ),
+    let is_early = builder.story.focus.changes > 0 && !is_in_file;
+    let headline = if is_early {
+        text!("You get your answer before the database file has the change.")
+    } else {
+        text!("You get your answer.")
+    };
+    let text = if !is_early {
+        text!("{} sent it as soon as it had applied entry {}.", me, index)
+    } else if builder.timeline.world_at(moment).rules().persist_before_answer {
+        text!(
+            "That's safe. Reads already see it, and after a crash, {} would find entry {} in its log and apply it again.",
+            me,
+            index
+        )
+    } else {
+        text!(
+            "Reads already see it. But a safeguard is off, so a majority may not have entry {} on disk yet.",
+            index
+        )
     };
     builder.step(moment, Kind::Answered, [text!("Your answer"), headline, text]);
 }

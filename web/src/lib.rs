@@ -34,6 +34,7 @@ pub mod app;
 pub mod browser;
 pub mod explain;
 pub mod present;
+pub mod scene;
 pub mod state;
 pub mod text;
 pub mod ui;

@@ -13,6 +13,7 @@ mod links;
 mod member;
 mod panels;
 mod promises;
+mod rows;
 mod rules;
 mod shell;
 mod state;

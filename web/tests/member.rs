@@ -6,6 +6,7 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use web::{
+    scene::Rect,
     state::{
         address::link::share_text,
         guide::ideas::{GROUPS, Idea, Made, StandIn, make},
@@ -14,7 +15,7 @@ use web::{
     text::Words,
     views::member::{
         canvas::{Form, Shape, Tag},
-        geometry::{Area, Geometry, Rect},
+        geometry::{Area, Geometry},
         kinds::{KINDS, staging},
         reader::Reader,
         scene::Picture,

@@ -4,7 +4,7 @@ use crate::{Browser, browser::Answer, story::cluster};
 use serde_json::Value;
 
 /// The close-ups, by their names in addresses, in the order of their menu.
-pub const PARTS: [&str; 7] = ["raft", "log", "wal", "database", "key-index", "watchers", "leases"];
+pub const PARTS: [&str; 6] = ["raft", "wal", "database", "key-index", "watchers", "leases"];
 /// The lines of the Tools menu, each with its halves.
 pub const TOOL_MENU: [&[&str]; 7] = [
     &["clients", "history"],
@@ -33,11 +33,14 @@ async fn there_is(browser: &Browser, selector: &str) -> Answer<bool> {
     Ok(browser.eval(&found).await? == true)
 }
 
-/// Goes up to the cluster, by the breadcrumb.
+/// Goes up to the ring, by the breadcrumb.
 pub async fn up(browser: &Browser) -> Answer {
     cluster(browser).await?;
-    if there_is(browser, ".off-cluster").await? {
-        tap(browser, ".crumbs ol button").await?;
+    // the first link may lead to the rows
+    for place in [".off-cluster", ".at-rows"] {
+        if there_is(browser, place).await? {
+            tap(browser, ".crumbs ol button").await?;
+        }
     }
     browser.until("!!document.querySelector('.at-cluster')").await
 }
@@ -49,8 +52,13 @@ pub async fn member(browser: &Browser, id: u64) -> Answer {
     browser.until("!!document.querySelector('.at-member .member-map')").await
 }
 
-/// Opens a tool, or a close-up of the open member. If no member is open, that's the leader.
+/// Opens the rows, a tool, or a close-up of the open member. If no member is open, that's the leader.
 pub async fn show(browser: &Browser, name: &str) -> Answer {
+    if name == "rows" {
+        up(browser).await?;
+        tap(browser, "header.top .menu.right ul:nth-child(2) li:nth-last-child(2) button").await?;
+        return browser.until("!!document.querySelector('.at-rows [data-row]')").await;
+    }
     let line = |at: usize| format!("li:nth-child({}) button", at + 1);
     let tool = TOOL_MENU.iter().position(|halves| halves.contains(&name));
     let line = match (PARTS.iter().position(|part| *part == name).map(line), tool.map(line)) {

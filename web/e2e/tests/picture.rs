@@ -1,22 +1,22 @@
 //! Records the animation in the README from the real page: `cargo xtask picture`.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use e2e::{
-    Browser, Scheme, Site, Viewport,
-    lab::{lead, run},
-};
+use e2e::{Browser, Scheme, Site, Viewport, lab::lead};
 use serde_json::json;
-use std::{fs::File, io::Cursor};
+use std::{fs::File, io::Cursor, ops::RangeInclusive};
 
 type Answer<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-const WINDOW: Viewport = Viewport { width: 1280, height: 760, mobile: false };
-/// The frames of each step: how far its animations have come, and how long the frame stays, both in milliseconds.
-const FRAMES: [(u32, u16); 4] = [(60, 90), (160, 90), (420, 120), (1000, 2200)];
+const WINDOW: Viewport = Viewport { width: 1280, height: 720, mobile: false };
+/// The steps of the stories that are filmed: a partition with a put, and then with a read.
+const STEPS: [(&str, RangeInclusive<u32>); 2] = [("partition", 1..=4), ("minorityread", 2..=6)];
+/// The time between two frames, and how long a step's last frame stays, in milliseconds.
+const FRAME_MS: u16 = 80;
+const REST_MS: u16 = 2200;
 
 #[tokio::test]
-#[ignore = "writes docs/put.gif: cargo xtask picture"]
-async fn a_put_moves_through_a_member() -> Answer {
+#[ignore = "writes docs/partition.gif: cargo xtask picture"]
+async fn a_put_and_a_read_wait_in_a_minority() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.viewport(WINDOW).await?;
     browser.prefers(Scheme::Light, false).await?;
@@ -27,32 +27,42 @@ async fn a_put_moves_through_a_member() -> Answer {
         true,
         "install the typeface Inter: on Debian, fonts-inter"
     );
-    run(
-        &browser,
-        "run 1s; put color blue; put color red; del color; put size 9; put color gold; run 1s",
-    )
-    .await?;
-    crate::stage::member::begin(&browser, "Put").await?;
-    let file = File::create(e2e::root().join("docs/put.gif"))?;
+    let file = File::create(e2e::root().join("docs/partition.gif"))?;
     let mut gif = gif::Encoder::new(file, WINDOW.width as u16, WINDOW.height as u16, &[])?;
     gif.set_repeat(gif::Repeat::Infinite)?;
+    // the page's clock only moves between two screenshots
+    browser.eval("window.now = performance.now(), performance.now = () => window.now, 0").await?;
     let mut shown = Vec::new();
-    for step in 1..=crate::stage::member::steps(&browser).await? {
-        crate::stage::member::go(&browser, step).await?;
-        for (at, stays) in FRAMES {
-            let hold = format!(
-                "document.activeElement.blur(), document.getAnimations().forEach(it => {{ it.pause(); \
-                 it.currentTime = it.animationName === 'open' ? 1000 : {at}; }})"
-            );
-            browser.eval(&hold).await?;
-            let now = pixels(&browser).await?;
-            let mut frame = changes(&std::mem::replace(&mut shown, now.clone()), now);
-            frame.delay = stays / 10;
-            gif.write_frame(&frame)?;
+    for (story, steps) in STEPS {
+        browser.eval(&format!("location.hash = '#story={story}.{}'", steps.start())).await?;
+        browser
+            .until(&format!(
+                "document.querySelector('.story')?.dataset.step === '{}'",
+                steps.start()
+            ))
+            .await?;
+        for _ in steps {
+            let mut is_moving = true;
+            while is_moving {
+                is_moving = browser.eval(&format!("({NEXT_FRAME})({FRAME_MS})")).await? == true;
+                let now = pixels(&browser).await?;
+                let mut frame = changes(&std::mem::replace(&mut shown, now.clone()), now);
+                frame.delay = if is_moving { FRAME_MS } else { REST_MS } / 10;
+                gif.write_frame(&frame)?;
+            }
+            browser.press("ArrowRight").await?;
         }
     }
     Ok(())
 }
+
+/// Moves the clock on, and returns true if the page then still asks for frames.
+const NEXT_FRAME: &str = "async ms => { const real = window.requestAnimationFrame; let asked = 0;
+    document.activeElement.blur(); window.now += ms;
+    for (let n = 0; n < 4; n++) await new Promise(real);
+    window.requestAnimationFrame = call => (asked++, real(call));
+    for (let n = 0; n < 2; n++) await new Promise(real);
+    window.requestAnimationFrame = real; return asked > 0; }";
 
 /// Returns what the window shows, as red, green and blue.
 async fn pixels(browser: &Browser) -> Answer<Vec<[u8; 3]>> {

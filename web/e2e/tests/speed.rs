@@ -1,7 +1,7 @@
 //! Measures how much work the page is for a machine. `cargo xtask bench` prints the figures, and no figure is a failure.
 
 use e2e::{
-    Browser, Site, Viewport,
+    Browser, Scheme, Site, Viewport,
     browser::Answer,
     lab::{lead, run},
 };
@@ -38,7 +38,7 @@ async fn figures_of_the_page() -> Answer {
 async fn figures_of_a_member() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     lead(&browser, &site, 9, 7).await?;
-    run(&browser, "run 2s; request c2 load 1000/s put --clients=50 --for=10s; run 1s").await?;
+    run(&browser, FLOOD).await?;
     open_leader(&browser).await?;
     browser.eval("window.lab.play()").await?;
     browser.slow_down(4).await?;
@@ -50,26 +50,92 @@ async fn figures_of_a_member() -> Answer {
     // at the usual speed, that's 50 ms in each second
     println!("member_pace_slowed_4x: {:.1} ms/s", passed / 1000.0 / SPAN.as_secs_f64());
 
-    lead(&browser, &site, 1, 7).await?;
-    let fill = "for (let at = 0; at < 1000; at++) window.lab.run(`txn <<<$'\\\\n${
-        Array.from({ length: 100 }, (_, key) => `put k${at}/${key} v\\\\n`).join('')}\\\\n\\\\n'`)";
-    browser.eval(&format!("(() => {{ {fill} }})()")).await?;
-    let keys = browser.eval("window.lab.run('get k --prefix --count-only -w fields').text").await?;
-    assert!(keys.as_str().is_some_and(|keys| keys.contains("100000")), "{keys}");
+    fill(&browser, &site).await?;
     println!("member_opens_100000_keys: {:.0} ms", open_leader(&browser).await?);
     Ok(())
 }
 
-/// Opens the leader, and returns the milliseconds until its map is painted.
+/// Measures the rows: while things move, under a flood, and on a large store.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_the_rows() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.prefers(Scheme::Light, false).await?;
+    lead(&browser, &site, 5, 7).await?;
+    // a put begins before the one before it has ended, so something is always on its way
+    run(&browser, "run 2s; request c2 load 25/s put --keys=2 --for=10s; run 1s").await?;
+    open_rows(&browser).await?;
+    browser.eval("window.lab.play()").await?;
+    for (times, name) in [(1, ""), (4, "_slowed_4x")] {
+        browser.slow_down(times).await?;
+        let frames = changed_frames(&browser).await?.len() as f64 / SPAN.as_secs_f64();
+        println!("rows_frames{name}: {frames:.1} /s");
+    }
+    browser.slow_down(1).await?;
+    browser.eval("window.lab.pause()").await?;
+    tokio::time::sleep(SETTLED).await;
+    println!("rows_main_thread_paused: {:.3} s/s", browser.main_thread_load(SPAN).await?);
+
+    lead(&browser, &site, 9, 7).await?;
+    run(&browser, FLOOD).await?;
+    open_rows(&browser).await?;
+    browser.eval("window.lab.play()").await?;
+    let frames = changed_frames(&browser).await?;
+    let age = frames.windows(2).map(|pair| pair[1] - pair[0]).fold(0.0, f64::max);
+    println!("rows_age_in_a_flood: {age:.0} ms");
+
+    fill(&browser, &site).await?;
+    println!("rows_open_100000_keys: {:.0} ms", open_rows(&browser).await?);
+    Ok(())
+}
+
+/// Returns the time of each frame in which the rows differ from the frame before, in milliseconds.
+async fn changed_frames(browser: &Browser) -> Answer<Vec<f64>> {
+    let film = format!(
+        "new Promise(done => {{ const times = []; let start, isChanged = false;
+            new MutationObserver(() => isChanged = true).observe(document.querySelector('.rows-view .scene'),
+                {{ subtree: true, attributes: true, childList: true, characterData: true }});
+            const frame = now => {{ start ??= now;
+                if (now - start >= {}) return done(times);
+                if (isChanged) times.push(now);
+                isChanged = false; requestAnimationFrame(frame); }};
+            requestAnimationFrame(frame); }})",
+        SPAN.as_millis()
+    );
+    Ok(serde_json::from_value(browser.eval(&film).await?)?)
+}
+
+/// Opens a cluster of one with 100,000 keys.
+async fn fill(browser: &Browser, site: &Site) -> Answer {
+    lead(browser, site, 1, 7).await?;
+    let puts = "for (let at = 0; at < 1000; at++) window.lab.run(`txn <<<$'\\\\n${
+        Array.from({ length: 100 }, (_, key) => `put k${at}/${key} v\\\\n`).join('')}\\\\n\\\\n'`)";
+    browser.eval(&format!("(() => {{ {puts} }})()")).await?;
+    let keys = browser.eval("window.lab.run('get k --prefix --count-only -w fields').text").await?;
+    assert!(keys.as_str().is_some_and(|keys| keys.contains("100000")), "{keys}");
+    Ok(())
+}
+
+async fn open_rows(browser: &Browser) -> Answer<f64> {
+    open(browser, "'s'", ".rows-view [data-row]").await
+}
+
 async fn open_leader(browser: &Browser) -> Answer<f64> {
+    let key = "`${window.lab.state().members.find(m => m.role === 'leader').id}`";
+    open(browser, key, ".member-map .revision").await
+}
+
+/// Presses a key on the ring, and returns the milliseconds until an element is painted.
+async fn open(browser: &Browser, key: &str, element: &str) -> Answer<f64> {
     browser.until("!!document.querySelector('.middle .member.leader')").await?;
-    let open = "new Promise(done => { const begun = performance.now();
-        const key = `${window.lab.state().members.find(m => m.role === 'leader').id}`;
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-        const look = () => document.querySelector('.member-map .revision')
+    let open = format!(
+        "new Promise(done => {{ const begun = performance.now();
+        document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: {key}, bubbles: true }}));
+        const look = () => document.querySelector('{element}')
             ? setTimeout(() => done(performance.now() - begun)) : requestAnimationFrame(look);
-        requestAnimationFrame(look); })";
-    Ok(browser.eval(open).await?.as_f64().unwrap_or_default())
+        requestAnimationFrame(look); }})"
+    );
+    Ok(browser.eval(&open).await?.as_f64().unwrap_or_default())
 }
 
 /// Measures 500 seeds of five members and ten seconds, with the start of the workers, and the frames meanwhile.
@@ -217,6 +283,7 @@ async fn state(browser: &Browser, name: &str) -> Answer {
     Ok(())
 }
 
+const FLOOD: &str = "run 2s; request c2 load 1000/s put --clients=50 --for=10s; run 1s";
 const CROWD: &str = "cluster 9 --latency=1400ms..1600ms --election-ticks=100";
 
 /// The number of messages in flight, both those that are drawn and those that are only counted.

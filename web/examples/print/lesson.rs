@@ -14,16 +14,26 @@ use engine::{
 use std::rc::Rc;
 use web::{
     present::{
+        self,
         closeup::wal_index::WalIndex,
         cluster,
         lanes::{Asks, LanesView},
+        member::Disks,
+        rows::Rows,
     },
-    state::look::{Room, level::Level, options::Choice, window::Window},
+    state::look::{
+        Room,
+        level::Level,
+        options::{Choice, Half},
+        window::Window,
+    },
     text::Words,
     views::{
         closeup::{self, Source, sheet::Sheet},
         cluster::{StageProps, geometry::Layout, picture},
         lanes::svg,
+        player::{Player, PlayerProps},
+        rows::{self, geometry::Geometry},
     },
 };
 use yew::prelude::*;
@@ -31,6 +41,7 @@ use yew::prelude::*;
 /// The size of the cluster's picture, and the width of the message diagram, in pixels.
 const STAGE: (u32, u32) = (560, 400);
 const LANES: f64 = 620.0;
+const ROWS: (i32, i32) = (780, 480);
 const CLOSE_UP: (i32, i32) = (620, 380);
 /// The time span of the message diagram, in milliseconds.
 const SHOWN_MS: u64 = 400;
@@ -177,9 +188,12 @@ fn stage(words: Words, timeline: &Timeline) -> String {
     format!("<figure class=\"stage\">{}</figure>", drawn::<Picture>(props))
 }
 
-/// Draws the close-up that the step shows, if it does.
+/// Draws the rows or the close-up, if the step shows one.
 fn close_up(words: Words, timeline: &Timeline, step: &Step) -> String {
     let Some((name, member)) = &step.show else { return String::new() };
+    if Level::named(name) == Some(Level::Rows) {
+        return side_by_side(words, timeline);
+    }
     let machine = member.or(timeline.world().leader()).and_then(|id| timeline.world().machine(id));
     let (Some(Level::Part(part)), Some(machine)) = (Level::named(name), machine) else {
         return String::new();
@@ -187,6 +201,23 @@ fn close_up(words: Words, timeline: &Timeline, step: &Step) -> String {
     let source = Source { words, timeline, machine, choice: &Choice::default() };
     let sheet = source.draw(part, CLOSE_UP, &mut WalIndex::default());
     format!("<figure>{}</figure>", drawn::<CloseUp>(CloseUpProps { sheet }))
+}
+
+fn side_by_side(words: Words, timeline: &Timeline) -> String {
+    let geometry = Geometry::new(ROWS.0, Half::Log);
+    let source = present::rows::Source {
+        timeline,
+        frame: &cluster::frame(timeline),
+        choice: &Choice::default(),
+        followed: None,
+        capacity: geometry.capacity(),
+    };
+    let read = Rows::read(&source, &mut Disks::default());
+    let mut scene = rows::scene(words, &read, geometry, ROWS.1, None);
+    scene.freeze();
+    let scene = Rc::new(scene);
+    let name = rows::summary(words, read.agreement);
+    format!("<figure>{}</figure>", drawn::<Player>(yew::props!(PlayerProps { scene, name })))
 }
 
 #[derive(Properties, PartialEq)]

@@ -19,6 +19,7 @@ impl FocusMove {
         let navigates = matches!(
             msg,
             Msg::Show(_)
+                | Msg::Overview
                 | Msg::Select(_)
                 | Msg::Escape
                 | Msg::Follow(_)
@@ -50,8 +51,12 @@ impl FocusMove {
                 let member = self.member.filter(|_| uses_keys)?;
                 return Some(format!(".middle .member[data-member={member}] .halo"));
             }
-            Level::Member if uses_keys && plot.is_some() && plot != self.plot => ".story .forward",
-            Level::Member | Level::Part(_) | Level::Tool(_) => ".crumbs [aria-current]",
+            Level::Member | Level::Rows if uses_keys && plot.is_some() && plot != self.plot => {
+                ".story .forward"
+            }
+            Level::Rows | Level::Member | Level::Part(_) | Level::Tool(_) => {
+                ".crumbs [aria-current]"
+            }
         };
         Some(selector.into())
     }

@@ -17,7 +17,7 @@ use crate::{
     state::{
         State,
         lab::FRAME_MS,
-        look::{level::Level, notice::Notice},
+        look::notice::Notice,
         msg::{LiveMsg, Msg},
     },
     text::Words,
@@ -146,11 +146,9 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, first: bool) {
         if first {
-            let on = self.on.clone();
-            let resize = move |width, height| on.emit(Msg::ResizeStage(width, height));
             self._observers = [
-                browser::watch_stage(&self.places.canvas, &self.on),
-                browser::watch(&self.places.stage, resize),
+                browser::watch_stage(&self.places.canvas, self.on.reform(Msg::Resize)),
+                browser::watch_stage(&self.places.stage, self.on.reform(Msg::ResizeStage)),
             ];
         }
         if let Some(selector) = self.focus.take() {
@@ -176,7 +174,7 @@ impl App {
     /// Returns true if the page was drawn just now and can wait for the next wake: because the cluster is behind, or because that
     /// comes soon and no packets have to move. A busy cluster then gets the time.
     fn can_draw_later(&self, state: &State, next_ms: Option<f64>) -> bool {
-        let soon = if state.look.level == Level::Cluster { 0.0 } else { FRAME_MS };
+        let soon = if state.look.level.is_overview() { 0.0 } else { FRAME_MS };
         dom::clock_ms() - self.drawn.at_ms < UNSEEN_MS && next_ms.is_some_and(|ms| ms <= soon)
     }
 

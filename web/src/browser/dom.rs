@@ -172,3 +172,23 @@ pub fn copy(text: &str, on: impl FnOnce(bool) + 'static) {
         let _ = then.call2(&copied, &callback(true), &callback(false));
     }
 }
+
+/// A call before the next frame is painted. Dropping this cancels it.
+pub struct NextFrame {
+    id: i32,
+    _call: Closure<dyn FnMut()>,
+}
+
+impl NextFrame {
+    pub fn new(call: impl FnMut() + 'static) -> Option<NextFrame> {
+        let call = Closure::<dyn FnMut()>::new(call);
+        let id = window().request_animation_frame(call.as_ref().unchecked_ref()).ok()?;
+        Some(NextFrame { id, _call: call })
+    }
+}
+
+impl Drop for NextFrame {
+    fn drop(&mut self) {
+        let _ = window().cancel_animation_frame(self.id);
+    }
+}

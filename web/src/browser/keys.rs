@@ -106,8 +106,10 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         "/" => Some(Msg::Prompt),
         "t" => Some(Msg::Pane(Pane::Terminal)),
         "l" => Some(Msg::Pane(Pane::Lanes)),
-        "i" if state.look.level == Level::Cluster => Some(Msg::Show(Level::Member)),
-        "i" => Some(Msg::Show(Level::Cluster)),
+        "i" if state.look.level.is_overview() => Some(Msg::Show(Level::Member)),
+        "i" => Some(Msg::Overview),
+        "s" if state.look.level == Level::Rows => Some(Msg::Show(Level::Cluster)),
+        "s" => Some(Msg::Show(Level::Rows)),
         key => node(&format!("n{key}")).ok().map(|id| Msg::Select(Selection::Member(id))),
     }
 }

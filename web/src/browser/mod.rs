@@ -210,12 +210,12 @@ fn opened(given: Given) -> Msg {
 }
 
 /// Reports the size of the stage and where the prompt touches it, whenever one of them changes.
-pub fn watch_stage(canvas: &NodeRef, on: &Callback<Msg>) -> Option<SizeObserver> {
-    let (on, place) = (on.clone(), canvas.clone());
+pub fn watch_stage(canvas: &NodeRef, on: Callback<Room>) -> Option<SizeObserver> {
+    let place = canvas.clone();
     let watch = watch(canvas, move |width, height| {
         let canvas = place.cast::<web_sys::Element>();
         let prompt = canvas.and_then(|canvas| prompt_beside(&canvas));
-        on.emit(Msg::Resize(Room { width, height, prompt }));
+        on.emit(Room { width, height, prompt });
     })?;
     // a new answer or another pane moves the prompt
     dom::find("#terminal").iter().for_each(|terminal| watch.observer.observe(terminal));

@@ -113,9 +113,10 @@ pub fn text(bytes: &[u8], max: usize) -> String {
 }
 
 /// Returns true for characters that are invisible or that would reorder the text around them:
-/// control characters, and marks that change the writing direction. Go's `%q` escapes them too.
+/// control characters, two that XML forbids, and marks that change the writing direction. Go's `%q` escapes them too.
 fn is_unseen(c: char) -> bool {
     c.is_control()
+        || matches!(c, '\u{fffe}' | '\u{ffff}')
         || matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 

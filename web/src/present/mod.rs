@@ -7,5 +7,6 @@ pub mod cluster;
 pub mod entry;
 pub mod lanes;
 pub mod member;
+pub mod rows;
 pub mod suggest;
 pub mod tools;

@@ -37,7 +37,7 @@ impl State {
         };
         let is_elsewhere = match &self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => self.look.level != Level::Cluster,
-            Guide::Story(_) => self.look.level != Level::Member,
+            Guide::Story(telling) => self.look.level != telling.following.level,
             Guide::Tour { .. } | Guide::Lesson { .. } => self.look.is_chosen,
         };
         let story = self
@@ -124,6 +124,11 @@ impl State {
     /// # Errors
     /// The run began with the visitor's own files, or it's too long.
     pub fn link_with_run(&self) -> Result<String, Noticed> {
+        // such a story brings its own run
+        if let story @ Some(StoryStep { plot: Plot::Cluster(_), .. }) = self.place().story {
+            let place = Place { story, ..Place::default() }.to_string();
+            return Ok(place.trim_start_matches('&').to_string() + &self.language_part());
+        }
         let mut link = link::of_run(self.lab.timeline())?;
         if let Some(reading) = self.guide.reading() {
             let Place { venue, sight, .. } = self.place();

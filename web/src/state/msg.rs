@@ -2,7 +2,7 @@
 
 use crate::state::{
     files::FilesMsg,
-    guide::ideas::Idea,
+    guide::{cluster_story::ClusterStory, ideas::Idea},
     kept::device::Entry,
     lab::{
         Selection,
@@ -83,6 +83,8 @@ pub enum Msg {
     Select(Selection),
     /// Put a level on the stage.
     Show(Level),
+    /// Go back to all members, in the view that was shown last.
+    Overview,
     /// Open or close the explanation of the current moment.
     Why(bool),
     /// Explain the headline, which is shown as this sentence. The playhead and the clock stay as they are.
@@ -107,8 +109,8 @@ pub enum Msg {
     Present,
     /// The size of the cluster's picture or the prompt's position changed.
     Resize(Room),
-    /// The stage's width and height changed.
-    ResizeStage(u32, u32),
+    /// The same for the whole stage.
+    ResizeStage(Room),
     /// A script has changed the lab.
     Refresh,
 
@@ -248,6 +250,8 @@ pub enum LessonMsg {
 pub enum StoryMsg {
     /// Make a story happen, and show its first step.
     Begin(Idea),
+    /// Open one of the stories that play in the rows.
+    BeginInRows(ClusterStory),
     /// Go to a step, counted from 0.
     Go(usize),
     Next,

@@ -354,11 +354,13 @@ impl State {
             if telling.following.done != story.step + 1 {
                 telling.following.go(story.step, &mut self.lab);
             }
-            // a story only plays inside its own member
+            // no story plays on the ring, or in another member
             let level =
                 place.sight.map(|sight| sight.level).filter(|level| *level != Level::Cluster);
-            let sight =
-                Sight { level: level.unwrap_or(Level::Member), ..telling.following.sight() };
+            let sight = Sight {
+                level: level.unwrap_or(telling.following.level),
+                ..telling.following.sight()
+            };
             self.show_sight(Some(sight));
         } else if self.place().sight != place.sight {
             self.show_sight(place.sight);

@@ -2,7 +2,7 @@
 
 use super::{
     State,
-    guide::{Guide, Plot, ideas, reading::Reading},
+    guide::{Guide, Plot, cluster_story::ClusterStory, ideas, reading::Reading},
     look::level::Level,
     msg::{LessonMsg, Msg, StoryMsg},
 };
@@ -21,6 +21,9 @@ impl State {
             let next = ideas::beside(idea, is_forward).filter(|_| walks_menu)?;
             Some(Msg::Story(StoryMsg::Begin(next)))
         };
+        let in_rows = |story: Option<ClusterStory>| {
+            Some(Msg::Story(StoryMsg::BeginInRows(story.filter(|_| walks_menu)?)))
+        };
         match &self.guide {
             Guide::Lesson { reading, .. } => self.remote_in_lesson(reading, is_forward),
             Guide::Story(_) | Guide::Tour { .. } if can_turn && self.shows_story() => Some(turn),
@@ -30,7 +33,11 @@ impl State {
             Guide::Story(telling) => match telling.plot {
                 Plot::Menu { idea, .. } => beside(Some(idea)),
                 Plot::Recorded(_) => beside(None),
+                Plot::Cluster(story) => in_rows(story.beside(is_forward)),
             },
+            Guide::Visitor if self.look.level == Level::Rows => {
+                in_rows(is_forward.then_some(ClusterStory::Partition))
+            }
             Guide::Visitor if self.look.presenting || self.look.level == Level::Member => {
                 beside(None)
             }

@@ -23,6 +23,7 @@ impl State {
                     self.open_story(Plot::Menu { idea, member });
                 }
             }
+            (StoryMsg::BeginInRows(story), _) => _ = self.open_story(Plot::Cluster(story)),
             (StoryMsg::Close, _) => self.close_story(),
             (StoryMsg::Go(step), Some(following)) => following.go(step, &mut self.lab),
             (StoryMsg::Next, Some(following)) => following.turn(true, &mut self.lab),
@@ -34,7 +35,7 @@ impl State {
 
     /// Opens the story that began at a moment. Like every story, it waits at its first step.
     pub(super) fn follow(&mut self, moment: MomentId) {
-        if self.guide.telling().is_some_and(|telling| matches!(telling.plot, Plot::Menu { .. })) {
+        if self.guide.telling().is_some_and(|telling| !matches!(telling.plot, Plot::Recorded(_))) {
             // that moment only exists in this story's cluster
             self.hold().seek(moment);
             return self.show(Level::Member);
@@ -52,6 +53,10 @@ impl State {
                 let Made { lab, story, stand_in } = ideas::make(&self.lab, idea, member)?;
                 (Some(lab), story, Some(stand_in))
             }
+            Plot::Cluster(story) => {
+                let (lab, story) = story.make(&self.lab)?;
+                (Some(lab), story, Some(StandIn::FiveMembers))
+            }
             Plot::Recorded(began) if ideas::can_copy(&self.lab) => {
                 let is_over = Story::at(self.lab.timeline(), began)?.over;
                 let mut copy = self.lab.beside(self.lab.timeline().clone());
@@ -66,6 +71,9 @@ impl State {
         let lab = copy.map(|copy| std::mem::replace(&mut self.lab, copy));
         self.lab.pause();
         let mut following = Following::new(story, &self.lab);
+        if let Plot::Cluster(_) = plot {
+            following.level = Level::Rows;
+        }
         following.go(0, &mut self.lab);
         self.look.lead_to(following.sight());
         let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };

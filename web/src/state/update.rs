@@ -75,6 +75,11 @@ impl State {
 
             Msg::Select(selection) => self.select(selection),
             Msg::Show(level) => self.show(level),
+            Msg::Overview => {
+                let overview = self.look.overview;
+                self.close_story();
+                self.show(overview);
+            }
             Msg::Explain(moment) => {
                 self.hold().seek(moment);
                 self.look.explain(Why::Moment);
@@ -93,7 +98,7 @@ impl State {
             Msg::Present => self.look.presenting ^= true,
             Msg::Dialog(dialog) => self.show_dialog(dialog),
             Msg::Resize(room) => self.look.room = room,
-            Msg::ResizeStage(width, height) => self.look.stage = (width, height),
+            Msg::ResizeStage(room) => self.look.stage = room,
             Msg::Notify(notice) => self.look.notice = Some(notice),
             Msg::Fade(old) => _ = self.look.notice.take_if(|notice| *notice == old),
             Msg::Dismiss => {
@@ -128,7 +133,7 @@ impl State {
         }
     }
 
-    /// Puts a level on the stage. A story plays inside its member, so it ends at the cluster.
+    /// Puts a level on the stage. No story plays on the ring, so an open one ends there.
     pub(super) fn show(&mut self, level: Level) {
         if level == Level::Cluster {
             self.close_story();
@@ -150,7 +155,8 @@ impl State {
         if self.guide.tour().is_some_and(|tour| tour.takes_guess(id, world)) {
             self.change_tour(TourMsg::Do(Some(id)));
         } else if world.machine(id).is_some() {
-            if self.look.member != Some(id) {
+            let is_in_rows = self.guide.following().is_some_and(|it| it.level == Level::Rows);
+            if self.look.member != Some(id) || is_in_rows {
                 self.without_story();
             }
             self.lab.selection = Selection::Nothing;
@@ -193,7 +199,7 @@ impl State {
     /// Closes whatever was opened last. Pressed often enough, Esc leads to free play.
     fn escape(&mut self) {
         let look = &mut self.look;
-        let is_in_story = self.guide.telling().is_some();
+        let story_level = self.guide.telling().map(|telling| telling.following.level);
         if look.dialog.is_some() {
             self.show_dialog(None);
         } else if self.library.term.is_some() {
@@ -207,10 +213,14 @@ impl State {
             self.lab.selection = Selection::Nothing;
         } else if look.why.is_some() {
             look.why = None;
-        } else if is_in_story && look.level == Level::Member {
+        } else if look.level == Level::Rows && look.options.choice.at.is_some() {
+            look.options.choice.at = None;
+        } else if story_level == Some(look.level) {
             self.close_story();
-        } else if is_in_story {
-            self.show(Level::Member);
+        } else if let Some(level) = story_level {
+            self.show(level);
+        } else if let Level::Member | Level::Tool(_) = look.level {
+            self.show(self.look.overview);
         } else if look.level != Level::Cluster {
             self.show(self.look.level.up());
         } else if self.is_embedded {

@@ -1,4 +1,4 @@
-//! The width of a text, without a browser to measure it.
+//! The width of a text without a browser to measure it, and ways to shorten one that is too wide.
 
 use engine::base::text::width;
 
@@ -27,5 +27,48 @@ pub fn text_width(text: &str, class: &str) -> i32 {
     (tenths.sum::<u32>() * percent).div_ceil(1000) as i32
 }
 
+/// Shortens a key or value at its end until it fits.
+pub fn head(text: &str, room: i32) -> String {
+    shorten(text, room, |letters| letters)
+}
+
+/// Shortens a key or a number at its start, because those differ at their ends.
+pub fn tail(text: &str, room: i32) -> String {
+    shorten(text, room, |_| 0)
+}
+
+/// Shortens a key in its middle.
+pub fn middle(text: &str, room: i32) -> String {
+    shorten(text, room, |letters| letters / 3)
+}
+
+/// `first` says how many of the letters that are kept come before the gap.
+fn shorten(text: &str, room: i32, first: fn(usize) -> usize) -> String {
+    let fits = |text: &str| text_width(text, "data") <= room;
+    let signs: Vec<char> = text.chars().collect();
+    let most = signs.len().min(room.max(0) as usize * 10 / DATA_TENTHS);
+    let shorter = (0..most).rev().map(|letters| {
+        let (start, end) =
+            (&signs[..first(letters)], &signs[signs.len() - letters + first(letters)..]);
+        start.iter().chain(&['…']).chain(end).collect::<String>()
+    });
+    std::iter::once(text.to_string()).chain(shorter).find(|text| fits(text)).unwrap_or_default()
+}
+
+/// A count in at most five characters.
+pub fn count(number: i64) -> String {
+    match number {
+        ..10_000 => format!("+{number}"),
+        10_000..1_000_000 => format!("+{}k", number / 1000),
+        _ => format!("+{}M", number / 1_000_000),
+    }
+}
+
+/// The numbers in a fold, or their count if those don't fit.
+pub fn span(from: i64, to: i64, room: i32) -> String {
+    let text = if from < to { format!("{from}–{to}") } else { from.to_string() };
+    if text_width(&text, "") <= room { text } else { count(to - from + 1) }
+}
+
 /// The width of a monospaced letter, in tenths of a pixel.
-pub const DATA_TENTHS: usize = 72;
+const DATA_TENTHS: usize = 72;

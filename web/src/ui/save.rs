@@ -68,7 +68,7 @@ fn drawn(of: &str) -> Option<Drawn> {
             "<g class=\"{class}\"><svg class=\"{}\" x=\"{x:.1}\" y=\"{y:.1}\" width=\"{wide:.1}\" height=\"{high:.1}\" viewBox=\"{}\">{}</svg></g>",
             part.get_attribute("class").unwrap_or_default(),
             part.get_attribute("viewBox").unwrap_or(format!("0 0 {wide:.1} {high:.1}")),
-            part.inner_html(),
+            as_xml(&part.inner_html()),
         );
     }
     let text = format!(
@@ -77,6 +77,14 @@ fn drawn(of: &str) -> Option<Drawn> {
         styles().replace('&', "&amp;").replace('<', "&lt;"),
     );
     Some(Drawn { text, width, height })
+}
+
+/// Replaces what HTML allows and XML doesn't. With one such character, no program could open the picture.
+fn as_xml(html: &str) -> String {
+    let is_forbidden = |sign: char| {
+        matches!(sign, '\u{fffe}' | '\u{ffff}') || sign < ' ' && !matches!(sign, '\t' | '\n' | '\r')
+    };
+    html.replace("&nbsp;", "\u{a0}").replace(is_forbidden, "\u{fffd}")
 }
 
 /// Returns the classes of the elements around a part, which give it its colours and fonts.

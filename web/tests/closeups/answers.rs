@@ -8,7 +8,7 @@ use crate::{
 use engine::{
     base::{MachineId, Sink},
     etcd::mvcc::{KeyRange, RangeOptions},
-    lab::{insight::member_log::MemberLog, script::commands::dump::dump},
+    lab::script::commands::dump::dump,
     sim::{Machine, Scenario, timeline::Timeline},
 };
 use web::state::look::{level::Part, options::Choice};
@@ -27,9 +27,6 @@ fn numbers(sentence: &str) -> (String, Vec<u64>) {
 pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
     let ((form, numbers), server) = (numbers(answer), machine.server.as_ref());
     let is_me = |number: &u64| *number == machine.id.0;
-    if form.contains("log") || form.contains("known to be committed") {
-        return is_true_of_logs(timeline, &form, &numbers);
-    }
     let Some(server) = server else {
         return match (form.as_str(), &numbers[..]) {
             ("n# isn’t running.", [me]) => is_me(me),
@@ -114,36 +111,6 @@ fn is_true_of_server(
     }
 }
 
-/// Compares all logs entry by entry.
-fn is_true_of_logs(timeline: &Timeline, form: &str, numbers: &[u64]) -> bool {
-    let world = timeline.world();
-    let is_member = |it: &&Machine| {
-        it.is_up()
-            || form.contains("differ")
-            || world
-                .cluster()
-                .is_none_or(|all| all.members().any(|m| m.id == world.member_at(it.id)))
-    };
-    let logs: Vec<_> =
-        world.machines().filter(is_member).map(|it| (it.id, MemberLog::new(it))).collect();
-    let logs: Vec<_> = logs.iter().filter(|(_, log)| !matches!(log, MemberLog::Unread)).collect();
-    let last = logs.iter().map(|(_, log)| log.last()).max().unwrap_or(0);
-    let differs = (1..=last).find(|index| {
-        let entries: Vec<_> = logs.iter().filter_map(|(_, log)| log.entry(*index)).collect();
-        entries.windows(2).any(|pair| pair[0] != pair[1])
-    });
-    let is_level = differs.is_none() && logs.iter().all(|(_, log)| log.last() == last);
-    match numbers {
-        [index] if form.contains("differ") => differs == Some(*index),
-        [n] => is_level && logs.iter().all(|(_, log)| log.committed() + n <= last),
-        [id, n] => {
-            differs.is_none()
-                && logs.iter().any(|(one, log)| one.0 == *id && log.last() + n == last)
-        }
-        _ => is_level,
-    }
-}
-
 /// Sends the range request that the sentence stands for.
 fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str, revision: i64) -> bool {
     let options = RangeOptions { limit: 0, revision, count: false };
@@ -219,7 +186,7 @@ fn no_answer_is_false_in_500_random_runs_with_faults() {
         });
     }
     // the others have tests of their own, in `mod.rs`
-    let kinds = "is the leader|follows|knows no leader|could win|asks for votes|logs differ|shorter|known to be|All logs|wouldn’t lose|\
+    let kinds = "is the leader|follows|knows no leader|could win|asks for votes|wouldn’t lose|\
         could lose|still there|in the file yet|being written|are in use|was v|didn’t exist|can’t be read|no keys|no watchers|synced|\
         catching up|no leases|ends in|has expired|no countdown|isn’t running";
     let missing: Vec<_> =

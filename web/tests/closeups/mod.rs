@@ -5,7 +5,7 @@ mod raft;
 
 use crate::{
     member::random_line,
-    render::{led, run, run_to_end},
+    render::{led, run_to_end},
 };
 use answers::check_answers;
 use engine::{
@@ -19,6 +19,7 @@ use web::{
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,
     },
+    scene::Rect,
     state::{
         lab::Lab,
         look::{level::Part, options::Choice},
@@ -29,7 +30,7 @@ use web::{
             Detail, Source,
             sheet::{LEAST, Sheet},
         },
-        member::{canvas::Form, geometry::Rect},
+        member::canvas::Form,
     },
 };
 
@@ -189,41 +190,6 @@ fn every_key_of_a_large_tree_can_be_reached_by_clicks() {
         );
     }
     assert_eq!(seen.len(), 200);
-}
-
-#[test]
-fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
-    let (mut timeline, leader) = led(Scenario::new(3, 7));
-    let other = MachineId(leader.0 % 3 + 1);
-    run(
-        &mut timeline,
-        &format!("isolate {leader}\nput lost 1 --endpoints={leader}\nrun 4s\ncrash {leader}"),
-    );
-    let sheet = newest(&timeline, other, Part::Log);
-    assert_eq!(sheet.answer, "The logs differ from index 9 on.");
-    shows(&sheet, &["lost", "no-op", "down", "t2", "t3"]);
-    assert!(
-        details(&timeline, other, Part::Log)
-            .contains(&format!("9 | {leader} | 2 | stored | put lost 1"))
-    );
-}
-
-#[test]
-fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
-    let lesson = engine::lab::lesson::read::read(
-        "24",
-        include_str!("../../../static/lessons/en/24-the-last-copy.md"),
-    )
-    .expect("a lesson");
-    let mut timeline = engine::lab::lesson::play::at(&lesson, 1);
-    lesson.steps[1]
-        .predict
-        .iter()
-        .flat_map(|bet| &bet.then)
-        .for_each(|line| engine::lab::lesson::play::run(&mut timeline, line));
-    let sheet = newest(&timeline, MachineId(3), Part::Log);
-    assert_eq!(sheet.answer, "The logs differ from index 11 on.");
-    shows(&sheet, &["red", "member"]);
 }
 
 #[test]

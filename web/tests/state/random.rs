@@ -10,7 +10,7 @@ use engine::{
 };
 use std::collections::BTreeMap;
 use web::state::{
-    guide::{Guide, ideas::GROUPS, tour::StopState},
+    guide::{Guide, cluster_story::ClusterStory, ideas::GROUPS, tour::StopState},
     lab::{Selection, playback::SPEEDS, scrollback::FIRST},
     look::{
         Dialog,
@@ -159,6 +159,9 @@ impl Visitor {
         let all = [
             Msg::Select(Selection::Member(self.member())),
             Msg::Show(Level::Cluster),
+            Msg::Show(Level::Rows),
+            Msg::Overview,
+            Msg::Story(StoryMsg::BeginInRows(self.one(&ClusterStory::ALL))),
             Msg::Show(Level::Member),
             Msg::Show(Level::Part(self.one(Part::ALL))),
             Msg::Show(Level::Tool(self.one(Tool::ALL))),

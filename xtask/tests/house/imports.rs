@@ -112,8 +112,11 @@ const FLOORS: &[&str] = &[
     "explain",
     "present",
     "text",
+    "scene",
     "browser",
     "ui",
+    "views::player",
+    "views::tally",
     "views::cluster",
     "views::timeline",
     "views::terminal",
@@ -121,6 +124,7 @@ const FLOORS: &[&str] = &[
     "views::tools",
     "views::member",
     "views::closeup",
+    "views::rows",
     "views::lesson",
     "views::files",
     "views::page",
@@ -134,6 +138,7 @@ const PAGE: &[(&str, &[&str])] = &[
     ("explain", BROWSER),
     ("present", BROWSER),
     ("text", BROWSER),
+    ("scene", BROWSER),
     ("ui", &["engine"]),
 ];
 const BROWSER: &[&str] = &[

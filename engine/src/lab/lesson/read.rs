@@ -75,6 +75,8 @@ pub const PANELS: [&str; 17] = [
 ];
 /// More names that a step can show: a member's map, and the views whose names in addresses aren't in [`PANELS`].
 pub const VIEWS: [&str; 6] = ["inside", "log", "database", "key-index", "watchers", "programs"];
+/// All members side by side. The lengths of the lists above are part of the released API.
+const ROWS: &str = "rows";
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -371,9 +373,12 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
 fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
     let mut words = text.split_whitespace();
     let panel = words.next().unwrap_or_default();
-    if !PANELS.contains(&panel) && !VIEWS.contains(&panel) {
-        let known = [&PANELS[..], &VIEWS].concat().join(", ");
-        return Err((text!("there's no view called {}", panel), text!("write {}", known)));
+    let known = [&PANELS[..], &VIEWS, &[ROWS]].concat();
+    if !known.contains(&panel) {
+        return Err((
+            text!("there's no view called {}", panel),
+            text!("write {}", known.join(", ")),
+        ));
     }
     Ok((panel.to_string(), words.next().map(node).transpose()?))
 }

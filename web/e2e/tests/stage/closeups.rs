@@ -69,14 +69,10 @@ async fn each_close_up_begins_as_a_picture_and_has_a_table_and_no_barriers() -> 
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_click_opens_an_entry_a_record_and_a_bucket() -> Answer {
+async fn a_click_opens_a_record_and_a_bucket() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; run 300ms").await?;
-    for (part, name, text) in [
-        ("log", "entry 4", "a new leader’s first entry"),
-        ("wal", "Record 1", "cluster_id"),
-        ("database", "lease", "empty"),
-    ] {
+    for (part, name, text) in [("wal", "Record 1", "cluster_id"), ("database", "lease", "empty")] {
         show(&browser, part).await?;
         let shown =
             format!("document.querySelector('.part-picture').textContent.split('{text}').length");

@@ -13,7 +13,7 @@ use std::fs;
 const PLACE: &str =
     "[...document.querySelectorAll('.crumbs ol li')].slice(1).map(it => it.textContent).join(' ')";
 const PART_NAMES: [&str; PARTS.len()] =
-    ["Raft", "Raft log", "WAL", "Database", "Key index", "Watchers", "Leases"];
+    ["Raft", "WAL", "Database", "Key index", "Watchers", "Leases"];
 
 async fn is_at(browser: &Browser, level: &str, place: &str) -> Answer {
     let there = format!("!!document.querySelector('.page.at-{level}') && {PLACE} === '{place}'");
@@ -170,7 +170,7 @@ async fn on_every_level(browser: &Browser, check: impl AsyncFn(&str) -> Answer) 
     check("story").await?;
     tap(browser, ".story .why").await?;
     check("the reason for a step").await?;
-    for name in PARTS.into_iter().chain(TOOLS) {
+    for name in PARTS.into_iter().chain(TOOLS).chain(["rows"]) {
         show(browser, name).await?;
         check(name).await?;
     }

@@ -19,7 +19,7 @@ async fn press(browser: &Browser, selector: &str) -> Answer {
 }
 
 /// Starts a story from the cluster with three clicks at most: a member, the story's group, and the story.
-pub async fn begin(browser: &Browser, story: &str) -> Answer {
+async fn begin(browser: &Browser, story: &str) -> Answer {
     press(browser, ".middle .member[data-member=n2] .halo").await?;
     let group = format!("details:has([data-story={story}])");
     browser.until(&format!("!!document.querySelector('{group}')")).await?;
@@ -30,11 +30,11 @@ pub async fn begin(browser: &Browser, story: &str) -> Answer {
     browser.until(&format!("{STEP} === 1 && !!document.querySelector('.member-map .glow')")).await
 }
 
-pub async fn steps(browser: &Browser) -> Answer<u64> {
+async fn steps(browser: &Browser) -> Answer<u64> {
     Ok(browser.eval("+document.querySelector('.story').dataset.steps").await?.as_u64().unwrap_or(0))
 }
 
-pub async fn go(browser: &Browser, step: u64) -> Answer {
+async fn go(browser: &Browser, step: u64) -> Answer {
     press(browser, &format!(".story-steps li:nth-child({step}) button")).await?;
     browser.until(&format!("{STEP} === {step}")).await
 }

@@ -1,13 +1,14 @@
-//! The three levels of the stage: the cluster, a member, and the close-ups.
+//! The levels of the stage: the ring, the rows, a member, and the close-ups.
 
 mod closeups;
 mod cluster;
 mod holds;
 mod inside;
 mod levels;
-pub mod member;
+mod member;
 mod members;
 mod packets;
+mod rows;
 mod stories;
 mod views;
 mod watches;

@@ -157,7 +157,7 @@ async fn no_state_has_a_serious_accessibility_barrier() -> Answer {
 
 /// Runs axe in every close-up and tool, and in Why beside the cluster, on a desktop and on a phone.
 async fn barriers(browser: &Browser, state: &str) -> Answer {
-    for name in PARTS.into_iter().chain(TOOLS).chain(["why"]) {
+    for name in PARTS.into_iter().chain(TOOLS).chain(["rows", "why"]) {
         match name {
             "why" => why(browser).await?,
             name => show(browser, name).await?,

@@ -187,7 +187,7 @@ async fn no_english_is_left_in_the_chinese_page() -> Answer {
     }
     let mut found: Vec<Value> = Vec::new();
     let press = "(e => e && e.click())";
-    for name in PARTS.into_iter().chain(TOOLS).chain(["why", "member"]) {
+    for name in PARTS.into_iter().chain(TOOLS).chain(["rows", "why", "member"]) {
         match name {
             "why" => why(&browser).await?,
             "member" => member(&browser, 2).await?,

@@ -76,7 +76,7 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     // a step keeps its picture, and no lanes open by themselves
     for (step, picture) in [
-        ("07-taken-back.2", ".at-part"),
+        ("07-taken-back.2", ".at-rows"),
         ("02-one-slow-disk.2", ".at-cluster:not(:has(.chart svg .line))"),
     ] {
         browser.open("about:blank").await?;

@@ -135,6 +135,7 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_typed_command_shows_its_echo_and_its_answer_or_error_everywhere() -> Answer {
     for (viewport, address) in [
+        (Viewport::DESKTOP, "#view=rows"),
         (Viewport::DESKTOP, "#inside=n2"),
         (Viewport::DESKTOP, "#inside=n2.wal"),
         (Viewport::DESKTOP, "#tool=clients"),
@@ -168,6 +169,7 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
         for (address, level, control) in [
             ("", ".at-cluster", ".door"),
             ("story=put.n2.3", ".at-member", ".story .forward"),
+            ("story=partition.3", ".at-rows", ".story .forward"),
             ("inside=n2.wal", ".at-part", ".prompt .run"),
             ("tour=2", ".in-tour", ".tour .primary"),
         ] {

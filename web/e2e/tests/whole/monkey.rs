@@ -24,8 +24,17 @@ async fn random_use_never_breaks_the_page() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     let parts = PARTS.iter().map(|part| format!("inside=n1.{part}"));
     let tools = TOOLS.iter().map(|tool| format!("tool={tool}"));
-    let others = ["", "inside=n1", "panes=lanes.terminal", "hall", "tour=4", "story=get.n1.2"]
-        .map(String::from);
+    let others = [
+        "",
+        "view=rows",
+        "story=partition.3",
+        "inside=n1",
+        "panes=lanes.terminal",
+        "hall",
+        "tour=4",
+        "story=get.n1.2",
+    ]
+    .map(String::from);
     let levels = Value::from_iter(parts.chain(tools).chain(others));
     browser
         .eval(&format!("window.step = ({})({seed}), 0", include_str!("../../src/monkey.js")))

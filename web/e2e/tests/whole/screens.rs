@@ -129,7 +129,9 @@ impl Inspection {
         self.browser.press("Escape").await?;
         self.go("panes=lanes", "true").await?;
         self.look("lanes").await?;
-        self.go("panes=&inside=n2", "!!document.querySelector('.member-map')").await?;
+        self.go("panes=&view=rows", "!!document.querySelector('[data-row]')").await?;
+        self.look("rows").await?;
+        self.go("inside=n2", "!!document.querySelector('.member-map')").await?;
         self.look("member").await?;
         self.menus(".crumbs .menu").await?;
         let parts = PARTS.iter().map(|part| (format!("inside=n2.{part}"), "part"));
@@ -152,6 +154,20 @@ impl Inspection {
         .await?;
         self.look("upgrade").await?;
         self.go("panes=", "true").await
+    }
+
+    /// Looks at each step of the stories that play in the rows.
+    async fn stories(&mut self) -> Answer {
+        for (story, steps) in [("partition", 11), ("minorityread", 9)] {
+            for step in 1..=steps {
+                let address = format!("story={story}.{step}");
+                let is_there =
+                    format!("document.querySelector('.story')?.dataset.step === '{step}'");
+                self.go(&address, &is_there).await?;
+                self.look(&address).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Opens each of these menus in turn.
@@ -193,6 +209,7 @@ impl Inspection {
 async fn inspect(language: &str, is_hall: bool) -> Answer {
     let mut inspection = Inspection::start(language, is_hall).await?;
     inspection.levels().await?;
+    inspection.stories().await?;
     inspection.lessons(language).await?;
     inspection.end().await
 }

@@ -158,7 +158,7 @@ impl Plain<'_> {
         let open = "document.querySelectorAll('details').forEach(menu => menu.open = true)";
         self.browser.eval(open).await?;
         self.look(state).await?;
-        for name in PARTS.into_iter().chain(TOOLS).chain(["why"]) {
+        for name in PARTS.into_iter().chain(TOOLS).chain(["rows", "why"]) {
             match name {
                 "why" => why(self.browser).await?,
                 name => show(self.browser, name).await?,
@@ -248,9 +248,10 @@ const RULES: &str = "header.top details.menu:nth-of-type(2) li:last-child button
 
 /// Elements inside a close-up or a tool to click: a filter, a place in the picture, a question, and the switches to
 /// another form and back.
-const INSIDE: [&str; 7] = [
+const INSIDE: [&str; 8] = [
     ".journal-tools button",
     ".part-picture [role=button]",
+    ".rows-view .scene > :last-child > [role=button]",
     ".bar-row > .quiet",
     ".bar-row > .quiet",
     ".panel-body .chip",

@@ -1,7 +1,7 @@
 //! A picture of the cluster at one moment, as values. The stage, its table and the live region are
 //! drawn only from a [`Frame`].
 
-use super::message::Class;
+use super::{message::Class, tally::Tally};
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{raft, server::AlarmType},
@@ -37,6 +37,8 @@ pub struct Frame {
     pub alarms: Vec<(AlarmType, Name)>,
     /// The moment of your newest request, and the member that took it.
     pub request: Option<(MomentId, MachineId)>,
+    /// What candidates are counting, and the leader of a request that is still open.
+    pub tallies: Vec<Tally>,
 }
 
 impl Frame {
@@ -161,8 +163,9 @@ pub struct MemberView {
     pub crash: Option<String>,
     /// The election timer: ticks passed, and the number of ticks at which it runs out. None for a leader.
     pub timer: Option<(u64, u64)>,
-    /// The last entries of the member's log, oldest first.
+    /// The member's entries within the window of indexes that all strips share, oldest first, and where that window ends.
     pub log: Vec<EntryView>,
+    pub window_end: Index,
     /// The revision of the member's store, while it's running.
     pub revision: Option<i64>,
     /// What a running member has of the key that you last wrote.

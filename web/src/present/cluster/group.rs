@@ -179,7 +179,11 @@ pub fn peers(raft: &Raft, names: &Names) -> Vec<PeerProgress> {
 }
 
 /// Counts the answers to a question in each half.
-fn count(raft: &Raft, names: &Names, answer: impl Fn(NodeId) -> Option<bool>) -> Vec<Count> {
+pub(super) fn count(
+    raft: &Raft,
+    names: &Names,
+    answer: impl Fn(NodeId) -> Option<bool>,
+) -> Vec<Count> {
     let half = |voters: &Majority| {
         let mut count = Count { quorum: voters.len() / 2 + 1, ..Count::default() };
         for id in voters.ids() {

@@ -24,11 +24,24 @@ pub(crate) fn all(timeline: &Timeline) -> Vec<MemberView> {
     let awaited = world.awaited();
     let awaited = awaited
         .map(|(machine, member)| absent(machine, member.id, Standing::Awaited, member.is_learner));
-    let view = |machine| MemberView {
+    let window_end = window_end(world);
+    let view = |machine: &Machine| MemberView {
         held: key.and_then(|key| held(world, machine, key)),
+        log: machine.server.as_ref().map_or(Vec::new(), |server| log_end(server, window_end)),
+        window_end,
         ..member(world, machine)
     };
     world.machines().map(view).chain(awaited).collect()
+}
+
+/// Returns the members that are running.
+pub(crate) fn servers(world: &World) -> impl Iterator<Item = &EtcdServer> {
+    world.machines().filter_map(|machine| machine.server.as_ref())
+}
+
+/// Returns the running member whose store has come farthest.
+pub(crate) fn foremost(world: &World) -> Option<&EtcdServer> {
+    servers(world).max_by_key(|server| server.store().revision())
 }
 
 /// Returns your requests up to the playhead, newest first.
@@ -93,8 +106,7 @@ fn held(world: &World, machine: &Machine, key: &[u8]) -> Option<Held> {
         store.key_index(key).filter(|index| index.is_live()).map(|index| index.modified())
     };
     let server = machine.server.as_ref()?;
-    let servers = world.machines().filter_map(|machine| machine.server.as_ref());
-    let foremost = servers.max_by_key(|server| server.store().revision())?;
+    let foremost = foremost(world)?;
     let row = changed(server).and_then(|revision| server.store().row(revision));
     let newest = row.is_some() && changed(server) == changed(foremost);
     Some(Held { key: text(key), value: row.map(|row| text(&row.kv.value)), newest })
@@ -158,22 +170,30 @@ fn member(world: &World, machine: &Machine) -> MemberView {
         last: raft.raft_log.last_index(),
         crash: None,
         timer: (role != Role::Leader).then(|| (u64::from(raft.election_elapsed), timeout)),
-        log: log_end(server),
+        log: Vec::new(),
+        window_end: 0,
         revision: Some(server.store().revision()),
         held: None,
     }
 }
 
-fn log_end(server: &EtcdServer) -> Vec<EntryView> {
+/// Returns the last index that the strips show. A long tail that can't be committed mustn't push out what is.
+fn window_end(world: &World) -> Index {
+    let logs = || servers(world).map(|server| &server.raft().raft.raft_log);
+    let last = logs().map(|log| log.last_index()).max().unwrap_or(0);
+    last.min(logs().map(|log| log.committed).max().unwrap_or(0) + LOG_SHOWN / 2)
+}
+
+fn log_end(server: &EtcdServer, window_end: Index) -> Vec<EntryView> {
     let log = &server.raft().raft.raft_log;
     let (last, stable) = (log.last_index(), server.stable_index());
-    let first = last.saturating_sub(LOG_SHOWN - 1).max(log.first_index());
+    let first = window_end.saturating_sub(LOG_SHOWN - 1).max(log.first_index());
     let state = |index: Index| match index {
         index if index > stable => EntryState::Volatile,
         index if index > log.committed => EntryState::Durable,
         _ => EntryState::Committed,
     };
-    (first..=last)
+    (first..=last.min(window_end))
         .map(|index| EntryView { index, term: log.term_or_zero(index), state: state(index) })
         .collect()
 }

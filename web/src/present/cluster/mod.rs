@@ -6,7 +6,9 @@ pub mod headline;
 pub(crate) mod members;
 pub mod message;
 pub mod path;
+pub mod tally;
 
+use super::rows::{request::Request, tally_at};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -45,6 +47,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         members,
         alarms,
         request: members::newest_request(timeline),
+        tallies: tallies(timeline),
         next: world.next_machine(),
         links: links(world, network),
         packets,
@@ -59,6 +62,14 @@ pub fn frame(timeline: &Timeline) -> Frame {
         rules: *world.rules(),
         reads: world.reads(),
     }
+}
+
+fn tallies(timeline: &Timeline) -> Vec<tally::Tally> {
+    let world = timeline.world();
+    let is_asked = world.clients().any(|client| !client.requests.is_empty());
+    let request = is_asked.then(|| Request::followed(timeline, None)).flatten();
+    let request = request.filter(|request| !request.has_ended());
+    world.machines().filter_map(|it| tally_at(timeline, it.id, request.as_ref())).collect()
 }
 
 /// Returns the first packets of each direction between two ends, and how many more there are in

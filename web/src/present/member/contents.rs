@@ -1,7 +1,7 @@
 //! What's on the map at one moment, and how the states before and after a moment are mixed for a step within it.
 
 use super::{
-    Capacity, Plan,
+    Capacity, Plan, Stopped,
     log::{self, Entry, Lease, Peer, Segment, Snapshot},
     store::{self, KeyRow, Received, Rows, WatcherGroup},
 };
@@ -9,13 +9,13 @@ use crate::present::cluster::frame::Role;
 use engine::{
     base::{Index, Term, Time},
     etcd::{
-        backend::{Backend, Bucket, schema},
+        backend::{Bucket, schema},
         mvcc::Store,
         server::EtcdServer,
         snap,
     },
     lab::insight::member_log::MemberLog,
-    sim::{Machine, World},
+    sim::World,
 };
 
 /// The contents of one member, in the columns and rows of a [`Plan`].
@@ -82,27 +82,6 @@ pub enum Facet {
     Watchers,
     Buffer,
     Received,
-}
-
-/// What's on the disk of a member that isn't running. Reading it takes time, so it's kept while the member is down.
-#[derive(Debug)]
-pub struct Stopped {
-    pub(super) log: MemberLog<'static>,
-    pub(super) store: Option<Store>,
-}
-
-impl Stopped {
-    /// Reads the disk. Returns `None` if the member is running.
-    pub fn read(machine: &Machine) -> Option<Stopped> {
-        let log = match MemberLog::up_to(machine, READ_MAX) {
-            MemberLog::Live(_) => return None,
-            MemberLog::Disk(start, read) => MemberLog::Disk(start, read),
-            MemberLog::Unread => MemberLog::Unread,
-        };
-        let is_small = machine.disk.written(snap::DB) <= READ_MAX;
-        let backend = is_small.then(|| Backend::open(&machine.disk.read(snap::DB)).ok()).flatten();
-        Some(Stopped { log, store: backend.and_then(|backend| Store::restore(backend).ok()) })
-    }
 }
 
 impl Contents {
@@ -198,6 +177,3 @@ impl Contents {
         }
     }
 }
-
-/// The size up to which the files of a stopped member are read, in bytes.
-const READ_MAX: u64 = 16 << 20;

@@ -18,22 +18,39 @@ pub struct Label {
     pub top: String,
     /// The value or another detail. `None` for a tombstone.
     pub bottom: Option<String>,
+    pub purpose: Purpose,
+}
+
+/// What an entry is there for.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Purpose {
+    #[default]
+    Put,
+    /// Any other request of a client.
+    Request,
+    NewLeader,
+    /// Members join, and publish their names and their version.
+    Setup,
 }
 
 impl Label {
-    fn new(top: &str, bottom: impl ToString) -> Label {
-        Label { top: top.into(), bottom: Some(bottom.to_string()) }
+    pub fn new(top: &str, bottom: impl ToString) -> Label {
+        Label { top: top.into(), bottom: Some(bottom.to_string()), purpose: Purpose::Request }
     }
 
     pub fn of_row(row: &Row) -> Label {
-        Label { top: key(&row.kv.key), bottom: (!row.tombstone).then(|| value(&row.kv.value)) }
+        let bottom = (!row.tombstone).then(|| value(&row.kv.value));
+        Label { top: key(&row.kv.key), bottom, purpose: Purpose::Put }
     }
 
     pub fn of_entry(names: &Names, entry: &Entry) -> Label {
         if let Ok(EntryData::Request(internal)) = EntryData::decode(entry) {
             return Label::of_request(&internal.request);
         }
-        match EntryContent::new(names, entry) {
+        let content = EntryContent::new(names, entry);
+        let purpose =
+            if content == EntryContent::Empty { Purpose::NewLeader } else { Purpose::Setup };
+        let label = match content {
             EntryContent::Empty => Label::new("no-op", ""),
             EntryContent::Publish(name) => Label::new("name", name),
             EntryContent::Version(version) => Label::new("version", version),
@@ -43,13 +60,16 @@ impl Label {
             EntryContent::LeaveJoint => Label::new("member", ""),
             EntryContent::Command(_) => Label::new("version", ""),
             EntryContent::Unreadable(_) => Label::new("?", ""),
-        }
+        };
+        Label { purpose, ..label }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "every request has a command to name it by")]
-    fn of_request(request: &Request) -> Label {
+    pub fn of_request(request: &Request) -> Label {
         match request {
-            Request::Put(put) => Label::new(&key(&put.key), value(&put.value)),
+            Request::Put(put) => {
+                Label { purpose: Purpose::Put, ..Label::new(&key(&put.key), value(&put.value)) }
+            }
             Request::DeleteRange(delete) => Label::new("del", key(&delete.key)),
             Request::Range(range) => Label::new("get", key(&range.key)),
             Request::Txn(txn) => {
@@ -79,7 +99,7 @@ pub fn key(key: &[u8]) -> String {
 }
 
 /// A value as text, or its size if it's too long to be recognised by its start.
-fn value(value: &[u8]) -> String {
+pub fn value(value: &[u8]) -> String {
     if let Some(object) = Object::read(value) {
         return object.kind;
     }

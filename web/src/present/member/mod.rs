@@ -5,13 +5,16 @@
 
 pub mod axis;
 mod contents;
+mod disks;
 pub mod label;
 mod log;
 mod plan;
 mod store;
 
-pub use contents::{Contents, Facet, Stopped};
+pub use contents::{Contents, Facet};
+pub use disks::{Disks, Stopped};
 pub use label::Label;
 pub use log::{Entry, Lease, Peer, Segment, Slot, Snapshot};
 pub use plan::{Capacity, Plan};
-pub use store::{KeyCell, KeyRow, Received, Rows, WatcherGroup};
+pub(super) use store::key_cell;
+pub use store::{COUNTED, KeyCell, KeyRow, Received, Rows, WatcherGroup};

@@ -1,9 +1,8 @@
 //! Chooses what gets a place of its own on the map: what you follow, then what's in trouble, then what's newest.
 
 use super::{
-    Label,
+    Label, Stopped,
     axis::{Column, columns},
-    contents::Stopped,
 };
 use engine::{
     base::{Bytes, MachineId},

@@ -49,7 +49,7 @@ pub(super) fn keys(store: &Store, revision: i64, plan: &Plan) -> Vec<KeyRow> {
     rows.collect()
 }
 
-fn key_cell(index: &KeyIndex, (first, last): (Revision, Revision)) -> KeyCell {
+pub(crate) fn key_cell(index: &KeyIndex, (first, last): (Revision, Revision)) -> KeyCell {
     let mut changes = 0;
     for generation in index.generations_within(first.main, last.main).take(COUNTED) {
         let puts = generation.versions_up_to(last.main).rev().map(|(revision, _)| revision);
@@ -211,6 +211,6 @@ fn first_event(store: &Store, watched: &Watched, first: Revision, last: Revision
 }
 
 /// Changes and rows in one column are counted up to this number.
-const COUNTED: usize = 999;
+pub const COUNTED: usize = 999;
 /// The rows of a fold in which a watcher's event is looked for.
 const SEARCHED: usize = 16;

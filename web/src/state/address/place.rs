@@ -2,7 +2,7 @@
 
 use super::{HALL, has, number, value, word};
 use crate::state::{
-    guide::{Plot, ideas::Idea, tour::Stop},
+    guide::{Plot, cluster_story::ClusterStory, ideas::Idea, tour::Stop},
     look::{Sight, level::Level, notice::Torn},
 };
 use engine::{etcd::etcdctl::parse::value::node, lab::insight::rehearsal::Setup};
@@ -123,13 +123,16 @@ impl Display for Venue {
 }
 
 impl StoryStep {
-    /// Reads `140.3` or `compaction.n2.3`.
+    /// Reads `140.3`, `partition.3` or `compaction.n2.3`.
     pub(super) fn parse(text: &str) -> Option<StoryStep> {
         let mut parts = text.split('.');
         let first = parts.next()?;
-        let plot = match first.parse() {
-            Ok(moment) => Plot::Recorded(moment),
-            Err(_) => Plot::Menu { idea: Idea::named(first)?, member: node(parts.next()?).ok()? },
+        let plot = match (first.parse(), ClusterStory::named(first)) {
+            (Ok(moment), _) => Plot::Recorded(moment),
+            (_, Some(story)) => Plot::Cluster(story),
+            (Err(_), None) => {
+                Plot::Menu { idea: Idea::named(first)?, member: node(parts.next()?).ok()? }
+            }
         };
         Some(StoryStep { plot, step: index(parts.next()?)? })
     }
@@ -139,6 +142,7 @@ impl Display for StoryStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.plot {
             Plot::Recorded(moment) => write!(f, "{moment}.{}", self.step + 1),
+            Plot::Cluster(story) => write!(f, "{}.{}", story.name(), self.step + 1),
             Plot::Menu { idea, member } => write!(f, "{}.{member}.{}", idea.name(), self.step + 1),
         }
     }

@@ -1,4 +1,4 @@
-//! A story on a member's map, and the step that it's at. Several steps can share a moment, so the playhead alone doesn't say that.
+//! An open story, and the step that it's at. Several steps can share a moment, so the playhead alone doesn't say that.
 
 use crate::state::{
     lab::Lab,
@@ -17,6 +17,8 @@ use engine::{
 #[derive(Clone, Debug)]
 pub struct Following {
     pub story: Story,
+    /// Where it plays: on its member's map, or in the rows.
+    pub level: Level,
     /// The number of steps that have happened.
     pub done: usize,
     /// The column shows the reason for the step.
@@ -31,6 +33,7 @@ impl Following {
     pub fn new(story: Story, lab: &Lab) -> Following {
         Following {
             story,
+            level: Level::Member,
             done: 0,
             shows_why: false,
             record_id: lab.record_id,
@@ -46,9 +49,8 @@ impl Following {
         Some(following)
     }
 
-    /// The map of the story's member.
     pub fn sight(&self) -> Sight {
-        Sight { level: Level::Member, member: Some(self.story.member) }
+        Sight { level: self.level, member: self.level.has_member().then_some(self.story.member) }
     }
 
     /// The story's first and last moment.
@@ -85,7 +87,10 @@ impl Following {
     /// Keeps the story in line with the recording and the playhead. Returns false if the recording no longer has it.
     pub fn keep_up(&mut self, lab: &Lab) -> bool {
         let timeline = lab.timeline();
-        if self.record_id != lab.record_id || self.head != timeline.head() && !self.story.over {
+        let is_outdated =
+            self.record_id != lab.record_id || self.head != timeline.head() && !self.story.over;
+        // a story of the rows has a run of its own, which never changes
+        if is_outdated && self.level == Level::Member {
             let Some(story) = Story::at(timeline, self.story.id) else { return false };
             *self = Following { story, record_id: lab.record_id, head: timeline.head(), ..*self };
         }

@@ -115,6 +115,7 @@ pub enum StandIn {
     /// A cluster of its own, as for the reasons below.
     TinySegments,
     ManyWrites,
+    FiveMembers,
     /// The visitor's cluster can't play it, for example because it has no leader.
     Cannot,
     /// Real programs use the visitor's cluster.

@@ -2,6 +2,7 @@
 //!
 //! Every guide but the visitor has a run of its own. The visitor's run waits inside the guide, where no command reaches it.
 
+pub mod cluster_story;
 pub mod following;
 pub mod ideas;
 pub mod reading;
@@ -9,8 +10,9 @@ pub mod tour;
 
 use crate::state::{
     lab::{Lab, playback::Playhead},
-    look::{Sight, panes::Panes},
+    look::{Sight, level::Level, panes::Panes},
 };
+use cluster_story::ClusterStory;
 use engine::{
     base::MachineId,
     lab::insight::rehearsal::Setup,
@@ -64,9 +66,13 @@ pub struct Telling {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Plot {
     /// A story of the menu, which was chosen in this member.
-    Menu { idea: Idea, member: MachineId },
+    Menu {
+        idea: Idea,
+        member: MachineId,
+    },
     /// What began at this moment of the run, such as a request of the visitor.
     Recorded(MomentId),
+    Cluster(ClusterStory),
 }
 
 /// What a story returns to.
@@ -149,7 +155,7 @@ impl Guide {
 
     /// The moment at which the story on the map began.
     pub fn followed(&self) -> Option<MomentId> {
-        self.following().map(|following| following.story.id)
+        self.following().filter(|it| it.level == Level::Member).map(|following| following.story.id)
     }
 }
 

@@ -4,10 +4,7 @@
 use super::{following::Following, is_split};
 use crate::state::{
     lab::{Lab, news::News, playback::DEFAULT_SPEED},
-    look::{
-        Look, Why,
-        level::{Level, Part},
-    },
+    look::{Look, Why, level::Level},
 };
 use engine::{
     base::{MachineId, Time},
@@ -152,7 +149,7 @@ impl Tour {
         }
         match self.stop {
             Stop::Write | Stop::Read => {}
-            Stop::Split => look.level = Level::Part(Part::Log),
+            Stop::Split => look.level = Level::Rows,
             Stop::Vote | Stop::Crash => look.why = Some(Why::Moment),
             Stop::Heal => {
                 look.why = Some(Why::Moment);

@@ -19,10 +19,12 @@ use panes::{Panes, Width};
 pub struct Look {
     /// The measured size of the cluster's picture. It's 0 at the other levels.
     pub room: Room,
-    /// The stage's width and height at any level, in CSS pixels before `--zoom`.
-    pub stage: (u32, u32),
+    /// The stage at any level, in CSS pixels before `--zoom`.
+    pub stage: Room,
     pub width: Width,
     pub level: Level,
+    /// The ring or the rows, whichever was shown last.
+    pub overview: Level,
     /// The member that the level is about, if one was chosen. `State::member` has the default.
     pub member: Option<MachineId>,
     /// The visitor chose the level. Otherwise it's the one that a lesson's step or the tour shows.
@@ -78,9 +80,13 @@ impl Look {
     pub fn choose(&mut self, sight: Sight) {
         self.level = sight.level;
         self.member = sight.member;
+        if sight.level.is_overview() {
+            self.overview = sight.level;
+        }
         self.is_chosen = true;
         self.options.choice = Default::default();
         self.options.tables = false;
+        self.options.half = Default::default();
         self.panes.uncover();
     }
 
@@ -157,5 +163,9 @@ impl Room {
     /// A stage without a prompt beside it.
     pub fn new(width: u32, height: u32) -> Room {
         Room { width, height, prompt: None }
+    }
+
+    pub fn size(self) -> (u32, u32) {
+        (self.width, self.height)
     }
 }

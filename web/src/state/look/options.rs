@@ -30,6 +30,15 @@ pub struct Options {
     pub history_key: Option<Bytes>,
     /// Show tables instead of pictures.
     pub tables: bool,
+    pub half: Half,
+}
+
+/// What the rows show if there's no room for both.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum Half {
+    #[default]
+    Log,
+    Store,
 }
 
 /// What the visitor has chosen in the open close-up. Without a choice, it follows what's newest.

@@ -9,10 +9,8 @@ use engine::{
 words! {
     /// A band's name has to fit on a phone. The note after it may be left out there.
     pub struct CloseUpWords {
-        down: "down";
         question(Part): {
             Raft => "Who leads, and what does the leader know?",
-            Log => "Who has which entry?",
             Wal => "What would survive a crash?",
             Database => "What’s in the file, and what does a commit change?",
             KeyIndex => "Which value did a key have?",
@@ -38,22 +36,6 @@ words! {
         generation_open(since: i64): "generation since {since}";
         read_row: "Read the row";
         in_database: "in the database; dashed rows are still in the batch";
-        logs_differ(index: Index): "The logs differ from index {index} on.";
-        uncommitted(entries: u64): {
-            1 => "{entries} entry isn’t known to be committed.",
-            _ => "{entries} entries aren’t known to be committed.",
-        };
-        shorter(entries: u64, member: MachineId): {
-            1 => "{member}’s log is {entries} entry shorter than the longest.",
-            _ => "{member}’s log is {entries} entries shorter than the longest.",
-        };
-        logs_equal: "All logs end with the same entry.";
-        known_equal: "The logs that can be read end with the same entry.";
-        log_more: "Every member has its own copy of the log. Click a column to see its entry.";
-        all_logs: "All logs";
-        all_logs_more: "the colour is an entry’s term";
-        marks: ["committed", "stored", "not on disk", "cut"];
-        made(revision: i64): "made revision {revision}";
         leads(member: MachineId, term: Term): "{member} is the leader of term {term}.";
         leads_more: "It tracks how far each log matches its own. An entry of its term is committed once a majority has it on disk.";
         follows(member: MachineId, leader: Name, term: Term): "{member} follows {leader}, in term {term}.";
@@ -129,7 +111,6 @@ words! {
         learner: "learner";
         quorum_timer: "Next check for a majority";
         lit_for(key: &str): "blue: found by a change of {key}";
-        logs_differ_more: "Only one entry can count at an index. A follower replaces whatever differs from its leader’s log.";
         was_empty(revision: i64, key: &str): "At revision {revision}, {key} had an empty value.";
     }
 }

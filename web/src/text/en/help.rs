@@ -19,6 +19,7 @@ words! {
             ("/", "go to the prompt"),
             ("T L", "open or close Terminal, Lanes"),
             ("I", "open your member, or go back to the cluster"),
+            ("S", "all members side by side, or back to the ring"),
             ("1–9", "open n1 to n9"),
             ("?", "this help"),
             ("Esc", "close what you opened last, or go up a level"),

@@ -41,7 +41,6 @@ words! {
         comma: ", ";
         part(Part): {
             Raft => "Raft",
-            Log => "Raft log",
             Wal => "WAL",
             Database => "Database",
             KeyIndex => "Key index",

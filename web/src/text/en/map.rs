@@ -1,6 +1,9 @@
 //! The map of a member, and the stories that play on it. The steps' own sentences are the engine's.
 
-use crate::{state::guide::ideas::Idea, words};
+use crate::{
+    state::guide::{cluster_story::ClusterStory, ideas::Idea},
+    words,
+};
 use engine::base::MachineId;
 
 words! {
@@ -81,6 +84,8 @@ words! {
         holds_more: "On the left is the log that the members agree on. Each entry is applied to the store on the right.";
         down(member: MachineId): "{member} isn’t running.";
         down_more: "Its memory is gone. A restart fills it again from the disk.";
+        no_disk: "Its disk has no log, so it has nothing to restart from.";
+        removed: "It was removed from the cluster, so it can’t join again.";
         decided(member: MachineId, decision: &str): "{member}: {decision}";
         choose: "Watch it work";
         groups: ["Write", "Read", "Watch", "Lease", "Compaction", "Segments and snapshots", "Crash"];
@@ -111,6 +116,10 @@ words! {
             Transfer => "A snapshot goes to a follower",
             Crash => "A crash and a restart",
         };
+        of_cluster(ClusterStory): {
+            Partition => "A partition, from the cut to the repair",
+            MinorityRead => "A read in the minority",
+        };
         steps: "Steps";
         back: "Back";
         next: "Next step";
@@ -125,6 +134,7 @@ words! {
         /// Why a story doesn't play in the visitor's cluster.
         tiny_segments: "This story needs tiny segments and frequent snapshots, so it has its own cluster.";
         many_writes: "This story needs hundreds of writes, so it has its own cluster.";
+        five_members: "This story has its own cluster of five.";
         cannot: "Your cluster can’t play this story as it is now, so the story has its own.";
         beside_live: "Your programs are using the live cluster, so this story has its own.";
         comes_back: "Close it or type a command to go back to your run.";

@@ -13,7 +13,6 @@ mod inspect;
 mod journal;
 mod lanes;
 mod lesson;
-mod logs;
 mod map;
 mod metrics;
 mod news;
@@ -23,6 +22,7 @@ mod pages;
 mod print;
 mod programs;
 mod raft;
+mod rows;
 mod safety;
 mod signs;
 mod stage;
@@ -58,7 +58,7 @@ crate::groups! {
         files: files::FilesWords,
         closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
-        logs: logs::LogsWords,
+        rows: rows::RowsWords,
         wal: wal::WalWords,
         pages: pages::PagesWords,
         journal: journal::JournalWords,

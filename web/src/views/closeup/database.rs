@@ -9,9 +9,9 @@ use crate::{
         closeup::pages::{CrashState, Database, Level, MetaState, Row},
         entry,
     },
+    scene::{Anchor, Rect},
     state::look::options::Choice,
     text::{Words, measure::text_width, size},
-    views::member::{canvas::Anchor, geometry::Rect},
 };
 use engine::{base::Index, etcd::bolt::PageKind};
 

@@ -1,6 +1,6 @@
 //! The second view of each close-up: its facts as sentences and tables.
 
-use super::{Source, database, key_index, leases, log, wal};
+use super::{Source, database, key_index, leases, wal};
 use crate::{
     present::{
         closeup::{
@@ -11,7 +11,7 @@ use crate::{
             watch,
         },
         cluster::group::{self, Count, Group},
-        entry::{self, EntryContent},
+        entry,
     },
     state::look::level::Part,
     text::{Span, Words},
@@ -50,7 +50,6 @@ impl Source<'_> {
     pub fn details(&self, part: Part, index: &mut WalIndex) -> Vec<Detail> {
         let names = self.timeline.world().names();
         match (part, self.machine.server.as_ref()) {
-            (Part::Log, _) => self.of_logs(&names),
             (Part::Wal, _) => self.of_wal(&names, index),
             (Part::Database, _) => self.of_database(),
             (Part::Raft, Some(server)) => of_raft(self.words, &server.raft().raft, &names),
@@ -61,33 +60,6 @@ impl Source<'_> {
                 vec![Line(self.words.inspect.down.into())]
             }
         }
-    }
-
-    fn of_logs(&self, names: &Names) -> Vec<Detail> {
-        let (words, logs) = (self.words, log::all(self.timeline.world()));
-        let last = logs.iter().map(|(_, log)| log.last()).max().unwrap_or(0);
-        let (mut rows, text) = (Vec::new(), &words.raft);
-        let newest = self.choice.at.map_or(last, |at| last.min(at as u64 + 4));
-        for index in (1..=newest).rev().take(ROWS / logs.len().max(1)) {
-            for (id, log) in &logs {
-                let Some(entry) = log.entry(index) else { continue };
-                let mark = ["old", "open", "soon"]
-                    .iter()
-                    .position(|it| Some(*it) == log::mark(log, index));
-                let what = content::entry(words, &EntryContent::new(names, entry));
-                rows.push(cells![
-                    index,
-                    id,
-                    entry.term,
-                    words.closeup.marks[mark.unwrap_or(3)],
-                    what
-                ]);
-            }
-        }
-        vec![Table(
-            vec![text.index, text.member, words.inspect.term, text.state, text.content],
-            rows,
-        )]
     }
 
     fn of_wal(&self, names: &Names, index: &mut WalIndex) -> Vec<Detail> {

@@ -12,12 +12,10 @@ use crate::{
             axis::{Column, columns},
         },
     },
+    scene::{Anchor, Rect},
     state::look::options::Choice,
-    text::measure::text_width,
-    views::member::{
-        canvas::{Anchor, Form, count, span, tail},
-        geometry::{Half, Rect},
-    },
+    text::measure::{count, span, tail, text_width},
+    views::member::{canvas::Form, geometry::Half},
 };
 use engine::{
     base::Bytes,

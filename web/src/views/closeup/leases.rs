@@ -9,10 +9,10 @@ use crate::{
         entry,
         member::{Label, label},
     },
-    text::Words,
-    views::member::{
-        canvas::{Anchor, count, head},
-        geometry::Rect,
+    scene::{Anchor, Rect},
+    text::{
+        Words,
+        measure::{count, head},
     },
 };
 use engine::{
@@ -87,8 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         let mut batch = server.store().backend().batch();
         let is_pending =
             batch.any(|it| it.bucket == Bucket::Lease && *it.key == lease.id.to_be_bytes());
-        let label =
-            Label { top: label::lease(lease.id), bottom: Some(format!("TTL {}", lease.ttl)) };
+        let label = Label::new(&label::lease(lease.id), format!("TTL {}", lease.ttl));
         sheet.cell(rect, if is_pending { "pending" } else { "plain" }, None, Some(&label));
     }
 }

@@ -1,4 +1,4 @@
-//! The seven close-ups. Each is one picture of a member's part that answers one question, in the marks of the member's map.
+//! The six close-ups. Each is one picture of a member's part that answers one question, in the marks of the member's map.
 //!
 //! A part has one file, which draws onto a [`Sheet`]: plain values that a test can check without a browser. `view` shows a sheet.
 
@@ -6,7 +6,6 @@ mod database;
 mod details;
 mod key_index;
 mod leases;
-mod log;
 mod raft;
 pub mod sheet;
 mod view;
@@ -17,11 +16,12 @@ use crate::{
     present::closeup::wal_index::WalIndex,
     state::look::{level::Part, options::Choice},
     text::Words,
+    views::member::why_down,
 };
 pub use details::{Detail, of_raft as raft_details};
 use engine::sim::{Machine, timeline::Timeline};
 use sheet::Sheet;
-pub use view::{Placement, facts, headline, picture, room, stage};
+pub use view::{Placement, detail, facts, headline, picture, room, stage};
 
 /// What a close-up is drawn from.
 pub struct Source<'a> {
@@ -36,7 +36,6 @@ impl Source<'_> {
     pub fn draw(&self, part: Part, size: (i32, i32), index: &mut WalIndex) -> Sheet {
         let mut sheet = Sheet::new(self.words, size);
         match (part, self.machine.server.as_ref()) {
-            (Part::Log, _) => log::draw(&mut sheet, self),
             (Part::Wal, _) => wal::draw(&mut sheet, self, index),
             (Part::Database, _) => database::draw(&mut sheet, self),
             (Part::Raft, Some(server)) => raft::draw(&mut sheet, self, server),
@@ -45,8 +44,8 @@ impl Source<'_> {
             (Part::Leases, Some(server)) => leases::draw(&mut sheet, self, server),
             // these parts are in the memory of the process
             (Part::Raft | Part::KeyIndex | Part::Watchers | Part::Leases, None) => {
-                sheet
-                    .set_answer(self.words.story.down(self.machine.id), self.words.story.down_more);
+                let more = why_down(self.words, self.timeline.world(), self.machine.id);
+                sheet.set_answer(self.words.story.down(self.machine.id), more);
                 sheet.only(self.words.inspect.down);
             }
         }

@@ -9,11 +9,12 @@ use crate::{
         cluster::group::{self, Tally},
         member::axis::columns,
     },
-    text::{Span, measure::text_width},
-    views::member::{
-        canvas::{Anchor, Form, span},
-        geometry::Rect,
+    scene::{Anchor, Rect},
+    text::{
+        Span,
+        measure::{span, text_width},
     },
+    views::member::canvas::Form,
 };
 use engine::{
     base::{Index, NONE, Name, Time},

@@ -3,11 +3,15 @@
 
 use crate::{
     present::member::axis::Column,
+    scene::{Anchor, Rect},
     state::look::options::Choice,
-    text::{Words, measure::text_width},
+    text::{
+        Words,
+        measure::{middle, span, tail, text_width},
+    },
     views::member::{
-        canvas::{Anchor, Canvas, Form, middle, span, tail},
-        geometry::{Half, Rect},
+        canvas::{Canvas, Form},
+        geometry::Half,
         light::Line,
     },
 };
@@ -184,7 +188,7 @@ impl Sheet {
             let rect = Rect::between(x, x + if hidden > 0 { FOLD } else { pitch } - 3, y, 24);
             let (name, class) = match hidden {
                 0 => (middle(&name, rect.width() - 4), class),
-                _ => (crate::views::member::canvas::count(hidden as i64), "fold"),
+                _ => (crate::text::measure::count(hidden as i64), "fold"),
             };
             sheet.plate(
                 rect,

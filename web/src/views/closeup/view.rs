@@ -92,7 +92,8 @@ pub fn stage(
     }
 }
 
-fn detail(detail: &Detail, name: &str) -> Html {
+/// One block of a second view. `name` is what screen readers call its table.
+pub fn detail(detail: &Detail, name: &str) -> Html {
     match detail {
         Detail::Title(title) => html! { <h3>{ title }</h3> },
         Detail::Line(line) => html! { <p>{ line }</p> },

@@ -15,15 +15,14 @@ use crate::{
         },
         member::{Label, axis::columns},
     },
+    scene::{Anchor, Rect},
     state::look::options::Choice,
-    text::{Words, measure::text_width, size},
-    views::{
-        member::{
-            canvas::{Anchor, count, head, tail},
-            geometry::Rect,
-        },
-        tools::content,
+    text::{
+        Words,
+        measure::{count, head, tail, text_width},
+        size,
     },
+    views::tools::content,
 };
 use engine::{base::Names, sim::Machine};
 
@@ -170,7 +169,7 @@ fn files(
 /// Draws a record with its kind above its content.
 fn record(sheet: &mut Sheet, rect: Rect, record: &Record, is_safe: bool) {
     let (text, kind) = (&sheet.words.wal, record.kind());
-    let two = |top: String, bottom: String| Label { top, bottom: Some(bottom) };
+    let two = |top: String, bottom: String| Label::new(&top, bottom);
     let label = match &record.content {
         RecordContent::Entry { label, .. } => label.clone(),
         RecordContent::State(it) => two("commit".into(), it.commit.to_string()),

@@ -10,11 +10,11 @@ use crate::{
         entry,
         member::axis::columns,
     },
+    scene::{Anchor, Rect},
     state::look::options::Choice,
-    text::{measure::text_width, names},
-    views::member::{
-        canvas::{Anchor, count, middle, tail},
-        geometry::Rect,
+    text::{
+        measure::{count, middle, tail, text_width},
+        names,
     },
 };
 use engine::{

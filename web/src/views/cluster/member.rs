@@ -4,6 +4,7 @@
 use super::{face::face, geometry::Point, seating::Detail};
 use crate::{
     present::cluster::frame::{EntryState, EntryView, Held, MemberView, Role, Standing},
+    scene::term_class,
     state::{lab::Selection, msg::Msg},
     text::Words,
 };
@@ -102,7 +103,7 @@ pub fn state_word(words: Words, view: &MemberView) -> &'static str {
 }
 
 /// The word inside the circle. A plain follower has none: only what differs is labelled.
-pub(super) fn label(words: Words, view: &MemberView) -> Option<&'static str> {
+pub fn label(words: Words, view: &MemberView) -> Option<&'static str> {
     match (view.standing, view.role) {
         (Standing::Awaited, _) => Some(words.stage.awaited_short),
         (Standing::Member, Role::PreCandidate) if !view.paused => {
@@ -110,14 +111,6 @@ pub(super) fn label(words: Words, view: &MemberView) -> Option<&'static str> {
         }
         (Standing::Member, Role::Follower) if !view.paused && !view.learner => None,
         _ => Some(state_word(words, view)),
-    }
-}
-
-/// The class that sets the colour of a term. Term 1, before the first election, is grey; the others take turns.
-pub fn term_class(term: u64) -> &'static str {
-    match term {
-        0 | 1 => "t1",
-        term => ["t2", "t3", "t4", "t5", "t6", "t7", "t0"][((term - 2) % 7) as usize],
     }
 }
 
@@ -232,27 +225,25 @@ fn timer(timer: Option<(u64, u64)>, radius: f64) -> Html {
     }
 }
 
-/// The newest entries of the log.
+/// The newest entries. All strips show the same indexes, so a member that lags has a hole.
 fn strip(view: &MemberView, detail: Detail, top: f64) -> Html {
     let most = match detail {
         Detail::Full => 8,
         Detail::Short => 6,
         Detail::Least => 0,
     };
-    let shown = &view.log[view.log.len().saturating_sub(most)..];
-    if shown.is_empty() {
+    let count = view.window_end.min(most);
+    if count == 0 || view.role == Role::Crashed {
         return Html::default();
     }
-    let changes = |upto: usize| {
-        shown[..=upto].windows(2).filter(|two| two[0].term != two[1].term).count() as f64
-    };
-    let width = shown.len() as f64 * PITCH + changes(shown.len() - 1) * GAP;
-    let cells = shown.iter().enumerate().map(|(at, entry)| {
-        let x = (-width / 2.0 + at as f64 * PITCH + changes(at) * GAP + 1.0).to_string();
-        html! {
-            <rect key={entry.index} class={entry_class(entry)} {x} width={(PITCH - 2.0).to_string()}
-                height="11" rx="2.5" />
-        }
+    let entry = |index: u64| view.log.iter().find(|entry| entry.index == index);
+    let cells = (0..count).map(|at| {
+        let index = view.window_end - count + 1 + at;
+        let is_new_term = entry(index).zip(entry(index - 1)).is_some_and(|(it, before)| it.term != before.term);
+        let gap = if is_new_term { GAP } else { 0.0 };
+        let x = (at as f64 - count as f64 / 2.0) * PITCH + 1.0 + gap;
+        let class = entry(index).map_or(classes!(if index > view.last { "hole" } else { "cut" }), entry_class);
+        html! { <rect key={index} {class} x={x.to_string()} width={(PITCH - 2.0 - gap).to_string()} height="11" rx="2.5" /> }
     });
     html! { <g class="strip" transform={format!("translate(0 {top:.1})")}>{ for cells }</g> }
 }
@@ -268,19 +259,5 @@ fn entry_class(entry: &EntryView) -> Classes {
 
 /// The distance between two entries.
 const PITCH: f64 = 13.0;
-/// An extra gap where the term changes, because colour alone isn't enough.
+/// A wider gap where the term changes, because colour alone isn't enough.
 const GAP: f64 = 4.0;
-
-#[cfg(test)]
-mod tests {
-    use super::term_class;
-
-    #[test]
-    fn two_terms_in_a_row_differ_in_colour() {
-        assert!((1..40).all(|term| term_class(term) != term_class(term + 1)));
-        assert!(
-            (2..40).all(|term| term_class(term) != "t1"),
-            "grey is for the time before a leader"
-        );
-    }
-}

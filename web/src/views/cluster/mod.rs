@@ -16,6 +16,7 @@ pub mod seating;
 pub mod shape;
 pub mod signs;
 pub mod table;
+mod tallies;
 mod thread;
 
 use crate::{
@@ -23,9 +24,10 @@ use crate::{
         frame::{Frame, MemberView, Role},
         message::Class,
     },
-    state::{lab::Selection, msg::Msg},
+    state::{lab::Selection, look::level::Level, msg::Msg},
     text::Words,
     ui::send,
+    views::player::Player,
 };
 use engine::sim::Peer;
 use geometry::Layout;
@@ -76,14 +78,27 @@ pub fn Stage(props: &StageProps) -> Html {
                 } else {
                     { picture(props) }
                     if props.notes { { notes::notes(*words) } }
+                    if !frame.tallies.is_empty() {
+                        <Player scene={Rc::new(tallies::scene(*words, frame, &props.layout))} name={words.rows.tallies} />
+                    }
                     if let Some(request) = request {
                         <inside::SeeInside words={*words} {request} layout={props.layout.clone()} {on} />
                     }
                 }
             </div>
+            if frame.request.is_some() && !as_table { { switch(*words, Level::Cluster, on) } }
             { offer(*words, frame, *selection, on) }
         </section>
     }
+}
+
+/// The choice between the ring and the rows.
+pub fn switch(words: Words, shown: Level, on: &Callback<Msg>) -> Html {
+    let views = [(Level::Cluster, words.rows.ring), (Level::Rows, words.rows.name)];
+    let buttons = views.map(|(level, name)| {
+        html! { <button aria-pressed={(level == shown).to_string()} onclick={send(on, Msg::Show(level))}>{ name }</button> }
+    });
+    html! { <span class="switch views" role="group" aria-label={words.rows.views}>{ for buttons }</span> }
 }
 
 /// The action bar for the selection.

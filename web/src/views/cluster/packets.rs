@@ -8,7 +8,6 @@
 
 use super::{
     geometry::{Layout, LinkLine, Point},
-    member::term_class,
     seating::Area,
     shape::{STAR, mark, sign},
 };
@@ -18,6 +17,7 @@ use crate::{
         frame::{Frame, LostView, PacketView},
         message::Class,
     },
+    scene::term_class,
 };
 use engine::{
     base::Time,

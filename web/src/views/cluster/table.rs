@@ -2,11 +2,12 @@
 
 use super::{
     actions::{ActionButton, command_button, offer},
-    member::{state_word, stored, term_class},
+    member::{state_word, stored},
     signs::picture,
 };
 use crate::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role},
+    scene::term_class,
     state::{lab::Selection, msg::Msg},
     text::{Words, span},
     ui::{

@@ -2,7 +2,7 @@
 //! mark for each warning. Positions are percentages, so the picture fits any width.
 
 use super::incident::Shown;
-use crate::views::{cluster::member::term_class, lanes::symbols::state_class};
+use crate::{scene::term_class, views::lanes::symbols::state_class};
 use engine::{
     base::Time,
     lab::{

@@ -3,10 +3,10 @@
 use super::detail::{Decided, Detail, name};
 use crate::{
     present::cluster::message::Class,
+    scene::term_class,
     state::{look::lanes::LanesMsg, msg::Msg},
     text::Words,
     ui::{icon, send},
-    views::cluster::member::term_class,
 };
 use engine::{
     base::NOWHERE,

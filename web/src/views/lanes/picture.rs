@@ -11,9 +11,9 @@ use crate::{
         entry::short,
         lanes::{Band, End, FaultSpan, LanesView, Line, RequestSpan},
     },
+    scene::term_class,
     state::look::window::Window,
     text::Words,
-    views::cluster::member::term_class,
 };
 use engine::{
     base::{Term, Time},

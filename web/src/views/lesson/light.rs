@@ -1,6 +1,6 @@
 //! Lights up the meaning of a term on the stage: a member, a message, or the part of a member that shows it.
 
-use crate::{browser::dom, state::look::level::Part};
+use crate::{browser::dom, state::look::level::MapPart};
 
 /// Lights up everything with this name, and nothing else.
 pub(super) fn on(name: &str) {
@@ -38,7 +38,7 @@ fn selector(name: &str) -> Option<String> {
         name if engine::etcd::etcdctl::parse::value::node(name).is_ok() => {
             format!(".member[data-member=\"{name}\"]")
         }
-        name => format!("[data-part={}]", Part::about(name)?.name()),
+        name => format!("[data-part={}]", MapPart::about(name)?.name),
     })
 }
 

@@ -1,10 +1,10 @@
 //! The shapes that the map is made of, as plain values with their places. A test can check them without a browser.
 
-use super::geometry::{Area, Geometry, Half, Rect, Y};
+use super::geometry::{Area, Geometry, Half, Y};
 use crate::{
     present::member::Label,
-    text::measure::{DATA_TENTHS, text_width},
-    views::cluster::member::term_class,
+    scene::{Anchor, Rect, term_class},
+    text::measure::{head, tail, text_width},
 };
 use engine::base::Term;
 
@@ -31,14 +31,6 @@ pub enum Form {
     Cross,
     Tick,
     Text(String, Anchor),
-}
-
-/// The point of a text that stays in place if it's narrower than estimated.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Anchor {
-    Start,
-    Middle,
-    End,
 }
 
 /// What a step can light within an area.
@@ -194,7 +186,7 @@ impl<G> Canvas<G> {
                 if is_filled { "number on" } else { "number note" },
             );
         }
-        let Some(Label { top, bottom }) = label else { return };
+        let Some(Label { top, bottom, .. }) = label else { return };
         let top_y = if bottom.as_deref() == Some("") { y } else { y - 8 };
         self.text(
             x,
@@ -219,47 +211,4 @@ impl<G> Canvas<G> {
         let shapes = self.shapes.iter().filter(|shape| shape.area == area);
         shapes.filter(is_it).map(|shape| shape.rect).reduce(Rect::join)
     }
-}
-
-/// Shortens a key or value at its end until it fits.
-pub fn head(text: &str, room: i32) -> String {
-    shorten(text, room, |letters| letters)
-}
-
-/// Shortens a key or a number at its start, because those differ at their ends.
-pub fn tail(text: &str, room: i32) -> String {
-    shorten(text, room, |_| 0)
-}
-
-/// Shortens a key in its middle.
-pub fn middle(text: &str, room: i32) -> String {
-    shorten(text, room, |letters| letters / 3)
-}
-
-/// `first` says how many of the letters that are kept come before the gap.
-fn shorten(text: &str, room: i32, first: fn(usize) -> usize) -> String {
-    let fits = |text: &str| text_width(text, "data") <= room;
-    let signs: Vec<char> = text.chars().collect();
-    let most = signs.len().min(room.max(0) as usize * 10 / DATA_TENTHS);
-    let shorter = (0..most).rev().map(|letters| {
-        let (start, end) =
-            (&signs[..first(letters)], &signs[signs.len() - letters + first(letters)..]);
-        start.iter().chain(&['…']).chain(end).collect::<String>()
-    });
-    std::iter::once(text.to_string()).chain(shorter).find(|text| fits(text)).unwrap_or_default()
-}
-
-/// A count in at most five characters.
-pub fn count(number: i64) -> String {
-    match number {
-        ..10_000 => format!("+{number}"),
-        10_000..1_000_000 => format!("+{}k", number / 1000),
-        _ => format!("+{}M", number / 1_000_000),
-    }
-}
-
-/// The numbers in a fold, or their count if those don't fit.
-pub fn span(from: i64, to: i64, room: i32) -> String {
-    let text = if from < to { format!("{from}–{to}") } else { from.to_string() };
-    if text_width(&text, "") <= room { text } else { count(to - from + 1) }
 }

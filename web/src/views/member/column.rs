@@ -3,14 +3,17 @@
 use super::{MapCache, kinds::staging};
 use crate::{
     explain::{self, rule::Rule},
+    present::cluster::{frame::Standing, members::standing},
     state::{
         State,
         guide::{
             Guide, Plot,
+            cluster_story::ClusterStory,
             following::Following,
             ideas::{self, GROUPS, StandIn},
         },
         lab::Lab,
+        look::level::Level,
         msg::{Msg, StoryMsg},
     },
     text::{Span, Words},
@@ -18,13 +21,14 @@ use crate::{
     views::tools,
 };
 use engine::{
-    base::Time,
+    base::{MachineId, Time},
     etcd::server::Request,
     lab::insight::{
         journal::Setting,
         kubernetes,
         story::{Kind, Step},
     },
+    sim::World,
 };
 use yew::prelude::*;
 
@@ -32,23 +36,32 @@ use yew::prelude::*;
 pub fn headline(words: Words, state: &State, cache: &MapCache) -> Html {
     let text = &words.story;
     let Some(member) = state.member() else { return Html::default() };
-    // the headline names the revision that the map shows
-    let Some(revision) = cache.drawn.as_ref().map(|it| it.picture.revision) else {
-        return Html::default();
-    };
     let open = state.guide.following();
     let step = open.and_then(|open| open.story.steps[..open.done].last());
-    let (title, more) = match (step, revision) {
+    // the headline names the revision that the map shows
+    let (title, more) = match (step, cache.drawn.as_ref().map(|it| it.picture.revision)) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => (words.engine(&step.headline), words.engine(&step.text)),
-        (None, 0) => (text.down(member), text.down_more.into()),
-        (None, _) => (text.holds(member, revision), text.holds_more.into()),
+        (None, None) => return Html::default(),
+        (None, Some(0)) => {
+            (text.down(member), why_down(words, state.lab.timeline().world(), member).into())
+        }
+        (None, Some(revision)) => (text.holds(member, revision), text.holds_more.into()),
     };
     // a live member changes too often to be read aloud
     html! {
         <div class="told" aria-live={open.map(|_| "polite")}>
             <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
         </div>
+    }
+}
+
+/// Returns what a restart would do to a member that isn't running.
+pub fn why_down(words: Words, world: &World, member: MachineId) -> &'static str {
+    match world.machine(member) {
+        Some(machine) if standing(world, machine) == Standing::Removed => words.story.removed,
+        Some(machine) if !machine.has_log() => words.story.no_disk,
+        _ => words.story.down_more,
     }
 }
 
@@ -66,6 +79,19 @@ pub fn column(words: Words, state: &State, on: &Callback<Msg>) -> Html {
         }
         None => Html::default(),
     }
+}
+
+/// The menu of the stories that play in the rows.
+pub fn cluster_stories(words: Words, on: &Callback<Msg>) -> Html {
+    let text = &words.story;
+    let buttons = ClusterStory::ALL.map(|story| {
+        html! {
+            <button class="quiet" data-story={story.name()} onclick={send(on, Msg::Story(StoryMsg::BeginInRows(story)))}>
+                { text.of_cluster(story) }
+            </button>
+        }
+    });
+    html! { <nav class="stories" aria-label={text.choose}><h2>{ text.choose }</h2>{ for buttons }</nav> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -106,6 +132,7 @@ fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> H
     let step = steps[..done].last();
     let name = telling.and_then(|telling| match telling.plot {
         Plot::Menu { idea, .. } => Some(text.on_a_copy(text.idea(idea))),
+        Plot::Cluster(story) => Some(text.of_cluster(story).into()),
         Plot::Recorded(_) => None,
     });
     let own = telling.and_then(|telling| telling.stand_in).map(|stand_in| match stand_in {
@@ -113,6 +140,7 @@ fn story(words: Words, state: &State, open: &Following, on: &Callback<Msg>) -> H
         StandIn::Ahead => text.ahead,
         StandIn::TinySegments => text.tiny_segments,
         StandIn::ManyWrites => text.many_writes,
+        StandIn::FiveMembers => text.five_members,
         StandIn::Cannot => text.cannot,
         StandIn::Live => text.beside_live,
     });
@@ -233,7 +261,9 @@ fn why(words: Words, lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg
             { for waits.map(|answer| tools::answer(words, answer)) }
             <p>
                 <button class="link" onclick={send(on, Msg::Explain(step.moment))}>{ words.story.this_moment }</button>
-                { " " }<code translate="no">{ format!("path {}", open.story.id) }</code>
+                if open.level == Level::Member {
+                    { " " }<code translate="no">{ format!("path {}", open.story.id) }</code>
+                }
             </p>
         </div>
     }
@@ -242,7 +272,7 @@ fn why(words: Words, lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg
 /// Returns what to try next in an opened member: a key's whole life, one command after the other.
 /// During the story of one of your requests, it's that request. A story of the menu doesn't change it, because the prompt is for your run.
 pub fn suggestion(state: &State) -> String {
-    let of_menu = state.guide.telling().filter(|it| matches!(it.plot, Plot::Menu { .. }));
+    let of_menu = state.guide.telling().filter(|it| !matches!(it.plot, Plot::Recorded(_)));
     let lab = of_menu.and_then(|it| it.back.lab.as_ref()).unwrap_or(&state.lab);
     let followed = state
         .guide

@@ -3,69 +3,11 @@
 //!
 //! Names stand in the two gutters, ways run in columns and lanes, and captions sit on empty strips. So they can't collide.
 
-use crate::{present::member::Capacity, state::look::level::Part};
-
-/// A rectangle, in pixels.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Rect {
-    pub left: i32,
-    pub top: i32,
-    pub right: i32,
-    pub bottom: i32,
-}
-
-impl Rect {
-    pub fn around(x: i32, y: i32, width: i32, height: i32) -> Rect {
-        let (left, top) = (x - width / 2, y - height / 2);
-        Rect { left, top, right: left + width, bottom: top + height }
-    }
-
-    /// From `left` to `right`, with its middle at `y`.
-    pub fn between(left: i32, right: i32, y: i32, height: i32) -> Rect {
-        Rect { left, right, ..Rect::around(0, y, 0, height) }
-    }
-
-    pub fn x(self) -> i32 {
-        (self.left + self.right) / 2
-    }
-
-    pub fn y(self) -> i32 {
-        (self.top + self.bottom) / 2
-    }
-
-    pub fn width(self) -> i32 {
-        self.right - self.left
-    }
-
-    pub fn height(self) -> i32 {
-        self.bottom - self.top
-    }
-
-    pub fn grown(self, by: i32) -> Rect {
-        Rect {
-            left: self.left - by,
-            top: self.top - by,
-            right: self.right + by,
-            bottom: self.bottom + by,
-        }
-    }
-
-    pub fn join(self, other: Rect) -> Rect {
-        Rect {
-            left: self.left.min(other.left),
-            top: self.top.min(other.top),
-            right: self.right.max(other.right),
-            bottom: self.bottom.max(other.bottom),
-        }
-    }
-
-    pub fn meets(self, other: Rect) -> bool {
-        self.left < other.right
-            && other.left < self.right
-            && self.top < other.bottom
-            && other.top < self.bottom
-    }
-}
+use crate::{
+    present::member::Capacity,
+    scene::Rect,
+    state::look::level::{Level, Part},
+};
 
 /// A place on the map.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -90,15 +32,15 @@ pub enum Area {
 }
 
 impl Area {
-    /// The areas of each close-up, in the order in which Tab visits them.
-    pub const OF: [(Part, &[Area]); 7] = [
-        (Part::Raft, &[Area::Peers, Area::Requests]),
-        (Part::Log, &[Area::Log]),
-        (Part::Leases, &[Area::Leases]),
-        (Part::Wal, &[Area::Wal, Area::Segments, Area::Snapshot]),
-        (Part::Watchers, &[Area::Received, Area::Watchers]),
-        (Part::KeyIndex, &[Area::Revisions, Area::Keys]),
-        (Part::Database, &[Area::Batch, Area::Rows, Area::Pages, Area::Stored]),
+    /// The areas that lead to each level, in the order in which Tab visits them.
+    pub const OF: [(Level, &[Area]); 7] = [
+        (Level::Part(Part::Raft), &[Area::Peers, Area::Requests]),
+        (Level::Rows, &[Area::Log]),
+        (Level::Part(Part::Leases), &[Area::Leases]),
+        (Level::Part(Part::Wal), &[Area::Wal, Area::Segments, Area::Snapshot]),
+        (Level::Part(Part::Watchers), &[Area::Received, Area::Watchers]),
+        (Level::Part(Part::KeyIndex), &[Area::Revisions, Area::Keys]),
+        (Level::Part(Part::Database), &[Area::Batch, Area::Rows, Area::Pages, Area::Stored]),
     ];
 }
 

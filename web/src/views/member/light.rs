@@ -2,11 +2,11 @@
 
 use super::{
     canvas::{Canvas, Tag},
-    geometry::{Area, Rect, Y},
+    geometry::{Area, Y},
     kinds::staging,
     scene::Scene,
 };
-use crate::{present::cluster::frame::Role, text::measure::text_width};
+use crate::{present::cluster::frame::Role, scene::Rect, text::measure::text_width};
 use engine::lab::insight::story::Kind;
 
 /// A line with an arrowhead, as its corners.

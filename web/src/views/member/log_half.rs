@@ -1,13 +1,14 @@
 //! Draws the left half of the map, from the other members' logs down to the snapshot.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Tag, count, head, span, tail},
-    geometry::{Area, Rect, Y},
+    canvas::{Canvas, Form, Tag},
+    geometry::{Area, Y},
     scene::Scene,
 };
 use crate::{
     present::member::{Peer, Segment, Slot, axis::columns},
-    text::measure::text_width,
+    scene::{Anchor, Rect},
+    text::measure::{count, head, span, tail, text_width},
 };
 use engine::{base::Index, lab::insight::story::Kind};
 

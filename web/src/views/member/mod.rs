@@ -19,7 +19,7 @@ use crate::{
     state::{State, msg::Msg},
     text::Words,
 };
-pub use column::{column, headline, suggestion};
+pub use column::{cluster_stories, column, headline, suggestion, why_down};
 use engine::{base::MachineId, sim::MomentId};
 use geometry::{Area, Geometry};
 use scene::Picture;
@@ -30,14 +30,14 @@ use yew::prelude::*;
 pub fn stage(words: Words, state: &State, cache: &mut MapCache, on: &Callback<Msg>) -> Html {
     let State { lab, look, guide, .. } = state;
     let MapCache { reader, drawn } = cache;
-    let is_ready = look.stage.0 > 0;
+    let is_ready = look.stage.width > 0;
     let Some(member) = state.member().filter(|_| is_ready) else { return Html::default() };
-    let room = (look.stage.0.saturating_sub(MARGIN), look.stage.1.saturating_sub(MARGIN));
+    let room = (look.stage.width.saturating_sub(MARGIN), look.stage.height.saturating_sub(MARGIN));
     let geometry = Geometry::new(room);
     let story = guide.following().map(|it| (&it.story, it.done));
     let (cursor, now) = (lab.timeline().cursor(), dom::clock_ms());
     let rests = |it: &Drawn| {
-        let (passed, is_same) = (now - it.at, (it.member, it.stage) == (member, look.stage));
+        let (passed, is_same) = (now - it.at, (it.member, it.stage) == (member, look.stage.size()));
         let is_busy = f64::from(cursor.saturating_sub(it.moment)) > passed * BUSY_MOMENTS;
         is_same && is_busy && passed < BUSY_REST_MS && lab.playback.playing && story.is_none()
     };
@@ -45,11 +45,17 @@ pub fn stage(words: Words, state: &State, cache: &mut MapCache, on: &Callback<Ms
         Some(resting) => drawn.insert(resting),
         None => {
             let picture = Rc::new(reader.picture(words, lab, member, story, geometry));
-            drawn.insert(Drawn { picture, member, stage: look.stage, moment: cursor, at: now })
+            drawn.insert(Drawn {
+                picture,
+                member,
+                stage: look.stage.size(),
+                moment: cursor,
+                at: now,
+            })
         }
     };
     html! {
-        <Window {words} picture={picture.clone()} {member} stage={look.stage}
+        <Window {words} picture={picture.clone()} {member} stage={look.stage.size()}
             is_about_store={guide.reading().is_some_and(|it| !it.shows("path")) && story.is_none()} {on} />
     }
 }

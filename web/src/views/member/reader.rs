@@ -6,7 +6,7 @@ use super::{
     scene::{Picture, Scene},
 };
 use crate::{
-    present::member::{Capacity, Contents, Plan, Stopped},
+    present::member::{Capacity, Contents, Disks, Plan, Stopped},
     state::lab::Lab,
     text::Words,
 };
@@ -21,8 +21,7 @@ use std::rc::Rc;
 #[derive(Default)]
 pub struct Reader {
     plan: Option<(PlanKey, Rc<Plan>)>,
-    /// The disk of a member that is down, and what it was read for: the recording, the member, and the last action or start.
-    stopped: Option<((u32, MachineId, MomentId), Rc<Stopped>)>,
+    disks: Disks,
 }
 
 /// What a story's plan was made for: the recording, the story and its last moment, and the room.
@@ -105,17 +104,7 @@ impl Reader {
         member: MachineId,
         moment: MomentId,
     ) -> Option<Rc<Stopped>> {
-        let machine = world.machine(member).filter(|machine| !machine.is_up())?;
-        // only an action changes the disk of a member that is down
-        let acts = lab.timeline().acts();
-        let acted = acts[..acts.partition_point(|act| act.moment <= moment)]
-            .last()
-            .map_or(0, |act| act.moment);
-        let key = (lab.record_id, member, acted.max(machine.started));
-        if self.stopped.as_ref().is_none_or(|(known, _)| *known != key) {
-            self.stopped = Some((key, Rc::new(Stopped::read(machine)?)));
-        }
-        self.stopped.as_ref().map(|(_, stopped)| stopped.clone())
+        self.disks.of_record(lab.record_id).read(lab.timeline(), world.machine(member)?, moment)
     }
 }
 

@@ -1,8 +1,8 @@
 //! Everything that one picture of the map is drawn from, and the picture itself as shapes.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Shape, Tag},
-    geometry::{Area, Geometry, Half, Rect, Y},
+    canvas::{Canvas, Form, Shape, Tag},
+    geometry::{Area, Geometry, Half, Y},
     kinds::staging,
     light::{self, Light},
     log_half, store_half,
@@ -13,6 +13,7 @@ use crate::{
         entry,
         member::{Contents, Plan, axis::Column},
     },
+    scene::{Anchor, Rect},
     text::{Words, measure::text_width},
 };
 use engine::{

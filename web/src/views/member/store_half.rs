@@ -1,13 +1,14 @@
 //! Draws the right half of the map, from what the clients have received down to the pages of the database.
 
 use super::{
-    canvas::{Anchor, Canvas, Form, Tag, count, middle, span, tail},
-    geometry::{Area, Rect, Y},
+    canvas::{Canvas, Form, Tag},
+    geometry::{Area, Y},
     scene::Scene,
 };
 use crate::{
     present::member::{KeyRow, Rows, axis::Column},
-    text::measure::text_width,
+    scene::{Anchor, Rect},
+    text::measure::{count, middle, span, tail, text_width},
 };
 use engine::{etcd::mvcc::watcher::QUEUE_MAX, lab::insight::story::Kind};
 

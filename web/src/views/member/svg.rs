@@ -1,14 +1,15 @@
 //! Turns the shapes of the map into SVG. Each close-up's shapes are one button, which is only redrawn when they change.
 
 use super::{
-    canvas::{Anchor, Form, Shape},
-    geometry::{Area, Geometry, Rect},
+    canvas::{Form, Shape},
+    geometry::{Area, Geometry},
     light::{Light, Line},
     scene::Picture,
 };
 use crate::{
+    scene::{Anchor, Rect},
     state::{
-        look::level::{Level, Part},
+        look::level::{Level, MapPart},
         msg::Msg,
     },
     text::Words,
@@ -24,11 +25,11 @@ pub(super) fn map(words: Words, picture: &Picture, name: String, on: &Callback<M
     };
     let frame = of(&[Area::Frame]);
     let (sheets, names) = frame.split_at(SHEETS);
-    let parts = Area::OF.iter().map(|(part, areas)| {
+    let parts = Area::OF.iter().map(|(level, areas)| {
         let areas: Vec<(Area, bool)> =
             areas.iter().map(|area| (*area, faded.contains(area))).collect();
         let shapes = of(&areas.iter().map(|it| it.0).collect::<Vec<_>>());
-        html! { <PartView {words} part={*part} {areas} {shapes} geometry={*geometry} {on} /> }
+        html! { <PartView {words} level={*level} {areas} {shapes} geometry={*geometry} {on} /> }
     });
     let (width, height) = (geometry.width.to_string(), geometry.height.to_string());
     html! {
@@ -51,7 +52,8 @@ pub(super) fn map(words: Words, picture: &Picture, name: String, on: &Callback<M
 #[derive(Properties, PartialEq)]
 struct PartProps {
     words: Words,
-    part: Part,
+    /// What a click opens.
+    level: Level,
     /// Each with whether it's faded.
     areas: Vec<(Area, bool)>,
     shapes: Vec<Shape>,
@@ -60,9 +62,15 @@ struct PartProps {
 }
 
 #[component]
-fn PartView(PartProps { words, part, areas, shapes, geometry, on }: &PartProps) -> Html {
-    let open = Msg::Show(Level::Part(*part));
-    let id = format!("map-{}", part.name());
+fn PartView(PartProps { words, level, areas, shapes, geometry, on }: &PartProps) -> Html {
+    let open = Msg::Show(*level);
+    let name = MapPart::opening(*level).map_or("", |part| part.name);
+    let id = format!("map-{name}");
+    let title = if let Level::Part(part) = level {
+        words.map.open(words.inspect.part(*part))
+    } else {
+        words.rows.name.into()
+    };
     let onclick = crate::ui::send(on, open.clone());
     let onkeydown = {
         let on = on.clone();
@@ -81,8 +89,8 @@ fn PartView(PartProps { words, part, areas, shapes, geometry, on }: &PartProps) 
         }
     });
     html! {
-        <g data-part={part.name()} role="link" tabindex="0" aria-describedby={id.clone()} {onclick} {onkeydown}>
-            <title>{ words.map.open(words.inspect.part(*part)) }</title>
+        <g data-part={name} role="link" tabindex="0" aria-describedby={id.clone()} {onclick} {onkeydown}>
+            <title>{ title }</title>
             <g {id}>{ for areas }</g>
         </g>
     }

@@ -4,7 +4,7 @@ use crate::{
     present::cluster::frame::{MemberView, Standing},
     state::{
         lab::Selection,
-        look::level::{Level, Part},
+        look::level::{Level, MapPart, Part},
         msg::Msg,
     },
     ui::{
@@ -33,12 +33,17 @@ pub(super) fn crumbs(view: &View, on: &Callback<Msg>) -> Html {
     let Some(member) = member.filter(|_| last != Level::Cluster) else { return Html::default() };
     let crumb = |to: Level, name: String| {
         let translate = (to == Level::Member).then_some("no");
+        let msg = if to == Level::Cluster && level != Level::Rows {
+            Msg::Overview
+        } else {
+            Msg::Show(to)
+        };
         html! {
             <li {translate}>
                 if to == level {
                     <b aria-current="location" tabindex="-1">{ name }</b>
                 } else {
-                    <button class="link" onclick={send(on, Msg::Show(to))}>{ name }</button>
+                    <button class="link" onclick={send(on, msg)}>{ name }</button>
                 }
             </li>
         }
@@ -51,6 +56,7 @@ pub(super) fn crumbs(view: &View, on: &Callback<Msg>) -> Html {
         <nav class="crumbs" aria-label={words.inspect.crumbs}>
             <ol>
                 { crumb(Level::Cluster, all) }
+                if last == Level::Rows { { crumb(last, words.rows.name.into()) } }
                 if last.has_member() { { crumb(Level::Member, member.to_string()) } }
                 if let Level::Part(part) = last { { crumb(last, words.inspect.part(part).into()) } }
                 if let Some(tab) = last.tab() { { crumb(last, words.inspect.tab(tab).into()) } }
@@ -74,12 +80,13 @@ fn menus(view: &View, member: MachineId, on: &Callback<Msg>) -> Html {
         chosen: view.look.level == Level::Part(*part),
         ..item(on, text.part(*part), Msg::Show(Level::Part(*part)))
     });
-    let places = vec![Group::new(members.map(to_member).collect()), Group::new(parts.collect())];
+    let rows = vec![item(on, words.rows.name, Msg::Show(Level::Rows))];
+    let places = [members.map(to_member).collect(), parts.collect(), rows].map(Group::new);
     let actions = offer(words, &view.frame, Selection::Member(member)).into_iter();
     let actions = actions.flat_map(|it| it.actions).map(|it| command(on, it.label, it.command));
     html! {
         <>
-            <Menu label={text.go_to} bare={true} icon={icon::nodes()} groups={places} />
+            <Menu label={text.go_to} bare={true} icon={icon::nodes()} groups={Vec::from(places)} />
             <Menu label={text.actions} groups={vec![Group::new(actions.collect())]} />
         </>
     }
@@ -88,11 +95,12 @@ fn menus(view: &View, member: MachineId, on: &Callback<Msg>) -> Html {
 /// The parts of a member, where they are on its map.
 pub(super) fn parts(view: &View, on: &Callback<Msg>) -> Html {
     let text = &view.words.inspect;
-    let parts = Part::ALL.iter().map(|part| {
-        let level = Level::Part(*part);
+    let parts = MapPart::ALL.map(|MapPart { level, name, .. }| {
+        let label =
+            if let Level::Part(part) = level { text.part(part) } else { view.words.map.log };
         html! {
-            <button data-part={part.name()} aria-pressed={(view.look.level == level).to_string()}
-                onclick={send(on, Msg::Show(level))}>{ text.part(*part) }</button>
+            <button data-part={name} aria-pressed={(view.look.level == level).to_string()}
+                onclick={send(on, Msg::Show(level))}>{ label }</button>
         }
     });
     html! { <nav class="part-map" aria-label={text.parts}>{ for parts }</nav> }

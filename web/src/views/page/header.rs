@@ -215,6 +215,10 @@ fn more(props: &HeaderProps) -> Vec<Group> {
     });
     let mut looks: Vec<Item> = themes.chain(languages).collect();
     looks.push(Item { chosen: props.presenting, ..item(on, page.present, Msg::Present) });
+    looks.push(Item {
+        chosen: props.level == Level::Rows,
+        ..item(on, words.rows.name, Msg::Show(Level::Rows))
+    });
     looks.push(Item { chosen: props.as_table, ..item(on, words.stage.as_table, Msg::AsTable) });
     let picture = |kind: &str, on: fn(&'static str, &'static str)| Item {
         on: Callback::from(move |()| on(PICTURE, "cluster")),

@@ -122,6 +122,9 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
                 <div class="below">{ below }</div>
             } else if let Some(versions) = rehearsed {
                 { rehearsal::record(words, versions, on) }
+            } else if look.level == Level::Rows {
+                if !in_lesson && view.state.guide.following().is_none() { { next::next(view, on) } }
+                <div class="below">{ below }</div>
             } else if !in_lesson && look.level == Level::Cluster {
                 { next::next(view, on) }
             } else if !in_lesson && matches!(look.level, Level::Part(_)) {
@@ -149,6 +152,7 @@ fn stage(view: &View, places: &Places, on: &Callback<Msg>) -> Html {
 fn open(view: &View) -> Classes {
     let level = match view.look.level {
         Level::Cluster => "at-cluster",
+        Level::Rows => "off-cluster at-rows",
         Level::Member => "off-cluster at-member",
         Level::Part(_) => "off-cluster at-part",
         Level::Tool(_) => "off-cluster at-tool",

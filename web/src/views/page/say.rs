@@ -41,7 +41,7 @@ pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
     };
     html! {
         <section class="say" tabindex="-1">
-            if level == Level::Cluster {
+            if level == Level::Cluster || level == Level::Rows && view.state.guide.following().is_none() {
                 if view.fresh { <p class="where">{ text.place }</p> }
                 <h1>{ title }</h1>
                 <p class="more">{ more }{ " " }{ links }</p>

@@ -21,7 +21,7 @@ use crate::{
     },
     text::Words,
     views::{
-        closeup, member,
+        closeup, member, rows,
         terminal::{Completion, Terminals},
         tools::{Inspector, Panel, Seen, Subject},
     },
@@ -59,6 +59,7 @@ pub struct Slots {
     /// The lab's `record_id` when that was read.
     record_id: Cell<u32>,
     map: RefCell<member::MapCache>,
+    rows: RefCell<rows::RowsCache>,
 }
 
 impl Slots {
@@ -71,6 +72,7 @@ impl Slots {
             read: RefCell::default(),
             record_id: Cell::default(),
             map: RefCell::default(),
+            rows: RefCell::default(),
         }
     }
 
@@ -121,7 +123,27 @@ impl Slots {
             parts.column = member::column(words, state, &self.on);
             parts.command = Some(member::suggestion(state));
         }
+        if look.level == Level::Rows {
+            self.rows(view, &mut parts);
+        } else {
+            let ring =
+                (look.level == Level::Cluster).then(|| (view.layout.clone(), view.frame.clone()));
+            self.rows.borrow_mut().leave(ring);
+        }
         parts
+    }
+
+    /// The rows, with the open story or else the menu of theirs.
+    fn rows(&self, view: &View, parts: &mut LevelParts) {
+        let View { words, state, .. } = *view;
+        parts.stage = rows::stage(words, state, &view.frame, &mut self.rows.borrow_mut(), &self.on);
+        if state.guide.following().is_some() {
+            parts.headline = member::headline(words, state, &self.map.borrow());
+            parts.column = member::column(words, state, &self.on);
+            parts.command = Some(member::suggestion(state));
+        } else if let Guide::Visitor = state.guide {
+            parts.column = member::cluster_stories(words, &self.on);
+        }
     }
 
     /// A close-up: its picture or its tables, its answer, and its numbers.
@@ -132,7 +154,7 @@ impl Slots {
         let Some(machine) = machine else { return };
         let source =
             closeup::Source { words: view.words, timeline, machine, choice: &options.choice };
-        let ((size, percent), index) = (closeup::room(look.stage), &mut self.read(lab).wal);
+        let ((size, percent), index) = (closeup::room(look.stage.size()), &mut self.read(lab).wal);
         let sheet = source.draw(part, size, index);
         let details = options.tables.then(|| source.details(part, index));
         let is_guided = guide.has_text();

@@ -69,7 +69,7 @@ fn Marks(props: &MarksProps) -> Html {
         let part = f64::from(mark.moment) / head * 100.0;
         let class = CLASSES[rank(mark)];
         let hue = if let News::Elected { term, .. } = mark.what {
-            crate::views::cluster::member::term_class(term)
+            crate::scene::term_class(term)
         } else {
             ""
         };

@@ -3,6 +3,7 @@
 use super::{Panel, Tab};
 use crate::{
     present::{cluster::frame::Role, tools::inspect::Header},
+    scene::term_class,
     state::{
         lab::scrollback::FIRST,
         look::{
@@ -16,7 +17,6 @@ use crate::{
         pager::{PagerButton, pager},
         send,
     },
-    views::cluster::member::term_class,
 };
 use engine::lab::script::{Clause, Command, WhatIf};
 use yew::prelude::*;

@@ -3,13 +3,14 @@
 use super::{Answer, PanelProps, Seen};
 use crate::{
     present::tools::versions::{Trouble, VersionsView},
+    scene::term_class,
     state::msg::Msg,
     text::Words,
     ui::{
         icon::CROWN,
         table::{plain, table},
     },
-    views::cluster::{actions::command_button, member::term_class},
+    views::cluster::actions::command_button,
 };
 use engine::{
     base::Release,

@@ -1,0 +1,165 @@
+//! All members side by side in a real browser: the ways there, what moves, and what you can choose.
+
+use e2e::{
+    Browser, Scheme, Site, Viewport,
+    browser::Answer,
+    lab::{READY, led, run},
+    level::{enter, show, tap},
+    sight::{LEAST, SETTLED},
+    visitor::arrive,
+};
+use serde_json::json;
+
+/// Five members that n1 leads, with a key that has two generations.
+const GENERATIONS: &str = "cluster 5 --seed=4 --version=3.7; run until leader; run 1s; \
+    put pet cat; del pet; put pet dog; run 300ms";
+const MINORITY_READ: &str =
+    "partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 60ms";
+
+async fn in_rows(lines: &str) -> Answer<(Site, Browser)> {
+    let (site, browser) = led(1, 1).await?;
+    run(&browser, GENERATIONS).await?;
+    run(&browser, lines).await?;
+    show(&browser, "rows").await?;
+    Ok((site, browser))
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Answer {
+    let (_site, browser) = in_rows(MINORITY_READ).await?;
+    browser.viewport(Viewport { width: 1280, height: 720, mobile: false }).await?;
+    browser.sees("[data-row=n1] [data-tally]", "still leader?2 of 3").await?;
+    browser.sees(".scene", "2 of 5: too few").await?;
+    browser.sees(".scene", "3 of 5: a majority").await?;
+    for member in 1..=5 {
+        for text in ["pet=cat", "pet=dog", "revision 4"] {
+            browser.sees(&format!("[data-row=n{member}]"), text).await?;
+        }
+        let generations = format!(
+            "document.querySelectorAll('[data-thing^=\"n{member}/Generation {{\"]').length"
+        );
+        assert_eq!(browser.eval(&generations).await?, 2);
+    }
+    assert_eq!(browser.faults(LEAST).await?, [""; 0]);
+    assert_eq!(browser.eval("document.documentElement.scrollHeight").await?, 720);
+    // the ring counts too
+    browser.press("s").await?;
+    browser.sees(".at-cluster .stage [data-tally]", "2 of 3").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn after_the_first_write_one_button_unrolls_the_ring() -> Answer {
+    let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
+    browser.sees(".try", "crash the leader").await?;
+    assert_eq!(browser.eval("!!document.querySelector('.views')").await?, false);
+    browser.point_and_click(".prompt .run", "").await?;
+    browser.point_and_click(".views button", "Side by side").await?;
+    browser.sees("[data-row=n5]", "revision 2").await?;
+    assert_eq!(browser.eval("location.hash").await?, "#view=rows");
+    browser.assert_no_freeze().await?;
+    // a member leads back to where you came from
+    browser.point_and_click("[data-row=n2] [role=button]", "n2").await?;
+    browser.sees(".member-map", "").await?;
+    browser.point_and_click(".crumbs button", "All five members").await?;
+    browser.point_and_click(".at-rows .views button", "Ring").await?;
+    browser.sees(".at-cluster .member", "n2").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_entry_keeps_its_element_from_the_leader_to_its_place() -> Answer {
+    let (_site, browser) = in_rows("request c1 put pet owl --endpoints=n1").await?;
+    browser.prefers(Scheme::Light, false).await?;
+    let copy = "document.querySelector('[data-thing=\"n5/Entry { index: 16, term: 2 }\"]')";
+    let film = format!(
+        "window.elements = new Set(), window.heights = [], (function look() {{ const it = {copy};
+            if (it) {{ elements.add(it); heights.push(Math.round(it.transform.baseVal[0].matrix.f)); }}
+            requestAnimationFrame(look); }})(), window.lab.play()"
+    );
+    browser.eval(&film).await?;
+    browser.sees("[data-row=n5]", "revision 5").await?;
+    assert_eq!(browser.eval("elements.size").await?, 1);
+    let heights: Vec<i64> = serde_json::from_value(browser.eval("[...new Set(heights)]").await?)?;
+    assert!(heights.len() > 1 && heights.is_sorted(), "{heights:?}");
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_step_plays_to_its_end_and_then_the_page_does_no_work() -> Answer {
+    let (_site, browser) = arrive(Viewport::DESKTOP, "#story=partition.10").await?;
+    browser.sees("[data-row=n2]", "fox").await?;
+    browser.point_and_click(".story .forward", "Next step").await?;
+    browser.sees("[data-row=n2]", "revision 5").await?;
+    browser.until("!document.querySelector('.scene').textContent.includes('fox')").await?;
+    let is_idle = "new Promise(done => { const real = window.requestAnimationFrame; let asked = 0;
+        window.requestAnimationFrame = call => (asked++, real(call));
+        setTimeout(() => { window.requestAnimationFrame = real; done(asked === 0); }, 1000); })";
+    browser.until(is_idle).await?;
+    // going back snaps
+    browser.press("ArrowLeft").await?;
+    let shows_fox = "document.querySelector('[data-row=n2]').textContent.includes('fox')";
+    assert_eq!(browser.eval(&format!("{SETTLED}.then(() => {shows_fox})")).await?, true);
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_keyboard_reaches_any_index_and_the_table() -> Answer {
+    let (_site, browser) = in_rows(MINORITY_READ).await?;
+    enter(&browser, ".scene [aria-label=\"entry 13\"]").await?;
+    browser.sees(".chosen-entry", "put pet cat").await?;
+    browser.eval("document.querySelector('.chosen-entry input').select()").await?;
+    browser.eval("document.querySelector('.chosen-entry input').focus()").await?;
+    browser.press("6").await?;
+    browser.sees(".chosen-entry", "a new leader’s first entry").await?;
+    browser.sees("[data-row=n3]", "no-op").await?;
+    for viewport in [Viewport::PHONE, Viewport::DESKTOP] {
+        browser.viewport(viewport).await?;
+        browser.assert_no_barriers(&format!("the rows, {viewport:?}")).await?;
+    }
+    browser.press("Escape").await?;
+    browser.until("!document.querySelector('.chosen-entry')").await?;
+    enter(&browser, "#close-up-form").await?;
+    browser.sees(".rows-view .details tr", "still leader? 2 of 3").await?;
+    browser.sees(".rows-view .details tr", "put pet dog").await?;
+    browser.assert_no_barriers("the rows as a table").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_addresses_of_the_log_open_the_rows() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    for address in ["view=rows", "inside=n2.log", "lesson=07-taken-back.2"] {
+        browser.open("about:blank").await?;
+        browser.open(&format!("{}#{address}", site.url)).await?;
+        browser
+            .until(&format!("{READY} && !!document.querySelector('.at-rows [data-row=n2]')"))
+            .await?;
+    }
+    browser.eval("location.hash = '#inside=n2'").await?;
+    tap(&browser, ".member-map [data-part=log]").await?;
+    browser.sees(".at-rows [data-row=n2]", "").await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_saved_picture_is_valid_xml_whatever_the_values_are() -> Answer {
+    let (_site, browser) = in_rows("put pet '\u{ffff}'; put pet 'a\u{a0}<b'; run 100ms").await?;
+    let catch = "void (window.made = [], URL.createObjectURL = (create => blob => {
+        window.made.push(blob); return create.call(URL, blob); })(URL.createObjectURL))";
+    browser.eval(catch).await?;
+    tap(&browser, ".rows-view .save button").await?;
+    browser.until("window.made.length === 1").await?;
+    let parts =
+        "window.made[0].text().then(text => new DOMParser().parseFromString(text, 'image/svg+xml'))
+        .then(svg => ['parsererror', '[data-row]'].map(what => svg.querySelectorAll(what).length))";
+    assert_eq!(browser.eval(parts).await?, json!([0, 5]));
+    Ok(())
+}

@@ -1,0 +1,72 @@
+//! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down.
+
+use crate::state::guide::following::has_story;
+use engine::{
+    base::MachineId,
+    etcd::{backend::Backend, mvcc::Store, snap},
+    lab::insight::member_log::MemberLog,
+    sim::{Machine, MomentId, timeline::Timeline},
+};
+use std::{collections::BTreeMap, rc::Rc};
+
+/// One disk.
+#[derive(Debug)]
+pub struct Stopped {
+    pub log: MemberLog<'static>,
+    pub store: Option<Store>,
+}
+
+impl Stopped {
+    /// Reads the disk. Returns `None` if the member is running.
+    fn read(machine: &Machine) -> Option<Stopped> {
+        let log = match MemberLog::up_to(machine, READ_MAX) {
+            MemberLog::Live(_) => return None,
+            MemberLog::Disk(start, read) => MemberLog::Disk(start, read),
+            MemberLog::Unread => MemberLog::Unread,
+        };
+        let is_small = machine.disk.written(snap::DB) <= READ_MAX;
+        let backend = is_small.then(|| Backend::open(&machine.disk.read(snap::DB)).ok()).flatten();
+        Some(Stopped { log, store: backend.and_then(|backend| Store::restore(backend).ok()) })
+    }
+}
+
+/// The disks that were read from one recording, each with the last moment that may have changed it.
+#[derive(Default)]
+pub struct Disks {
+    record_id: u32,
+    known: BTreeMap<MachineId, (MomentId, Rc<Stopped>)>,
+}
+
+impl Disks {
+    /// Forgets what was read from any other recording.
+    pub fn of_record(&mut self, record_id: u32) -> &mut Disks {
+        if std::mem::replace(&mut self.record_id, record_id) != record_id {
+            self.known.clear();
+        }
+        self
+    }
+
+    /// Returns the disk of a machine as it is after a moment, unless its member is running.
+    pub fn read(
+        &mut self,
+        timeline: &Timeline,
+        machine: &Machine,
+        moment: MomentId,
+    ) -> Option<Rc<Stopped>> {
+        if machine.is_up() {
+            return None;
+        }
+        // only an action changes such a disk, and no put or get does
+        let acts = timeline.acts();
+        let mut past = acts[..acts.partition_point(|act| act.moment <= moment)].iter();
+        let acted = past.rfind(|act| !act.action.request().is_some_and(has_story));
+        let changed = acted.map_or(0, |act| act.moment).max(machine.started);
+        if self.known.get(&machine.id).is_none_or(|(known, _)| *known != changed) {
+            self.known.insert(machine.id, (changed, Rc::new(Stopped::read(machine)?)));
+        }
+        self.known.get(&machine.id).map(|(_, stopped)| stopped.clone())
+    }
+}
+
+/// The size up to which the files of a stopped member are read, in bytes.
+const READ_MAX: u64 = 16 << 20;

@@ -1,0 +1,264 @@
+//! All members side by side, as values: their logs on one axis of indexes, and their keys on one axis of revisions.
+//!
+//! Each row has that member's own state. A member that is down shows its disk. However large a store is, only a bounded part of it
+//! is looked at.
+
+pub mod log;
+pub mod network;
+pub mod request;
+pub mod store;
+
+use crate::{
+    present::{
+        cluster::{
+            frame::{Frame, MemberView, Role, Standing},
+            tally::{self, Tally, Topic},
+        },
+        member::{
+            Disks, Stopped,
+            axis::{Column, columns},
+        },
+    },
+    state::look::options::Choice,
+};
+use engine::{
+    base::{Bytes, Index, MachineId, Time},
+    etcd::{mvcc::Store, server::EtcdServer},
+    lab::insight::member_log::MemberLog,
+    sim::{ClientId, Machine, MomentId, Peer, timeline::Timeline},
+};
+use log::{Agreement, Chosen, Log};
+use network::Network;
+use request::Request;
+use std::rc::Rc;
+use store::Keys;
+
+/// The cluster at the playhead.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Rows {
+    pub now: Time,
+    pub indexes: Vec<Column>,
+    pub revisions: Vec<Column>,
+    /// The keys that may be shown, the most wanted first.
+    pub keys: Vec<Bytes>,
+    /// Sorted by name.
+    pub rows: Vec<Row>,
+    pub network: Network,
+    /// The request that is followed.
+    pub request: Option<Request>,
+    pub agreement: Agreement,
+    /// The highest index that any member knows to be committed.
+    pub committed: Index,
+    /// The different entries at the index that the visitor has chosen.
+    pub chosen: Vec<Chosen>,
+    /// So much is happening that no one could follow it.
+    pub is_flood: bool,
+}
+
+/// One member.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Row {
+    pub member: MemberView,
+    pub log: Result<Log, Blank>,
+    pub store: Result<Keys, Blank>,
+    pub tally: Option<Tally>,
+    /// The clients of other requests that wait here.
+    pub waiting: Vec<ClientId>,
+}
+
+/// Why a log or a store can't be shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Blank {
+    NoFile,
+    /// The file is damaged, or too large to be read for a picture.
+    Unread,
+}
+
+/// How many columns each axis has room for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Capacity {
+    pub indexes: usize,
+    pub revisions: usize,
+}
+
+/// What the rows are read from.
+pub struct Source<'a> {
+    pub timeline: &'a Timeline,
+    pub frame: &'a Frame,
+    pub choice: &'a Choice,
+    /// The moment at which the request of an open story began.
+    pub followed: Option<MomentId>,
+    pub capacity: Capacity,
+}
+
+/// A member's log and store: in its memory, or else on its disk.
+struct Contents<'a> {
+    view: &'a MemberView,
+    machine: Option<&'a Machine>,
+    live: MemberLog<'a>,
+    stopped: Option<Rc<Stopped>>,
+}
+
+impl<'a> Contents<'a> {
+    fn server(&self) -> Option<&'a EtcdServer> {
+        self.machine?.server.as_ref()
+    }
+
+    fn log(&self) -> &MemberLog<'a> {
+        self.stopped.as_ref().map_or(&self.live, |stopped| &stopped.log)
+    }
+
+    fn store(&self) -> Option<&Store> {
+        self.server().map(EtcdServer::store).or_else(|| self.stopped.as_ref()?.store.as_ref())
+    }
+
+    /// Returns true for a member that was removed and has stopped.
+    fn is_former(&self) -> bool {
+        self.view.standing == Standing::Removed && self.view.role == Role::Crashed
+    }
+}
+
+impl Rows {
+    pub fn read(source: &Source, disks: &mut Disks) -> Rows {
+        let Source { timeline, frame, choice, capacity, .. } = *source;
+        let members = contents(source, disks);
+        let request = Request::followed(timeline, source.followed);
+        let agreement = log::agreement(&members);
+        let indexes = log::axis(&members, choice, request.as_ref(), agreement, capacity.indexes);
+        let revisions = store::axis(&members, request.as_ref(), capacity.revisions);
+        let keys = store::keys(&members, choice, request.as_ref());
+        let names = timeline.world().names();
+        let row = |member: &Contents| Row {
+            member: member.view.clone(),
+            log: Log::read(member, &indexes, &names, request.as_ref()),
+            store: Keys::read(member, &members, &keys, &revisions),
+            tally: tally_at(timeline, member.view.id, request.as_ref()),
+            waiting: waiting(member, request.as_ref()),
+        };
+        let rows: Vec<Row> = members.iter().map(row).collect();
+        let is_flood = is_flood(timeline);
+        Rows {
+            now: timeline.now(),
+            network: Network::read(timeline.world(), frame, &rows, request.as_ref(), is_flood),
+            committed: members.iter().map(|it| it.log().committed()).max().unwrap_or(0),
+            chosen: log::chosen(&members, choice, timeline, agreement),
+            indexes,
+            revisions,
+            keys,
+            rows,
+            request,
+            agreement,
+            is_flood,
+        }
+    }
+
+    pub fn row(&self, member: MachineId) -> Option<&Row> {
+        self.rows.iter().find(|row| row.member.id == member)
+    }
+}
+
+/// Returns the members that get a row. A former member only matters if its log differs from a present one's.
+fn contents<'a>(source: &Source<'a>, disks: &mut Disks) -> Vec<Contents<'a>> {
+    let Source { timeline, frame, .. } = *source;
+    let all = frame.members.iter().map(|view| {
+        let machine = timeline.world().machine(view.id);
+        let server = machine.and_then(|machine| machine.server.as_ref());
+        Contents {
+            view,
+            machine,
+            live: server.map_or(MemberLog::Unread, MemberLog::Live),
+            stopped: machine.and_then(|it| disks.read(timeline, it, timeline.cursor())),
+        }
+    });
+    let (former, mut members): (Vec<_>, Vec<_>) = all.partition(Contents::is_former);
+    let differs = |old: &Contents| {
+        members.iter().any(|member| log::first_difference(old.log(), member.log()).is_some())
+    };
+    let former: Vec<_> = former.into_iter().filter(differs).collect();
+    members.extend(former);
+    members.sort_by_key(|member| member.view.id);
+    members
+}
+
+/// Returns what a member is counting. The tally of a request that got no majority says more than a pre-vote that is tried again
+/// and again.
+pub fn tally_at(
+    timeline: &Timeline,
+    member: MachineId,
+    request: Option<&Request>,
+) -> Option<Tally> {
+    let own = request.and_then(|request| request.tally.clone()).filter(|it| it.member == member);
+    match (tally::of_election(timeline, member), own) {
+        (Some(votes), Some(own)) if votes.topic == Topic::PreVotes && !own.is_full() => Some(own),
+        (votes, own) => votes.or(own),
+    }
+}
+
+/// Returns the clients whose writes and reads wait at a member.
+fn waiting(member: &Contents, followed: Option<&Request>) -> Vec<ClientId> {
+    let Some(server) = member.server() else { return Vec::new() };
+    let reads = server.reads();
+    let asking = reads.round().into_iter().flat_map(|round| &round.reads);
+    let reads = reads.queued().iter().chain(asking).chain(reads.confirmed().iter().map(|it| &it.1));
+    let writes = server.proposals().values().map(|write| write.waiter.reply_to);
+    let callers = writes.chain(reads.map(|read| read.waiter.reply_to)).filter_map(|to| {
+        let Peer::Client(client) = to.caller else { return None };
+        let is_followed = followed.is_some_and(|it| it.client == client && it.number == to.request);
+        (!is_followed).then_some(client)
+    });
+    callers.collect()
+}
+
+fn is_flood(timeline: &Timeline) -> bool {
+    let earlier = timeline.cursor().checked_sub(FLOOD_MOMENTS).and_then(|id| timeline.moment(id));
+    earlier.is_some_and(|moment| timeline.now().since(moment.at) < FLOOD_SPAN)
+}
+
+/// A column of an axis in one row, or a part of a fold. A fold is split wherever that member's state changes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Piece {
+    pub column: usize,
+    pub from: i64,
+    /// Included.
+    pub to: i64,
+    pub is_folded: bool,
+    /// Which part of its column it is, counted from 0, and how many there are.
+    pub part: usize,
+    pub parts: usize,
+}
+
+/// Returns the pieces up to the number `last`. One ends at each of `ends`.
+fn pieces(columns: &[Column], ends: &[i64], last: i64) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    for (at, column) in columns.iter().enumerate() {
+        let within = ends.iter().chain([&last]).filter(|end| column.has(**end) && **end <= last);
+        let mut ends: Vec<i64> = within.copied().chain([column.to]).collect();
+        ends.sort_unstable();
+        ends.dedup();
+        let mut from = column.from;
+        for (part, to) in ends.iter().copied().enumerate().filter(|(_, to)| *to <= last) {
+            let is_folded = column.is_fold();
+            pieces.push(Piece { column: at, from, to, is_folded, part, parts: ends.len() });
+            from = to + 1;
+        }
+    }
+    pieces
+}
+
+/// Returns the columns from `first` to `last`, with everything up to `folded` in one fold unless it's wanted.
+fn columns_after(first: i64, folded: i64, last: i64, wanted: &[i64], room: usize) -> Vec<Column> {
+    let is_spare =
+        |column: &Column| column.to <= folded && !wanted.iter().any(|it| column.is(Some(*it)));
+    let mut merged: Vec<Column> = Vec::new();
+    for column in columns(first, last, wanted, room) {
+        match merged.last_mut() {
+            Some(fold) if is_spare(fold) && is_spare(&column) => fold.to = column.to,
+            _ => merged.push(column),
+        }
+    }
+    merged
+}
+
+/// This many moments within this time are a flood. At the usual pace, that's about five writes in a real second.
+const FLOOD_MOMENTS: MomentId = 300;
+const FLOOD_SPAN: Time = Time::from_ms(100);

@@ -1,0 +1,172 @@
+//! Who can reach whom, and the messages between the rows.
+
+use super::{Row, log::Entry, request::Request};
+use crate::present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing};
+use engine::{
+    base::{Index, MachineId},
+    etcd::raft::MessageType,
+    sim::{Body, Peer, World},
+};
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Network {
+    /// Sorted by their first member.
+    pub sheets: Vec<Sheet>,
+    /// The cut links within sheets.
+    pub cuts: Vec<Cut>,
+    pub messages: Vec<Message>,
+    pub lost: Vec<Lost>,
+}
+
+/// Members that are joined by links which work in at least one direction.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Sheet {
+    pub members: Vec<MachineId>,
+    /// `None` if it's the only sheet, or if a cut within it leaves open who can reach a majority.
+    pub verdict: Option<Verdict>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Verdict {
+    /// The sheet's running voters, and all voters of the cluster.
+    pub running: usize,
+    pub voters: usize,
+    pub is_majority: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Cut {
+    pub from: MachineId,
+    pub to: MachineId,
+    pub is_one_way: bool,
+}
+
+/// A message between two members.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Message {
+    pub packet: PacketView,
+    pub from: MachineId,
+    pub to: MachineId,
+    pub is_followed: bool,
+    /// Its link is cut, so it won't arrive unless that changes.
+    pub is_doomed: bool,
+    /// The entries that it carries and that have a column, if the receiver doesn't have them yet.
+    pub entries: Vec<Entry>,
+}
+
+/// A message that didn't arrive.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Lost {
+    pub from: MachineId,
+    pub to: MachineId,
+    /// It reached the machine, but no process took it.
+    pub is_at_door: bool,
+    pub is_followed: bool,
+    /// The followed entry, if it carried that.
+    pub index: Option<Index>,
+}
+
+impl Network {
+    pub(super) fn read(
+        world: &World,
+        frame: &Frame,
+        rows: &[Row],
+        request: Option<&Request>,
+        is_flood: bool,
+    ) -> Network {
+        let groups = groups(world, rows);
+        let cuts: Vec<Cut> = groups.iter().flat_map(|group| cuts(world, group)).collect();
+        let sheets = groups.iter().map(|members| {
+            let is_clear = groups.len() > 1 && !cuts.iter().any(|cut| members.contains(&cut.from));
+            let verdict = is_clear.then(|| verdict(world, frame, members));
+            Sheet { members: members.clone(), verdict }
+        });
+        let sheets = sheets.collect();
+        let mut lost = request.map_or(Vec::new(), |request| request.lost.clone());
+        for view in frame.lost.iter().filter(|_| !is_flood) {
+            if let (Peer::Member(from), Peer::Member(to)) = (view.from, view.to)
+                && !lost.iter().any(|known| known.from == from && known.to == to)
+            {
+                let is_at_door = view.at_door;
+                lost.push(Lost { from, to, is_at_door, is_followed: false, index: None });
+            }
+        }
+        let messages = if is_flood { Vec::new() } else { messages(world, frame, rows, request) };
+        Network { sheets, cuts, messages, lost }
+    }
+}
+
+fn is_cut(world: &World, from: MachineId, to: MachineId) -> bool {
+    world.network().is_cut(Peer::Member(from), Peer::Member(to))
+}
+
+fn groups(world: &World, rows: &[Row]) -> Vec<Vec<MachineId>> {
+    let mut groups: Vec<Vec<MachineId>> = Vec::new();
+    for id in rows.iter().map(|row| row.member.id) {
+        let is_joined =
+            |other: &MachineId| !is_cut(world, id, *other) || !is_cut(world, *other, id);
+        let joined = groups.extract_if(.., |group| group.iter().any(is_joined));
+        let mut group: Vec<MachineId> = joined.flatten().chain([id]).collect();
+        group.sort();
+        groups.push(group);
+    }
+    groups.sort();
+    groups
+}
+
+fn cuts(world: &World, group: &[MachineId]) -> Vec<Cut> {
+    let pairs = group.iter().flat_map(|from| group.iter().map(move |to| (*from, *to)));
+    let cuts = pairs.filter(|(from, to)| is_cut(world, *from, *to));
+    let cuts = cuts.map(|(from, to)| Cut { from, to, is_one_way: !is_cut(world, to, from) });
+    cuts.filter(|cut| cut.is_one_way || cut.from < cut.to).collect()
+}
+
+fn verdict(world: &World, frame: &Frame, members: &[MachineId]) -> Verdict {
+    let counts = |view: &&MemberView| {
+        let runs = view.role != Role::Crashed && !view.paused;
+        runs && view.standing == Standing::Member && !view.learner && members.contains(&view.id)
+    };
+    let running: Vec<_> = frame.members.iter().filter(counts).map(|view| view.member).collect();
+    Verdict {
+        running: running.len(),
+        voters: frame.ids(false).len(),
+        is_majority: world.is_quorum(|id| running.contains(&id)),
+    }
+}
+
+fn messages(world: &World, frame: &Frame, rows: &[Row], request: Option<&Request>) -> Vec<Message> {
+    let mut messages: Vec<Message> = Vec::new();
+    for packet in world.packets().chain(world.held()) {
+        let (Peer::Member(from), Peer::Member(to)) = (packet.from, packet.to) else { continue };
+        let Some(view) = frame.packet(packet.id) else { continue };
+        let mut entries = Vec::new();
+        if let Body::Raft(message) = &packet.body
+            && message.msg_type == MessageType::App
+        {
+            let earlier = messages.iter().filter(|message| message.to == to);
+            let coming = earlier.flat_map(|message| &message.entries);
+            let known: Vec<&Entry> = shown(rows, to).chain(coming).collect();
+            let is_same = |entry: &Entry, index, term| entry.index == index && entry.term == term;
+            let carried = shown(rows, from).filter(|entry| {
+                message.entries.iter().any(|it| is_same(entry, it.index, it.term))
+                    && !known.iter().any(|it| is_same(entry, it.index, it.term))
+            });
+            entries = carried.cloned().collect();
+        }
+        messages.push(Message {
+            packet: view.clone(),
+            from,
+            to,
+            is_followed: request.is_some_and(|request| request.packets.contains(&packet.id)),
+            is_doomed: is_cut(world, from, to),
+            entries,
+        });
+    }
+    messages
+}
+
+/// Returns the entries that a member's row shows.
+fn shown(rows: &[Row], member: MachineId) -> impl Iterator<Item = &Entry> {
+    let logs = rows.iter().filter(move |row| row.member.id == member).flat_map(|row| &row.log);
+    logs.flat_map(|log| &log.cells).flat_map(|cell| &cell.entry)
+}

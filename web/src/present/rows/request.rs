@@ -1,0 +1,382 @@
+//! The one request that is followed: where it is, who has confirmed it, and how it ended.
+
+use super::{network::Lost, store::last_put};
+use crate::{
+    present::{
+        cluster::{
+            members::{foremost, servers},
+            tally::{Tally, Topic},
+        },
+        member::{Label, label},
+    },
+    state::guide::following::has_story,
+};
+use engine::{
+    base::{Bytes, Index, MachineId, NodeId, Time},
+    etcd::{
+        raft::{self, MessageType},
+        server::{self, EntryData, EtcdServer, Response},
+    },
+    lab::{
+        insight::{
+            fate::Fate,
+            path::{Followed, Path, PathStep, StepKind, begun_at, follow},
+        },
+        script::TERMINAL,
+    },
+    sim::{
+        Action, Body, ClientError, ClientId, Event, Loss, MomentId, Outcome, Packet, PacketId,
+        PacketKind, Peer, RequestId, World, timeline::Timeline,
+    },
+};
+
+/// A request at the playhead.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Request {
+    pub began: MomentId,
+    pub client: ClientId,
+    pub number: RequestId,
+    /// The member that it was last sent to.
+    pub member: MachineId,
+    pub label: Label,
+    pub key: Option<Bytes>,
+    pub progress: Progress,
+    /// Its entry, and the ID in it. Another entry may have the same index.
+    pub index: Option<Index>,
+    id: Option<u64>,
+    /// The revision that it made, or that it found at its member.
+    pub written: Option<i64>,
+    pub read: Option<i64>,
+    pub flag: Option<Flag>,
+    pub tally: Option<Tally>,
+    /// Its messages that are on their way.
+    pub packets: Vec<PacketId>,
+    /// Each sender and receiver of its messages that have arrived.
+    pub trails: Vec<(MachineId, MachineId)>,
+    /// Its messages that were lost to a fault which still lasts.
+    pub lost: Vec<Lost>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Progress {
+    Sent(Trip),
+    Waiting(Wait),
+    Returning(Trip, Answer),
+    Ended(Answer),
+}
+
+/// A message between the client and its member.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Trip {
+    pub packet: PacketId,
+    pub sent: Time,
+    pub due: Time,
+}
+
+/// What a request is waiting for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Wait {
+    /// It hasn't reached the member.
+    Connection,
+    Leader,
+    /// The member has to apply the read index.
+    Apply(Index),
+    Other,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Answer {
+    Ok,
+    /// The first value that a read has found, if any. It's old if no majority was asked, and another member has a newer one.
+    Found {
+        value: Option<String>,
+        is_old: bool,
+    },
+    /// With what has become of a write, which its client can't know.
+    Failed {
+        is_timeout: bool,
+        fate: Option<Fate>,
+    },
+}
+
+/// The read index.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Flag {
+    pub index: Index,
+    /// The leader that has noted it, and later the member that waits for it.
+    pub member: MachineId,
+    pub is_confirmed: bool,
+}
+
+impl Request {
+    /// Returns the request that began at a moment. Without one, it's the newest, and yours comes first for as long as it lasts.
+    pub fn followed(timeline: &Timeline, began: Option<MomentId>) -> Option<Request> {
+        let path_at = |moment| Some(follow(timeline, begun_at(timeline, moment)?));
+        if let Some(path) = began.filter(|it| *it <= timeline.cursor()).and_then(path_at) {
+            return Request::read(timeline, &path);
+        }
+        let acts = timeline.acts();
+        let past = &acts[..acts.partition_point(|act| act.moment <= timeline.cursor())];
+        let mut requests = past.iter().rev().take(RECENT_ACTS).filter_map(|act| {
+            let (client, _) = timeline.moment(act.moment)?.event.request()?;
+            act.action.request().filter(|request| has_story(request))?;
+            Some((act.moment, client))
+        });
+        let (newest, client) = requests.next()?;
+        let yours = requests.find(|(_, other)| client != TERMINAL && *other == TERMINAL);
+        let outlasts =
+            |path: &Path| !path.over || path.steps.last().is_some_and(|it| it.moment > newest);
+        let yours = yours.and_then(|(moment, _)| path_at(moment)).filter(outlasts);
+        let path = yours.or_else(|| path_at(newest))?;
+        let request = Request::read(timeline, &path)?;
+        // an answer stays until the next command, but a failure may still need its explanation
+        let is_done =
+            matches!(request.progress, Progress::Ended(Answer::Ok | Answer::Found { .. }));
+        let ended = path.steps.last().map_or(path.id, |step| step.moment);
+        (!is_done || past.last()?.moment <= ended).then_some(request)
+    }
+
+    pub fn has_ended(&self) -> bool {
+        matches!(self.progress, Progress::Ended(_))
+    }
+
+    /// Returns true if this is the request's entry.
+    pub fn is_in(&self, entry: &raft::Entry) -> bool {
+        self.index == Some(entry.index)
+            && matches!(EntryData::decode(entry), Ok(EntryData::Request(it)) if Some(it.id) == self.id)
+    }
+
+    fn read(timeline: &Timeline, path: &Path) -> Option<Request> {
+        let Followed::Request { client, number, request } = &path.what else { return None };
+        let world = timeline.world();
+        let past = &path.steps[..path.steps.partition_point(|it| it.moment <= timeline.cursor())];
+        // only the last attempt counts
+        let arrived = past.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
+        let steps = &past[arrived.unwrap_or(0)..];
+        let open = world.client(*client)?.requests.get(number);
+        let taker = steps.iter().rev().find_map(|step| {
+            if let StepKind::Arrived { member, .. } = step.what { Some(member) } else { None }
+        });
+        let members = [open.map(|open| open.member), taker, first_endpoint(timeline, path.id)];
+        let mut followed = Request {
+            began: path.id,
+            client: *client,
+            number: *number,
+            member: members.into_iter().flatten().find(|id| world.machine(*id).is_some())?,
+            label: Label::of_request(request),
+            key: key_of(request),
+            progress: Progress::Waiting(Wait::Connection),
+            index: path.round.entry,
+            id: path.round.proposed,
+            written: None,
+            read: None,
+            flag: None,
+            tally: None,
+            packets: path.packets(timeline),
+            trails: Vec::new(),
+            lost: Vec::new(),
+        };
+        followed.follow_read(world, steps);
+        followed.follow_write(timeline, steps);
+        followed.lost.retain(|lost| still_fails(world, lost));
+        if taker == Some(followed.member) {
+            followed.progress = Progress::Waiting(followed.wait(world));
+        }
+        followed.find_answer(timeline, path);
+        if matches!(followed.progress, Progress::Ended(Answer::Ok | Answer::Found { .. })) {
+            followed.trails.clear();
+        }
+        (open.is_some() || followed.has_ended()).then_some(followed)
+    }
+
+    /// Notes the round of ReadIndex.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "it picks its steps out of all events")]
+    fn follow_read(&mut self, world: &World, steps: &[PathStep]) {
+        let mut round: Option<(MachineId, Vec<NodeId>)> = None;
+        for step in steps {
+            match (&step.what, &mut self.flag, &mut round) {
+                (&StepKind::Forwarded { member, leader, .. }, ..)
+                | (&StepKind::PassedOn { member, leader }, ..)
+                | (&StepKind::PassedToLeader { member, leader }, ..) => {
+                    self.trails.push((member, leader));
+                }
+                (&StepKind::Noted { leader, index, .. }, flag, round) => {
+                    *flag = Some(Flag { index, member: leader, is_confirmed: false });
+                    *round = Some((leader, vec![world.member_at(leader)]));
+                }
+                (&StepKind::Trusted { leader, index }, flag, _) => {
+                    *flag = Some(Flag { index, member: leader, is_confirmed: false });
+                }
+                (StepKind::Acknowledged { from, .. }, _, Some((leader, yes))) => {
+                    yes.push(from.id);
+                    self.trails.extend(from.machine.map(|from| (from, *leader)));
+                }
+                (StepKind::Confirmed { leader, index, acks }, flag, round) => {
+                    *flag = Some(Flag { index: *index, member: *leader, is_confirmed: true });
+                    *round = Some((*leader, acks.iter().map(|name| name.id).collect()));
+                }
+                (&StepKind::Known { member, index, .. }, flag, _) => {
+                    // a lone voter needs no round
+                    let is_confirmed = flag.is_none_or(|flag| flag.is_confirmed);
+                    *flag = Some(Flag { index, member, is_confirmed });
+                }
+                (&StepKind::Lost { from, to, why }, Some(_), _) => self.lose(from, to, why, None),
+                _ => {}
+            }
+        }
+        self.tally =
+            round.and_then(|(leader, yes)| Tally::new(world, leader, Topic::StillLeader, &yes));
+    }
+
+    /// Notes who has the request's entry on disk, as far as its leader knows.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "it picks its steps out of all events")]
+    fn follow_write(&mut self, timeline: &Timeline, steps: &[PathStep]) {
+        let world = timeline.world();
+        let mut appended = None;
+        let mut committed = None;
+        let mut yes = Vec::new();
+        for step in steps {
+            match &step.what {
+                &StepKind::Appended { leader, index } => {
+                    appended = Some((step.moment, leader, index))
+                }
+                &StepKind::Synced { member, .. } | &StepKind::Matched { from: member, .. } => {
+                    yes.push(world.member_at(member));
+                }
+                StepKind::Committed { leader, has, .. } => {
+                    committed = Some((step.moment, *leader));
+                    yes = has.iter().map(|name| name.id).collect();
+                }
+                _ => {}
+            }
+        }
+        let Some((since, leader, index)) = appended else { return };
+        self.index = Some(index);
+        let holds = |server: &&EtcdServer| {
+            server.raft().raft.raft_log.entry(index).is_ok_and(|entry| self.is_in(entry))
+        };
+        let holder = world.machine(leader).and_then(|it| it.server.as_ref()).filter(holds);
+        if let Some(server) = holder.filter(|server| server.is_leader() && committed.is_none()) {
+            let progress = server.raft().raft.tracker.progress.iter();
+            yes = progress.filter(|(_, it)| it.matched >= index).map(|(id, _)| *id).collect();
+        }
+        if servers(world).filter(holds).any(|server| server.applied() >= index) {
+            self.written = timeline.revision_of(index);
+        }
+        let topic =
+            if world.rules().persist_before_answer { Topic::OnDisk } else { Topic::Confirmed };
+        let counter = committed.map(|(_, leader)| leader).or(holder.map(|_| leader));
+        self.tally = counter.and_then(|leader| Tally::new(world, leader, topic, &yes));
+        let until = committed.map_or(timeline.cursor(), |(moment, _)| moment);
+        for moment in (since..=until).take(LOOKED_AHEAD).filter_map(|id| timeline.moment(id)) {
+            if let Event::Lost { from, to, kind: PacketKind::Raft(MessageType::App), why, .. } =
+                moment.event
+                && from == Peer::Member(leader)
+                && moment.cause >= since
+                && holder.is_some()
+            {
+                self.lose(from, to, why, Some(index));
+            }
+        }
+    }
+
+    fn lose(&mut self, from: Peer, to: Peer, why: Loss, index: Option<Index>) {
+        if let (Peer::Member(from), Peer::Member(to)) = (from, to)
+            && !self.lost.iter().any(|lost| lost.from == from && lost.to == to)
+        {
+            let is_at_door = why == Loss::Down;
+            self.lost.push(Lost { from, to, is_at_door, is_followed: true, index });
+        }
+    }
+
+    fn wait(&self, world: &World) -> Wait {
+        let Some(server) = world.machine(self.member).and_then(|it| it.server.as_ref()) else {
+            return Wait::Other;
+        };
+        match self.flag {
+            Some(Flag { index, member, .. })
+                if member == self.member && server.applied() < index =>
+            {
+                Wait::Apply(index)
+            }
+            _ if server.leader().is_none() => Wait::Leader,
+            _ => Wait::Other,
+        }
+    }
+
+    /// Looks for the request's answer, and for its message to or from the client.
+    fn find_answer(&mut self, timeline: &Timeline, path: &Path) {
+        let world = timeline.world();
+        if let Some(outcome) = timeline.outcome(self.client, self.number) {
+            self.progress = Progress::Ended(self.answer(world, outcome, path));
+            return;
+        }
+        let client = Peer::Client(self.client);
+        let is_own = |packet: &&Packet| self.packets.contains(&packet.id);
+        let own: Vec<&Packet> = world.packets().filter(is_own).collect();
+        for packet in own {
+            let trip = Trip { packet: packet.id, sent: packet.sent, due: packet.due };
+            if let Body::Reply { result, .. } = &packet.body
+                && packet.to == client
+            {
+                let outcome = result.clone().map_err(ClientError::Rpc);
+                self.progress = Progress::Returning(trip, self.answer(world, &outcome, path));
+            } else if packet.from == client && matches!(packet.body, Body::Request { .. }) {
+                self.progress = Progress::Sent(trip);
+            }
+        }
+    }
+
+    fn answer(&mut self, world: &World, outcome: &Outcome, path: &Path) -> Answer {
+        let found = match outcome {
+            Ok(Response::Range(range)) => range.kvs.first(),
+            Ok(_) => return Answer::Ok,
+            Err(error) => {
+                let text = error.to_string();
+                let is_timeout = text.contains("timed out") || text.contains("deadline exceeded");
+                return Answer::Failed { is_timeout, fate: path.fate.clone() };
+            }
+        };
+        self.read = found.map(|kv| kv.mod_revision);
+        self.key = found.map(|kv| kv.key.clone()).or(self.key.take());
+        let is_of_past = matches!(&path.what,
+            Followed::Request { request: server::Request::Range(range), .. } if range.revision > 0);
+        let is_checked = self.flag.is_some_and(|flag| flag.is_confirmed) || self.index.is_some();
+        let foremost = foremost(world).map(EtcdServer::store);
+        let newest = foremost.zip(self.key.as_ref()).and_then(|(store, key)| last_put(store, key));
+        let is_old = !is_checked && !is_of_past && newest.map(|it| it.main) != self.read;
+        Answer::Found { value: found.map(|kv| label::value(&kv.value)), is_old }
+    }
+}
+
+/// Returns true if the same message would be lost again.
+fn still_fails(world: &World, lost: &Lost) -> bool {
+    if lost.is_at_door {
+        return world.machine(lost.to).is_some_and(|machine| !machine.is_up());
+    }
+    world.network().is_cut(Peer::Member(lost.from), Peer::Member(lost.to))
+}
+
+/// Returns the member that a command of etcdctl tries first, if it names one.
+fn first_endpoint(timeline: &Timeline, began: MomentId) -> Option<MachineId> {
+    let acts = timeline.acts();
+    let act = &acts[acts.binary_search_by_key(&began, |act| act.moment).ok()?];
+    let Action::Call { call, .. } = &act.action else { return None };
+    call.endpoints.first().copied()
+}
+
+/// Returns the key of a request that is about a single one.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other request may show the newest keys")]
+fn key_of(request: &server::Request) -> Option<Bytes> {
+    match request {
+        server::Request::Put(put) => Some(put.key.clone()),
+        server::Request::Range(range) if range.range_end.is_empty() => Some(range.key.clone()),
+        server::Request::DeleteRange(del) if del.range_end.is_empty() => Some(del.key.clone()),
+        _ => None,
+    }
+}
+
+/// How many of the last actions are searched for a request.
+const RECENT_ACTS: usize = 50;
+/// How many moments after an append are searched for lost copies.
+const LOOKED_AHEAD: usize = 500;

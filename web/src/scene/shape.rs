@@ -1,0 +1,118 @@
+//! The outlines of things, as SVG paths around their middle.
+
+use super::Route;
+use std::f64::consts::TAU;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Shape {
+    None,
+    /// A box, and the radius of its corners.
+    Box(i32),
+    /// A box whose short sides are half circles.
+    Round,
+    /// A generation. An open end says that it goes on.
+    Capsule {
+        is_start_open: bool,
+        is_end_open: bool,
+    },
+    Cross,
+    /// A cross in a circle.
+    Lost,
+    /// It points up.
+    Triangle,
+    Hatch,
+    /// A part of a circle, clockwise from the top.
+    Arc {
+        part: u64,
+        whole: u64,
+    },
+    /// A path of a fixed size.
+    Sign(&'static str),
+    Curve(Route),
+}
+
+impl Shape {
+    /// Returns the `d` attribute for this size.
+    pub fn outline(self, width: f64, height: f64) -> String {
+        let x = hundredths(width / 2.0);
+        let y = hundredths(height / 2.0);
+        match self {
+            Shape::None => String::new(),
+            Shape::Box(radius) => rounded(x, y, radius.into()),
+            Shape::Round => rounded(x, y, f64::MAX),
+            Shape::Capsule { is_start_open, is_end_open } => {
+                capsule(x, y, is_start_open, is_end_open)
+            }
+            Shape::Cross => cross(x, y),
+            Shape::Lost => rounded(x, y, f64::MAX) + &cross(x * 0.375, y * 0.375),
+            Shape::Triangle => format!("M0 -{y}L{x} {y}H-{x}Z"),
+            Shape::Hatch => hatch(x, y),
+            Shape::Arc { part, whole } => {
+                // an arc that ends where it begins isn't drawn
+                let angle = TAU * (part as f64 / whole.max(1) as f64).min(0.999);
+                let large = u8::from(angle > TAU / 2.0);
+                format!(
+                    "M0 -{y}A{x} {y} 0 {large} 1 {:.1} {:.1}",
+                    x * angle.sin(),
+                    -y * angle.cos()
+                )
+            }
+            Shape::Sign(path) => path.into(),
+            Shape::Curve(Route { from, controls: [one, two], to }) => format!(
+                "M{} {}C{} {} {} {} {} {}",
+                from.x, from.y, one.x, one.y, two.x, two.y, to.x, to.y
+            ),
+        }
+    }
+}
+
+fn hundredths(length: f64) -> f64 {
+    (length * 100.0).round() / 100.0
+}
+
+fn rounded(x: f64, y: f64, radius: f64) -> String {
+    let r = radius.min(x).min(y);
+    let inner_x = hundredths(x - r);
+    let inner_y = hundredths(y - r);
+    let corner = format!("A{r} {r} 0 0 1");
+    format!(
+        "M-{inner_x} -{y}H{inner_x}{corner} {x} -{inner_y}V{inner_y}{corner} {inner_x} {y}\
+         H-{inner_x}{corner} -{x} {inner_y}V-{inner_y}{corner} -{inner_x} -{y}Z"
+    )
+}
+
+fn capsule(x: f64, y: f64, is_start_open: bool, is_end_open: bool) -> String {
+    let r = x.min(y);
+    let left = if is_start_open { -x } else { hundredths(r - x) };
+    let right = if is_end_open { x } else { hundredths(x - r) };
+    let start = format!("A{r} {y} 0 0 1 {left} -{y}");
+    let end = format!("A{r} {y} 0 0 1 {right} {y}");
+    // the line begins at an open end, so that all of the inside is filled
+    match (is_start_open, is_end_open) {
+        (true, true) => format!("M{left} -{y}H{right}M{left} {y}H{right}"),
+        (true, false) => format!("M{left} -{y}H{right}{end}H{left}"),
+        (false, true) => format!("M{right} {y}H{left}{start}H{right}"),
+        (false, false) => format!("M{right} {y}H{left}{start}H{right}{end}"),
+    }
+}
+
+fn cross(x: f64, y: f64) -> String {
+    format!("M-{x} -{y}L{x} {y}M{x} -{y}L-{x} {y}")
+}
+
+/// Slanted lines that fill a box, and a line at its right side.
+fn hatch(x: f64, y: f64) -> String {
+    let mut path = format!("M{x} -{y}V{y}");
+    // each line rises to the right, so the sum of its coordinates is constant
+    let mut sum = -x - y + HATCH;
+    while sum < x + y {
+        let left = (sum - y).max(-x);
+        let right = (sum + y).min(x);
+        path += &format!("M{left:.1} {:.1}L{right:.1} {:.1}", sum - left, sum - right);
+        sum += HATCH;
+    }
+    path
+}
+
+/// The distance between two lines of a hatching, along its edge.
+const HATCH: f64 = 8.0;

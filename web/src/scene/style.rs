@@ -1,0 +1,159 @@
+//! How things and texts look. `static/styles/levels/scene.css` has a rule for each class.
+
+use engine::base::Term;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Style {
+    /// A thin outline.
+    Plain,
+    Sheet,
+    /// The sheet of members that are too few.
+    Stranded,
+    Solid,
+    /// A light fill: committed, and nothing special.
+    Tinted,
+    Outlined,
+    /// Not safe yet, or not new any more.
+    Dashed,
+    Dotted,
+    /// Several entries or revisions in one.
+    Folded,
+    /// The place of something that isn't there.
+    Hollow,
+    Line,
+    Faint,
+}
+
+impl Style {
+    pub fn class(self) -> &'static str {
+        match self {
+            Style::Plain => "is-plain",
+            Style::Sheet => "is-sheet",
+            Style::Stranded => "is-stranded",
+            Style::Solid => "is-solid",
+            Style::Tinted => "is-tinted",
+            Style::Outlined => "is-outlined",
+            Style::Dashed => "is-dashed",
+            Style::Dotted => "is-dotted",
+            Style::Folded => "is-folded",
+            Style::Hollow => "is-hollow",
+            Style::Line => "is-line",
+            Style::Faint => "is-faint",
+        }
+    }
+}
+
+/// A colour stands for a term, for you, or for an error.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Hue {
+    Ink,
+    Grey,
+    Term(Term),
+    You,
+    Alarm,
+}
+
+impl Hue {
+    pub fn class(self) -> &'static str {
+        match self {
+            Hue::Ink => "hue-ink",
+            Hue::Grey => "hue-grey",
+            Hue::Term(term) => term_class(term),
+            Hue::You => "hue-you",
+            Hue::Alarm => "hue-alarm",
+        }
+    }
+}
+
+/// The class that sets the colour of a term. Term 1, before the first election, is grey; the others take turns.
+pub fn term_class(term: Term) -> &'static str {
+    match term {
+        0 | 1 => "t1",
+        term => ["t2", "t3", "t4", "t5", "t6", "t7", "t0"][((term - 2) % 7) as usize],
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Font {
+    Word,
+    BoldWord,
+    Title,
+    Number,
+    /// A member's name.
+    Name,
+    /// A key.
+    Data,
+    /// A value.
+    BoldData,
+}
+
+impl Font {
+    pub fn class(self) -> &'static str {
+        match self {
+            Font::Word | Font::Number => "",
+            Font::BoldWord | Font::Name => "bold",
+            Font::Title => "title",
+            Font::Data => "data",
+            Font::BoldData => "data bold",
+        }
+    }
+
+    /// Returns true for texts that are the same in every language.
+    pub fn is_verbatim(self) -> bool {
+        !matches!(self, Font::Word | Font::BoldWord | Font::Title)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tone {
+    Ink,
+    Muted,
+    /// The hue of its thing.
+    Hue,
+    /// For a text on a solid thing.
+    Inverse,
+}
+
+impl Tone {
+    pub fn class(self) -> &'static str {
+        match self {
+            Tone::Ink => "",
+            Tone::Muted => "in-muted",
+            Tone::Hue => "in-hue",
+            Tone::Inverse => "in-inverse",
+        }
+    }
+}
+
+/// The point of a text that stays in place if it's narrower than estimated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Anchor {
+    Start,
+    Middle,
+    End,
+}
+
+impl Anchor {
+    /// Returns where a text of this width begins if it's anchored at `x`.
+    pub fn left(self, x: i32, width: i32) -> i32 {
+        match self {
+            Anchor::Start => x,
+            Anchor::Middle => x - width / 2,
+            Anchor::End => x - width,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::term_class;
+
+    #[test]
+    fn two_terms_in_a_row_differ_in_colour() {
+        assert!((1..40).all(|term| term_class(term) != term_class(term + 1)));
+        assert!(
+            (2..40).all(|term| term_class(term) != "t1"),
+            "grey is for the time before a leader"
+        );
+    }
+}

@@ -1,0 +1,371 @@
+//! The way from one scene to the next. The same thing moves, a copy travels from its source, and what's removed leaves in a way
+//! that says why. Everything here is a function of two scenes and a clock.
+
+use super::{Beat, Control, Exit, Hue, Id, Layer, Origin, Rect, Route, Scene, Style, Thing, Tone};
+use std::{collections::BTreeMap, rc::Rc};
+
+/// How long a transition takes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Pace {
+    /// No time at all: for seeking, for a flood, and for reduced motion.
+    Snap,
+    /// The clock is running, so everything changes at once and nothing waits.
+    Live,
+    /// A story's step, one beat after the other.
+    Step,
+    /// Another view opens. What it shares with the old one glides, and the rest appears from left to right.
+    Unroll,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
+pub struct Clock {
+    pub real_ms: f64,
+    /// The engine's time, which messages follow. While that stands still, they're where their scene has them.
+    pub virtual_us: Option<f64>,
+}
+
+/// Where a thing is in one frame.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Pose {
+    /// Its middle.
+    pub x: f64,
+    pub y: f64,
+    pub width: f64,
+    pub height: f64,
+    pub opacity: f64,
+    /// In degrees.
+    pub tilt: f64,
+}
+
+impl Pose {
+    pub fn of(rect: Rect) -> Pose {
+        Pose {
+            x: f64::from(rect.left + rect.right) / 2.0,
+            y: f64::from(rect.top + rect.bottom) / 2.0,
+            width: rect.width().into(),
+            height: rect.height().into(),
+            opacity: 1.0,
+            tilt: 0.0,
+        }
+    }
+
+    fn at(self, (x, y): (f64, f64)) -> Pose {
+        Pose { x, y, ..self }
+    }
+
+    fn unseen(self) -> Pose {
+        Pose { opacity: 0.0, ..self }
+    }
+
+    fn towards(self, to: Pose, part: f64) -> Pose {
+        let mix = |from: f64, to: f64| from + (to - from) * part;
+        Pose {
+            x: mix(self.x, to.x),
+            y: mix(self.y, to.y),
+            width: mix(self.width, to.width),
+            height: mix(self.height, to.height),
+            opacity: mix(self.opacity, to.opacity),
+            tilt: mix(self.tilt, to.tilt),
+        }
+    }
+}
+
+/// The things of a scene on their way there, and those that are leaving.
+#[derive(Clone, Default, Debug)]
+pub struct Transition {
+    pub actors: Vec<Actor>,
+}
+
+/// A thing with its part in a transition.
+#[derive(Clone, Debug)]
+pub struct Actor {
+    pub thing: Rc<Thing>,
+    pub is_leaving: bool,
+    /// The look that it keeps until its beat has come.
+    earlier: Option<(Rc<Thing>, Cue)>,
+    movement: Option<Movement>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Movement {
+    from: Pose,
+    to: Pose,
+    route: Option<Route>,
+    /// It isn't there before its beat.
+    is_entering: bool,
+    cue: Cue,
+}
+
+/// A beat, and its time once all beats of the transition are known.
+#[derive(Clone, Copy, Debug)]
+struct Cue {
+    beat: Beat,
+    start_ms: f64,
+    end_ms: f64,
+}
+
+impl Cue {
+    fn open(beat: Beat) -> Cue {
+        Cue { beat, start_ms: f64::INFINITY, end_ms: f64::INFINITY }
+    }
+
+    fn is_open(self) -> bool {
+        self.start_ms.is_infinite()
+    }
+}
+
+impl Movement {
+    fn new(from: Pose, to: Pose, beat: Beat) -> Movement {
+        Movement { from, to, route: None, is_entering: false, cue: Cue::open(beat) }
+    }
+
+    fn travels(&self) -> bool {
+        Pose { opacity: self.to.opacity, ..self.from } != self.to
+    }
+}
+
+impl Actor {
+    fn resting(thing: Rc<Thing>) -> Actor {
+        Actor { thing, is_leaving: false, earlier: None, movement: None }
+    }
+
+    /// Returns the thing as it looks at this time.
+    pub fn look(&self, clock: Clock) -> &Rc<Thing> {
+        let earlier = self.earlier.as_ref().filter(|(_, cue)| clock.real_ms < cue.start_ms);
+        earlier.map_or(&self.thing, |(thing, _)| thing)
+    }
+
+    pub fn pose(&self, clock: Clock) -> Pose {
+        let Some(Movement { from, to, route, is_entering, cue }) = self.movement else {
+            return self.rest(clock);
+        };
+        if clock.real_ms >= cue.end_ms {
+            return if self.is_leaving { to } else { self.rest(clock) };
+        }
+        if clock.real_ms < cue.start_ms {
+            return if is_entering { from.unseen() } else { from };
+        }
+        let part = ease((clock.real_ms - cue.start_ms) / (cue.end_ms - cue.start_ms));
+        let pose = from.towards(to, part);
+        route.map_or(pose, |route| pose.at(route.at(part)))
+    }
+
+    fn rest(&self, clock: Clock) -> Pose {
+        let pose = Pose::of(self.thing.rect);
+        let flight = self.thing.flight().zip(clock.virtual_us);
+        flight.map_or(pose, |(flight, now)| pose.at(flight.route.at(flight.part(now))))
+    }
+
+    /// Returns when it stops changing, by the real clock. A flight doesn't count, because that follows the engine's time.
+    pub fn end_ms(&self) -> f64 {
+        let moved = self.movement.map_or(0.0, |movement| movement.cue.end_ms);
+        moved.max(self.earlier.as_ref().map_or(0.0, |(_, cue)| cue.start_ms))
+    }
+
+    /// Returns where it sets out from. Unless the clock is running, it's still where its scene had it.
+    fn start(&self, pace: Pace, clock: Clock) -> Pose {
+        if pace == Pace::Live { self.pose(clock) } else { Pose::of(self.thing.rect) }
+    }
+
+    /// Returns the actor for a thing that was already there.
+    fn continued(&self, thing: Rc<Thing>, pace: Pace, clock: Clock) -> Actor {
+        if self.thing == thing && !self.is_leaving {
+            return self.clone();
+        }
+        let from = self.start(pace, clock);
+        let to = Pose::of(thing.rect);
+        let movement = if thing.flight().is_some() && pace == Pace::Live {
+            None
+        } else if self.thing.rect == thing.rect && !self.is_leaving {
+            self.movement
+        } else {
+            let is_marker = thing.id.what.is_marker() && from.y == to.y;
+            let is_own = is_marker || self.thing.flight().is_some();
+            Some(Movement::new(from, to, if is_own { thing.beat } else { Beat::Room }))
+        };
+        let looks_other = Thing { rect: thing.rect, ..(*self.thing).clone() } != *thing;
+        let earlier = (pace == Pace::Step && looks_other && thing.change != Beat::Room)
+            .then(|| (self.thing.clone(), Cue::open(thing.change)));
+        Actor { thing, is_leaving: false, earlier, movement }
+    }
+
+    /// Returns the actor for a thing that the next scene doesn't have.
+    fn leaving(&self, next: &Scene, pace: Pace, clock: Clock) -> Actor {
+        if self.is_leaving {
+            return self.clone();
+        }
+        let from = self.start(pace, clock);
+        let gone = from.unseen();
+        let mut actor = Actor::resting(Rc::new(Thing {
+            control: Control::None,
+            ..(**self.look(clock)).clone()
+        }));
+        let (to, beat) = match taker(next.things.iter(), &self.thing.id) {
+            // a message never had a place, and only ends its way
+            _ if let Some(flight) = self.thing.flight() => {
+                (gone.at(flight.route.at(1.0)), self.thing.beat)
+            }
+            None => (gone, Beat::Room),
+            Some((fold, Exit::Folded)) => {
+                (Pose { y: from.y, ..Pose::of(fold.rect).unseen() }, Beat::Room)
+            }
+            Some((_, Exit::Compacted)) => (Pose { width: 0.0, height: 0.0, ..gone }, Beat::Apply),
+            Some((_, Exit::Replaced)) => {
+                let mut red =
+                    Thing { hue: Hue::Alarm, style: Style::Outlined, ..(*actor.thing).clone() };
+                red.captions.iter_mut().for_each(|caption| caption.tone = Tone::Hue);
+                let earlier = std::mem::replace(&mut actor.thing, Rc::new(red));
+                actor.earlier = Some((earlier, Cue::open(Beat::Replace)));
+                (Pose { y: from.y + FALL, tilt: TILT, ..gone }, Beat::Replace)
+            }
+        };
+        Actor { is_leaving: true, movement: Some(Movement::new(from, to, beat)), ..actor }
+    }
+
+    fn cues(&mut self) -> impl Iterator<Item = &mut Cue> {
+        let look = self.earlier.as_mut().map(|(_, cue)| cue);
+        look.into_iter().chain(self.movement.as_mut().map(|movement| &mut movement.cue))
+    }
+}
+
+impl Transition {
+    /// Returns a scene in which nothing moves.
+    pub fn at_rest(scene: &Scene) -> Transition {
+        Transition::default().towards(scene, Pace::Snap, Clock::default())
+    }
+
+    /// Returns the way from where everything is now to the next scene. A step first finishes the one before it.
+    pub fn towards(&self, next: &Scene, pace: Pace, clock: Clock) -> Transition {
+        let settled = (pace != Pace::Live).then(|| self.at(f64::INFINITY));
+        let before = settled.as_ref().unwrap_or(self);
+        let mut old: BTreeMap<&Id, &Actor> =
+            before.actors.iter().map(|actor| (&actor.thing.id, actor)).collect();
+        let mut actors = Vec::new();
+        for thing in &next.things {
+            let known = old.remove(&thing.id);
+            let same = known.filter(|actor| *actor.thing == *thing);
+            let thing = same.map_or_else(|| Rc::new(thing.clone()), |actor| actor.thing.clone());
+            actors.push(match known {
+                _ if pace == Pace::Snap => Actor::resting(thing),
+                Some(actor) => actor.continued(thing, pace, clock),
+                None => before.entering(thing, next, pace),
+            });
+        }
+        if pace != Pace::Snap {
+            actors.extend(old.values().map(|actor| actor.leaving(next, pace, clock)));
+        }
+        let mut transition = Transition { actors };
+        transition.schedule(pace, clock.real_ms, next.width);
+        transition
+    }
+
+    /// Returns what's left to do at a time of the real clock.
+    pub fn at(&self, real_ms: f64) -> Transition {
+        let staying = self.actors.iter().filter(|it| !it.is_leaving || real_ms < it.end_ms());
+        let actors = staying.map(|actor| Actor {
+            earlier: actor.earlier.clone().filter(|(_, cue)| real_ms < cue.start_ms),
+            movement: actor.movement.filter(|movement| real_ms < movement.cue.end_ms),
+            ..actor.clone()
+        });
+        Transition { actors: actors.collect() }
+    }
+
+    /// Returns when the last thing comes to rest.
+    pub fn end_ms(&self) -> f64 {
+        self.actors.iter().map(Actor::end_ms).fold(0.0, f64::max)
+    }
+
+    /// Returns when a thing next changes its look or is gone. Until then, only poses change.
+    pub fn next_swap_ms(&self) -> f64 {
+        let looks = self.actors.iter().filter_map(|it| Some(it.earlier.as_ref()?.1.start_ms));
+        let gone = self.actors.iter().filter(|actor| actor.is_leaving).map(Actor::end_ms);
+        looks.chain(gone).fold(f64::INFINITY, f64::min)
+    }
+
+    /// Returns the actor for a thing that wasn't there before.
+    fn entering(&self, thing: Rc<Thing>, next: &Scene, pace: Pace) -> Actor {
+        let to = Pose::of(thing.rect);
+        let fade = Movement::new(to.unseen(), to, thing.beat);
+        let shown = || self.actors.iter().map(|actor| &*actor.thing);
+        let movement = match (&thing.origin, taker(shown(), &thing.id)) {
+            _ if pace == Pace::Unroll => fade,
+            (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(thing),
+            (Origin::Flight(flight), _) => Movement { from: to.at(flight.route.at(0.0)), ..fade },
+            // it isn't new, only unfolded
+            (_, Some((fold, Exit::Folded))) => {
+                Movement::new(Pose::of(fold.rect).unseen(), to, Beat::Room)
+            }
+            // while the clock runs, its message has already come that way
+            (Origin::Along(_), _) if pace == Pace::Live => fade,
+            (Origin::Along(route), _) => {
+                Movement { from: to.at(route.at(0.0)), route: Some(*route), ..fade }
+            }
+            (Origin::Copy(source), _) => {
+                // a sheet tears off while its source is still whole
+                let is_ground = thing.id.what.layer() == Layer::Ground;
+                let found =
+                    if is_ground { shown().find(|it| it.id == *source) } else { next.find(source) };
+                found.map_or(fade, |source| Movement { from: Pose::of(source.rect), ..fade })
+            }
+            (Origin::InPlace, _) => fade,
+        };
+        Actor {
+            movement: Some(Movement { is_entering: true, ..movement }),
+            ..Actor::resting(thing)
+        }
+    }
+
+    /// Gives every new cue its time.
+    fn schedule(&mut self, pace: Pace, now_ms: f64, width: i32) {
+        let mut lengths: BTreeMap<Beat, f64> = BTreeMap::new();
+        for actor in &mut self.actors {
+            let travel = actor.movement.filter(Movement::travels).map(|it| it.cue.beat);
+            for cue in actor.cues().filter(|cue| cue.is_open()) {
+                let length = lengths.entry(cue.beat).or_default();
+                *length = length.max(if travel == Some(cue.beat) { TRAVEL_MS } else { EASE_MS });
+            }
+        }
+        for actor in &mut self.actors {
+            let is_entering = actor.movement.is_some_and(|movement| movement.is_entering);
+            let is_leaving = actor.is_leaving;
+            let across = f64::from(actor.thing.rect.left) / f64::from(width.max(1));
+            for cue in actor.cues().filter(|cue| cue.is_open()) {
+                let (delay, length) = match pace {
+                    Pace::Step => {
+                        (lengths.range(..cue.beat).map(|it| it.1).sum(), lengths[&cue.beat])
+                    }
+                    Pace::Unroll if is_entering => (TRAVEL_MS * (0.7 + across), EASE_MS),
+                    Pace::Unroll => (0.0, TRAVEL_MS),
+                    // a fall is too rare and too important to miss
+                    Pace::Live | Pace::Snap if is_leaving && cue.beat == Beat::Replace => {
+                        (0.0, TRAVEL_MS)
+                    }
+                    Pace::Live | Pace::Snap => (0.0, EASE_MS),
+                };
+                cue.start_ms = now_ms + delay;
+                cue.end_ms = cue.start_ms + length;
+            }
+        }
+    }
+}
+
+/// Returns the thing that has the place of an entry or a revision in its row, and why.
+fn taker<'a>(mut things: impl Iterator<Item = &'a Thing>, id: &Id) -> Option<(&'a Thing, Exit)> {
+    let (axis, number) = id.what.number()?;
+    things.find_map(|thing| {
+        let takes = thing.takes.as_ref().filter(|_| thing.id.member == id.member)?;
+        (takes.axis == axis && takes.numbers.contains(&number)).then_some((thing, takes.exit))
+    })
+}
+
+/// Starts and ends softly.
+fn ease(part: f64) -> f64 {
+    part * part * (3.0 - 2.0 * part)
+}
+
+/// The length of a beat in which something travels, and of any other change.
+const TRAVEL_MS: f64 = 800.0;
+const EASE_MS: f64 = 300.0;
+/// How far a replaced entry falls, in pixels, and by how many degrees it tips.
+const FALL: f64 = 56.0;
+const TILT: f64 = 24.0;

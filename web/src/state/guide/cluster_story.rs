@@ -1,0 +1,358 @@
+//! The stories that play in the rows, because they're about all members at once. Each runs ordinary commands in a cluster of its
+//! own, and a step is the first moment at which its sentence is true.
+
+use crate::state::lab::{self, Lab};
+use engine::{
+    base::{Index, MachineId, Text},
+    etcd::{raft::Raft, server::EtcdServer},
+    lab::{
+        insight::story::{Focus, Kind, Step, Story},
+        script::TERMINAL,
+    },
+    sim::{Event, Peer, World, timeline::Timeline},
+    text,
+};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClusterStory {
+    Partition,
+    MinorityRead,
+}
+
+impl ClusterStory {
+    pub const ALL: [ClusterStory; 2] = [ClusterStory::Partition, ClusterStory::MinorityRead];
+
+    /// The story's name in addresses.
+    pub fn name(self) -> &'static str {
+        match self {
+            ClusterStory::Partition => "partition",
+            ClusterStory::MinorityRead => "minorityread",
+        }
+    }
+
+    pub fn named(name: &str) -> Option<ClusterStory> {
+        ClusterStory::ALL.into_iter().find(|story| story.name() == name)
+    }
+
+    /// Returns the story after or before this one.
+    pub fn beside(self, is_after: bool) -> Option<ClusterStory> {
+        let at = (self as usize).checked_add_signed(if is_after { 1 } else { -1 })?;
+        ClusterStory::ALL.get(at).copied()
+    }
+
+    /// Makes the story happen, in a new lab beside the visitor's.
+    pub fn make(self, own: &Lab) -> Option<(Lab, Story)> {
+        let mut teller = Teller::new(own)?;
+        match self {
+            ClusterStory::Partition => {
+                teller.cut_and_write()?;
+                teller.write_in_majority()?;
+                teller.repair()?;
+            }
+            ClusterStory::MinorityRead => {
+                teller.read_in_minority()?;
+                teller.read_in_other_ways()?;
+            }
+        }
+        let Teller { lab, steps, .. } = teller;
+        let id = steps.first()?.moment;
+        let focus = Focus::default();
+        Some((lab, Story { id, member: OLD, focus, steps, over: true, waits: None, fate: None }))
+    }
+}
+
+/// The leader that gets cut off, and the follower on its side.
+const OLD: MachineId = MachineId(1);
+const FOLLOWER: MachineId = MachineId(2);
+
+/// Runs a cluster, and notes the steps of its story.
+struct Teller {
+    lab: Lab,
+    steps: Vec<Step>,
+}
+
+impl Teller {
+    /// Starts five members whose key has two generations.
+    fn new(own: &Lab) -> Option<Teller> {
+        let mut lab = own.beside(Timeline::new(lab::newest(1, 1)));
+        lab.run_to_end("cluster 5 --seed=4 --version=3.7; run until leader; run 1s");
+        lab.run_to_end("put pet cat; del pet; put pet dog; run 250ms");
+        (lab.timeline().world().leader() == Some(OLD)).then_some(Teller { lab, steps: Vec::new() })
+    }
+
+    fn world(&self) -> &World {
+        self.lab.timeline().world()
+    }
+
+    fn run(&mut self, line: &str) {
+        self.lab.run_to_end(line);
+    }
+
+    /// Lets time pass until something is true. Returns `None` if that takes too long.
+    fn until(&mut self, is_true: impl Fn(&World) -> Option<bool>) -> Option<()> {
+        for _ in 0..LONGEST {
+            if is_true(self.world()) == Some(true) {
+                return Some(());
+            }
+            self.lab.forward();
+        }
+        None
+    }
+
+    /// Lets time pass until the old leader's messages to the other side are lost.
+    fn until_lost(&mut self) -> Option<()> {
+        let timeline = self.lab.timeline();
+        let sent = timeline.cursor();
+        let is_lost = |timeline: &Timeline| {
+            let moments =
+                timeline.moments().iter().skip(sent as usize).filter(|it| it.cause >= sent);
+            let lost = moments
+                .filter(|it| matches!(it.event, Event::Lost { from: Peer::Member(OLD), .. }));
+            lost.count() >= 3
+        };
+        for _ in 0..LONGEST {
+            if is_lost(self.lab.timeline()) {
+                return Some(());
+            }
+            self.lab.forward();
+        }
+        None
+    }
+
+    fn until_answered(&mut self) -> Option<()> {
+        self.until(|world| Some(world.client(TERMINAL)?.requests.is_empty()))
+    }
+
+    /// Lets time pass until the other side has a leader, and returns it.
+    fn until_elected(&mut self) -> Option<MachineId> {
+        self.until(|world| Some(world.leader()? != OLD))?;
+        self.world().leader()
+    }
+
+    /// Adds a step at the playhead. Its kind chooses the rule behind *why?*.
+    fn step(&mut self, kind: Kind, title: Text, headline: Text, text: Text) {
+        let timeline = self.lab.timeline();
+        self.steps.push(Step {
+            moment: timeline.cursor(),
+            at: timeline.now(),
+            kind,
+            title,
+            headline,
+            text,
+            acks: Vec::new(),
+            revision: None,
+            details: Vec::new(),
+        });
+    }
+
+    fn introduce(&mut self) {
+        self.step(
+            Kind::Applied,
+            text!("Five copies"),
+            text!("Five members have the same log and the same store."),
+            text!("`pet` was put, deleted and put again. So it has two generations, and its value is `dog`."),
+        );
+        self.run("partition n1 n2 | n3 n4 n5");
+        self.step(
+            Kind::Unheard,
+            text!("The network is cut"),
+            text!("The leader is cut off with one follower."),
+            text!("Two of five are too few. But no member knows that yet, so {} still leads.", OLD),
+        );
+    }
+
+    fn cut_and_write(&mut self) -> Option<()> {
+        self.introduce();
+        let index = last_index(self.world(), OLD)? + 1;
+        self.run("request c1 put pet fox --endpoints=n1");
+        self.until(|world| Some(last_index(world, OLD)? == index))?;
+        self.step(
+            Kind::Appended,
+            text!("You write at the old leader"),
+            text!("{} adds your put to its log, as entry {}.", OLD, index),
+            text!("It's committed once three members have it on disk."),
+        );
+        self.until_lost()?;
+        let follower = self.world().member_at(FOLLOWER);
+        self.until(|world| Some(raft(world, OLD)?.tracker.get(follower)?.matched == index))?;
+        self.step(
+            Kind::Unheard,
+            text!("Two of three"),
+            text!("Only {} gets a copy.", FOLLOWER),
+            text!("The other copies are lost at the cut. So the entry isn't committed, and no store changes."),
+        );
+        let leader = self.until_elected()?;
+        self.step(
+            Kind::Elected,
+            text!("The others elect {}", leader),
+            text!("The other three elect {}.", leader),
+            text!(
+                "They hear no heartbeats, so a timer runs out. Three votes are a majority of five."
+            ),
+        );
+        self.until(|world| Some(majority(world).all(|it| it.applied() == index)))?;
+        self.step(
+            Kind::Committed,
+            text!("Two entries at {}", index),
+            text!("Now the two sides have different entries at index {}.", index),
+            text!("A new leader begins with an empty entry. That one is committed, so yours never will be."),
+        );
+        self.until_answered()?;
+        self.step(
+            Kind::GaveUp,
+            text!("Your put times out"),
+            text!("Your put times out."),
+            text!("We can see that it's lost, but your client can't. After an earlier repair, it might have been committed."),
+        );
+        Some(())
+    }
+
+    fn write_in_majority(&mut self) -> Option<()> {
+        let leader = self.world().leader()?;
+        let revision = server(self.world(), leader)?.store().revision() + 1;
+        let index = last_index(self.world(), leader)? + 1;
+        self.run(&format!("request c1 put pet owl --endpoints={leader}"));
+        self.until(|world| Some(last_index(world, leader)? == index))?;
+        self.step(
+            Kind::Appended,
+            text!("You write at the new leader"),
+            text!("{} adds your put to its log, as entry {}.", leader, index),
+            text!("It's committed once three members have it on disk."),
+        );
+        self.until_answered()?;
+        self.until(|world| Some(majority(world).all(|it| it.store().revision() == revision)))?;
+        self.step(
+            Kind::Committed,
+            text!("The majority can write"),
+            text!("This time, you get your OK."),
+            text!("Three members have it on disk, and their stores move on to revision {}. The other two still have `dog`.", revision),
+        );
+        Some(())
+    }
+
+    fn repair(&mut self) -> Option<()> {
+        let leader = self.world().leader()?;
+        let last = last_index(self.world(), leader)?;
+        self.run("heal");
+        self.step(
+            Kind::Elected,
+            text!("The network is repaired"),
+            text!("The network is whole again, but the logs still differ."),
+            text!("A member doesn't drop an entry by itself. It waits for the leader's."),
+        );
+        let both = |world: &World, is_true: &dyn Fn(&EtcdServer) -> bool| {
+            Some(is_true(server(world, OLD)?) && is_true(server(world, FOLLOWER)?))
+        };
+        self.until(|world| both(world, &|it| it.raft().raft.raft_log.last_index() == last))?;
+        self.until(|world| both(world, &|it| it.applied() == last && it.stable_index() == last))?;
+        self.step(
+            Kind::Dropped,
+            text!("The leader's log wins"),
+            text!("The leader's entries replace `fox`."),
+            text!(
+                "{} and {} apply them and have `owl` too. No client ever got an OK for `fox`.",
+                OLD,
+                FOLLOWER
+            ),
+        );
+        Some(())
+    }
+
+    fn read_in_minority(&mut self) -> Option<()> {
+        self.introduce();
+        self.run("request c1 get pet --endpoints=n1");
+        self.until(|world| Some(!raft(world, OLD)?.read_only.unconfirmed.is_empty()))?;
+        let index = raft(self.world(), OLD)?.raft_log.committed;
+        self.step(
+            Kind::Heartbeats,
+            text!("You read at the old leader"),
+            text!("{} has a value, but doesn't answer yet.", OLD),
+            text!("It notes {} as the read index. Then it asks the others whether it's still the leader.", index),
+        );
+        self.until_lost()?;
+        let follower = self.world().member_at(FOLLOWER);
+        self.until(|world| {
+            Some(raft(world, OLD)?.read_only.acks.iter().any(|it| it.0 == follower))
+        })?;
+        self.step(
+            Kind::Heartbeats,
+            text!("Two of three"),
+            text!("Only {} answers.", FOLLOWER),
+            text!("Three heartbeats are lost at the cut. So the read index isn't confirmed, and your read waits."),
+        );
+        let leader = self.until_elected()?;
+        let revision = server(self.world(), leader)?.store().revision() + 1;
+        self.run(&format!("request c2 put pet owl --endpoints={leader}"));
+        self.until(|world| Some(majority(world).all(|it| it.store().revision() == revision)))?;
+        self.step(
+            Kind::Elected,
+            text!("The others move on"),
+            text!("The others elect {}, and another client writes `owl`.", leader),
+            text!(
+                "Now `dog` is an old value. {} can't know that, which is why it had to ask.",
+                OLD
+            ),
+        );
+        self.until_answered()?;
+        self.step(
+            Kind::GaveUp,
+            text!("Your read times out"),
+            text!("You get an error instead of an old value."),
+            text!("Without a majority, a member doesn't answer a linearizable read."),
+        );
+        Some(())
+    }
+
+    fn read_in_other_ways(&mut self) -> Option<()> {
+        let leader = self.world().leader()?;
+        self.run("request c1 get pet --consistency=s --endpoints=n1");
+        self.until_answered()?;
+        self.step(
+            Kind::Fetch,
+            text!("A serializable read"),
+            text!("A serializable read returns `dog` at once."),
+            text!(
+                "{} asks no other member. That works during a partition, but the value may be old.",
+                OLD
+            ),
+        );
+        self.run(&format!("request c1 get pet --endpoints={leader}"));
+        self.until(|world| Some(!raft(world, leader)?.read_only.unconfirmed.is_empty()))?;
+        let index = raft(self.world(), leader)?.raft_log.committed;
+        self.step(
+            Kind::Heartbeats,
+            text!("You read at the new leader"),
+            text!("{} has a value, but doesn't answer yet.", leader),
+            text!("It notes {} as the read index. Then it asks the others whether it's still the leader.", index),
+        );
+        self.until_answered()?;
+        self.step(
+            Kind::Confirmed,
+            text!("A read in the majority"),
+            text!("At {}, a linearizable read returns `owl`.", leader),
+            text!("Three members confirm that it's still the leader, and it has applied the read index."),
+        );
+        Some(())
+    }
+}
+
+fn server(world: &World, member: MachineId) -> Option<&EtcdServer> {
+    world.machine(member)?.server.as_ref()
+}
+
+fn raft(world: &World, member: MachineId) -> Option<&Raft> {
+    Some(&server(world, member)?.raft().raft)
+}
+
+fn last_index(world: &World, member: MachineId) -> Option<Index> {
+    Some(raft(world, member)?.raft_log.last_index())
+}
+
+/// Returns the three members on the other side.
+fn majority(world: &World) -> impl Iterator<Item = &EtcdServer> {
+    let others = world.machines().filter(|machine| machine.id > FOLLOWER);
+    others.filter_map(|machine| machine.server.as_ref())
+}
+
+/// No step is more moments away than this.
+const LONGEST: usize = 5_000;

@@ -1,0 +1,271 @@
+//! Shows a [`Scene`] as SVG, and plays the way to the next one.
+//!
+//! Yew draws each thing at its place of rest, and only when it has changed. In each frame, the player then writes the poses of the
+//! things that move straight into their elements. If nothing moves, it asks for no frame.
+
+use crate::{
+    browser::dom::{self, NextFrame},
+    scene::{
+        Actor, Anchor, Caption, Clock, Control, Id, Layer, Pace, Pose, Scene, Shape, Thing,
+        Transition, What,
+    },
+};
+use engine::base::{MachineId, Time};
+use std::{collections::BTreeMap, rc::Rc};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How the engine's time goes on from when the scene was read.
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
+pub struct Timing {
+    pub now: Time,
+    pub real_ms: f64,
+    /// Virtual milliseconds in a real one. At 0, messages stand still.
+    pub rate: f64,
+}
+
+impl Timing {
+    fn clock(self, real_ms: f64) -> Clock {
+        let passed_us = (real_ms - self.real_ms) * self.rate * 1000.0;
+        Clock { real_ms, virtual_us: (self.rate > 0.0).then_some(self.now.us() as f64 + passed_us) }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PlayerProps {
+    pub scene: Rc<Scene>,
+    /// What screen readers call the picture.
+    pub name: AttrValue,
+    /// How the player gets from the scene before to this one.
+    #[prop_or(Pace::Snap)]
+    pub pace: Pace,
+    /// The scene that a new player starts from.
+    #[prop_or_default]
+    pub opening: Option<Rc<Scene>>,
+    #[prop_or_default]
+    pub timing: Timing,
+    #[prop_or_default]
+    pub choose: Callback<Id>,
+}
+
+pub struct Player {
+    transition: Transition,
+    /// One for each actor.
+    nodes: Vec<Node>,
+    /// The time of the last frame.
+    clock: Clock,
+    /// The callback of the first properties. With a new one, every thing would be drawn again.
+    choose: Callback<Id>,
+    frame: Option<NextFrame>,
+}
+
+/// The element of a thing.
+struct Node {
+    name: AttrValue,
+    element: NodeRef,
+    /// The element isn't where Yew has put it.
+    is_posed: bool,
+}
+
+pub enum PlayerMsg {
+    Frame,
+    Chosen(Id),
+}
+
+impl Component for Player {
+    type Message = PlayerMsg;
+    type Properties = PlayerProps;
+
+    fn create(ctx: &Context<Player>) -> Player {
+        let PlayerProps { scene, opening, timing, .. } = ctx.props();
+        let mut player = Player {
+            transition: Transition::default(),
+            nodes: Vec::new(),
+            clock: timing.clock(timing.real_ms),
+            choose: ctx.link().callback(PlayerMsg::Chosen),
+            frame: None,
+        };
+        player.play(match opening {
+            Some(opening) => {
+                Transition::at_rest(opening).towards(scene, Pace::Unroll, player.clock)
+            }
+            None => Transition::at_rest(scene),
+        });
+        player
+    }
+
+    fn changed(&mut self, ctx: &Context<Player>, old: &PlayerProps) -> bool {
+        let PlayerProps { scene, pace, timing, name, .. } = ctx.props();
+        self.clock = timing.clock(dom::clock_ms());
+        if *scene != old.scene {
+            self.play(self.transition.towards(scene, *pace, self.clock));
+            return true;
+        }
+        self.pose(ctx);
+        *name != old.name
+    }
+
+    fn update(&mut self, ctx: &Context<Player>, msg: PlayerMsg) -> bool {
+        if let PlayerMsg::Chosen(id) = msg {
+            ctx.props().choose.emit(id);
+            return false;
+        }
+        self.frame = None;
+        self.clock = ctx.props().timing.clock(dom::clock_ms());
+        if self.clock.real_ms >= self.transition.next_swap_ms() {
+            self.play(self.transition.at(self.clock.real_ms));
+            return true;
+        }
+        self.pose(ctx);
+        false
+    }
+
+    fn rendered(&mut self, ctx: &Context<Player>, _first: bool) {
+        self.pose(ctx);
+    }
+
+    fn view(&self, ctx: &Context<Player>) -> Html {
+        let PlayerProps { scene, name, pace, .. } = ctx.props();
+        let mut all: Vec<(&Actor, &Node)> =
+            self.transition.actors.iter().zip(&self.nodes).collect();
+        all.sort_by_key(|(actor, _)| actor.thing.id.what.layer());
+        let mut below = Vec::new();
+        let mut rows: BTreeMap<MachineId, Vec<Html>> = BTreeMap::new();
+        let mut above = Vec::new();
+        for (actor, Node { name, element, .. }) in all {
+            let group = match &actor.thing.id {
+                Id { member: Some(member), .. } => rows.entry(*member).or_default(),
+                Id { what, .. } if what.layer() <= Layer::Lines => &mut below,
+                Id { .. } => &mut above,
+            };
+            group.push(html! {
+                <ThingView key={name.as_str()} thing={actor.look(self.clock).clone()} name={name.clone()}
+                    element={element.clone()} choose={self.choose.clone()} />
+            });
+        }
+        let rows = rows.into_iter().map(|(member, things)| {
+            html! { <g key={member.0} data-row={member.to_string()}>{ for things }</g> }
+        });
+        let Scene { width, height, .. } = **scene;
+        html! {
+            <svg class={classes!("scene", (*pace != Pace::Snap).then_some("eases"))} role="group"
+                aria-label={name.clone()} width={width.to_string()} height={height.to_string()}
+                viewBox={format!("0 0 {width} {height}")}>
+                <g>{ for below }</g>
+                <g>{ for rows }</g>
+                <g>{ for above }</g>
+            </svg>
+        }
+    }
+}
+
+impl Player {
+    /// Takes a new transition. Things that stay keep their elements.
+    fn play(&mut self, next: Transition) {
+        let ids = self.transition.actors.iter().map(|actor| &actor.thing.id);
+        let mut known: BTreeMap<&Id, Node> = ids.zip(self.nodes.drain(..)).collect();
+        let nodes = next.actors.iter().map(|Actor { thing, .. }| {
+            known.remove(&thing.id).unwrap_or_else(|| Node {
+                name: thing.id.to_string().into(),
+                element: NodeRef::default(),
+                is_posed: false,
+            })
+        });
+        self.nodes = nodes.collect();
+        self.transition = next;
+    }
+
+    /// Puts what moves in its place, and asks for the next frame if that will differ.
+    fn pose(&mut self, ctx: &Context<Player>) {
+        let is_time_running = ctx.props().timing.rate > 0.0;
+        let mut needs_frame = false;
+        for (actor, node) in self.transition.actors.iter().zip(&mut self.nodes) {
+            let flies = is_time_running && actor.thing.flight().is_some() && !actor.is_leaving;
+            let moves = flies || actor.is_leaving || self.clock.real_ms < actor.end_ms();
+            if std::mem::replace(&mut node.is_posed, moves) || moves {
+                let element = node.element.cast::<Element>();
+                element.and_then(|it| place(&it, actor.look(self.clock), actor.pose(self.clock)));
+            }
+            needs_frame |= moves;
+        }
+        if needs_frame && self.frame.is_none() {
+            let link = ctx.link().clone();
+            self.frame = NextFrame::new(move || link.send_message(PlayerMsg::Frame));
+        }
+    }
+}
+
+fn place(element: &Element, thing: &Thing, pose: Pose) -> Option<()> {
+    set(element, "transform", &transform(pose))?;
+    set(element, "opacity", &format!("{:.2}", pose.opacity))?;
+    if matches!(thing.shape, Shape::None | Shape::Sign(_) | Shape::Curve(_)) {
+        return Some(());
+    }
+    set(&element.first_element_child()?, "d", &thing.shape.outline(pose.width, pose.height))
+}
+
+/// Sets an attribute if it differs, because the browser would paint again for the same value too.
+fn set(element: &Element, name: &str, value: &str) -> Option<()> {
+    if element.get_attribute(name).as_deref() != Some(value) {
+        element.set_attribute(name, value).ok()?;
+    }
+    Some(())
+}
+
+fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
+    format!("translate({x:.1} {y:.1}) rotate({tilt:.0})")
+}
+
+#[derive(Properties, PartialEq)]
+struct ThingProps {
+    thing: Rc<Thing>,
+    name: AttrValue,
+    element: NodeRef,
+    choose: Callback<Id>,
+}
+
+#[component]
+fn ThingView(ThingProps { thing, name, element, choose }: &ThingProps) -> Html {
+    let pose = Pose::of(thing.rect);
+    let label =
+        if let Control::Button(label) = &thing.control { Some(label.clone()) } else { None };
+    let is_button = label.is_some();
+    let is_control = thing.control != Control::None;
+    let id = thing.id.clone();
+    let chosen = choose.reform(move |()| id.clone());
+    let onclick = is_control.then(|| chosen.reform(drop));
+    let onkeydown = is_button.then_some(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            chosen.emit(());
+        }
+    });
+    html! {
+        <g ref={element} class={classes!(thing.hue.class(), is_control.then_some("control"))}
+            transform={transform(pose)} data-thing={name.clone()}
+            data-tally={(thing.id.what == What::Tally).then_some("")}
+            role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
+            aria-label={label} data-verbatim={is_button.then_some("aria-label")}
+            aria-hidden={(!is_button).then_some("true")} {onclick} {onkeydown}>
+            if thing.shape != Shape::None {
+                <path class={thing.style.class()} d={thing.shape.outline(pose.width, pose.height)} />
+            }
+            { for thing.captions.iter().map(caption) }
+        </g>
+    }
+}
+
+fn caption(Caption { text, x, y, anchor, font, tone }: &Caption) -> Html {
+    let anchor = match anchor {
+        Anchor::Start => "start",
+        Anchor::Middle => "middle",
+        Anchor::End => "end",
+    };
+    html! {
+        <text class={classes!(font.class(), tone.class())} x={x.to_string()} y={(y + BASELINE).to_string()}
+            text-anchor={anchor} translate={font.is_verbatim().then_some("no")}>{ text }</text>
+    }
+}
+
+/// How far a text's baseline is below its middle.
+const BASELINE: i32 = 4;

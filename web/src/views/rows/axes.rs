@@ -1,0 +1,123 @@
+//! The two axes above the rows, and the flag at the read index.
+
+use super::{
+    Drawing,
+    geometry::{NUMBERS, Ruler, TITLES},
+};
+use crate::{
+    present::member::axis::Column,
+    scene::{
+        Anchor, Axis, Beat, Control, Exit, Font, Hue, Point, Rect, Scene, Shape, Style, Thing,
+        Tone, What,
+    },
+    text::measure::{span, tail},
+};
+use engine::base::Index;
+
+impl Drawing<'_> {
+    pub(super) fn axes(&self, scene: &mut Scene) {
+        let text = &self.words.rows;
+        let title = |axis, ruler: Ruler, title: &str| {
+            let at = Point { x: ruler.span.left + 2, y: TITLES };
+            Thing::text(
+                What::Title(axis).shared(),
+                at,
+                Anchor::Start,
+                title,
+                Font::BoldWord,
+                Tone::Ink,
+            )
+        };
+        if let Some(ruler) = self.geometry.log {
+            let flag = self.flag(scene, ruler);
+            let title = title(Axis::Index, ruler, text.log);
+            if !flag.is_some_and(|flag| flag.grown(4).meets(title.rect)) {
+                scene.add(title);
+            }
+            self.numbers(scene, Axis::Index, ruler, &self.rows.indexes);
+        }
+        if let Some(ruler) = self.geometry.store {
+            let stores = self.rows.rows.iter().flat_map(|row| &row.store);
+            let compacted = stores.map(|store| store.compacted).max().filter(|it| *it > 0);
+            let long = compacted.map(|revision| text.store_compacted(revision));
+            let long =
+                long.filter(|it| ruler.span.left + 2 + Font::BoldWord.width(it) <= scene.width);
+            scene.add(title(Axis::Revision, ruler, long.as_deref().unwrap_or(text.store)));
+            self.numbers(scene, Axis::Revision, ruler, &self.rows.revisions);
+        }
+        if let Some(value) = self.geometry.value {
+            let at = Point { x: value.x(), y: NUMBERS };
+            let id = What::ValueTitle.shared();
+            scene.add(Thing::text(id, at, Anchor::Middle, text.value, Font::Word, Tone::Muted));
+        }
+    }
+
+    /// Draws the number of each column: square for an index, and round for a revision.
+    fn numbers(&self, scene: &mut Scene, axis: Axis, ruler: Ruler, columns: &[Column]) {
+        let request = self.rows.request.as_ref();
+        let is_index = axis == Axis::Index;
+        let followed = match axis {
+            Axis::Index => request.and_then(|request| Some(request.index? as i64)),
+            Axis::Revision => request.and_then(|request| request.written.or(request.read)),
+        };
+        let chosen = self.rows.chosen.first().filter(|_| is_index).map(|it| it.index as i64);
+        for (at, column) in columns.iter().enumerate() {
+            let room = ruler.column(at).inset(1);
+            let text = if column.is_fold() {
+                span(column.from, column.to, room.width())
+            } else {
+                column.to.to_string()
+            };
+            let text = if Font::Number.width(&text) > room.width() {
+                tail(&text, room.width() - 4)
+            } else {
+                text
+            };
+            let width = (Font::Number.width(&text) + 10).max(24).min(room.width());
+            let rect = Rect::around(room.x(), NUMBERS, width, 24);
+            let shape = if is_index { Shape::Box(5) } else { Shape::Round };
+            let mut number = if column.is_fold() {
+                Thing::new(What::Span(axis, column.from).shared(), rect, shape, Style::Folded)
+                    .takes(axis, column.from..=column.to, Exit::Folded)
+            } else {
+                Thing::new(What::Number(axis, column.to).shared(), rect, shape, Style::Plain)
+            };
+            let is_marked = column.is(followed) || column.is(chosen);
+            if is_marked {
+                number.style = Style::Solid;
+                number.hue = if column.is(chosen) { Hue::Ink } else { Hue::You };
+            }
+            if is_index {
+                number.control = Control::Button(self.words.pages.entry(column.to as Index));
+            }
+            scene.add(number.caption(
+                0,
+                &text,
+                Font::Number,
+                if is_marked { Tone::Inverse } else { Tone::Ink },
+            ));
+        }
+    }
+
+    /// Draws the flag, with its pole down to the member that has the read index. Returns the flag's place.
+    fn flag(&self, scene: &mut Scene, ruler: Ruler) -> Option<Rect> {
+        let flag = self.rows.request.as_ref()?.flag?;
+        let column = self.rows.indexes.iter().position(|it| it.to == flag.index as i64)?;
+        let x = ruler.column(column).right;
+        let text = &self.words.rows;
+        let (label, style, tone) = if flag.is_confirmed {
+            (text.read_index(flag.index), Style::Solid, Tone::Inverse)
+        } else {
+            (text.read_index_open(flag.index), Style::Outlined, Tone::Hue)
+        };
+        let rect = Rect::between(x - Font::BoldWord.width(&label) - 10, x + 1, TITLES, 20);
+        let cloth = Thing::new(What::Flag.shared(), rect, Shape::Box(2), style);
+        let cloth = cloth.caption(0, &label, Font::BoldWord, tone).hue(Hue::You);
+        scene.add(cloth.beat(Beat::Append).changes(Beat::Commit));
+        let bottom = self.rail(self.stack.band(flag.member)?);
+        let pole = Rect { left: x - 1, top: rect.bottom, right: x + 1, bottom };
+        let pole = Thing::new(What::Pole.shared(), pole, Shape::Box(0), Style::Solid);
+        scene.add(pole.hue(Hue::You).beat(Beat::Append));
+        Some(rect)
+    }
+}

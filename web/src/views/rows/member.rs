@@ -1,0 +1,101 @@
+//! A row's circle, with the same marks as on the ring: the term's colour and number, the crown, and the election timer.
+
+use super::{Drawing, geometry::Band};
+use crate::{
+    present::{
+        cluster::frame::{MemberView, Role},
+        rows::Row,
+    },
+    scene::{
+        Anchor, Beat, Control, Font, Hue, Point, Rect, Scene, Shape, Style, Thing, Tone, What,
+    },
+    ui::icon::CROWN,
+    views::cluster::member::{label, spoken},
+};
+
+impl Drawing<'_> {
+    pub(super) fn member(&self, scene: &mut Scene, row: &Row, band: Band) {
+        let view = &row.member;
+        let circle = self.circle(band);
+        let radius = circle.width() / 2;
+        let mut name = spoken(self.words, view);
+        if let Some(tally) = &row.tally {
+            let text = &self.words.rows;
+            let count = text.count(tally.yes.len(), tally.needed);
+            name = text.with_tally(&name, text.topic(tally.topic), &count);
+        }
+        let body = body(view, circle).control(Control::Button(name));
+        let hue = body.hue;
+        scene.add(body.changes(Beat::Count));
+        if is_crowned(view, circle) {
+            let rect = Rect::around(circle.x(), circle.y() - 9, 18, 12);
+            let crown = Thing::new(What::Crown.of(view.id), rect, Shape::Sign(CROWN), Style::Sheet);
+            scene.add(crown.beat(Beat::Count));
+        }
+        if let Some((part @ 1.., whole)) = view.timer {
+            let arc = Shape::Arc { part, whole };
+            scene.add(Thing::new(What::Timer.of(view.id), circle.grown(3), arc, Style::Line));
+        }
+        if view.role != Role::Crashed {
+            let term = view.term.to_string();
+            let width = (Font::Number.width(&term) + 6).max(16);
+            // on a small circle, the term would cover the name
+            let left = if radius >= 18 { circle.right - 10 } else { circle.right + 1 };
+            let y = if radius >= 18 { circle.top + 4 } else { circle.y() };
+            let left = left.min(self.geometry.lane.left - width).max(circle.x() + 9);
+            let rect = Rect::between(left, left + width, y, 16);
+            let badge = Thing::new(What::Term.of(view.id), rect, Shape::Round, Style::Tinted);
+            scene.add(badge.hue(hue).caption(0, &term, Font::Number, Tone::Ink));
+        }
+        if let Some(word) = self.word_below(view, band) {
+            let at = Point { x: circle.x(), y: circle.bottom + 11 };
+            let id = What::Role.of(view.id);
+            let word = Thing::text(id, at, Anchor::Middle, word, Font::Word, Tone::Muted);
+            scene.add(word.beat(Beat::Count));
+        }
+    }
+
+    pub(super) fn circle(&self, band: Band) -> Rect {
+        let column = self.geometry.circle;
+        let below = if band.height >= WORD_HEIGHT { 12 } else { 0 };
+        let size = (band.height - below - 12).clamp(20, (column.width() - 16).min(52)) / 2 * 2;
+        // the term needs room beside a small circle
+        let x = if size >= 36 { column.x() } else { column.x() - 7 };
+        Rect::around(x, band.y() - below / 2, size, size)
+    }
+
+    /// Returns the word for an unusual role, if it fits below the circle. Otherwise it's in the lane.
+    pub(super) fn word_below(&self, view: &MemberView, band: Band) -> Option<&'static str> {
+        let fits = |word: &&str| Font::Word.width(word) <= self.geometry.circle.width();
+        label(self.words, view).filter(|_| band.height >= WORD_HEIGHT).filter(fits)
+    }
+}
+
+/// Returns a member's circle with its name. A learner is square.
+pub(super) fn body(view: &MemberView, rect: Rect) -> Thing {
+    let style = match view.role {
+        _ if view.paused => Style::Dashed,
+        Role::Leader => Style::Solid,
+        Role::Follower => Style::Outlined,
+        Role::PreCandidate | Role::Candidate => Style::Dotted,
+        Role::Crashed => Style::Dashed,
+    };
+    let shape = if view.learner { Shape::Box(6) } else { Shape::Round };
+    let hue = if view.role == Role::Crashed { Hue::Grey } else { Hue::Term(view.term) };
+    let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
+    let y = if is_crowned(view, rect) { 7 } else { 0 };
+    let name = view.id.to_string();
+    Thing::new(What::Member.of(view.id), rect, shape, style).hue(hue).caption(
+        y,
+        &name,
+        Font::Name,
+        tone,
+    )
+}
+
+fn is_crowned(view: &MemberView, circle: Rect) -> bool {
+    view.role == Role::Leader && !view.paused && circle.width() >= 40
+}
+
+/// The least height of a row with a word below its circle.
+const WORD_HEIGHT: i32 = 62;

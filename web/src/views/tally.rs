@@ -1,0 +1,64 @@
+//! A tally: one socket for each member that is needed, alike for writes, votes and reads.
+
+use crate::{
+    present::cluster::tally::{Tally, Topic},
+    scene::{Beat, Font, Hue, Origin, Rect, Scene, Shape, Style, Thing, Tone, What},
+    text::Words,
+};
+
+/// The size in which a tally has its title, the voters' names and its count.
+pub const WIDTH: i32 = 98;
+pub const HEIGHT: i32 = 60;
+
+/// Draws a tally. With less room, the names go first, and then the title.
+pub fn draw(scene: &mut Scene, words: Words, tally: &Tally, hue: Hue, rect: Rect) {
+    let member = tally.member;
+    let needed = tally.needed as i32;
+    let count = words.rows.count(tally.yes.len(), tally.needed);
+    let style = if tally.is_full() { Style::Outlined } else { Style::Plain };
+    let mut frame = Thing::new(What::Tally.of(member), rect, Shape::Box(9), style).hue(hue);
+    let title = words.rows.topic(tally.topic);
+    let has_lines = rect.height() >= HEIGHT;
+    let mut sockets = rect.grown(-4);
+    if has_lines {
+        frame = frame.caption(-21, title, Font::Word, Tone::Muted);
+        frame = frame.caption(21, &count, Font::BoldWord, Tone::Ink);
+    } else {
+        let has_title = rect.height() >= 32;
+        let y = if has_title { 7 } else { 0 };
+        if has_title {
+            frame = frame.caption(-7, title, Font::Word, Tone::Muted);
+        }
+        let width = Font::BoldWord.width(&count);
+        sockets = Rect::between(sockets.left, sockets.right - width, rect.y() + y, 12);
+        frame = frame.caption(y, &count, Font::BoldWord, Tone::Ink);
+        if let Some(caption) = frame.captions.last_mut() {
+            caption.x = sockets.right + width / 2 - rect.x();
+        }
+    }
+    scene.add(frame.beat(Beat::Append).changes(Beat::Count));
+    let pitch = (sockets.width() / needed).min(if has_lines { 28 } else { 13 });
+    let place = |at: usize| {
+        let x = sockets.x() + pitch * (2 * at as i32 + 1 - needed) / 2;
+        Rect::around(x, sockets.y(), pitch - 2, pitch - 2)
+    };
+    for at in 0..tally.needed {
+        let socket =
+            Thing::new(What::Socket(at).of(member), place(at), Shape::Round, Style::Hollow);
+        scene.add(socket.beat(Beat::Append));
+    }
+    for (at, voter) in tally.yes.iter().copied().enumerate() {
+        let yes = Thing::new(What::Yes(voter).of(member), place(at), Shape::Round, Style::Solid);
+        let name = if pitch >= 22 { voter.to_string() } else { String::new() };
+        let yes = yes.hue(hue).caption(0, &name, Font::Name, Tone::Inverse);
+        scene.add(yes.origin(Origin::Copy(What::Member.of(voter))).beat(Beat::Acknowledge));
+    }
+}
+
+/// Returns a tally's colour: blue for the followed request, and the candidate's term for an election.
+pub fn hue(tally: &Tally, term: u64) -> Hue {
+    match tally.topic {
+        Topic::Votes | Topic::PreVotes => Hue::Term(term),
+        Topic::OnDisk | Topic::Confirmed | Topic::StillLeader => Hue::You,
+    }
+}

@@ -1,0 +1,334 @@
+//! All members side by side: the scenes are whole, they agree with the engine, and they move from cause to effect.
+
+mod motion;
+mod truth;
+
+use crate::{closeups::printed, member::random_line};
+use engine::{
+    base::{MachineId, Rng},
+    lab::lesson::{play, read::read},
+    sim::{MomentId, Scenario, timeline::Timeline},
+};
+use std::collections::BTreeSet;
+use web::{
+    present::{
+        cluster::frame,
+        member::Disks,
+        rows::{Rows, Source},
+    },
+    scene::{Layer, Point, Rect, Scene, Style, Thing, What},
+    state::{
+        lab::{Lab, newest},
+        look::options::{Choice, Half},
+    },
+    text::Words,
+    views::rows::{geometry::Geometry, scene, summary, tables},
+};
+
+/// The room for the picture at 1280×720 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
+const ROOMS: [(i32, i32); 8] = [
+    (882, 556),
+    (1042, 736),
+    (812, 556),
+    (696, 604),
+    (636, 604),
+    (564, 414),
+    (814, 370),
+    (382, 392),
+];
+
+/// How the rows are looked at.
+#[derive(Clone)]
+struct Viewer {
+    words: Words,
+    room: (i32, i32),
+    half: Half,
+    choice: Choice,
+    followed: Option<MomentId>,
+}
+
+impl Default for Viewer {
+    fn default() -> Viewer {
+        Viewer {
+            words: Words::EN,
+            room: ROOMS[0],
+            half: Half::Log,
+            choice: Choice::default(),
+            followed: None,
+        }
+    }
+}
+
+impl Viewer {
+    fn look(&self, timeline: &Timeline) -> (Rows, Scene) {
+        let geometry = Geometry::new(self.room.0, self.half);
+        let source = Source {
+            timeline,
+            frame: &frame(timeline),
+            choice: &self.choice,
+            followed: self.followed,
+            capacity: geometry.capacity(),
+        };
+        let rows = Rows::read(&source, &mut Disks::default());
+        let scene = scene(self.words, &rows, geometry, self.room.1, Some(Point { x: 0, y: 200 }));
+        (rows, scene)
+    }
+}
+
+/// Returns a cluster that n1 leads, after these commands.
+fn after(members: u64, lines: &str) -> Lab {
+    let mut labs = (1..100).map(|seed| {
+        let mut lab = Lab::paused(Timeline::new(newest(members, seed)));
+        lab.run_to_end("run until leader; run 1s");
+        lab
+    });
+    let mut lab =
+        labs.find(|lab| lab.timeline().world().leader() == Some(MachineId(1))).expect("a seed");
+    lab.run_to_end(lines);
+    lab
+}
+
+/// Returns the texts of the things that a member has, or that none has.
+fn texts(scene: &Scene, member: Option<u64>) -> Vec<&str> {
+    let things = scene.things.iter().filter(|thing| thing.id.member == member.map(MachineId));
+    things.flat_map(|thing| &thing.captions).map(|caption| caption.text.as_str()).collect()
+}
+
+#[track_caller]
+fn shows(scene: &Scene, member: Option<u64>, wanted: &[&str]) {
+    let all = texts(scene, member);
+    assert!(wanted.iter().all(|text| all.contains(text)), "{wanted:?} in {all:?}");
+}
+
+fn count(scene: &Scene, is_it: impl Fn(&Thing) -> bool) -> usize {
+    scene.things.iter().filter(|thing| is_it(thing)).count()
+}
+
+/// Returns a sentence for each identity that isn't unique, and for what overlaps or leaves the scene.
+fn faults(scene: &Scene) -> Vec<String> {
+    let whole = Rect { left: 0, top: 0, right: scene.width, bottom: scene.height };
+    let mut faults = Vec::new();
+    let mut ids = BTreeSet::new();
+    for thing in scene.things.iter().filter(|thing| !ids.insert(&thing.id)) {
+        faults.push(format!("{} is there twice", thing.id));
+    }
+    let rests = |thing: &&Thing| thing.flight().is_none() && thing.id.what.layer() != Layer::Losses;
+    let resting: Vec<&Thing> = scene.things.iter().filter(rests).collect();
+    for (at, thing) in resting.iter().enumerate() {
+        let layer = thing.id.what.layer();
+        let own: Vec<Rect> = thing.text_places().collect();
+        if own.iter().chain([&thing.rect]).any(|rect| whole.join(*rect) != whole) {
+            faults.push(format!("{} leaves the scene", thing.id));
+        }
+        for other in &resting[..at] {
+            let are_siblings =
+                matches!(layer, Layer::Frames | Layer::Things) && other.id.what.layer() == layer;
+            let texts_meet = || own.iter().any(|one| other.text_places().any(|it| it.meets(*one)));
+            if are_siblings && other.rect.meets(thing.rect) || texts_meet() {
+                faults.push(format!("{} overlaps {}", thing.id, other.id));
+            }
+        }
+    }
+    faults
+}
+
+/// Returns a command of a visitor who also cuts the network in every way.
+fn random_fault_or_line(rng: &mut Rng, members: u64) -> String {
+    let one = 1 + rng.below(members);
+    let other = 1 + rng.below(members);
+    let side = |side: &[u64]| side.iter().map(|id| format!("n{id} ")).collect::<String>();
+    let (left, right): (Vec<u64>, Vec<u64>) = (1..=members).partition(|_| rng.below(2) == 0);
+    match rng.below(16) {
+        0 => format!("partition {}| {}", side(&left), side(&right)),
+        1 => format!("cut n{one} -> n{other}"),
+        2 | 3 => format!("request c1 put a {other} --endpoints=n{one}"),
+        4 => format!("request c1 get a --endpoints=n{one}"),
+        5 => "request c1 del a".into(),
+        6 => (1..=members)
+            .map(|id| format!("cut n{id} -> n{one}; "))
+            .filter(|it| !it.starts_with(&format!("cut n{one} ")))
+            .collect(),
+        _ => random_line(rng, members),
+    }
+}
+
+#[test]
+fn two_thousand_moments_of_random_runs_are_whole_and_true() {
+    let chinese = Words::chinese();
+    let mut found = BTreeSet::new();
+    let mut seen = BTreeSet::new();
+    for seed in 0..36 {
+        let mut rng = Rng::stream(seed, "rows", 0);
+        let members = 1 + seed % 9;
+        let usual = newest(members, seed);
+        let tiny = Scenario {
+            segment_bytes: 1024,
+            snapshot_count: 30,
+            catch_up_entries: 2,
+            ..usual.clone()
+        };
+        let mut lab = Lab::paused(Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
+        lab.run_to_end("run until leader");
+        for _ in 0..28 {
+            lab.run_to_end(&random_fault_or_line(&mut rng, members));
+            for most_ms in [80, 900] {
+                lab.run_to_end(&format!("run {}ms", 1 + rng.below(most_ms)));
+                let viewer = Viewer {
+                    words: if rng.below(2) == 0 { Words::EN } else { chinese },
+                    room: ROOMS[rng.below(8) as usize],
+                    half: if rng.below(2) == 0 { Half::Log } else { Half::Store },
+                    choice: Choice {
+                        at: (rng.below(5) == 0).then(|| 1 + rng.below(30) as i64),
+                        ..Choice::default()
+                    },
+                    followed: None,
+                };
+                let (rows, scene) = viewer.look(lab.timeline());
+                let wrong =
+                    faults(&scene).into_iter().chain(truth::lies(lab.timeline(), &rows, &scene));
+                let place =
+                    format!("seed {seed}, moment {}, {:?}", lab.timeline().cursor(), viewer.room);
+                found.extend(wrong.take(1).map(|fault| format!("{fault} ({place})")));
+                seen.extend(scene.things.iter().map(|thing| kind(&thing.id.what)));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}: {:#?}", found.len(), found.iter().take(60).collect::<Vec<_>>());
+    for kind in "Entry Entries Missing Change Changes Compacted Tally Yes Flag Lost Cut Cuts Verdict Waiting".split(' ') {
+        assert!(seen.contains(kind), "no run drew a {kind}");
+    }
+}
+
+/// Returns the name of a thing's kind.
+fn kind(what: &What) -> String {
+    format!("{what:?}").chars().take_while(char::is_ascii_alphabetic).collect()
+}
+
+#[test]
+fn one_screen_shows_why_a_read_in_the_minority_waits() {
+    let lines = "put pet cat; del pet; put pet dog; run 300ms; partition n1 n2 | n3 n4 n5; \
+        request c1 get pet --endpoints=n1; run 150ms";
+    let (_, scene) = Viewer::default().look(after(5, lines).timeline());
+    assert_eq!(scene.height, ROOMS[0].1);
+    shows(&scene, None, &["2 of 5: too few", "3 of 5: a majority", "read index 15?", "waiting"]);
+    shows(&scene, Some(1), &["still leader?", "2 of 3", "since 4"]);
+    for member in 1..=5 {
+        shows(&scene, Some(member), &["pet=", "cat", "del", "dog", "revision 4"]);
+    }
+    assert_eq!(count(&scene, |it| matches!(it.id.what, What::Generation { .. })), 10);
+    assert_eq!(count(&scene, |it| matches!(it.id.what, What::Lost { .. })), 3);
+    assert_eq!(faults(&scene), [""; 0]);
+}
+
+#[test]
+fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
+    let lines = "put pet cat; run 300ms; cut n1 -> n2; put pet owl --endpoints=n1; \
+        request c1 get pet --endpoints=n2; run 20ms; mend n1 n2";
+    let mut lab = after(3, lines);
+    let mut statuses = Vec::new();
+    for _ in 0..400 {
+        let (_, scene) = Viewer::default().look(lab.timeline());
+        let shown = scene
+            .things
+            .iter()
+            .filter(|it| matches!(it.id.what, What::Flag | What::Status | What::Request(_)));
+        let shown: Vec<_> =
+            shown.filter_map(|thing| Some(thing.captions.last()?.text.clone())).collect();
+        statuses.push(shown.join(", "));
+        lab.forward();
+    }
+    statuses.dedup();
+    let last = &statuses[statuses.len() - 4..];
+    assert_eq!(
+        last,
+        [
+            "read index 10?, pet, waiting",
+            "read index 10, pet, waiting",
+            "read index 10, pet, waits until 10 is applied",
+            "read index 10, owl"
+        ],
+        "{statuses:#?}"
+    );
+}
+
+#[test]
+fn a_follower_fills_its_entry_only_when_it_learns_of_the_commit() {
+    let mut lab = after(3, "request c1 put pet cat --endpoints=n1");
+    let mut orders = Vec::new();
+    for _ in 0..60 {
+        lab.forward();
+        let (_, scene) = Viewer::default().look(lab.timeline());
+        let entry = |member| scene.find(&What::Entry { index: 9, term: 2 }.of(MachineId(member)));
+        orders.push([1, 2].map(|member| entry(member).is_some_and(|it| it.style == Style::Solid)));
+    }
+    orders.dedup();
+    assert_eq!(orders, [[false, false], [true, false], [true, true]]);
+}
+
+#[test]
+fn a_write_that_times_out_may_still_commit() {
+    let lines = "rule check-quorum off; pause n2; pause n3; put pet fox --endpoints=n1";
+    let (_, scene) = Viewer::default().look(after(3, lines).timeline());
+    shows(&scene, None, &["timeout", "may still commit"]);
+    shows(&scene, Some(1), &["on disk", "1 of 2"]);
+}
+
+#[test]
+fn a_one_way_cut_tears_nothing_and_gets_no_verdict() {
+    let (rows, scene) = Viewer::default().look(after(5, "isolate n5; cut n1 -> n2").timeline());
+    let verdicts: Vec<_> =
+        rows.network.sheets.iter().map(|it| (it.members.len(), it.verdict.is_some())).collect();
+    assert_eq!(verdicts, [(4, false), (1, true)]);
+    assert_eq!(count(&scene, |it| matches!(it.id.what, What::Arrowhead { .. })), 1);
+}
+
+#[test]
+fn the_setup_is_folded_until_you_choose_one_of_its_entries() {
+    let lab = after(3, "put pet cat; run 300ms");
+    let (rows, _) = Viewer::default().look(lab.timeline());
+    assert_eq!(
+        rows.indexes.iter().map(|it| (it.from, it.to)).collect::<Vec<_>>(),
+        [(1, 8), (9, 9)]
+    );
+    let viewer =
+        Viewer { choice: Choice { at: Some(4), ..Choice::default() }, ..Viewer::default() };
+    let (rows, scene) = viewer.look(lab.timeline());
+    shows(&scene, Some(1), &["no-op"]);
+    assert_eq!(rows.chosen[0].members.len(), 3);
+}
+
+#[test]
+fn logs_that_differ_show_both_entries_also_of_a_member_that_is_down() {
+    let lab = after(3, "isolate n1; request c1 put lost 1 --endpoints=n1; run 4s; crash n1");
+    let (rows, scene) = Viewer::default().look(lab.timeline());
+    assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 9 on.");
+    shows(&scene, Some(1), &["lost=", "down", "term 2"]);
+    shows(&scene, Some(2), &["no-op", "term 3"]);
+    let table = printed(&tables(Words::EN, &rows, lab.timeline(), &mut Disks::default()));
+    assert!(table.contains("9 | n1 | 2 | stored | put lost 1"), "{table}");
+}
+
+#[test]
+fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
+    let lesson = read("24", include_str!("../../../static/lessons/en/24-the-last-copy.md"))
+        .expect("a lesson");
+    let mut timeline = play::at(&lesson, 1);
+    for line in lesson.steps[1].predict.iter().flat_map(|bet| &bet.then) {
+        play::run(&mut timeline, line);
+    }
+    let (rows, scene) = Viewer::default().look(&timeline);
+    assert_eq!(summary(Words::EN, rows.agreement), "The logs differ from index 11 on.");
+    let all: Vec<_> = (1..=9).flat_map(|member| texts(&scene, Some(member))).collect();
+    assert!(all.contains(&"red") && all.contains(&"member"), "{all:?}");
+}
+
+#[test]
+fn the_strips_of_the_ring_share_one_window_of_indexes() {
+    let lab = after(
+        3,
+        "isolate n3; put a 1 --endpoints=n1; put a 2 --endpoints=n1; put a 3 --endpoints=n1; run 100ms",
+    );
+    let frame = frame(lab.timeline());
+    let strips = frame.members.iter().map(|it| (it.log[0].index, it.log.len(), it.window_end));
+    assert_eq!(strips.collect::<Vec<_>>(), [(4, 8, 11), (4, 8, 11), (4, 5, 11)]);
+}

@@ -1,0 +1,203 @@
+//! The way from one scene to the next, in every story.
+
+use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
+use engine::{base::MachineId, lab::insight::story::Story};
+use web::{
+    scene::{Actor, Clock, Hue, Id, Origin, Pace, Pose, Scene, Transition, What},
+    state::{
+        guide::{
+            cluster_story::ClusterStory,
+            ideas::{GROUPS, Made, make},
+        },
+        lab::Lab,
+        look::options::Half,
+    },
+    text::Words,
+};
+
+/// The length of a frame, in milliseconds.
+const FRAME_MS: f64 = 16.0;
+
+/// Returns the scene at each step of a story.
+fn scenes(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<Scene> {
+    let steps = story.steps.iter().map(|step| {
+        lab.seek(step.moment);
+        let (rows, mut scene) = viewer.look(lab.timeline());
+        assert_eq!(faults(&scene), [""; 0], "{}, {:?}", step.title, viewer.room);
+        assert_eq!(lies(lab.timeline(), &rows, &scene), [""; 0], "{}", step.title);
+        scene.freeze();
+        scene
+    });
+    steps.collect()
+}
+
+fn actor<'a>(transition: &'a Transition, id: &Id) -> Option<&'a Actor> {
+    transition.actors.iter().find(|actor| actor.thing.id == *id)
+}
+
+/// Returns the first frame in which something is true of an actor's pose.
+fn first_ms(transition: &Transition, actor: &Actor, is_true: impl Fn(Pose) -> bool) -> f64 {
+    let frames = (0..).map(|frame| f64::from(frame) * FRAME_MS);
+    let mut frames = frames.take_while(|ms| *ms < transition.end_ms());
+    frames
+        .find(|ms| is_true(actor.pose(Clock { real_ms: *ms, virtual_us: None })))
+        .unwrap_or(transition.end_ms())
+}
+
+fn check_step(name: &str, before: &Scene, next: &Scene) {
+    let clock = |real_ms| Clock { real_ms, virtual_us: None };
+    let transition = Transition::at_rest(before).towards(next, Pace::Step, clock(0.0));
+    let end = transition.end_ms();
+    let last = transition.at(end);
+    assert_eq!(
+        last.actors.iter().map(|it| (*it.thing).clone()).collect::<Vec<_>>(),
+        next.things,
+        "{name}"
+    );
+    for actor in transition.actors.iter().filter(|actor| !actor.is_leaving) {
+        let Pose { x, y, .. } = Pose::of(actor.thing.rect);
+        let pose = actor.pose(clock(end));
+        assert!(
+            (pose.x - x).hypot(pose.y - y) < 1.5 && pose.opacity == 1.0,
+            "{name}: {}",
+            actor.thing.id
+        );
+        assert_eq!(actor.look(clock(end)), &actor.thing);
+    }
+    for copy in transition.actors.iter().filter(|it| before.find(&it.thing.id).is_none()) {
+        let Origin::Copy(source) = &copy.thing.origin else { continue };
+        let is_new = |it: &&Actor| before.find(&it.thing.id).is_none();
+        let Some(source) = actor(&transition, source).filter(is_new) else { continue };
+        // an answered request shows up with its answer, and is no cause any more
+        if !matches!(source.thing.id.what, What::Request(_) | What::Sheet(_)) {
+            let leaves = first_ms(&transition, copy, |pose| pose.opacity > 0.0);
+            let arrives = first_ms(&transition, source, |pose| pose.opacity > 0.0);
+            assert!(
+                leaves >= arrives,
+                "{name}: {} comes before {}",
+                copy.thing.id,
+                source.thing.id
+            );
+        }
+    }
+    for followed in transition.actors.iter().filter(|actor| actor.thing.hue == Hue::You) {
+        let id = &followed.thing.id;
+        let mut last = before.find(id).map(|thing| Pose::of(thing.rect));
+        for frame in 0..=(end / FRAME_MS) as u32 + 1 {
+            let pose = followed.pose(clock(f64::from(frame) * FRAME_MS));
+            let jump =
+                last.replace(pose).map_or(0.0, |last| (pose.x - last.x).hypot(pose.y - last.y));
+            assert!(jump < 30.0, "{name}: {id} jumps by {jump} in frame {frame}");
+        }
+    }
+}
+
+fn check_story(lab: &mut Lab, story: &Story, viewer: &Viewer) {
+    for (pair, step) in scenes(lab, story, viewer).windows(2).zip(&story.steps[1..]) {
+        check_step(&step.title, &pair[0], &pair[1]);
+    }
+}
+
+#[test]
+fn every_story_of_a_member_also_moves_from_cause_to_effect_in_the_rows() {
+    let own = after(5, "put pet cat; run 300ms");
+    for idea in GROUPS.concat() {
+        let Made { mut lab, story, .. } = make(&own, idea, MachineId(2)).expect("it plays");
+        check_story(&mut lab, &story, &Viewer { followed: Some(story.id), ..Viewer::default() });
+    }
+}
+
+#[test]
+fn the_stories_of_the_rows_play_in_every_room_and_both_languages() {
+    for story in ClusterStory::ALL {
+        let (mut lab, story) = story.make(&after(1, "")).expect("it plays");
+        for room in ROOMS {
+            for (words, half) in [(Words::EN, Half::Log), (Words::chinese(), Half::Store)] {
+                check_story(&mut lab, &story, &Viewer { words, room, half, ..Viewer::default() });
+            }
+        }
+    }
+}
+
+#[test]
+fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
+    let (mut lab, story) = ClusterStory::Partition.make(&after(1, "")).expect("it plays");
+    let scenes = scenes(&mut lab, &story, &Viewer::default());
+    let leader = lab.timeline().world().leader().map(|id| id.0);
+    let proofs: [(Option<u64>, &[&str]); 11] = [
+        (Some(1), &["cat", "del", "dog", "since 4"]),
+        (None, &["2 of 5: too few", "3 of 5: a majority"]),
+        (Some(1), &["fox", "0 of 3"]),
+        (Some(1), &["on disk", "2 of 3"]),
+        (leader, &["votes", "3 of 3"]),
+        (leader, &["no-op", "term 3"]),
+        (None, &["timeout", "will never commit"]),
+        (leader, &["owl", "0 of 3"]),
+        (leader, &["owl", "3 of 3", "revision 5"]),
+        (Some(2), &["fox", "rev 4, old"]),
+        (Some(2), &["owl", "revision 5"]),
+    ];
+    assert_eq!(scenes.len(), proofs.len());
+    for (scene, (member, texts)) in scenes.iter().zip(proofs) {
+        shows(scene, member, texts);
+    }
+}
+
+#[test]
+fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
+    let (mut lab, story) = ClusterStory::MinorityRead.make(&after(1, "")).expect("it plays");
+    let scenes = scenes(&mut lab, &story, &Viewer::default());
+    let leader = lab.timeline().world().leader().map(|id| id.0);
+    let proofs: [(Option<u64>, &[&str]); 7] = [
+        (None, &["read index 15?", "waiting"]),
+        (Some(1), &["still leader?", "2 of 3"]),
+        (Some(1), &["2 of 3", "rev 4, old"]),
+        (None, &["timeout", "read index 15?"]),
+        (None, &["dog", "an old answer"]),
+        (leader, &["still leader?", "1 of 3"]),
+        (leader, &["still leader?", "3 of 3"]),
+    ];
+    assert_eq!(scenes.len(), 2 + proofs.len());
+    for (scene, (member, texts)) in scenes[2..].iter().zip(proofs) {
+        shows(scene, member, texts);
+    }
+}
+
+#[test]
+fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
+    let (mut lab, story) = ClusterStory::Partition.make(&after(1, "")).expect("it plays");
+    let scenes = scenes(&mut lab, &story, &Viewer::default());
+    let transition =
+        Transition::at_rest(&scenes[9]).towards(&scenes[10], Pace::Step, Clock::default());
+    let entry = |term| {
+        actor(&transition, &What::Entry { index: 16, term }.of(MachineId(2))).expect("an entry")
+    };
+    let place = Pose::of(entry(3).thing.rect);
+    let lands = first_ms(&transition, entry(3), |pose| pose == place);
+    let falls = first_ms(&transition, entry(2), |pose| pose.tilt > 0.0);
+    assert!(0.0 < lands && lands <= falls && falls < transition.end_ms(), "{lands} and {falls}");
+    assert_eq!(entry(2).thing.hue, Hue::Alarm);
+}
+
+#[test]
+fn while_the_clock_runs_nothing_queues_and_an_entry_stays_one_thing_from_its_flight_on() {
+    let mut lab = after(3, "request c1 put pet cat --endpoints=n1");
+    let copy = What::Entry { index: 9, term: 2 }.of(MachineId(3));
+    let mut transition = Transition::default();
+    let mut heights = Vec::new();
+    for _ in 0..60 {
+        lab.forward();
+        let virtual_us = lab.timeline().now().us() as f64;
+        let clock = Clock { real_ms: virtual_us / 50.0, virtual_us: Some(virtual_us) };
+        let (_, scene) = Viewer::default().look(lab.timeline());
+        transition = transition.towards(&scene, Pace::Live, clock);
+        assert!(
+            transition.end_ms() <= clock.real_ms + 300.0,
+            "{}",
+            transition.end_ms() - clock.real_ms
+        );
+        heights.extend(actor(&transition, &copy).map(|actor| actor.pose(clock).y.round() as i32));
+    }
+    heights.dedup();
+    assert!(heights.len() > 2 && heights.is_sorted(), "{heights:?}");
+}

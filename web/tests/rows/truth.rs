@@ -1,0 +1,198 @@
+//! Compares a scene with the engine, which is asked in other ways than the rows ask it.
+
+use super::Viewer;
+use crate::claims::{RUNS, at_moments_of_run};
+use engine::{
+    base::{Index, MachineId, Rng},
+    etcd::{mvcc::Revision, raft::Role, server::EtcdServer},
+    lab::insight::member_log::MemberLog,
+    sim::{Event, Machine, Peer, timeline::Timeline},
+};
+use std::{collections::BTreeSet, mem::discriminant};
+use web::{
+    present::{
+        cluster::tally::{Tally, Topic},
+        rows::{Rows, log::Agreement},
+    },
+    scene::{Axis, Scene, Shape, Style, Thing, What},
+};
+
+/// Returns a sentence for each thing that the engine contradicts, and for each entry that is missing.
+pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
+    let world = timeline.world();
+    let mut lies = Vec::new();
+    for thing in &scene.things {
+        let machine = thing.id.member.and_then(|id| world.machine(id));
+        let is_true = match (&thing.id.what, machine) {
+            (What::Lost { from, to }, _) => was_lost(timeline, *from, *to),
+            (What::Message(id), _) => world.packets().chain(world.held()).any(|it| it.id == *id),
+            (_, Some(machine)) if thing.flight().is_none() => {
+                is_true_of_log(thing, machine)
+                    && machine.server.as_ref().is_none_or(|it| is_true_of_store(thing, it))
+            }
+            _ => true,
+        };
+        lies.extend((!is_true).then(|| format!("{} is false: {thing:?}", thing.id)));
+    }
+    let has_log = scene.things.iter().any(|thing| thing.id.what == What::Committed);
+    for row in &rows.rows {
+        let id = row.member.id;
+        let Some(server) = world.machine(id).and_then(|machine| machine.server.as_ref()) else {
+            continue;
+        };
+        let own = rows.indexes.iter().filter(|column| has_log && !column.is_fold());
+        for entry in own.filter_map(|it| server.raft().raft.raft_log.entry(it.to as Index).ok()) {
+            let entry = What::Entry { index: entry.index, term: entry.term }.of(id);
+            lies.extend(scene.find(&entry).is_none().then(|| format!("{entry} is missing")));
+        }
+        if row.store.as_ref().map(|store| store.revision) != Ok(server.store().revision()) {
+            lies.push(format!("{id} has another revision"));
+        }
+        if let Some(tally) =
+            row.tally.as_ref().filter(|it| !is_true_tally(timeline, rows, it, server))
+        {
+            lies.push(format!("{tally:?} is false"));
+        }
+    }
+    lies.extend(
+        (!is_true_agreement(timeline, rows.agreement))
+            .then(|| format!("{:?} is false", rows.agreement)),
+    );
+    lies
+}
+
+fn was_lost(timeline: &Timeline, sender: MachineId, receiver: MachineId) -> bool {
+    let mut past = timeline.moments()[..=timeline.cursor() as usize].iter().rev();
+    past.any(|moment| {
+        matches!(moment.event, Event::Lost { from, to, .. } if from == Peer::Member(sender) && to == Peer::Member(receiver))
+    })
+}
+
+fn is_true_of_log(thing: &Thing, machine: &Machine) -> bool {
+    let numbers = match (&thing.id.what, &thing.takes) {
+        (What::Entry { index, .. }, _) => *index..=*index,
+        (What::Entries { .. }, Some(takes)) => {
+            *takes.numbers.start() as Index..=*takes.numbers.end() as Index
+        }
+        _ => return true,
+    };
+    let log = MemberLog::up_to(machine, u64::MAX);
+    let on_disk = machine.server.as_ref().map_or(log.last(), EtcdServer::stable_index);
+    if let What::Entry { index, term } = thing.id.what
+        && log.entry(index).map(|entry| entry.term) != Some(term)
+    {
+        return false;
+    }
+    // no fold crosses a line, so its style holds for each of its entries
+    numbers.into_iter().all(|index| match thing.style {
+        Style::Hollow => index < log.first(),
+        _ if log.entry(index).is_none() => false,
+        Style::Dashed => index > on_disk,
+        Style::Outlined => index > log.committed() && index <= on_disk,
+        _ => index <= log.committed() && index <= on_disk,
+    })
+}
+
+fn is_true_of_store(thing: &Thing, server: &EtcdServer) -> bool {
+    let store = server.store();
+    match &thing.id.what {
+        What::Change { key, revision } => {
+            let mut rows = (0..20).filter_map(|sub| store.row(Revision { main: *revision, sub }));
+            rows.any(|row| row.kv.key == *key && row.tombstone == (thing.shape == Shape::Cross))
+        }
+        What::Changes { .. } => thing.takes.as_ref().is_some_and(|takes| {
+            let is_compacted = |revision: &i64| *revision < store.compact_revision();
+            takes.axis == Axis::Revision
+                && is_compacted(takes.numbers.start()) == is_compacted(takes.numbers.end())
+        }),
+        What::Generation { key, created } => store
+            .key_index(key)
+            .is_some_and(|index| index.generations().any(|it| it.created().main == *created)),
+        What::Value(key) => {
+            store.key_index(key).is_some_and(|index| index.is_live())
+                == (thing.style != Style::Hollow)
+        }
+        _ => true,
+    }
+}
+
+fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdServer) -> bool {
+    let world = timeline.world();
+    let raft = &server.raft().raft;
+    let voters = &raft.tracker.config.voters;
+    let yes: BTreeSet<_> = tally.yes.iter().map(|id| world.member_at(*id)).collect();
+    if tally.needed != voters.incoming.len() / 2 + 1 || !yes.iter().all(|id| voters.contains(*id)) {
+        return false;
+    }
+    let is_all_of =
+        |all: BTreeSet<u64>| yes.is_subset(&all) && yes.len() == all.len().min(tally.needed);
+    let request = rows.request.as_ref();
+    match (tally.topic, raft.role) {
+        (Topic::PreVotes, Role::PreCandidate) | (Topic::Votes, Role::Candidate) => {
+            is_all_of(raft.tracker.votes.iter().filter(|it| it.1).map(|it| it.0).collect())
+        }
+        (Topic::Votes, Role::Leader) => tally.is_full(),
+        (Topic::Votes | Topic::PreVotes, _) => false,
+        (Topic::OnDisk | Topic::Confirmed, _) => {
+            let Some((request, index)) = request.and_then(|it| Some((it, it.index?))) else {
+                return false;
+            };
+            let has_it = |member: &MachineId| {
+                let log = MemberLog::up_to(world.machine(*member).expect("a voter"), u64::MAX);
+                log.entry(index).map_or(index < log.first(), |entry| request.is_in(entry))
+            };
+            // an entry that got no majority may since have been replaced
+            (raft.role != Role::Leader && !tally.is_full()) || tally.yes.iter().all(has_it)
+        }
+        (Topic::StillLeader, _) => {
+            tally.is_full() == request.and_then(|it| it.flag).is_some_and(|flag| flag.is_confirmed)
+        }
+    }
+}
+
+/// Compares all logs entry by entry.
+fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
+    let world = timeline.world();
+    let is_member = |machine: &&Machine| {
+        let is_listed = |all: &engine::etcd::server::Cluster| !all.is_removed(machine.member());
+        machine.is_up() || agreement.conflict().is_some() || world.cluster().is_none_or(is_listed)
+    };
+    let logs = world.machines().filter(is_member).map(|it| (it.id, MemberLog::up_to(it, u64::MAX)));
+    let logs: Vec<_> = logs.filter(|(_, log)| !matches!(log, MemberLog::Unread)).collect();
+    let last = logs.iter().map(|(_, log)| log.last()).max().unwrap_or(0);
+    let differs = (1..=last).find(|index| {
+        let entries: Vec<_> = logs.iter().filter_map(|(_, log)| log.entry(*index)).collect();
+        entries.windows(2).any(|pair| pair[0] != pair[1])
+    });
+    let is_level = differs.is_none() && logs.iter().all(|(_, log)| log.last() == last);
+    match agreement {
+        Agreement::Differ(index) => differs == Some(index),
+        Agreement::Shorter { member, entries } => {
+            differs.is_none()
+                && logs.iter().any(|(id, log)| *id == member && log.last() + entries == last)
+        }
+        Agreement::Uncommitted(entries) => {
+            is_level && logs.iter().all(|(_, log)| log.committed() + entries <= last)
+        }
+        Agreement::Equal | Agreement::KnownEqual => is_level,
+    }
+}
+
+#[test]
+fn the_sentence_above_the_rows_is_true_in_500_random_runs_with_faults() {
+    let mut kinds = Vec::new();
+    for number in 0..RUNS {
+        let mut rng = Rng::stream(number, "agreement", 0);
+        at_moments_of_run(number, |lab| {
+            if rng.chance(200) {
+                let (Rows { agreement, .. }, _) = Viewer::default().look(lab.timeline());
+                assert!(
+                    is_true_agreement(lab.timeline(), agreement),
+                    "run {number}: {agreement:?}"
+                );
+                kinds.extend(Some(discriminant(&agreement)).filter(|kind| !kinds.contains(kind)));
+            }
+        });
+    }
+    assert!(kinds.len() >= 4, "only {} kinds of sentences", kinds.len());
+}

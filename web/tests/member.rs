@@ -219,7 +219,7 @@ fn each_part_changes_at_its_own_step_within_a_moment() {
             Some((&story, at + 1)),
             Geometry::new(STAGES[0]),
         );
-        let has = |area| texts(&picture, area, "data").contains(&"color");
+        let has = |area| texts(&picture, area, "data").contains(&"pet");
         let is_applied = texts(&picture, Area::Revisions, "revision").contains(&"2");
         let marks = [
             has(Area::Log),

@@ -24,7 +24,7 @@ pub fn command(commands: &[&str]) -> String {
     let written = last.and_then(|last| key(last.strip_prefix("put ")?));
     match written {
         Some(key) => format!("get {key}"),
-        None => "put color blue".to_string(),
+        None => "put pet cat".to_string(),
     }
 }
 
@@ -87,11 +87,11 @@ mod tests {
 
     #[test]
     fn a_write_is_followed_by_a_read_of_its_key() {
-        assert_eq!(command(&[]), "put color blue");
+        assert_eq!(command(&[]), "put pet cat");
         assert_eq!(command(&["put size 7 --endpoints=n2", "heal"]), "get size");
         assert_eq!(command(&["put \"two words\" x"]), "get \"two words\"");
         assert_eq!(command(&["put --endpoints=n2 a\\ b x"]), "get a\\ b");
-        assert_eq!(command(&["put size 7", "get size"]), "put color blue");
+        assert_eq!(command(&["put size 7", "get size"]), "put pet cat");
     }
 
     #[test]

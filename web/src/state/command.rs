@@ -92,12 +92,6 @@ impl State {
 
     fn prepare_for_command(&mut self) {
         self.without_story();
-        // the tour has put the playhead on a story's step, and the visitor didn't ask for a branch there
-        if self.guide.tour().is_some_and(|tour| tour.following.is_some())
-            && self.lab.timeline().in_the_past()
-        {
-            self.lab.seek(self.lab.timeline().head());
-        }
         // the clock of an exercise starts with the reader's first action
         if let Guide::Lesson { reading, .. } = &mut self.guide
             && std::mem::take(&mut reading.answers.waits)

@@ -86,8 +86,7 @@ impl State {
         let Guide::Tour { tour, .. } = &mut self.guide else { return };
         let lab = &mut self.lab;
         match (msg, tour.state) {
-            (TourMsg::Do(guess), StopState::Asks) => {
-                tour.guess = guess.unwrap_or_default();
+            (TourMsg::Do, StopState::Asks) => {
                 tour.act(lab);
                 lab.set_speed(tour.stop.speed());
                 lab.play();
@@ -99,23 +98,22 @@ impl State {
             }
             (TourMsg::Next, StopState::Reached) => {
                 let Some(next) = Stop::ALL.get(tour.stop.number()) else { return self.go_home() };
-                // a story's step is in the past
                 lab.seek(lab.timeline().head());
                 tour.enter(*next, lab);
                 tour.show(&mut self.look);
             }
             (TourMsg::End, _) => self.go_home(),
             // the stop has ended between the picture and the click
-            (TourMsg::Begin | TourMsg::Do(_) | TourMsg::Skip | TourMsg::Next, _) => {}
+            (TourMsg::Begin | TourMsg::Do | TourMsg::Skip | TourMsg::Next, _) => {}
         }
     }
 
-    /// Starts the tour in a new cluster, shortly before its first election.
+    /// Starts the tour in a new cluster.
     fn begin_tour(&mut self) {
         let home = self.leave_home();
         self.visit.stops.clear();
         let seed = home.lab.timeline().scenario().seed;
-        self.lab.put(lab::before_first_election(lab::newest(5, seed)));
+        self.lab.put(Tour::cluster(seed));
         self.lab.set_speed(DEFAULT_SPEED);
         self.show_tour(Tour::new(&self.lab), home);
     }
@@ -124,11 +122,7 @@ impl State {
     pub(super) fn open_stop(&mut self, stop: Stop) {
         let home = self.leave_home();
         let tour = match self.visit.stops.get(&stop.number()) {
-            Some((tour, bookmark)) if bookmark.open(&mut self.lab) => {
-                let mut tour = tour.clone();
-                tour.following = bookmark.following(&self.lab);
-                tour
-            }
+            Some((tour, bookmark)) if bookmark.open(&mut self.lab) => tour.clone(),
             Some(_) | None => Tour::replayed(stop, &mut self.lab),
         };
         self.recognize_guided_run(&home);

@@ -200,8 +200,8 @@ pub enum WorkerMsg {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TourMsg {
     Begin,
-    /// Does what the stop offers. At the crash, the visitor may have guessed the next leader.
-    Do(Option<MachineId>),
+    /// Does what the stop offers.
+    Do,
     /// Skip to the result.
     Skip,
     Next,

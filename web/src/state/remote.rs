@@ -26,7 +26,7 @@ impl State {
         };
         match &self.guide {
             Guide::Lesson { reading, .. } => self.remote_in_lesson(reading, is_forward),
-            Guide::Story(_) | Guide::Tour { .. } if can_turn && self.shows_story() => Some(turn),
+            Guide::Story(_) if can_turn && self.shows_story() => Some(turn),
             Guide::Story(telling) if telling.back.guide.has_text() => {
                 Some(Msg::Story(StoryMsg::Close))
             }

@@ -11,7 +11,7 @@ use super::{
         notice::{Noticed, Source},
         panes::{Pane, Width},
     },
-    msg::{LessonMsg, Msg, StoryMsg, TourMsg},
+    msg::{LessonMsg, Msg, StoryMsg},
 };
 
 impl State {
@@ -145,16 +145,14 @@ impl State {
         self.look.choose(Sight { level, member });
     }
 
-    /// Handles a click on the stage. A click on a member opens it, unless it answers the tour's question.
+    /// Handles a click on the stage. A click on a member opens it.
     fn select(&mut self, selection: Selection) {
         let Selection::Member(id) = selection else {
             self.lab.selection = selection;
             return;
         };
         let world = self.lab.timeline().world();
-        if self.guide.tour().is_some_and(|tour| tour.takes_guess(id, world)) {
-            self.change_tour(TourMsg::Do(Some(id)));
-        } else if world.machine(id).is_some() {
+        if world.machine(id).is_some() {
             let is_in_rows = self.guide.following().is_some_and(|it| it.level == Level::Rows);
             if self.look.member != Some(id) || is_in_rows {
                 self.without_story();

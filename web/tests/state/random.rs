@@ -139,19 +139,14 @@ impl Visitor {
         match &self.tab.state.guide {
             Guide::Lesson { .. } => lesson,
             Guide::Story(_) => story,
-            Guide::Tour { tour, .. } if tour.asks_who_leads() => member,
             Guide::Tour { tour, .. } => Msg::Tour(match tour.state {
-                StopState::Asks => TourMsg::Do(None),
+                StopState::Asks => TourMsg::Do,
                 StopState::Runs => TourMsg::Skip,
                 StopState::Reached => TourMsg::Next,
             }),
-            Guide::Visitor | Guide::Rehearsal { .. } => self.one(&[
-                lesson,
-                story,
-                member,
-                Msg::Tour(TourMsg::Do(None)),
-                Msg::Rehearse(None),
-            ]),
+            Guide::Visitor | Guide::Rehearsal { .. } => {
+                self.one(&[lesson, story, member, Msg::Tour(TourMsg::Do), Msg::Rehearse(None)])
+            }
         }
     }
 

@@ -125,3 +125,16 @@ fn the_story_of_your_request_waits_at_its_first_step() {
     tab.wait(60_000.0);
     assert_eq!(tab.screen(), first);
 }
+
+#[test]
+fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
+    for (typed, used) in
+        [("城市", "城市"), ("user:7", "user:7"), ("'a b'", "pet"), ("-- -a", "pet")]
+    {
+        let mut tab = Tab::led();
+        tab.script(&format!("put {typed} 1"));
+        begin(&mut tab, Idea::Get);
+        assert!(tab.state.guide.telling().is_some(), "{typed}");
+        assert_eq!(web::state::guide::ideas::key(tab.state.lab.timeline()), used);
+    }
+}

@@ -77,10 +77,10 @@ async fn one_click_writes_a_key_and_the_next_reads_it() -> Answer {
     browser.eval(run_it).await?;
     run(&browser, "run 1s").await?;
     browser.until("document.querySelector('.say h1').innerText === 'Your write is safe.'").await?;
-    browser.until("document.querySelector('.prompt input').placeholder === 'get color'").await?;
+    browser.until("document.querySelector('.prompt input').placeholder === 'get pet'").await?;
     type_line(&browser, "").await?;
     browser.eval("window.lab.play()").await?;
-    browser.until("document.querySelector('.terminal .lines').innerText.includes('blue')").await?;
+    browser.until("document.querySelector('.terminal .lines').innerText.includes('cat')").await?;
     // the reason for the headline is one click away
     run(&browser, "crash leader").await?;
     run(&browser, "run until leader").await?;

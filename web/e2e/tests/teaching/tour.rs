@@ -9,8 +9,8 @@ use e2e::{
 };
 use thirtyfour::By;
 
-/// The element that continues the tour: a button, or the members from which to choose one.
-const GO_ON: &str = "(document.querySelector('.tour .primary') ?? document.querySelector('.stage .follower .halo'))";
+/// The button that continues the tour.
+const GO_ON: &str = "document.querySelector('.tour .primary')";
 
 /// Returns the tour's text as soon as the tour waits for the visitor again.
 async fn tour_text(browser: &Browser) -> Answer<String> {
@@ -21,16 +21,13 @@ async fn tour_text(browser: &Browser) -> Answer<String> {
 
 /// What the six stops show at their end: an element, and a text in it.
 const SEEN: [(&str, &str); 6] = [
-    (WHY, "Became leader"),
-    (STEP, "Key index and batch"),
-    (STEP, "ReadIndex"),
-    (WHY, "Became leader"),
-    (".middle", "The logs differ from index"),
-    (WHY, "its client’s answer"),
+    (".at-cluster .stage", "cat"),
+    (".at-rows .scene", "revision 3"),
+    (".at-rows .scene", "since 4"),
+    (".at-rows .scene", "read index"),
+    (".at-rows .rows-view", "The logs differ from index"),
+    (".at-rows .rows-view", "All logs end with the same entry"),
 ];
-const WHY: &str = ".at-cluster .why-place";
-/// The step that is lit on a member's map.
-const STEP: &str = ".at-member .story-steps [aria-current]";
 
 /// Waits until an element has this text.
 async fn shows(browser: &Browser, element: &str, text: &str) -> Answer {
@@ -66,7 +63,7 @@ async fn tour(browser: &Browser, press: impl AsyncFn(&Browser) -> Answer) -> Ans
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_tour_ends_at_six_explanations_at_every_size() -> Answer {
+async fn the_tour_ends_at_six_pictures_at_every_size() -> Answer {
     for viewport in Viewport::ALL {
         let (_site, browser) = led(5, 7).await?;
         browser.viewport(viewport).await?;
@@ -95,11 +92,11 @@ async fn the_tour_ends_at_six_explanations_at_every_size() -> Answer {
 
 /// Commands that visitors may type instead of pressing the tour's button. `*` stands for the leader.
 const OTHERWISE: [&str; 6] = [
-    "run until leader",
-    "put shape round",
+    "put shape round; run 1s",
+    "del shape; run 1s",
+    "put shape flat; run 1s",
     "get shape",
-    "crash *; run until leader",
-    "isolate *; put shape square --endpoints=* --command-timeout=1s; run until leader",
+    "isolate *; put shape square --endpoints=* --command-timeout=1s; run until leader; run 1s",
     "heal; run 3s",
 ];
 

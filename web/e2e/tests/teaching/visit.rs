@@ -36,13 +36,13 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         assert_eq!(first_controls(&browser).await?, controls, "{viewport:?}");
 
         browser.point_and_click(".prompt .run", "").await?;
-        browser.sees(ANSWER, "blue").await?;
+        browser.sees(ANSWER, "cat").await?;
         browser.point_and_click(".see-inside", "").await?;
         browser.sees(".story", "").await?;
         browser.reload().await?;
-        browser.sees(".at-member:has(.story) .prompt input[placeholder='get color']", "").await?;
+        browser.sees(".at-member:has(.story) .prompt input[placeholder='get pet']", "").await?;
         browser.driver.back().await?;
-        browser.sees(&format!(".at-cluster {ANSWER}"), "blue").await?;
+        browser.sees(&format!(".at-cluster {ANSWER}"), "cat").await?;
         assert_time_passes(&browser).await?;
         browser.driver.forward().await?;
         browser.sees(".story", "").await?;
@@ -51,7 +51,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         assert_time_passes(&browser).await?;
         let actions =
             "window.lab.text().match(/^@.*/gm).map(it => it.split(' ').slice(2).join(' ')).join()";
-        assert_eq!(browser.eval(actions).await?, "put color blue,get color");
+        assert_eq!(browser.eval(actions).await?, "put pet cat,get pet");
         assert_eq!(browser.eval("document.querySelector('.notices').innerText").await?, "");
         browser.assert_quiet().await?;
     }
@@ -66,19 +66,17 @@ async fn the_whole_tour_plays_by_itself_and_its_button_stays_in_place() -> Answe
     browser.sees(".try", "crash the leader").await?;
     browser.point_and_click(".door", "Take the tour").await?;
     let mut places = BTreeSet::new();
-    for (stop, control, action, result) in [
-        (1, BUTTON, "Watch the vote", "is the leader"),
-        (2, BUTTON, "Write a key", "Your write is revision 2"),
-        (3, BUTTON, "Read from a follower", "ReadIndex"),
-        (4, ".stage .follower .halo", "", "is the leader"),
-        (5, BUTTON, "Cut it off", "The others have elected"),
-        (6, BUTTON, "Reconnect", "dropped its own entry"),
+    for (stop, action, result) in [
+        (1, "Write a key", "Your write is revision 2"),
+        (2, "Delete the key", "The delete is revision 3"),
+        (3, "Put it again", "A new generation begins at 4"),
+        (4, "Read from a follower", "ReadIndex"),
+        (5, "Cut it off", "The others have elected"),
+        (6, "Reconnect", "dropped your entry"),
     ] {
         browser.sees(".tour .where", &format!("{stop} of 6")).await?;
-        if control == BUTTON {
-            places.insert(browser.middle_of(BUTTON, action).await?);
-        }
-        browser.point_and_click(control, action).await?;
+        places.insert(browser.middle_of(BUTTON, action).await?);
+        browser.point_and_click(BUTTON, action).await?;
         browser.assert_no_freeze().await?;
         browser.sees(".tour h1", result).await?;
         if stop == 5 {

@@ -273,19 +273,19 @@ pub fn key(timeline: &Timeline) -> String {
     let acts = timeline.acts().iter().rev().filter_map(|act| act.action.request());
     let keys =
         acts.filter_map(|request| if let Request::Put(put) = request { Some(put) } else { None });
-    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"/_.-".contains(byte);
-    let mut keys = keys.filter(|put| put.lease == 0 && &*put.key != b"size").map(|put| &put.key);
-    let key = keys.next().filter(|key| {
-        key.first().is_some_and(|first| *first != b'-')
-            && key.len() < 100
-            && key.iter().all(is_plain)
-    });
-    key.map_or("color".into(), |key| String::from_utf8_lossy(key).into())
+    let mut keys = keys.filter(|put| put.lease == 0 && &*put.key != b"size");
+    let key = keys.next().and_then(|put| str::from_utf8(&put.key).ok());
+    key.filter(|key| needs_no_quotes(key)).unwrap_or("pet").into()
+}
+
+fn needs_no_quotes(key: &str) -> bool {
+    let is_plain = |sign: char| sign.is_alphanumeric() || "/_.-:".contains(sign);
+    (1..100).contains(&key.len()) && !key.starts_with('-') && key.chars().all(is_plain)
 }
 
 /// A value that differs from those for the last few numbers.
 pub fn value(number: i64) -> &'static str {
-    ["green", "lime", "red", "gold", "pink", "teal", "gray"][number.rem_euclid(7) as usize]
+    ["yak", "owl", "fox", "hen", "eel", "pig", "bee"][number.rem_euclid(7) as usize]
 }
 
 /// Some stories need luck with the timers. They're tried after each of these delays, in milliseconds.

@@ -134,21 +134,19 @@ impl Guide {
         }
     }
 
-    /// The story on the map. The tour and lessons show stories too, and stay in charge.
+    /// The open story. A lesson shows stories too, and stays in charge.
     pub fn following(&self) -> Option<&Following> {
         match self {
-            Guide::Visitor | Guide::Rehearsal { .. } => None,
+            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
             Guide::Story(telling) => Some(&telling.following),
-            Guide::Tour { tour, .. } => tour.following.as_ref(),
             Guide::Lesson { reading, .. } => reading.following.as_ref(),
         }
     }
 
     pub fn following_mut(&mut self) -> Option<&mut Following> {
         match self {
-            Guide::Visitor | Guide::Rehearsal { .. } => None,
+            Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
             Guide::Story(telling) => Some(&mut telling.following),
-            Guide::Tour { tour, .. } => tour.following.as_mut(),
             Guide::Lesson { reading, .. } => reading.following.as_mut(),
         }
     }

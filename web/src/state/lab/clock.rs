@@ -190,15 +190,6 @@ impl Lab {
         self.settle(|_, _| true);
     }
 
-    /// Pauses at a moment that has just passed. Later moments are forgotten if the visitor did nothing in them, because they'll
-    /// happen again.
-    pub fn stop_at(&mut self, moment: MomentId) {
-        self.seek(moment);
-        self.timeline.forget_later();
-        self.watch = self.timeline.watch();
-        self.passed(moment);
-    }
-
     /// Moves the playhead to a time and pauses.
     pub fn seek_time(&mut self, at: Time) {
         self.pause();

@@ -22,7 +22,7 @@ words! {
         too_old(revision: i64): "Revision {revision} can’t be read any more.";
         too_old_more(compacted: i64): "A compaction has removed the history before revision {compacted}.";
         no_keys(revision: i64): "There are no keys, at revision {revision}.";
-        no_keys_hint: "The key index is empty. Try: put color blue";
+        no_keys_hint: "The key index is empty. Try: put pet cat";
         index_more: "The key index finds the last change up to a revision. Only then does etcd read a value. Drag “read at” \
             to try another one.";
         key_facts: [("create_revision", "generation began"), ("mod_revision", "last change"), ("version", "puts since it began")];

@@ -32,8 +32,6 @@ words! {
         lead: "Make it leader";
         term(term: u64): "term {term}";
         behind(entries: u64): "{entries} entries behind";
-        /// Inside a member, while the page asks who will be the next leader.
-        ticks_left(ticks: u64): { 1 => "{ticks} tick left", _ => "{ticks} ticks left" };
         /// In the corners of the picture, on the first visit.
         notes: [
             ("Heartbeat", "“I’m still here”"),

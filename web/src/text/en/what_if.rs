@@ -14,7 +14,7 @@ words! {
         decided(at: Span, before: u64, after: u64): "at {at}, the odds jump from {before}% to {after}%";
         certain(percent: u64): "the odds stay at {percent}% the whole time";
         failures(failed: usize, runs: u64): "{failed} of {runs} random runs broke a rule";
-        outcome: "Or name an outcome, such as “leader n2” or “key color = blue”";
+        outcome: "Or name an outcome, such as “leader n2” or “key pet = cat”";
         ask_decided: "When was it decided?";
         ask_odds: "How likely is it in 10 s?";
         more: "Ask a question";

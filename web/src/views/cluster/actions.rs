@@ -112,9 +112,8 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
         }
     }
     if up && view.standing == Standing::Member {
-        let (key, value) = ("color".into(), "red".into());
-        let put = PutRequest { key, value, ..PutRequest::default() };
-        let get = RangeRequest { key: "color".into(), ..RangeRequest::default() };
+        let put = PutRequest { key: "pet".into(), value: "fox".into(), ..PutRequest::default() };
+        let get = RangeRequest { key: "pet".into(), ..RangeRequest::default() };
         actions.push(ask_here(stage.write_here, Request::Put(put)));
         actions.push(ask_here(stage.read_here, Request::Range(get)));
     }

@@ -17,15 +17,10 @@ const LINE: f64 = 15.0;
 
 /// Draws the inside of a circle. `radius` is its own, which is larger for the leader.
 pub(super) fn face(props: &MemberProps, radius: f64) -> Html {
-    let MemberProps { words, view, detail, counts, narrow, .. } = props;
-    let left =
-        view.timer.filter(|_| *counts).map(|(elapsed, timeout)| timeout.saturating_sub(elapsed));
-    let held = view.held.as_ref().filter(|_| left.is_none());
+    let MemberProps { words, view, detail, narrow, .. } = props;
+    let held = view.held.as_ref();
     let crowned = view.role == Role::Leader && radius >= 34.0;
-    let word = match left {
-        Some(ticks) => Some(words.stage.ticks_left(ticks)),
-        None => label(*words, view).map(str::to_string),
-    };
+    let word = label(*words, view).map(str::to_string);
     let word = word.filter(|_| !(crowned && *detail != Detail::Full));
     let size = (props.radius * 0.36).max(14.0);
     let crown = if crowned { size * 0.55 } else { 0.0 };

@@ -24,8 +24,6 @@ pub struct MemberProps {
     pub narrow: bool,
     /// How many committed entries this member doesn't have.
     pub behind: u64,
-    /// Shows how many ticks its election timer has left.
-    pub counts: bool,
     pub selected: bool,
     pub on: Callback<Msg>,
 }

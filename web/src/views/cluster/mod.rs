@@ -44,9 +44,6 @@ pub struct StageProps {
     /// Explains timers, heartbeats and logs in the corners of the picture.
     #[prop_or_default]
     pub notes: bool,
-    /// Shows the ticks that are left until each election timer runs out.
-    #[prop_or_default]
-    pub counts: bool,
     /// The element whose size is the picture's.
     pub canvas: NodeRef,
     /// The element that packets are put into.
@@ -119,7 +116,7 @@ pub fn picture(props: &StageProps) -> Html {
         html! {
             <member::Member key={view.id.0} words={*words} view={view.clone()} {at}
                 radius={layout.radius} disc={layout.disc} detail={layout.detail} {behind}
-                narrow={layout.is_narrow()} counts={props.counts} {selected} {on} />
+                narrow={layout.is_narrow()} {selected} {on} />
         }
     });
     let clients = frame.clients.iter().map(|view| {

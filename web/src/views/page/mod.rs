@@ -143,7 +143,6 @@ fn stage(view: &View, places: &Places, on: &Callback<Msg>) -> Html {
         <Stage words={view.words} frame={view.drawn.clone()} layout={view.layout.clone()}
                selection={view.selection} as_table={view.look.as_table}
                notes={view.fresh && view.twin.is_none() && tour.is_none() && view.state.guide.reading().is_none()}
-               counts={tour.is_some_and(|tour| tour.asks_who_leads())}
                canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
     }
 }

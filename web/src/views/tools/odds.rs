@@ -53,7 +53,7 @@ pub(super) fn OddsPanel(props: &PanelProps<OddsView>) -> Html {
 
 const EXAMPLES: [&str; 4] = [
     "odds --do=\"crash leader\" until leader",
-    "odds --do=\"put color red\" until answered",
+    "odds --do=\"put pet fox\" until answered",
     "compare --pre-vote=false",
     "soak --rule read-index=off",
 ];

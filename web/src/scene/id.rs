@@ -1,5 +1,6 @@
 //! Identities. A thing with the same one in two scenes is the same thing, and moves from its old place to its new one.
 
+use crate::present::cluster::tally::Topic;
 use engine::{
     base::{Bytes, Index, MachineId, Term},
     sim::{MomentId, PacketId},
@@ -99,14 +100,15 @@ pub enum What {
 
     /// The followed request, by the moment at which it began.
     Request(MomentId),
-    Status,
+    /// What that request waits for, or what its answer doesn't tell.
+    Status(MomentId),
     Thread,
     Flag,
     Pole,
-    Tally,
-    Socket(usize),
+    Tally(Topic),
+    Socket(Topic, usize),
     /// A voter's yes in a tally.
-    Yes(MachineId),
+    Yes(Topic, MachineId),
 
     Message(PacketId),
     Trail {
@@ -170,7 +172,7 @@ impl What {
             | Trail { .. }
             | Cut { .. }
             | Message(_) => Layer::Lines,
-            Generation { .. } | Tally => Layer::Frames,
+            Generation { .. } | Tally(_) => Layer::Frames,
             Verdict(_)
             | Title(_)
             | ValueTitle
@@ -195,11 +197,11 @@ impl What {
             | Value(_)
             | Revision
             | Request(_)
-            | Status
+            | Status(_)
             | Flag
-            | Socket(_)
+            | Socket(..)
             | Cuts => Layer::Things,
-            Crown | Term | Yes(_) | Pole => Layer::Badges,
+            Crown | Term | Yes(..) | Pole => Layer::Badges,
             Lost { .. } | CutMark { .. } | Arrowhead { .. } => Layer::Losses,
         }
     }

@@ -176,6 +176,11 @@ impl Font {
 pub enum Beat {
     /// Rows and columns find their places.
     Room,
+    /// An election comes before all that its winner does.
+    Campaign,
+    Vote,
+    /// Members take their new roles.
+    Win,
     Request,
     Append,
     /// Entries and heartbeats go to the other members, or are lost.

@@ -1,7 +1,9 @@
 //! The way from one scene to the next. The same thing moves, a copy travels from its source, and what's removed leaves in a way
 //! that says why. Everything here is a function of two scenes and a clock.
 
-use super::{Beat, Control, Exit, Hue, Id, Layer, Origin, Rect, Route, Scene, Style, Thing, Tone};
+use super::{
+    Beat, Control, Exit, Hue, Id, Layer, Origin, Rect, Route, Scene, Style, Thing, Tone, What,
+};
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How long a transition takes.
@@ -309,7 +311,15 @@ impl Transition {
             }
             (Origin::InPlace, _) => fade,
         };
+        // a tally has no count before the voters' answers are in
+        let is_counted = pace == Pace::Step && matches!(thing.id.what, What::Tally(_));
+        let earlier = is_counted.then(|| {
+            let mut empty = Thing { style: Style::Plain, ..(*thing).clone() };
+            empty.captions.pop();
+            (Rc::new(empty), Cue::open(thing.change))
+        });
         Actor {
+            earlier,
             movement: Some(Movement { is_entering: true, ..movement }),
             ..Actor::resting(thing)
         }

@@ -1,12 +1,13 @@
 //! Shows a [`Scene`] as SVG, and plays the way to the next one.
 //!
-//! Yew draws each thing at its place of rest, and only when it has changed. In each frame, the player then writes the poses of the
-//! things that move straight into their elements. If nothing moves, it asks for no frame.
+//! Yew draws a thing's shape and texts when they change, but only its first pose. The player writes every later pose straight into
+//! the element. The browser may paint between the two, so a pose from Yew would show a thing at its goal before it sets out. If
+//! nothing moves, the player asks for no frame.
 
 use crate::{
     browser::dom::{self, NextFrame},
     scene::{
-        Actor, Anchor, Caption, Clock, Control, Id, Layer, Pace, Pose, Scene, Shape, Thing,
+        Actor, Anchor, Caption, Clock, Control, Id, Layer, Pace, Pose, Rect, Scene, Shape, Thing,
         Transition, What,
     },
 };
@@ -63,8 +64,9 @@ pub struct Player {
 struct Node {
     name: AttrValue,
     element: NodeRef,
-    /// The element isn't where Yew has put it.
-    is_posed: bool,
+    first: Pose,
+    /// The element stands still at this place.
+    rests_at: Option<Rect>,
 }
 
 pub enum PlayerMsg {
@@ -132,7 +134,7 @@ impl Component for Player {
         let mut below = Vec::new();
         let mut rows: BTreeMap<MachineId, Vec<Html>> = BTreeMap::new();
         let mut above = Vec::new();
-        for (actor, Node { name, element, .. }) in all {
+        for (actor, Node { name, element, first, .. }) in all {
             let group = match &actor.thing.id {
                 Id { member: Some(member), .. } => rows.entry(*member).or_default(),
                 Id { what, .. } if what.layer() <= Layer::Lines => &mut below,
@@ -140,7 +142,7 @@ impl Component for Player {
             };
             group.push(html! {
                 <ThingView key={name.as_str()} thing={actor.look(self.clock).clone()} name={name.clone()}
-                    element={element.clone()} choose={self.choose.clone()} />
+                    first={*first} element={element.clone()} choose={self.choose.clone()} />
             });
         }
         let rows = rows.into_iter().map(|(member, things)| {
@@ -164,11 +166,12 @@ impl Player {
     fn play(&mut self, next: Transition) {
         let ids = self.transition.actors.iter().map(|actor| &actor.thing.id);
         let mut known: BTreeMap<&Id, Node> = ids.zip(self.nodes.drain(..)).collect();
-        let nodes = next.actors.iter().map(|Actor { thing, .. }| {
-            known.remove(&thing.id).unwrap_or_else(|| Node {
-                name: thing.id.to_string().into(),
+        let nodes = next.actors.iter().map(|actor| {
+            known.remove(&actor.thing.id).unwrap_or_else(|| Node {
+                name: actor.thing.id.to_string().into(),
                 element: NodeRef::default(),
-                is_posed: false,
+                first: actor.pose(self.clock),
+                rests_at: None,
             })
         });
         self.nodes = nodes.collect();
@@ -182,7 +185,9 @@ impl Player {
         for (actor, node) in self.transition.actors.iter().zip(&mut self.nodes) {
             let flies = is_time_running && actor.thing.flight().is_some() && !actor.is_leaving;
             let moves = flies || actor.is_leaving || self.clock.real_ms < actor.end_ms();
-            if std::mem::replace(&mut node.is_posed, moves) || moves {
+            let rests_at = (!moves).then_some(actor.thing.rect);
+            if moves || node.rests_at != rests_at {
+                node.rests_at = rests_at;
                 let element = node.element.cast::<Element>();
                 element.and_then(|it| place(&it, actor.look(self.clock), actor.pose(self.clock)));
             }
@@ -197,7 +202,7 @@ impl Player {
 
 fn place(element: &Element, thing: &Thing, pose: Pose) -> Option<()> {
     set(element, "transform", &transform(pose))?;
-    set(element, "opacity", &format!("{:.2}", pose.opacity))?;
+    set(element, "opacity", &opacity(pose))?;
     if matches!(thing.shape, Shape::None | Shape::Sign(_) | Shape::Curve(_)) {
         return Some(());
     }
@@ -216,19 +221,23 @@ fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
     format!("translate({x:.1} {y:.1}) rotate({tilt:.0})")
 }
 
+fn opacity(pose: Pose) -> String {
+    format!("{:.2}", pose.opacity)
+}
+
 #[derive(Properties, PartialEq)]
 struct ThingProps {
     thing: Rc<Thing>,
     name: AttrValue,
+    first: Pose,
     element: NodeRef,
     choose: Callback<Id>,
 }
 
 #[component]
-fn ThingView(ThingProps { thing, name, element, choose }: &ThingProps) -> Html {
+fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) -> Html {
     let pose = Pose::of(thing.rect);
-    let label =
-        if let Control::Button(label) = &thing.control { Some(label.clone()) } else { None };
+    let label = label(thing);
     let is_button = label.is_some();
     let is_control = thing.control != Control::None;
     let id = thing.id.clone();
@@ -242,8 +251,8 @@ fn ThingView(ThingProps { thing, name, element, choose }: &ThingProps) -> Html {
     });
     html! {
         <g ref={element} class={classes!(thing.hue.class(), is_control.then_some("control"))}
-            transform={transform(pose)} data-thing={name.clone()}
-            data-tally={(thing.id.what == What::Tally).then_some("")}
+            transform={transform(*first)} opacity={opacity(*first)} data-thing={name.clone()}
+            data-tally={matches!(thing.id.what, What::Tally(_)).then_some("")}
             role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
             aria-label={label} data-verbatim={is_button.then_some("aria-label")}
             aria-hidden={(!is_button).then_some("true")} {onclick} {onkeydown}>
@@ -253,6 +262,14 @@ fn ThingView(ThingProps { thing, name, element, choose }: &ThingProps) -> Html {
             { for thing.captions.iter().map(caption) }
         </g>
     }
+}
+
+/// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
+fn label(thing: &Thing) -> Option<String> {
+    let Control::Button(label) = &thing.control else { return None };
+    let texts: Vec<&str> = thing.captions.iter().map(|caption| caption.text.as_str()).collect();
+    let visible = texts.join(" ");
+    Some(if label.contains(&visible) { label.clone() } else { format!("{visible}: {label}") })
 }
 
 fn caption(Caption { text, x, y, anchor, font, tone }: &Caption) -> Html {

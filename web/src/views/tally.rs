@@ -12,12 +12,18 @@ pub const HEIGHT: i32 = 60;
 
 /// Draws a tally. With less room, the names go first, and then the title.
 pub fn draw(scene: &mut Scene, words: Words, tally: &Tally, hue: Hue, rect: Rect) {
-    let member = tally.member;
+    let Tally { member, topic, .. } = *tally;
+    let [opens, fills, counts] = match topic {
+        Topic::Votes | Topic::PreVotes => [Beat::Campaign, Beat::Vote, Beat::Win],
+        Topic::OnDisk | Topic::Confirmed | Topic::StillLeader => {
+            [Beat::Append, Beat::Acknowledge, Beat::Count]
+        }
+    };
     let needed = tally.needed as i32;
     let count = words.rows.count(tally.yes.len(), tally.needed);
     let style = if tally.is_full() { Style::Outlined } else { Style::Plain };
-    let mut frame = Thing::new(What::Tally.of(member), rect, Shape::Box(9), style).hue(hue);
-    let title = words.rows.topic(tally.topic);
+    let mut frame = Thing::new(What::Tally(topic).of(member), rect, Shape::Box(9), style).hue(hue);
+    let title = words.rows.topic(topic);
     let has_lines = rect.height() >= HEIGHT;
     let mut sockets = rect.grown(-4);
     if has_lines {
@@ -36,22 +42,22 @@ pub fn draw(scene: &mut Scene, words: Words, tally: &Tally, hue: Hue, rect: Rect
             caption.x = sockets.right + width / 2 - rect.x();
         }
     }
-    scene.add(frame.beat(Beat::Append).changes(Beat::Count));
+    scene.add(frame.beat(opens).changes(counts));
     let pitch = (sockets.width() / needed).min(if has_lines { 28 } else { 13 });
     let place = |at: usize| {
         let x = sockets.x() + pitch * (2 * at as i32 + 1 - needed) / 2;
         Rect::around(x, sockets.y(), pitch - 2, pitch - 2)
     };
     for at in 0..tally.needed {
-        let socket =
-            Thing::new(What::Socket(at).of(member), place(at), Shape::Round, Style::Hollow);
-        scene.add(socket.beat(Beat::Append));
+        let id = What::Socket(topic, at).of(member);
+        scene.add(Thing::new(id, place(at), Shape::Round, Style::Hollow).beat(opens));
     }
     for (at, voter) in tally.yes.iter().copied().enumerate() {
-        let yes = Thing::new(What::Yes(voter).of(member), place(at), Shape::Round, Style::Solid);
+        let id = What::Yes(topic, voter).of(member);
+        let yes = Thing::new(id, place(at), Shape::Round, Style::Solid);
         let name = if pitch >= 22 { voter.to_string() } else { String::new() };
         let yes = yes.hue(hue).caption(0, &name, Font::Name, Tone::Inverse);
-        scene.add(yes.origin(Origin::Copy(What::Member.of(voter))).beat(Beat::Acknowledge));
+        scene.add(yes.origin(Origin::Copy(What::Member.of(voter))).beat(fills));
     }
 }
 

@@ -231,7 +231,7 @@ fn a_read_waits_at_its_flag_until_the_follower_has_applied_that_far() {
         let shown = scene
             .things
             .iter()
-            .filter(|it| matches!(it.id.what, What::Flag | What::Status | What::Request(_)));
+            .filter(|it| matches!(it.id.what, What::Flag | What::Status(_) | What::Request(_)));
         let shown: Vec<_> =
             shown.filter_map(|thing| Some(thing.captions.last()?.text.clone())).collect();
         statuses.push(shown.join(", "));

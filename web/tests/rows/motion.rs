@@ -3,7 +3,8 @@
 use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
 use engine::{base::MachineId, lab::insight::story::Story};
 use web::{
-    scene::{Actor, Clock, Hue, Id, Origin, Pace, Pose, Scene, Transition, What},
+    present::cluster::tally::Topic,
+    scene::{Actor, Clock, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition, What},
     state::{
         guide::{
             cluster_story::ClusterStory,
@@ -148,9 +149,10 @@ fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
     let (mut lab, story) = ClusterStory::MinorityRead.make(&after(1, "")).expect("it plays");
     let scenes = scenes(&mut lab, &story, &Viewer::default());
     let leader = lab.timeline().world().leader().map(|id| id.0);
-    let proofs: [(Option<u64>, &[&str]); 7] = [
+    let proofs: [(Option<u64>, &[&str]); 8] = [
         (None, &["read index 15?", "waiting"]),
         (Some(1), &["still leader?", "2 of 3"]),
+        (leader, &["votes", "3 of 3"]),
         (Some(1), &["2 of 3", "rev 4, old"]),
         (None, &["timeout", "read index 15?"]),
         (None, &["dog", "an old answer"]),
@@ -165,10 +167,7 @@ fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
 
 #[test]
 fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
-    let (mut lab, story) = ClusterStory::Partition.make(&after(1, "")).expect("it plays");
-    let scenes = scenes(&mut lab, &story, &Viewer::default());
-    let transition =
-        Transition::at_rest(&scenes[9]).towards(&scenes[10], Pace::Step, Clock::default());
+    let (transition, _) = to_step(11);
     let entry = |term| {
         actor(&transition, &What::Entry { index: 16, term }.of(MachineId(2))).expect("an entry")
     };
@@ -177,6 +176,48 @@ fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
     let falls = first_ms(&transition, entry(2), |pose| pose.tilt > 0.0);
     assert!(0.0 < lands && lands <= falls && falls < transition.end_ms(), "{lands} and {falls}");
     assert_eq!(entry(2).thing.hue, Hue::Alarm);
+}
+
+/// Returns the way to a step of the partition, counted from 1, and the member that ends as the leader.
+fn to_step(step: usize) -> (Transition, MachineId) {
+    let (mut lab, story) = ClusterStory::Partition.make(&after(1, "")).expect("it plays");
+    let scenes = scenes(&mut lab, &story, &Viewer::default());
+    let before = Transition::at_rest(&scenes[step - 2]);
+    let leader = lab.timeline().world().leader().expect("a leader");
+    (before.towards(&scenes[step - 1], Pace::Step, Clock::default()), leader)
+}
+
+#[test]
+fn the_votes_come_first_then_the_count_and_the_crown_and_then_the_winners_entry() {
+    let (transition, leader) = to_step(5);
+    let find = |what: What| actor(&transition, &what.of(leader)).expect("it's drawn");
+    let appears = |what| first_ms(&transition, find(what), |pose| pose.opacity > 0.0);
+    let vote = find(What::Yes(Topic::Votes, MachineId(3)));
+    let lands = first_ms(&transition, vote, |pose| pose == Pose::of(vote.thing.rect));
+    let crowned = appears(What::Crown);
+    assert!(lands <= crowned && crowned < appears(What::Entry { index: 16, term: 3 }));
+    let count = |real_ms| {
+        let look = find(What::Tally(Topic::Votes)).look(Clock { real_ms, virtual_us: None });
+        look.captions.iter().any(|caption| caption.text == "3 of 3")
+    };
+    assert!(!count(lands - 2.0 * FRAME_MS) && count(crowned));
+}
+
+#[test]
+fn the_fate_of_one_request_never_stands_below_the_next() {
+    let (transition, _) = to_step(8);
+    let mut actors = transition.actors.iter();
+    let is_fate = |it: &&Actor| it.thing.captions.iter().any(|it| it.text == "will never commit");
+    let fate = actors.find(is_fate).expect("it leaves with its request");
+    let last = fate.pose(Clock { real_ms: transition.end_ms(), virtual_us: None });
+    assert_eq!(last, Pose { opacity: 0.0, ..Pose::of(fate.thing.rect) });
+}
+
+#[test]
+fn a_repaired_network_shows_no_lost_messages() {
+    let (transition, _) = to_step(10);
+    let mut lost = transition.actors.iter().filter(|it| it.thing.shape == Shape::Lost).peekable();
+    assert!(lost.peek().is_some() && lost.all(|actor| actor.is_leaving));
 }
 
 #[test]

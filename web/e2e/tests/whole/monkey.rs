@@ -58,7 +58,7 @@ async fn random_use_never_breaks_the_page() -> Answer {
         seen.insert(level.to_string());
     }
     println!("monkey: {} steps with seed {seed}", done.len());
-    assert_eq!(seen.len(), 4, "the cluster, a member, a part and a tool: {seen:?}");
+    assert_eq!(seen.len(), 5, "the ring, the rows, a member, a part and a tool: {seen:?}");
     browser.assert_quiet().await
 }
 

@@ -158,7 +158,7 @@ impl Inspection {
 
     /// Looks at each step of the stories that play in the rows.
     async fn stories(&mut self) -> Answer {
-        for (story, steps) in [("partition", 11), ("minorityread", 9)] {
+        for (story, steps) in [("partition", 11), ("minorityread", 10)] {
             for step in 1..=steps {
                 let address = format!("story={story}.{step}");
                 let is_there =

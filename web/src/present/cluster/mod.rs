@@ -336,7 +336,7 @@ fn raft_brief(class: Class, message: &Message) -> String {
     }
 }
 
-/// Returns the packets lost within the last [`LOST_SHOWN`], newest first.
+/// Returns the packets lost within the last [`LOST_SHOWN`], newest first. A repaired link has no such marks.
 fn lost(timeline: &Timeline) -> Vec<LostView> {
     let mut views = Vec::new();
     let cursor = timeline.cursor();
@@ -345,7 +345,9 @@ fn lost(timeline: &Timeline) -> Vec<LostView> {
         if timeline.now().since(moment.at) > LOST_SHOWN {
             break;
         }
-        if let Event::Lost { from, to, why, .. } = moment.event {
+        if let Event::Lost { from, to, why, .. } = moment.event
+            && (why != Loss::Cut || timeline.world().network().is_cut(from, to))
+        {
             let at_door = matches!(why, Loss::Down | Loss::OtherCluster);
             views.push(LostView { moment: moment_id, from, to, at_door });
         }

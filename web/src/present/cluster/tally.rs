@@ -18,7 +18,7 @@ pub struct Tally {
 }
 
 /// What the voters say yes to.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Topic {
     OnDisk,
     /// A safeguard is off, so members confirm an entry before it's on their disk.

@@ -190,7 +190,6 @@ impl Request {
     }
 
     /// Notes the round of ReadIndex.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "it picks its steps out of all events")]
     fn follow_read(&mut self, world: &World, steps: &[PathStep]) {
         let mut round: Option<(MachineId, Vec<NodeId>)> = None;
         for step in steps {

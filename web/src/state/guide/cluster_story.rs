@@ -123,12 +123,6 @@ impl Teller {
         self.until(|world| Some(world.client(TERMINAL)?.requests.is_empty()))
     }
 
-    /// Lets time pass until the other side has a leader, and returns it.
-    fn until_elected(&mut self) -> Option<MachineId> {
-        self.until(|world| Some(world.leader()? != OLD))?;
-        self.world().leader()
-    }
-
     /// Adds a step at the playhead. Its kind chooses the rule behind *why?*.
     fn step(&mut self, kind: Kind, title: Text, headline: Text, text: Text) {
         let timeline = self.lab.timeline();
@@ -161,6 +155,21 @@ impl Teller {
         );
     }
 
+    /// Lets the other side elect a leader, and returns it.
+    fn elect(&mut self) -> Option<MachineId> {
+        self.until(|world| Some(world.leader()? != OLD))?;
+        let leader = self.world().leader()?;
+        self.step(
+            Kind::Elected,
+            text!("The others elect {}", leader),
+            text!("The other three elect {}.", leader),
+            text!(
+                "They hear no heartbeats, so a timer runs out. Three votes are a majority of five."
+            ),
+        );
+        Some(leader)
+    }
+
     fn cut_and_write(&mut self) -> Option<()> {
         self.introduce();
         let index = last_index(self.world(), OLD)? + 1;
@@ -181,21 +190,14 @@ impl Teller {
             text!("Only {} gets a copy.", FOLLOWER),
             text!("The other copies are lost at the cut. So the entry isn't committed, and no store changes."),
         );
-        let leader = self.until_elected()?;
-        self.step(
-            Kind::Elected,
-            text!("The others elect {}", leader),
-            text!("The other three elect {}.", leader),
-            text!(
-                "They hear no heartbeats, so a timer runs out. Three votes are a majority of five."
-            ),
-        );
+        self.elect()?;
         self.until(|world| Some(majority(world).all(|it| it.applied() == index)))?;
+        self.until(|world| Some(!server(world, OLD)?.is_leader()))?;
         self.step(
             Kind::Committed,
             text!("Two entries at {}", index),
             text!("Now the two sides have different entries at index {}.", index),
-            text!("A new leader begins with an empty entry. That one is committed, so yours never will be."),
+            text!("A new leader begins with an empty entry. That one is committed, so yours never will be. {} has stepped down, because it hears no majority.", OLD),
         );
         self.until_answered()?;
         self.step(
@@ -280,14 +282,14 @@ impl Teller {
             text!("Only {} answers.", FOLLOWER),
             text!("Three heartbeats are lost at the cut. So the read index isn't confirmed, and your read waits."),
         );
-        let leader = self.until_elected()?;
+        let leader = self.elect()?;
         let revision = server(self.world(), leader)?.store().revision() + 1;
         self.run(&format!("request c2 put pet owl --endpoints={leader}"));
         self.until(|world| Some(majority(world).all(|it| it.store().revision() == revision)))?;
         self.step(
-            Kind::Elected,
+            Kind::Committed,
             text!("The others move on"),
-            text!("The others elect {}, and another client writes `owl`.", leader),
+            text!("Another client writes `owl` at {}.", leader),
             text!(
                 "Now `dog` is an old value. {} can't know that, which is why it had to ask.",
                 OLD

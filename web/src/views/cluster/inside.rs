@@ -1,4 +1,4 @@
-//! The one button on the stage: it opens the member that took your request, and plays that request.
+//! The button beside a member: it opens the member that took your request, and plays that request.
 
 use super::{
     geometry::{Layout, Point},
@@ -53,6 +53,13 @@ const SIZES: [((f64, f64), f64); 5] = [
     ((13.0, 13.0), 2000.0),
 ];
 
+/// Half the width and half the height of the corner that the button *Side by side* has, at the top right.
+const CORNER: (f64, f64) = (64.0, 22.0);
+
+fn corner(layout: &Layout) -> Area {
+    Area { middle: Point { x: layout.width - CORNER.0, y: CORNER.1 }, half: CORNER }
+}
+
 /// Returns the free place that is nearest to a member.
 fn place(layout: &Layout, member: MachineId) -> Option<Area> {
     let at = layout.place(Peer::Member(member))?;
@@ -76,6 +83,7 @@ fn place(layout: &Layout, member: MachineId) -> Option<Area> {
                 let distance = area.distance(at) + middle.distance(at) / 50.0;
                 if distance < least
                     && layout.is_free(area)
+                    && !area.meets(corner(layout))
                     && !lines.iter().any(|at| area.meets(Area { middle: *at, half: (4.0, 4.0) }))
                 {
                     (best, least) = (Some(Area { middle, half }), distance);
@@ -88,7 +96,7 @@ fn place(layout: &Layout, member: MachineId) -> Option<Area> {
 
 #[cfg(test)]
 mod tests {
-    use super::place;
+    use super::{corner, place};
     use crate::views::cluster::thread::tests::layouts;
 
     #[test]
@@ -98,6 +106,7 @@ mod tests {
             let stage = (layout.width, layout.height, layout.members.len());
             let button = place(&layout, id).unwrap_or_else(|| panic!("no place: {stage:?}"));
             assert!(layout.members.iter().all(|(_, at)| button.distance(*at) >= layout.disc));
+            assert!(!button.meets(corner(&layout)), "covered: {stage:?}");
             assert!(layout.height < 600.0 || button.half.0 > 70.0, "only an icon: {stage:?}");
         }
     }

@@ -193,8 +193,8 @@ impl Drawing<'_> {
         let lane = self.geometry.lane.inset(2);
         let Some(y) = y.filter(|_| Font::Word.width(&status) <= lane.width()) else { return };
         let at = Point { x: lane.left, y };
-        let status =
-            Thing::text(What::Status.shared(), at, Anchor::Start, &status, Font::Word, Tone::Ink);
+        let id = What::Status(request.began).shared();
+        let status = Thing::text(id, at, Anchor::Start, &status, Font::Word, Tone::Ink);
         scene.add(status.beat(Beat::Answer));
     }
 }

@@ -26,11 +26,11 @@ impl Drawing<'_> {
         }
         let body = body(view, circle).control(Control::Button(name));
         let hue = body.hue;
-        scene.add(body.changes(Beat::Count));
+        scene.add(body.changes(Beat::Win));
         if is_crowned(view, circle) {
             let rect = Rect::around(circle.x(), circle.y() - 9, 18, 12);
             let crown = Thing::new(What::Crown.of(view.id), rect, Shape::Sign(CROWN), Style::Sheet);
-            scene.add(crown.beat(Beat::Count));
+            scene.add(crown.beat(Beat::Win));
         }
         if let Some((part @ 1.., whole)) = view.timer {
             let arc = Shape::Arc { part, whole };
@@ -51,7 +51,7 @@ impl Drawing<'_> {
             let at = Point { x: circle.x(), y: circle.bottom + 11 };
             let id = What::Role.of(view.id);
             let word = Thing::text(id, at, Anchor::Middle, word, Font::Word, Tone::Muted);
-            scene.add(word.beat(Beat::Count));
+            scene.add(word.beat(Beat::Win));
         }
     }
 

@@ -9,7 +9,7 @@ type Answer<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 const WINDOW: Viewport = Viewport { width: 1280, height: 720, mobile: false };
 /// The steps of the stories that are filmed: a partition with a put, and then with a read.
-const STEPS: [(&str, RangeInclusive<u32>); 2] = [("partition", 1..=4), ("minorityread", 2..=6)];
+const STEPS: [(&str, RangeInclusive<u32>); 2] = [("partition", 1..=4), ("minorityread", 2..=7)];
 /// The time between two frames, and how long a step's last frame stays, in milliseconds.
 const FRAME_MS: u16 = 80;
 const REST_MS: u16 = 2200;

@@ -249,6 +249,10 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
             chosen.emit(());
         }
     });
+    // a button's lines are separate words, as in its name
+    let texts = thing.captions.iter().enumerate().map(|(at, text)| {
+        html! { <>if is_button && at > 0 { { " " } }{ caption(text) }</> }
+    });
     html! {
         <g ref={element} class={classes!(thing.hue.class(), is_control.then_some("control"))}
             transform={transform(*first)} opacity={opacity(*first)} data-thing={name.clone()}
@@ -259,7 +263,7 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
             if thing.shape != Shape::None {
                 <path class={thing.style.class()} d={thing.shape.outline(pose.width, pose.height)} />
             }
-            { for thing.captions.iter().map(caption) }
+            { for texts }
         </g>
     }
 }

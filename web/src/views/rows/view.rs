@@ -143,7 +143,6 @@ pub fn stage(
         capacity: geometry.capacity(),
     };
     let rows = Rows::read(&source, cache.disks.of_record(lab.record_id));
-    let name = summary(words, rows.agreement);
     let body = if *is_table {
         cache.leave(None);
         let tables = tables(words, &rows, timeline, &mut cache.disks);
@@ -153,50 +152,60 @@ pub fn stage(
             </div>
         }
     } else {
-        let prompt =
-            look.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - HEAD });
-        let rate = if lab.playback.playing { lab.playback.rate() } else { 0.0 };
-        // beyond real time, a message would arrive within one frame
-        let can_move =
-            !rows.is_flood && rate <= 1.0 && !dom::media("(prefers-reduced-motion: reduce)");
-        let place = Place {
-            record_id: lab.record_id,
-            moment: timeline.cursor(),
-            done: guide.following().map(|following| following.done),
-            is_playing: lab.playback.playing,
-            key: choice.key.clone(),
-            size: (width, height),
-        };
-        let mut scene = scene(words, &rows, geometry, height, prompt);
-        if !lab.playback.playing || !can_move {
-            scene.freeze();
-        }
-        let (scene, pace) = cache.show(scene, place, can_move);
-        let timing = Timing {
-            now: rows.now,
-            real_ms: dom::clock_ms(),
-            rate: if can_move { rate } else { 0.0 },
-        };
-        let opening = cache.opening(look.stage, timing.real_ms).filter(|_| can_move);
-        let choose = choose(&rows, &look.options, on);
-        html! {
-            <div class={classes!("drawn", (scene.height > height).then_some("scrolls"))}>
-                // the column narrows as the rows open, so the player for the new size unrolls the ring
-                <Player key={width} {scene} name={name.clone()} {pace} {opening} {timing} {choose} />
-            </div>
-        }
+        drawn(words, state, &rows, geometry, height, cache, on)
     };
     html! {
         <section class="rows-view" aria-label={words.rows.name}>
             <header>
                 { switch(words, Level::Rows, on) }
-                <h2>{ name }</h2>
+                <h2>{ summary(words, rows.agreement) }</h2>
                 if !is_table { { pickers(words, state, &rows, geometry, height, on) } }
                 { forms(words, &look.options, on) }
             </header>
             { body }
             if let Some(at) = choice.at.filter(|_| !is_table) { { card(words, &rows, at, &look.options, on) } }
         </section>
+    }
+}
+
+/// The picture, in a player that gets there at the right pace.
+fn drawn(
+    words: Words,
+    state: &State,
+    rows: &Rows,
+    geometry: Geometry,
+    height: i32,
+    cache: &mut RowsCache,
+    on: &Callback<Msg>,
+) -> Html {
+    let State { lab, look, guide, .. } = state;
+    let prompt = look.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - HEAD });
+    let rate = if lab.playback.playing { lab.playback.rate() } else { 0.0 };
+    // beyond real time, a message would arrive within one frame
+    let can_move = !rows.is_flood && rate <= 1.0 && !dom::media("(prefers-reduced-motion: reduce)");
+    let place = Place {
+        record_id: lab.record_id,
+        moment: lab.timeline().cursor(),
+        done: guide.following().map(|following| following.done),
+        is_playing: lab.playback.playing,
+        key: look.options.choice.key.clone(),
+        size: (geometry.width, height),
+    };
+    let mut scene = scene(words, rows, geometry, height, prompt);
+    if !lab.playback.playing || !can_move {
+        scene.freeze();
+    }
+    let (scene, pace) = cache.show(scene, place, can_move);
+    let timing =
+        Timing { now: rows.now, real_ms: dom::clock_ms(), rate: if can_move { rate } else { 0.0 } };
+    let opening = cache.opening(look.stage, timing.real_ms).filter(|_| can_move);
+    let name = summary(words, rows.agreement);
+    let choose = choose(rows, &look.options, on);
+    html! {
+        <div class={classes!("drawn", (scene.height > height).then_some("scrolls"))}>
+            // the column narrows as the rows open, so the player for the new size unrolls the ring
+            <Player key={geometry.width} {scene} {name} {pace} {opening} {timing} {choose} />
+        </div>
     }
 }
 

@@ -1,6 +1,6 @@
 //! All members side by side: a row for each, with its log, its generations and its value.
 //!
-//! [`crate::present::rows`] reads the cluster. A [`Drawing`] lays that out as a scene, with a file for each part of a row, and
+//! [`crate::present::rows`] reads the cluster. A `Drawing` lays that out as a scene, with a file for each part of a row, and
 //! `view` puts the scene on the page.
 
 mod axes;

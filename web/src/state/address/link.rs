@@ -2,7 +2,10 @@
 //! dictionary of words that are common in such texts. The text itself has a version and a checksum.
 
 use super::repair;
-use crate::state::look::notice::{Noticed, Torn};
+use crate::state::{
+    lab::memory,
+    look::notice::{Noticed, Torn},
+};
 use engine::{
     base::encoding::base64,
     lab::{
@@ -102,8 +105,11 @@ const KNOWN: &str = " --endpoints=n1 --consistency=s --prefix --rev= --lease= --
 /// Returns a whole run, with its branches, as a text that can be opened again.
 ///
 /// # Errors
-/// The run began with the visitor's own files, or it's too long.
+/// The run began with the visitor's own files, or it's too long for a text or for the page's memory.
 pub fn share_text(timeline: &Timeline) -> Result<String, Noticed> {
+    if !memory::can_write_down(timeline) {
+        return Err(Noticed::TooLong);
+    }
     let text = open::write(timeline).ok_or(Noticed::HasFiles)?;
     if text.len() <= BYTES_MAX { Ok(text) } else { Err(Noticed::TooLong) }
 }

@@ -2,9 +2,10 @@
 //! something large asks here first.
 
 use engine::{
+    base::encoding::message,
     etcd::{server::Request, snap},
     lab::script::{Command, member_action::MemberAction, run::Output},
-    sim::{Action, World},
+    sim::{Action, World, timeline::Timeline},
 };
 use std::hint::black_box;
 
@@ -33,6 +34,19 @@ pub fn refuse(command: &Command, world: &World) -> Option<Output> {
 /// Returns true if a member can start from a database of this size.
 pub fn can_start(database: u64) -> bool {
     database < LARGE || has_room(COPIES_OF_START * database)
+}
+
+/// Returns true if there's room to write a run down as text and to store that. The page does so after every command.
+pub fn can_write_down(timeline: &Timeline) -> bool {
+    let bytes = request_bytes(timeline);
+    bytes < LARGE || has_room(COPIES_OF_TEXT * bytes)
+}
+
+/// Returns the size of the requests in all branches. Only they can make a run's text large.
+fn request_bytes(timeline: &Timeline) -> u64 {
+    let acts = (0..timeline.branches().len()).flat_map(|branch| timeline.own_acts(branch));
+    let requests = acts.filter_map(|act| act.action.request());
+    requests.map(|request| message::size(request.message()) as u64).sum()
 }
 
 /// Returns how many bytes a command needs at its peak. Small databases count as 0.
@@ -64,13 +78,29 @@ fn copies(command: &Command) -> u64 {
 /// How many copies of a database a start needs: its file, pages, rows, and what the timeline keeps of them. Measured with a
 /// database of 64 MB.
 const COPIES_OF_START: u64 = 5;
-/// Smaller databases aren't checked. Most are smaller, and asking for memory takes time.
+/// A text doubles its buffer as it grows. It's then kept for the list of runs and for a panic, compressed, and encoded.
+const COPIES_OF_TEXT: u64 = 6;
+/// Smaller databases and runs aren't checked. Most are smaller, and asking for memory takes time.
 const LARGE: u64 = 1 << 20;
 const SPARE: u64 = 32 << 20;
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_size_of_a_runs_text_is_known_before_it_is_written() {
+        let mut lab = crate::state::lab::Lab::new(engine::sim::Scenario::new(1, 7));
+        let put = format!("put a {}", "x".repeat(1 << 20));
+        lab.run_to_end("run until leader");
+        let start = lab.timeline().cursor();
+        for _ in 0..2 {
+            lab.seek(start);
+            assert!(lab.run_to_end(&format!("{put}{}", lab.timeline().head())).ok);
+        }
+        let text = engine::lab::script::share::open::write(lab.timeline()).unwrap();
+        assert_eq!([request_bytes(lab.timeline()) >> 20, text.len() as u64 >> 20], [2, 2]);
+    }
 
     #[test]
     fn restarting_all_members_needs_room_like_restarting_one() {

@@ -10,7 +10,7 @@ mod incident;
 mod lab;
 mod lanes;
 mod links;
-mod member;
+
 mod panels;
 mod promises;
 mod rows;

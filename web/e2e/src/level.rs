@@ -49,7 +49,7 @@ pub async fn up(browser: &Browser) -> Answer {
 pub async fn member(browser: &Browser, id: u64) -> Answer {
     up(browser).await?;
     tap(browser, &format!(".stage .member[data-member=n{id}] .halo")).await?;
-    browser.until("!!document.querySelector('.at-member .member-map')").await
+    browser.until("!!document.querySelector('.at-member [data-open]')").await
 }
 
 /// Opens the rows, a tool, or a close-up of the open member. If no member is open, that's the leader.

@@ -32,60 +32,47 @@ async fn figures_of_the_page() -> Answer {
     crowded(&browser).await
 }
 
-/// Measures the map of a member: live under load, and opened on a large store.
-#[tokio::test]
-#[ignore = "measures for some seconds: cargo xtask bench"]
-async fn figures_of_a_member() -> Answer {
-    let (site, browser) = (Site::start(), Browser::start().await?);
-    lead(&browser, &site, 9, 7).await?;
-    run(&browser, FLOOD).await?;
-    open_leader(&browser).await?;
-    browser.eval("window.lab.play()").await?;
-    browser.slow_down(4).await?;
-    let now = async || browser.eval("window.lab.state().time_us").await;
-    let (before, frames) = (now().await?, browser.frames_a_second(SPAN).await?);
-    let passed = now().await?.as_f64().unwrap_or_default() - before.as_f64().unwrap_or_default();
-    browser.slow_down(1).await?;
-    println!("member_frames_slowed_4x: {frames:.1} /s");
-    // at the usual speed, that's 50 ms in each second
-    println!("member_pace_slowed_4x: {:.1} ms/s", passed / 1000.0 / SPAN.as_secs_f64());
-
-    fill(&browser, &site).await?;
-    println!("member_opens_100000_keys: {:.0} ms", open_leader(&browser).await?);
-    Ok(())
-}
-
-/// Measures the rows: while things move, under a flood, and on a large store.
+/// Measures the rows, closed and with one opened: while things move, under a flood, and on a large store.
 #[tokio::test]
 #[ignore = "measures for some seconds: cargo xtask bench"]
 async fn figures_of_the_rows() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.prefers(Scheme::Light, false).await?;
-    lead(&browser, &site, 5, 7).await?;
+    rows(&browser, &site, "rows", open_rows).await?;
+    rows(&browser, &site, "member", open_leader).await
+}
+
+async fn rows(
+    browser: &Browser,
+    site: &Site,
+    view: &str,
+    show: impl AsyncFn(&Browser) -> Answer<f64>,
+) -> Answer {
+    lead(browser, site, 5, 7).await?;
     // a put begins before the one before it has ended, so something is always on its way
-    run(&browser, "run 2s; request c2 load 25/s put --keys=2 --for=10s; run 1s").await?;
-    open_rows(&browser).await?;
+    run(browser, "run 2s; request c2 load 25/s put --keys=2 --for=10s; run 1s").await?;
+    show(browser).await?;
     browser.eval("window.lab.play()").await?;
     for (times, name) in [(1, ""), (4, "_slowed_4x")] {
         browser.slow_down(times).await?;
-        let frames = changed_frames(&browser).await?.len() as f64 / SPAN.as_secs_f64();
-        println!("rows_frames{name}: {frames:.1} /s");
+        let frames = changed_frames(browser).await?.len() as f64 / SPAN.as_secs_f64();
+        println!("{view}_frames{name}: {frames:.1} /s");
     }
     browser.slow_down(1).await?;
     browser.eval("window.lab.pause()").await?;
     tokio::time::sleep(SETTLED).await;
-    println!("rows_main_thread_paused: {:.3} s/s", browser.main_thread_load(SPAN).await?);
+    println!("{view}_main_thread_paused: {:.3} s/s", browser.main_thread_load(SPAN).await?);
 
-    lead(&browser, &site, 9, 7).await?;
-    run(&browser, FLOOD).await?;
-    open_rows(&browser).await?;
+    lead(browser, site, 9, 7).await?;
+    run(browser, FLOOD).await?;
+    show(browser).await?;
     browser.eval("window.lab.play()").await?;
-    let frames = changed_frames(&browser).await?;
+    let frames = changed_frames(browser).await?;
     let age = frames.windows(2).map(|pair| pair[1] - pair[0]).fold(0.0, f64::max);
-    println!("rows_age_in_a_flood: {age:.0} ms");
+    println!("{view}_age_in_a_flood: {age:.0} ms");
 
-    fill(&browser, &site).await?;
-    println!("rows_open_100000_keys: {:.0} ms", open_rows(&browser).await?);
+    fill(browser, site).await?;
+    println!("{view}_open_100000_keys: {:.0} ms", show(browser).await?);
     Ok(())
 }
 
@@ -122,7 +109,7 @@ async fn open_rows(browser: &Browser) -> Answer<f64> {
 
 async fn open_leader(browser: &Browser) -> Answer<f64> {
     let key = "`${window.lab.state().members.find(m => m.role === 'leader').id}`";
-    open(browser, key, ".member-map .revision").await
+    open(browser, key, "[data-open] [data-thing=Outline]").await
 }
 
 /// Presses a key on the ring, and returns the milliseconds until an element is painted.

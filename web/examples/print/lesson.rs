@@ -210,6 +210,7 @@ fn side_by_side(words: Words, timeline: &Timeline) -> String {
         frame: &cluster::frame(timeline),
         choice: &Choice::default(),
         followed: None,
+        opened: None,
         capacity: geometry.capacity(),
     };
     let read = Rows::read(&source, &mut Disks::default());

@@ -174,7 +174,12 @@ impl App {
     /// Returns true if the page was drawn just now and can wait for the next wake: because the cluster is behind, or because that
     /// comes soon and no packets have to move. A busy cluster then gets the time.
     fn can_draw_later(&self, state: &State, next_ms: Option<f64>) -> bool {
-        let soon = if state.look.level.is_overview() { 0.0 } else { FRAME_MS };
+        let level = state.look.level;
+        let soon = if level.is_overview() || level == crate::state::look::level::Level::Member {
+            0.0
+        } else {
+            FRAME_MS
+        };
         dom::clock_ms() - self.drawn.at_ms < UNSEEN_MS && next_ms.is_some_and(|ms| ms <= soon)
     }
 

@@ -36,6 +36,10 @@ impl Rect {
         self.bottom - self.top
     }
 
+    pub fn middle(self) -> Point {
+        Point { x: self.x(), y: self.y() }
+    }
+
     pub fn grown(self, by: i32) -> Rect {
         Rect {
             left: self.left - by,
@@ -83,6 +87,45 @@ impl Route {
             y: from.y + (to.y - from.y) * n / 3,
         };
         Route { from, controls: [third(1), third(2)], to }
+    }
+
+    /// Returns the way from the edge of one rectangle to the edge of another: straight if one is above the other, and else a bow.
+    pub fn joining(from: Rect, to: Rect) -> Route {
+        let is_down = from.y() < to.y();
+        let left = from.left.max(to.left);
+        let right = from.right.min(to.right);
+        let end_y = if is_down { to.top } else { to.bottom };
+        if left < right {
+            let x = (left + right) / 2;
+            return Route::straight(
+                Point { x, y: if is_down { from.bottom } else { from.top } },
+                Point { x, y: end_y },
+            );
+        }
+        // to the left of a thing are its older neighbours, so the way doesn't leave there
+        if to.x() < from.x() {
+            let start = Point { x: from.x(), y: if is_down { from.bottom } else { from.top } };
+            let end = Point { x: to.x(), y: end_y };
+            let y = (start.y + end.y) / 2;
+            return Route {
+                from: start,
+                controls: [Point { y, ..start }, Point { y, ..end }],
+                to: end,
+            };
+        }
+        let start = Point { x: from.right, y: from.y() };
+        if (from.y() - to.y()).abs() > to.height() / 2 + 16 {
+            let corner = Point { x: to.x(), y: from.y() };
+            return Route { from: start, controls: [corner; 2], to: Point { x: to.x(), y: end_y } };
+        }
+        // side by side, it passes below whatever stands between them
+        let end = Point { x: to.x(), y: to.bottom };
+        let y = end.y + 28;
+        Route {
+            from: start,
+            controls: [Point { x: (start.x + end.x) / 2, y }, Point { y, ..end }],
+            to: end,
+        }
     }
 
     pub fn reversed(self) -> Route {

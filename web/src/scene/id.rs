@@ -1,8 +1,12 @@
 //! Identities. A thing with the same one in two scenes is the same thing, and moves from its old place to its new one.
 
-use crate::present::cluster::tally::Topic;
+use crate::present::{
+    cluster::tally::Topic,
+    member::staging::{Module, Zone},
+};
 use engine::{
     base::{Bytes, Index, MachineId, Term},
+    etcd::{lease::LeaseId, mvcc::watcher::WatcherId},
     sim::{MomentId, PacketId},
 };
 use std::fmt::{self, Display};
@@ -19,7 +23,11 @@ impl Display for Id {
         if let Some(member) = self.member {
             write!(f, "{member}/")?;
         }
-        write!(f, "{:?}", self.what)
+        if let What::Inner(inner) = &self.what {
+            write!(f, "{inner:?}")
+        } else {
+            write!(f, "{:?}", self.what)
+        }
     }
 }
 
@@ -98,6 +106,9 @@ pub enum What {
     Value(Bytes),
     Revision,
 
+    /// Something that only an opened row has.
+    Inner(Inner),
+
     /// The followed request, by the moment at which it began.
     Request(MomentId),
     /// What that request waits for, or what its answer doesn't tell.
@@ -133,6 +144,114 @@ pub enum What {
     },
     /// The number of cut links, if there are too many to draw.
     Cuts,
+    /// The number of rows that an opened one leaves no room for.
+    MoreRows,
+}
+
+/// The things of an opened row.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Inner {
+    Disk,
+    Outline,
+    MemoryName,
+    DiskName,
+    /// A part as a button, its name, and its state in a few words.
+    Zone(Zone),
+    Name(Zone),
+    Summary(Zone),
+    Module(Module),
+    /// An arrow, by the number of its step and its own.
+    Way(usize, usize),
+    /// The revision that is being made or looked for.
+    Probe,
+    /// The message that a step is about, by the number of the step.
+    Errand(usize),
+
+    Record {
+        index: Index,
+        term: Term,
+    },
+    Records {
+        from: Index,
+    },
+    /// The record of an entry that was replaced.
+    Replaced,
+    /// A file of the WAL, or several from this one on.
+    Segment(u64),
+    /// A file's older records.
+    Contents(u64),
+    Snapshot,
+
+    /// The rows of a revision. They're the same thing in the batch and in the file.
+    Row(i64),
+    Rows {
+        from: i64,
+    },
+    LeaseRows(Zone),
+    Page(u64),
+
+    Lane(usize),
+    LaneName(usize),
+    Watcher(WatcherId),
+    Stem(WatcherId),
+    Cancelled,
+    Recipient,
+    Event(i64),
+
+    Lease(LeaseId),
+    TimeLeft(LeaseId),
+    /// The line from a key to its lease.
+    Tie(Bytes),
+
+    Track(Gauge),
+    Level(Gauge),
+}
+
+/// What a bar measures.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Gauge {
+    Segment(u64),
+    Lease(LeaseId),
+    Buffer,
+    Pages,
+}
+
+impl Inner {
+    pub fn of(self, member: MachineId) -> Id {
+        What::Inner(self).of(member)
+    }
+
+    fn layer(&self) -> Layer {
+        use Inner::*;
+        match self {
+            Disk | Outline | Zone(_) => Layer::Ground,
+            Stem(_) | Tie(_) | Lane(_) => Layer::Lines,
+            Segment(_) | Lease(_) => Layer::Frames,
+            Way(..) => Layer::Ways,
+            MemoryName
+            | DiskName
+            | Name(_)
+            | Summary(_)
+            | Module(_)
+            | Record { .. }
+            | Records { .. }
+            | Replaced
+            | Snapshot
+            | Row(_)
+            | Rows { .. }
+            | LeaseRows(_)
+            | Page(_)
+            | LaneName(_)
+            | Watcher(_)
+            | Cancelled
+            | Recipient
+            | Event(_)
+            | Contents(_)
+            | TimeLeft(_)
+            | Track(_) => Layer::Things,
+            Probe | Errand(_) | Level(_) => Layer::Badges,
+        }
+    }
 }
 
 /// What lies above what, from the bottom up.
@@ -143,6 +262,8 @@ pub enum Layer {
     Lines,
     /// What holds other things. No two of these overlap.
     Frames,
+    /// The arrows of a step.
+    Ways,
     /// No two of these overlap either, unless one is in flight.
     Things,
     /// What is pinned to a thing.
@@ -163,6 +284,7 @@ impl What {
     pub fn layer(&self) -> Layer {
         use What::*;
         match self {
+            Inner(inner) => inner.layer(),
             Sheet(_) => Layer::Ground,
             Divider
             | Timer
@@ -200,6 +322,7 @@ impl What {
             | Status(_)
             | Flag
             | Socket(..)
+            | MoreRows
             | Cuts => Layer::Things,
             Crown | Term | Yes(..) | Pole => Layer::Badges,
             Lost { .. } | CutMark { .. } | Arrowhead { .. } => Layer::Losses,
@@ -210,6 +333,15 @@ impl What {
     pub(super) fn is_marker(&self) -> bool {
         use What::*;
         matches!(self, Committed | Applied | AppliedCaption | Generation { .. } | Compacted)
+            || matches!(
+                self,
+                Inner(self::Inner::Watcher(_) | self::Inner::Stem(_) | self::Inner::Level(_))
+            )
+    }
+
+    /// Returns true if a new style means that the thing has gone to another part. It then travels there in its own beat.
+    pub(super) fn is_traveller(&self) -> bool {
+        matches!(self, What::Inner(Inner::Row(_) | Inner::Watcher(_)))
     }
 
     /// Returns the thing's place on an axis, if it has one.
@@ -218,7 +350,9 @@ impl What {
         match *self {
             What::Number(axis, number) => Some((axis, number)),
             What::Entry { index, .. } => Some((Axis::Index, index as i64)),
-            What::Change { revision, .. } => Some((Axis::Revision, revision)),
+            What::Change { revision, .. } | What::Inner(Inner::Row(revision)) => {
+                Some((Axis::Revision, revision))
+            }
             _ => None,
         }
     }

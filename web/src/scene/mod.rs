@@ -10,7 +10,7 @@ mod transition;
 use crate::text::measure::text_width;
 use engine::base::Time;
 pub use geometry::{Point, Rect, Route};
-pub use id::{Axis, Id, Layer, What};
+pub use id::{Axis, Gauge, Id, Inner, Layer, What};
 pub use shape::Shape;
 use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};
@@ -143,6 +143,16 @@ impl Thing {
         if let Origin::Flight(flight) = self.origin { Some(flight) } else { None }
     }
 
+    /// Returns true if the two differ at most in their place, their size and the way in which they move.
+    fn looks_like(&self, other: &Thing) -> bool {
+        let texts =
+            |thing: &Thing| thing.captions.iter().map(|it| it.text.clone()).collect::<Vec<_>>();
+        self.shape == other.shape
+            && self.style == other.style
+            && self.hue == other.hue
+            && texts(self) == texts(other)
+    }
+
     /// Returns the room that each caption needs at most.
     pub fn text_places(&self) -> impl Iterator<Item = Rect> {
         self.captions.iter().map(|caption| {
@@ -193,6 +203,8 @@ pub enum Beat {
     Apply,
     /// The store has its new value.
     Store,
+    /// Events go to watchers, and the batch to the file.
+    Notify,
     Answer,
 }
 
@@ -203,6 +215,8 @@ pub enum Origin {
     /// It's a copy of another thing.
     Copy(Id),
     Along(Route),
+    /// It grows out of this place.
+    Within(Rect),
     /// It's a message, whose place follows from the time.
     Flight(Flight),
 }

@@ -29,6 +29,8 @@ pub enum Shape {
     /// A path of a fixed size.
     Sign(&'static str),
     Curve(Route),
+    /// A curve with a head at its end.
+    Arrow(Route),
 }
 
 impl Shape {
@@ -57,6 +59,7 @@ impl Shape {
                     -y * angle.cos()
                 )
             }
+            Shape::Arrow(route) => Shape::Curve(route).outline(width, height) + &arrowhead(route),
             Shape::Sign(path) => path.into(),
             Shape::Curve(Route { from, controls: [one, two], to }) => format!(
                 "M{} {}C{} {} {} {} {} {}",
@@ -94,6 +97,14 @@ fn capsule(x: f64, y: f64, is_start_open: bool, is_end_open: bool) -> String {
         (false, true) => format!("M{right} {y}H{left}{start}H{right}"),
         (false, false) => format!("M{right} {y}H{left}{start}H{right}{end}"),
     }
+}
+
+fn arrowhead(route: Route) -> String {
+    let (x, y) = route.at(1.0);
+    let (near_x, near_y) = route.at(0.95);
+    let back = (near_y - y).atan2(near_x - x);
+    let wing = |angle: f64| format!("M{x} {y}l{:.1} {:.1}", 8.0 * angle.cos(), 8.0 * angle.sin());
+    wing(back - 0.55) + &wing(back + 0.55)
 }
 
 fn cross(x: f64, y: f64) -> String {

@@ -9,6 +9,10 @@ pub enum Style {
     Sheet,
     /// The sheet of members that are too few.
     Stranded,
+    Disk,
+    /// A part that can be clicked, and the one that a step is about.
+    Clear,
+    Lit,
     Solid,
     /// A light fill: committed, and nothing special.
     Tinted,
@@ -30,6 +34,9 @@ impl Style {
             Style::Plain => "is-plain",
             Style::Sheet => "is-sheet",
             Style::Stranded => "is-stranded",
+            Style::Disk => "is-disk",
+            Style::Clear => "is-clear",
+            Style::Lit => "is-lit",
             Style::Solid => "is-solid",
             Style::Tinted => "is-tinted",
             Style::Outlined => "is-outlined",

@@ -15,6 +15,8 @@ pub enum Pace {
     Live,
     /// A story's step, one beat after the other.
     Step,
+    /// A story begins. Everything is there at once, but its request still has to arrive.
+    Begin,
     /// Another view opens. What it shares with the old one glides, and the rest appears from left to right.
     Unroll,
 }
@@ -96,6 +98,8 @@ struct Movement {
     /// It isn't there before its beat.
     is_entering: bool,
     cue: Cue,
+    /// It first follows its row up or down, and only moves along it in its own beat.
+    lift: Option<Cue>,
 }
 
 /// A beat, and its time once all beats of the transition are known.
@@ -111,6 +115,11 @@ impl Cue {
         Cue { beat, start_ms: f64::INFINITY, end_ms: f64::INFINITY }
     }
 
+    /// Returns how much of the way is done, from 0 to 1.
+    fn part(self, real_ms: f64) -> f64 {
+        ease(((real_ms - self.start_ms) / (self.end_ms - self.start_ms)).clamp(0.0, 1.0))
+    }
+
     fn is_open(self) -> bool {
         self.start_ms.is_infinite()
     }
@@ -118,7 +127,7 @@ impl Cue {
 
 impl Movement {
     fn new(from: Pose, to: Pose, beat: Beat) -> Movement {
-        Movement { from, to, route: None, is_entering: false, cue: Cue::open(beat) }
+        Movement { from, to, route: None, is_entering: false, cue: Cue::open(beat), lift: None }
     }
 
     fn travels(&self) -> bool {
@@ -138,16 +147,18 @@ impl Actor {
     }
 
     pub fn pose(&self, clock: Clock) -> Pose {
-        let Some(Movement { from, to, route, is_entering, cue }) = self.movement else {
+        let Some(Movement { from, to, route, is_entering, cue, lift }) = self.movement else {
             return self.rest(clock);
         };
         if clock.real_ms >= cue.end_ms {
             return if self.is_leaving { to } else { self.rest(clock) };
         }
+        let lifted = Pose { y: to.y, height: to.height, ..from };
+        let from = lift.map_or(from, |lift| from.towards(lifted, lift.part(clock.real_ms)));
         if clock.real_ms < cue.start_ms {
             return if is_entering { from.unseen() } else { from };
         }
-        let part = ease((clock.real_ms - cue.start_ms) / (cue.end_ms - cue.start_ms));
+        let part = cue.part(clock.real_ms);
         let pose = from.towards(to, part);
         route.map_or(pose, |route| pose.at(route.at(part)))
     }
@@ -176,16 +187,22 @@ impl Actor {
         }
         let from = self.start(pace, clock);
         let to = Pose::of(thing.rect);
+        let what = &thing.id.what;
         let movement = if thing.flight().is_some() && pace == Pace::Live {
             None
         } else if self.thing.rect == thing.rect && !self.is_leaving {
             self.movement
+        } else if self.thing.flight().is_some() {
+            Some(Movement::new(from, to, thing.beat))
+        } else if what.is_traveller() && self.thing.style != thing.style {
+            Some(Movement::new(from, to, thing.change))
+        } else if what.is_marker() && from.x != to.x {
+            let lift = (from.y != to.y).then_some(Cue::open(Beat::Room));
+            Some(Movement { lift, ..Movement::new(from, to, thing.change) })
         } else {
-            let is_marker = thing.id.what.is_marker() && from.y == to.y;
-            let is_own = is_marker || self.thing.flight().is_some();
-            Some(Movement::new(from, to, if is_own { thing.beat } else { Beat::Room }))
+            Some(Movement::new(from, to, Beat::Room))
         };
-        let looks_other = Thing { rect: thing.rect, ..(*self.thing).clone() } != *thing;
+        let looks_other = !self.thing.looks_like(&thing);
         let earlier = (pace == Pace::Step && looks_other && thing.change != Beat::Room)
             .then(|| (self.thing.clone(), Cue::open(thing.change)));
         Actor { thing, is_leaving: false, earlier, movement }
@@ -226,7 +243,8 @@ impl Actor {
 
     fn cues(&mut self) -> impl Iterator<Item = &mut Cue> {
         let look = self.earlier.as_mut().map(|(_, cue)| cue);
-        look.into_iter().chain(self.movement.as_mut().map(|movement| &mut movement.cue))
+        let moves = self.movement.iter_mut().flat_map(|it| it.lift.iter_mut().chain([&mut it.cue]));
+        look.into_iter().chain(moves)
     }
 }
 
@@ -238,6 +256,11 @@ impl Transition {
 
     /// Returns the way from where everything is now to the next scene. A step first finishes the one before it.
     pub fn towards(&self, next: &Scene, pace: Pace, clock: Clock) -> Transition {
+        if pace == Pace::Begin {
+            let mut calm = next.clone();
+            calm.things.retain(|thing| thing.beat != Beat::Request);
+            return Transition::at_rest(&calm).towards(next, Pace::Step, clock);
+        }
         let settled = (pace != Pace::Live).then(|| self.at(f64::INFINITY));
         let before = settled.as_ref().unwrap_or(self);
         let mut old: BTreeMap<&Id, &Actor> =
@@ -290,12 +313,19 @@ impl Transition {
         let fade = Movement::new(to.unseen(), to, thing.beat);
         let shown = || self.actors.iter().map(|actor| &*actor.thing);
         let movement = match (&thing.origin, taker(shown(), &thing.id)) {
+            // an opened row grows out of the closed one
+            (Origin::Within(rect), _) => {
+                return Actor {
+                    movement: Some(Movement::new(Pose::of(*rect).unseen(), to, Beat::Room)),
+                    ..Actor::resting(thing)
+                };
+            }
             _ if pace == Pace::Unroll => fade,
             (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(thing),
             (Origin::Flight(flight), _) => Movement { from: to.at(flight.route.at(0.0)), ..fade },
             // it isn't new, only unfolded
             (_, Some((fold, Exit::Folded))) => {
-                Movement::new(Pose::of(fold.rect).unseen(), to, Beat::Room)
+                Movement::new(Pose { y: to.y, ..Pose::of(fold.rect).unseen() }, to, Beat::Room)
             }
             // while the clock runs, its message has already come that way
             (Origin::Along(_), _) if pace == Pace::Live => fade,
@@ -305,8 +335,8 @@ impl Transition {
             (Origin::Copy(source), _) => {
                 // a sheet tears off while its source is still whole
                 let is_ground = thing.id.what.layer() == Layer::Ground;
-                let found =
-                    if is_ground { shown().find(|it| it.id == *source) } else { next.find(source) };
+                let found = next.find(source).filter(|_| !is_ground);
+                let found = found.or_else(|| shown().find(|it| it.id == *source));
                 found.map_or(fade, |source| Movement { from: Pose::of(source.rect), ..fade })
             }
             (Origin::InPlace, _) => fade,
@@ -341,10 +371,11 @@ impl Transition {
             let across = f64::from(actor.thing.rect.left) / f64::from(width.max(1));
             for cue in actor.cues().filter(|cue| cue.is_open()) {
                 let (delay, length) = match pace {
-                    Pace::Step => {
+                    Pace::Step | Pace::Begin => {
                         (lengths.range(..cue.beat).map(|it| it.1).sum(), lengths[&cue.beat])
                     }
-                    Pace::Unroll if is_entering => (TRAVEL_MS * (0.7 + across), EASE_MS),
+                    Pace::Unroll if is_entering => (TRAVEL_MS * (0.7 + across / 2.0), EASE_MS),
+                    Pace::Unroll if is_leaving => (0.0, EASE_MS),
                     Pace::Unroll => (0.0, TRAVEL_MS),
                     // a fall is too rare and too important to miss
                     Pace::Live | Pace::Snap if is_leaving && cue.beat == Beat::Replace => {

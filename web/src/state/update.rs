@@ -211,7 +211,9 @@ impl State {
             self.lab.selection = Selection::Nothing;
         } else if look.why.is_some() {
             look.why = None;
-        } else if look.level == Level::Rows && look.options.choice.at.is_some() {
+        } else if matches!(look.level, Level::Rows | Level::Member)
+            && look.options.choice.at.is_some()
+        {
             look.options.choice.at = None;
         } else if story_level == Some(look.level) {
             self.close_story();

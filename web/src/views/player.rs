@@ -7,9 +7,10 @@
 use crate::{
     browser::dom::{self, NextFrame},
     scene::{
-        Actor, Anchor, Caption, Clock, Control, Id, Layer, Pace, Pose, Rect, Scene, Shape, Thing,
-        Transition, What,
+        Actor, Anchor, Caption, Clock, Control, Id, Inner, Layer, Pace, Pose, Rect, Scene, Shape,
+        Thing, Transition, What,
     },
+    state::look::level::MapPart,
 };
 use engine::base::{MachineId, Time};
 use std::{collections::BTreeMap, rc::Rc};
@@ -136,6 +137,7 @@ impl Component for Player {
         let mut above = Vec::new();
         for (actor, Node { name, element, first, .. }) in all {
             let group = match &actor.thing.id {
+                Id { what, .. } if what.layer() == Layer::Ground => &mut below,
                 Id { member: Some(member), .. } => rows.entry(*member).or_default(),
                 Id { what, .. } if what.layer() <= Layer::Lines => &mut below,
                 Id { .. } => &mut above,
@@ -203,7 +205,7 @@ impl Player {
 fn place(element: &Element, thing: &Thing, pose: Pose) -> Option<()> {
     set(element, "transform", &transform(pose))?;
     set(element, "opacity", &opacity(pose))?;
-    if matches!(thing.shape, Shape::None | Shape::Sign(_) | Shape::Curve(_)) {
+    if matches!(thing.shape, Shape::None | Shape::Sign(_) | Shape::Curve(_) | Shape::Arrow(_)) {
         return Some(());
     }
     set(&element.first_element_child()?, "d", &thing.shape.outline(pose.width, pose.height))
@@ -257,6 +259,7 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
         <g ref={element} class={classes!(thing.hue.class(), is_control.then_some("control"))}
             transform={transform(*first)} opacity={opacity(*first)} data-thing={name.clone()}
             data-tally={matches!(thing.id.what, What::Tally(_)).then_some("")}
+            data-part={part(&thing.id.what)}
             role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
             aria-label={label} data-verbatim={is_button.then_some("aria-label")}
             aria-hidden={(!is_button).then_some("true")} {onclick} {onkeydown}>
@@ -266,6 +269,12 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
             { for texts }
         </g>
     }
+}
+
+/// Returns the name by which a lesson's term finds a part of a member.
+fn part(what: &What) -> Option<&'static str> {
+    let What::Inner(Inner::Zone(zone)) = what else { return None };
+    MapPart::opening(zone.level()).map(|part| part.name)
 }
 
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.

@@ -4,8 +4,8 @@ mod answers;
 mod raft;
 
 use crate::{
-    member::random_line,
     render::{led, run_to_end},
+    rows::random_line,
 };
 use answers::check_answers;
 use engine::{
@@ -26,11 +26,11 @@ use web::{
     },
     text::Words,
     views::{
+        closeup::canvas::Form,
         closeup::{
             Detail, Source,
             sheet::{LEAST, Sheet},
         },
-        member::canvas::Form,
     },
 };
 

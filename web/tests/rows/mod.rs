@@ -1,12 +1,16 @@
 //! All members side by side: the scenes are whole, they agree with the engine, and they move from cause to effect.
 
 mod motion;
+mod opened;
 mod truth;
 
-use crate::{closeups::printed, member::random_line};
+use crate::closeups::printed;
 use engine::{
     base::{MachineId, Rng},
-    lab::lesson::{play, read::read},
+    lab::{
+        insight::story::Story,
+        lesson::{play, read::read},
+    },
     sim::{MomentId, Scenario, timeline::Timeline},
 };
 use std::collections::BTreeSet;
@@ -14,7 +18,7 @@ use web::{
     present::{
         cluster::frame,
         member::Disks,
-        rows::{Rows, Source},
+        rows::{Opened, Rows, Source},
     },
     scene::{Layer, Point, Rect, Scene, Style, Thing, What},
     state::{
@@ -22,7 +26,7 @@ use web::{
         look::options::{Choice, Half},
     },
     text::Words,
-    views::rows::{geometry::Geometry, scene, summary, tables},
+    views::rows::{geometry::Geometry, scene, summary, tables, wish},
 };
 
 /// The room for the picture at 1280×720 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
@@ -42,7 +46,8 @@ const ROOMS: [(i32, i32); 8] = [
 struct Viewer {
     words: Words,
     room: (i32, i32),
-    half: Half,
+    half: Option<Half>,
+    open: Option<MachineId>,
     choice: Choice,
     followed: Option<MomentId>,
 }
@@ -52,7 +57,8 @@ impl Default for Viewer {
         Viewer {
             words: Words::EN,
             room: ROOMS[0],
-            half: Half::Log,
+            half: None,
+            open: None,
             choice: Choice::default(),
             followed: None,
         }
@@ -61,12 +67,23 @@ impl Default for Viewer {
 
 impl Viewer {
     fn look(&self, timeline: &Timeline) -> (Rows, Scene) {
-        let geometry = Geometry::new(self.room.0, self.half);
+        self.look_at(timeline, None)
+    }
+
+    fn look_at(&self, timeline: &Timeline, story: Option<(&Story, usize)>) -> (Rows, Scene) {
+        let opened = self.open.map(|member| Opened { member, story });
+        let geometry = match opened {
+            Some(opened) => {
+                Geometry::opened(self.room.0, wish(timeline.world(), opened, self.half, false))
+            }
+            None => Geometry::new(self.room.0, self.half.unwrap_or_default()),
+        };
         let source = Source {
             timeline,
             frame: &frame(timeline),
             choice: &self.choice,
             followed: self.followed,
+            opened,
             capacity: geometry.capacity(),
         };
         let rows = Rows::read(&source, &mut Disks::default());
@@ -114,22 +131,55 @@ fn faults(scene: &Scene) -> Vec<String> {
     }
     let rests = |thing: &&Thing| thing.flight().is_none() && thing.id.what.layer() != Layer::Losses;
     let resting: Vec<&Thing> = scene.things.iter().filter(rests).collect();
+    let places: Vec<Vec<Rect>> = resting.iter().map(|it| it.text_places().collect()).collect();
     for (at, thing) in resting.iter().enumerate() {
         let layer = thing.id.what.layer();
-        let own: Vec<Rect> = thing.text_places().collect();
+        let own = &places[at];
         if own.iter().chain([&thing.rect]).any(|rect| whole.join(*rect) != whole) {
             faults.push(format!("{} leaves the scene", thing.id));
         }
-        for other in &resting[..at] {
+        for (other, texts) in resting[..at].iter().zip(&places) {
             let are_siblings =
                 matches!(layer, Layer::Frames | Layer::Things) && other.id.what.layer() == layer;
-            let texts_meet = || own.iter().any(|one| other.text_places().any(|it| it.meets(*one)));
+            let texts_meet = || own.iter().any(|one| texts.iter().any(|it| it.meets(*one)));
             if are_siblings && other.rect.meets(thing.rect) || texts_meet() {
                 faults.push(format!("{} overlaps {}", thing.id, other.id));
             }
         }
     }
     faults
+}
+
+/// Returns a command for a random run: a request with a key that may be long, or a fault.
+pub fn random_line(rng: &mut Rng, members: u64) -> String {
+    let keys = [
+        "a",
+        "color",
+        "/registry/pods/shop/web-7d9f8c6b5-x2k4p",
+        "/registry/events/shop/web.17c2e9a41b03d",
+        "键很长的名字在这里",
+    ];
+    let key = keys[rng.below(5) as usize];
+    let (member, client, number) = (1 + rng.below(members), 2 + rng.below(12), rng.below(40));
+    match rng.below(20) {
+        0..5 => format!("request c1 put {key} {}", "w".repeat(1 + number as usize)),
+        5 => format!("request c1 del {key}"),
+        6 => format!("request c1 get {key}"),
+        7 => format!("c{client}: watch {key} --rev={}", number % 6),
+        8 => format!("request c1 lease grant {}", 2 + number * number * number),
+        9 => format!("request c1 compaction {}", 1 + number),
+        10 => format!(
+            "request c1 txn <<<$'\\n{}\\n\\n'",
+            (0..=number % 8).map(|n| format!("put {key}{n} {n}\\n")).collect::<String>()
+        ),
+        11 => format!("request c{client} load 200/s mix --keys=50 --for=200ms"),
+        12 => format!("crash n{member}"),
+        13 | 14 => format!("restart n{member}"),
+        15 => format!("isolate n{member}"),
+        16 => format!("c{client}: register {key} 10.0.0.1:80"),
+        17 => format!("pause c{client}"),
+        _ => "heal".into(),
+    }
 }
 
 /// Returns a command of a visitor who also cuts the network in every way.
@@ -176,7 +226,8 @@ fn two_thousand_moments_of_random_runs_are_whole_and_true() {
                 let viewer = Viewer {
                     words: if rng.below(2) == 0 { Words::EN } else { chinese },
                     room: ROOMS[rng.below(8) as usize],
-                    half: if rng.below(2) == 0 { Half::Log } else { Half::Store },
+                    half: Some(if rng.below(2) == 0 { Half::Log } else { Half::Store }),
+                    open: None,
                     choice: Choice {
                         at: (rng.below(5) == 0).then(|| 1 + rng.below(30) as i64),
                         ..Choice::default()

@@ -45,7 +45,7 @@ fn first_ms(transition: &Transition, actor: &Actor, is_true: impl Fn(Pose) -> bo
         .unwrap_or(transition.end_ms())
 }
 
-fn check_step(name: &str, before: &Scene, next: &Scene) {
+pub fn check_step(name: &str, before: &Scene, next: &Scene) {
     let clock = |real_ms| Clock { real_ms, virtual_us: None };
     let transition = Transition::at_rest(before).towards(next, Pace::Step, clock(0.0));
     let end = transition.end_ms();
@@ -114,7 +114,11 @@ fn the_stories_of_the_rows_play_in_every_room_and_both_languages() {
         let (mut lab, story) = story.make(&after(1, "")).expect("it plays");
         for room in ROOMS {
             for (words, half) in [(Words::EN, Half::Log), (Words::chinese(), Half::Store)] {
-                check_story(&mut lab, &story, &Viewer { words, room, half, ..Viewer::default() });
+                check_story(
+                    &mut lab,
+                    &story,
+                    &Viewer { words, room, half: Some(half), ..Viewer::default() },
+                );
             }
         }
     }
@@ -155,7 +159,7 @@ fn each_step_of_the_minority_read_ends_on_the_picture_that_proves_it() {
         (leader, &["votes", "3 of 3"]),
         (Some(1), &["2 of 3", "rev 4, old"]),
         (None, &["timeout", "read index 15?"]),
-        (None, &["dog", "an old answer"]),
+        (None, &["dog", "serializable, and old"]),
         (leader, &["still leader?", "1 of 3"]),
         (leader, &["still leader?", "3 of 3"]),
     ];

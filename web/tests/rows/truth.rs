@@ -14,7 +14,7 @@ use web::{
         cluster::tally::{Tally, Topic},
         rows::{Rows, log::Agreement},
     },
-    scene::{Axis, Scene, Shape, Style, Thing, What},
+    scene::{Axis, Inner, Scene, Shape, Style, Thing, What},
 };
 
 /// Returns a sentence for each thing that the engine contradicts, and for each entry that is missing.
@@ -40,7 +40,9 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
         let Some(server) = world.machine(id).and_then(|machine| machine.server.as_ref()) else {
             continue;
         };
+        let has_log = has_log && scene.find(&What::Member.of(id)).is_some();
         let own = rows.indexes.iter().filter(|column| has_log && !column.is_fold());
+        let own = own.filter(|it| it.to as Index >= server.raft().raft.raft_log.first_index());
         for entry in own.filter_map(|it| server.raft().raft.raft_log.entry(it.to as Index).ok()) {
             let entry = What::Entry { index: entry.index, term: entry.term }.of(id);
             lies.extend(scene.find(&entry).is_none().then(|| format!("{entry} is missing")));
@@ -52,6 +54,17 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
             row.tally.as_ref().filter(|it| !is_true_tally(timeline, rows, it, server))
         {
             lies.push(format!("{tally:?} is false"));
+            eprintln!(
+                "XX {:?} {:?}",
+                rows.request,
+                world
+                    .machines()
+                    .map(|m| {
+                        let l = MemberLog::up_to(m, u64::MAX);
+                        (m.is_up(), l.first(), l.last())
+                    })
+                    .collect::<Vec<_>>()
+            );
         }
     }
     lies.extend(
@@ -108,9 +121,43 @@ fn is_true_of_store(thing: &Thing, server: &EtcdServer) -> bool {
         What::Generation { key, created } => store
             .key_index(key)
             .is_some_and(|index| index.generations().any(|it| it.created().main == *created)),
+        What::Inner(inner) => is_true_inside(inner, thing.style, server),
         What::Value(key) => {
             store.key_index(key).is_some_and(|index| index.is_live())
                 == (thing.style != Style::Hollow)
+        }
+        _ => true,
+    }
+}
+
+fn is_true_inside(inner: &Inner, style: Style, server: &EtcdServer) -> bool {
+    let store = server.store();
+    let watchers = server.watches().watchable();
+    let is_pending = style == Style::Dashed;
+    match inner {
+        Inner::Record { index, term } => {
+            server.raft().raft.raft_log.term_or_zero(*index) == *term
+                && is_pending == (*index > server.stable_index())
+        }
+        Inner::Records { from } => is_pending == (*from > server.stable_index()),
+        Inner::Row(main) | Inner::Rows { from: main } if style == Style::Hollow => {
+            *main <= store.compact_revision()
+                && store.row(Revision { main: *main, sub: 0 }).is_none()
+        }
+        Inner::Row(main) | Inner::Rows { from: main } => {
+            *main <= store.revision() && is_pending == (*main > server.revision_in_file())
+        }
+        Inner::Segment(seq) if is_pending => {
+            server.wal().segments().iter().any(|it| it.seq == *seq && !it.locked)
+        }
+        Inner::Watcher(id) => {
+            watchers.synced().contains(*id) == (style == Style::Solid)
+                && watchers.victims().contains_key(id) == is_pending
+        }
+        Inner::Lease(id) => server.lessor().lookup(*id).is_some(),
+        Inner::Tie(key) => {
+            let row = store.key_index(key).and_then(|index| store.row(index.modified()));
+            row.is_some_and(|row| row.kv.lease != 0)
         }
         _ => true,
     }
@@ -133,6 +180,11 @@ fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdS
         }
         (Topic::Votes, Role::Leader) => tally.is_full(),
         (Topic::Votes | Topic::PreVotes, _) => false,
+        (Topic::OnDisk | Topic::Confirmed, _) if request.is_none() => {
+            let matched =
+                raft.tracker.progress.iter().filter(|it| Some(it.1.matched) >= rows.focus.index);
+            is_all_of(matched.map(|it| *it.0).collect())
+        }
         (Topic::OnDisk | Topic::Confirmed, _) => {
             let Some((request, index)) = request.and_then(|it| Some((it, it.index?))) else {
                 return false;

@@ -29,12 +29,12 @@ async fn a_write_is_followed_on_the_map_of_the_member() -> Answer {
     browser.until("document.querySelectorAll('.story-steps li').length > 8").await?;
     // the request has passed every part that it needs; a click on a step goes to that moment
     last_step(&browser).await?;
-    let ways = "document.querySelectorAll('.member-map .way').length";
-    browser.until(&format!("{ways} > 5")).await?;
+    let modules = "document.querySelectorAll('[data-open] [data-thing*=Module]').length";
+    browser.until(&format!("{modules} === 5")).await?;
     browser.shots("write-story").await?;
     let last = moment(&browser).await?;
     tap(&browser, ".story-steps button").await?;
-    browser.until(&format!("window.lab.state().moment < {last} && {ways} < 4")).await?;
+    browser.until(&format!("window.lab.state().moment < {last} && {modules} === 1")).await?;
     browser.assert_quiet().await
 }
 

@@ -35,7 +35,7 @@ async fn an_address_opens_a_member_a_close_up_or_a_tool() -> Answer {
     for (part, name) in PARTS.iter().zip(PART_NAMES) {
         browser.eval("location.hash = '#inside=n2'").await?;
         browser
-            .until(&format!("!!document.querySelector('.member-map [data-part={part}]')"))
+            .until(&format!("!!document.querySelector('[data-open] [data-part={part}]')"))
             .await?;
         browser.eval(&format!("location.hash = '#inside=n2.{part}'")).await?;
         is_at(&browser, "part", &format!("n2 {name}")).await?;
@@ -54,8 +54,8 @@ async fn the_panes_of_an_old_link_open_the_matching_view() -> Answer {
     for (panes, classes) in [
         ("terminal", ".at-cluster.terminal-open:not(.lanes-open)"),
         ("lanes", ".at-cluster.lanes-open:not(.terminal-open)"),
-        ("inside", ".at-member:not(.terminal-open, .lanes-open) .member-map"),
-        ("terminal.lanes.inside", ".at-member.terminal-open.lanes-open .member-map"),
+        ("inside", ".at-member:not(.terminal-open, .lanes-open) [data-open]"),
+        ("terminal.lanes.inside", ".at-member.terminal-open.lanes-open [data-open]"),
     ] {
         load(&browser, &site, &format!("#panes={panes}")).await?;
         browser.until(&format!("!!document.querySelector('{classes}')")).await?;
@@ -120,7 +120,7 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     enter(&browser, "[data-member=n2] .halo").await?;
     for (part, name) in PARTS.iter().zip(PART_NAMES) {
         is_at(&browser, "member", "n2").await?;
-        enter(&browser, &format!(".member-map [data-part={part}]")).await?;
+        enter(&browser, &format!("[data-open] [data-part={part}]")).await?;
         is_at(&browser, "part", &format!("n2 {name}")).await?;
         browser.until("document.activeElement.matches('.crumbs [aria-current]')").await?;
         // a digit keeps the close-up and changes the member
@@ -221,7 +221,7 @@ const LOST: &str = "(() => {
     const light = colour => colour.match(/[\\d.]+/g).slice(0, 3).reduce((sum, it) => sum + +it, 0) / 765;
     const all = selector => [...document.querySelectorAll(selector)].filter(it => it.checkVisibility());
     const paper = light(getComputedStyle(document.body).backgroundColor);
-    const pale = all('.member-map text:not(.on), .inspector svg text').filter(it => Math.abs(light(getComputedStyle(it).fill) - paper) < .3);
+    const pale = all('.scene text:not(.in-inverse), .inspector svg text').filter(it => Math.abs(light(getComputedStyle(it).fill) - paper) < .3);
     const plain = all('.part-map [aria-pressed=true], .story-steps [aria-current]').filter(it => getComputedStyle(it).outlineStyle === 'none');
     return [...pale, ...plain].map(it => it.textContent);
 })()";

@@ -1,4 +1,4 @@
-//! The map of a member, and the stories that play on it.
+//! An opened row, and the stories that play in it.
 
 use e2e::{
     Browser, Viewport,
@@ -27,7 +27,7 @@ async fn begin(browser: &Browser, story: &str) -> Answer {
         press(browser, &format!("{group} summary")).await?;
     }
     press(browser, &format!("[data-story={story}]")).await?;
-    browser.until(&format!("{STEP} === 1 && !!document.querySelector('.member-map .glow')")).await
+    browser.until(&format!("{STEP} === 1 && !!document.querySelector('[data-open] .is-lit')")).await
 }
 
 async fn steps(browser: &Browser) -> Answer<u64> {
@@ -39,17 +39,14 @@ async fn go(browser: &Browser, step: u64) -> Answer {
     browser.until(&format!("{STEP} === {step}")).await
 }
 
-/// The newest index, the newest revision and the newest entry of the WAL on the map, and the same numbers of the engine.
+/// The commit index, the applied index and the revision as the opened row tells them, and the same numbers of the engine.
 const NUMBERS: &str = "(() => {
-    const newest = selector => { const texts = [...document.querySelectorAll(`.member-map ${selector}`)];
-        const text = texts.sort((a, b) => a.getAttribute('x') - b.getAttribute('x')).at(-1)?.textContent ?? '0';
-        return text.startsWith('+') ? null : parseInt(text.split('–').at(-1)); };
-    const id = +document.querySelector('.member-map .title.number').textContent.slice(1);
+    const said = (part, name) => parseInt(document.querySelector(`[data-open] [data-part=${part}]`).ariaLabel.split(name)[1]);
+    const id = +document.querySelector('[data-open]').dataset.open.slice(1);
     const member = window.lab.state().members.find(it => it.id === id);
-    const limit = [...document.querySelectorAll('[data-area=Log] text')].map(it => it.textContent);
     return { moment: window.lab.state().moment,
-        map: [newest('[data-area=Log] .number'), newest('.revision'), limit.some(it => it.startsWith('committed, applied'))],
-        engine: [member.last, member.revision, member.alive && member.commit === member.applied] };
+        map: member.alive ? [said('log', 'committed'), said('log', 'applied'), said('key-index', 'revision')] : [],
+        engine: [member.commit, member.applied, member.revision] };
 })()";
 
 #[tokio::test]
@@ -73,7 +70,7 @@ async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbe
             browser.until(&format!("{STEP} === {step}")).await?;
             let whole = "document.querySelector('.told h1').textContent.length > 5
                 && document.querySelector('.story .source').href.startsWith('https://github.com/etcd-io/')
-                && [1, 2].includes(document.querySelectorAll('.member-map .glow').length)";
+                && [1, 2].includes(document.querySelectorAll('[data-open] .is-lit').length)";
             assert_eq!(browser.eval(whole).await?, true, "step {step} of {story}");
             seen.push(browser.eval(NUMBERS).await?);
             browser.eval("document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))").await?;
@@ -102,18 +99,18 @@ async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbe
 async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answer {
     let (_site, browser) = led(5, 7).await?;
     begin(&browser, "Put").await?;
-    let map = "document.querySelector('.member-map').getBoundingClientRect()";
+    let map = "document.querySelector('[data-open] .scene').getBoundingClientRect()";
     browser.until(&format!("{map}.width * {map}.height >= innerWidth * innerHeight / 2")).await?;
     for (width, height) in [(1280, 720), (1024, 768)] {
         browser.viewport(Viewport { width, height, mobile: false }).await?;
         let fits = "(it => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight)";
-        let places = "[document.querySelector('.member-place'), document.documentElement]";
+        let places = "[document.querySelector('.rows-view .drawn'), document.documentElement]";
         browser.until(&format!("innerWidth === {width} && {places}.every({fits})")).await?;
     }
     browser.viewport(Viewport::PHONE).await?;
     for step in [2, 7, 4] {
         go(&browser, step).await?;
-        let lit = "document.querySelector('.member-map .glow').getBoundingClientRect()";
+        let lit = "document.querySelector('[data-open] .is-lit').getBoundingClientRect()";
         browser
             .until(&format!(
                 "{lit}.left >= 0 && {lit}.right <= innerWidth && {lit}.bottom <= innerHeight"
@@ -135,8 +132,7 @@ async fn your_first_write_opens_inside_and_time_goes_on_afterwards() -> Answer {
     browser.until("window.lab.state().playing && !!document.querySelector('.stories')").await?;
 
     // the prompt talks to the member that is open
-    let open =
-        browser.eval("document.querySelector('.member-map .title.number').textContent").await?;
+    let open = browser.eval("document.querySelector('[data-open]').dataset.open").await?;
     type_line(&browser, "get color").await?;
     browser.sees(".at-member:has(.stories) .terminal .output", "blue").await?;
     browser.point_and_click(".terminal button", "See it inside").await?;

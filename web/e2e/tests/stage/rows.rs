@@ -62,7 +62,7 @@ async fn after_the_first_write_one_button_unrolls_the_ring() -> Answer {
     browser.assert_no_freeze().await?;
     // a member leads back to where you came from
     browser.point_and_click("[data-row=n2] [role=button]", "n2").await?;
-    browser.sees(".member-map", "").await?;
+    browser.sees("[data-open]", "").await?;
     browser.point_and_click(".crumbs button", "All five members").await?;
     browser.point_and_click(".at-rows .views button", "Ring").await?;
     browser.sees(".at-cluster .member", "n2").await?;
@@ -143,7 +143,7 @@ async fn the_addresses_of_the_log_open_the_rows() -> Answer {
             .await?;
     }
     browser.eval("location.hash = '#inside=n2'").await?;
-    tap(&browser, ".member-map [data-part=log]").await?;
+    tap(&browser, "[data-open] [data-part=log]").await?;
     browser.sees(".at-rows [data-row=n2]", "").await?;
     browser.assert_quiet().await
 }

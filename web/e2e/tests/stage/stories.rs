@@ -243,7 +243,7 @@ async fn a_request_that_never_arrives_is_not_drawn_in_the_member() -> Answer {
     type_line(&browser, "put a 1").await?;
     click(&browser, "See it inside").await?;
     browser.until("!!document.querySelector('.story-steps [aria-current]')").await?;
-    let shown = "['.member-map .title.number', '.member-map .data.yours', '.story-steps span', '.story-steps small']
+    let shown = "['.crumbs [aria-current]', '[data-open] [data-thing^=Request]', '.story-steps span', '.story-steps small']
         .map(it => document.querySelector(it)?.textContent.replace(/\\.\\d+/, ''))";
     assert_eq!(browser.eval(shown).await?, json!(["n2", null, "No answer", "5 s"]));
     browser.shot("story-never-arrived").await?;

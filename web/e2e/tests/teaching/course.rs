@@ -155,7 +155,7 @@ async fn an_embedded_lesson_of_your_own_has_its_picture_and_its_bet() -> Answer 
     student.open(link.as_str().unwrap_or_default()).await?;
     let seen =
         |what: &str| format!("!!document.querySelector('[data-embed] {what}')?.checkVisibility()");
-    student.until(&format!("{} && {}", seen(".member-map"), seen(".see"))).await?;
+    student.until(&format!("{} && {}", seen("[data-open]"), seen(".see"))).await?;
     assert_eq!(student.faults(LEAST).await?, [""; 0]);
     student.press("PageDown").await?;
     student.until(&seen(".choice-row.true p")).await?;

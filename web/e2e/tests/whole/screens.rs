@@ -131,7 +131,7 @@ impl Inspection {
         self.look("lanes").await?;
         self.go("panes=&view=rows", "!!document.querySelector('[data-row]')").await?;
         self.look("rows").await?;
-        self.go("inside=n2", "!!document.querySelector('.member-map')").await?;
+        self.go("inside=n2", "!!document.querySelector('[data-open]')").await?;
         self.look("member").await?;
         self.menus(".crumbs .menu").await?;
         let parts = PARTS.iter().map(|part| (format!("inside=n2.{part}"), "part"));

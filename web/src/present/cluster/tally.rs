@@ -28,6 +28,12 @@ pub enum Topic {
     StillLeader,
 }
 
+impl Topic {
+    pub fn of_write(world: &World) -> Topic {
+        if world.rules().persist_before_answer { Topic::OnDisk } else { Topic::Confirmed }
+    }
+}
+
 impl Tally {
     /// Counts the voters among `yes`, by the member's own configuration. Of the two halves of a joint one, this is the half that
     /// lacks more, so the tally is only full if both are.

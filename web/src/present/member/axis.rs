@@ -6,8 +6,6 @@ pub struct Column {
     pub from: i64,
     /// Included.
     pub to: i64,
-    /// The first and the last sub revision, if the column has only a part of its revision.
-    pub subs: Option<(i64, i64)>,
 }
 
 impl Column {
@@ -47,7 +45,7 @@ fn around(first: i64, last: i64, own: &[i64]) -> Vec<Column> {
     for &number in own.iter().chain([&(last + 1)]) {
         for (from, to) in [(next, number - 1), (number, number.min(last))] {
             if from <= to {
-                columns.push(Column { from, to, subs: None });
+                columns.push(Column { from, to });
             }
         }
         next = number + 1;

@@ -1,17 +1,17 @@
 //! The members' logs: which entries get a column, what each member has there, and where the logs disagree.
 
-use super::{Blank, Contents, Piece, columns_after, pieces, request::Request};
+use super::{Blank, Contents, Piece, columns_after, pieces};
 use crate::{
     present::{
         entry::EntryContent,
-        member::{Label, axis::Column, label::Purpose},
+        member::{Label, axis::Column, label::Purpose, staging::Facet},
     },
     state::look::options::Choice,
 };
 use engine::{
     base::{Index, MachineId, Names, Term},
     etcd::raft,
-    lab::insight::member_log::MemberLog,
+    lab::insight::{member_log::MemberLog, story::Focus},
     sim::{Machine, timeline::Timeline},
 };
 
@@ -45,12 +45,12 @@ pub struct Entry {
 }
 
 impl Entry {
-    pub(super) fn new(entry: &raft::Entry, names: &Names, request: Option<&Request>) -> Entry {
+    pub(super) fn new(entry: &raft::Entry, names: &Names, is_followed: bool) -> Entry {
         Entry {
             index: entry.index,
             term: entry.term,
             label: Label::of_entry(names, entry),
-            is_followed: request.is_some_and(|request| request.is_in(entry)),
+            is_followed,
         }
     }
 }
@@ -68,11 +68,15 @@ pub enum Safety {
 
 impl Safety {
     pub fn of(log: &MemberLog, index: Index) -> Safety {
+        Safety::within(log, log.committed(), index)
+    }
+
+    fn within(log: &MemberLog, committed: Index, index: Index) -> Safety {
         if index < log.first() {
             Safety::Cut
         } else if index > on_disk(log) {
             Safety::NotOnDisk
-        } else if index <= log.committed() {
+        } else if index <= committed {
             Safety::Committed
         } else {
             Safety::Stored
@@ -80,7 +84,12 @@ impl Safety {
     }
 }
 
-fn on_disk(log: &MemberLog) -> Index {
+/// Returns an entry, unless a snapshot has taken its place. Raft's storage keeps those until the snapshot is on disk.
+pub(super) fn entry<'a>(log: &'a MemberLog, index: Index) -> Option<&'a raft::Entry> {
+    log.entry(index).filter(|_| index >= log.first())
+}
+
+pub(super) fn on_disk(log: &MemberLog) -> Index {
     if let MemberLog::Live(server) = log { server.stable_index() } else { log.last() }
 }
 
@@ -88,8 +97,7 @@ impl Log {
     pub(super) fn read(
         member: &Contents,
         columns: &[Column],
-        names: &Names,
-        request: Option<&Request>,
+        describe: &dyn Fn(&raft::Entry) -> Entry,
     ) -> Result<Log, Blank> {
         let log = member.log();
         if member.server().is_none() && !member.machine.is_some_and(Machine::has_log) {
@@ -98,19 +106,20 @@ impl Log {
         if let MemberLog::Unread = log {
             return Err(Blank::Unread);
         }
-        let applied = member.server().map(|server| server.applied());
-        let ends = [log.first() - 1, applied.unwrap_or(0), log.committed(), on_disk(log)];
+        let applied = member.at(Facet::Applied).server().map(|server| server.applied());
+        let committed = member.committed();
+        let ends = [log.first() - 1, applied.unwrap_or(0), committed, on_disk(log)];
         let cells = pieces(columns, &ends.map(|end| end as i64), log.last() as i64);
         let cells = cells.into_iter().map(|piece| {
-            let entry = log.entry(piece.to as Index);
+            let entry = entry(log, piece.to as Index);
             Cell {
                 piece,
-                safety: Safety::of(log, piece.to as Index),
+                safety: Safety::within(log, committed, piece.to as Index),
                 term: entry.map_or(0, |entry| entry.term),
-                entry: entry.filter(|_| !piece.is_folded).map(|it| Entry::new(it, names, request)),
+                entry: entry.filter(|_| !piece.is_folded).map(describe),
             }
         });
-        Ok(Log { cells: cells.collect(), last: log.last(), committed: log.committed(), applied })
+        Ok(Log { cells: cells.collect(), last: log.last(), committed, applied })
     }
 }
 
@@ -147,7 +156,7 @@ pub(super) fn agreement(members: &[Contents]) -> Agreement {
         return Agreement::Differ(index);
     }
     let last = known.iter().map(|member| member.log().last()).max().unwrap_or(0);
-    let committed = known.iter().map(|member| member.log().committed()).max().unwrap_or(0);
+    let committed = known.iter().map(|member| member.committed()).max().unwrap_or(0);
     let shortest = known.iter().map(|member| (last - member.log().last(), member.view.id)).max();
     match shortest {
         Some((entries @ 1.., member)) => Agreement::Shorter { member, entries },
@@ -170,15 +179,14 @@ pub(super) fn first_difference(one: &MemberLog, other: &MemberLog) -> Option<Ind
 pub(super) fn axis(
     members: &[Contents],
     choice: &Choice,
-    request: Option<&Request>,
+    focus: &Focus,
     agreement: Agreement,
     room: usize,
 ) -> Vec<Column> {
     let Some(longest) = members.iter().map(Contents::log).max_by_key(|log| log.last()) else {
         return Vec::new();
     };
-    let followed = request.and_then(|it| it.index.or(it.flag.map(|flag| flag.index)));
-    let others = [followed, agreement.conflict()].map(|index| index.map(|index| index as i64));
+    let others = [focus.index, agreement.conflict()].map(|index| index.map(|index| index as i64));
     let wanted: Vec<i64> = [choice.at].into_iter().chain(others).flatten().collect();
     // a visitor who looks into the setup gets the entries around theirs
     let setup = setup_end(longest) as i64;

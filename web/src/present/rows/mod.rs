@@ -3,34 +3,39 @@
 //! Each row has that member's own state. A member that is down shows its disk. However large a store is, only a bounded part of it
 //! is looked at.
 
+mod contents;
+pub mod inside;
 pub mod log;
 pub mod network;
 pub mod request;
+pub mod script;
 pub mod store;
 
 use crate::{
     present::{
         cluster::{
-            frame::{Frame, MemberView, Role, Standing},
+            frame::{Frame, MemberView},
             tally::{self, Tally, Topic},
         },
         member::{
-            Disks, Stopped,
+            Disks,
             axis::{Column, columns},
         },
     },
     state::look::options::Choice,
 };
+use contents::Contents;
 use engine::{
     base::{Bytes, Index, MachineId, Time},
-    etcd::{mvcc::Store, server::EtcdServer},
-    lab::insight::member_log::MemberLog,
-    sim::{ClientId, Machine, MomentId, Peer, timeline::Timeline},
+    etcd::raft,
+    lab::insight::story::{Focus, Story},
+    sim::{ClientId, MomentId, Peer, timeline::Timeline},
 };
-use log::{Agreement, Chosen, Log};
+use inside::{Inside, Reader};
+use log::{Agreement, Chosen, Entry, Log};
 use network::Network;
 use request::Request;
-use std::rc::Rc;
+use script::Script;
 use store::Keys;
 
 /// The cluster at the playhead.
@@ -46,13 +51,16 @@ pub struct Rows {
     pub network: Network,
     /// The request that is followed.
     pub request: Option<Request>,
+    /// The entry, the revision and the keys that are followed.
+    pub focus: Focus,
+    /// What else the opened member has, and the story that plays there.
+    pub inside: Option<Inside>,
+    pub script: Option<Script>,
     pub agreement: Agreement,
     /// The highest index that any member knows to be committed.
     pub committed: Index,
     /// The different entries at the index that the visitor has chosen.
     pub chosen: Vec<Chosen>,
-    /// So much is happening that no one could follow it.
-    pub is_flood: bool,
 }
 
 /// One member.
@@ -88,67 +96,81 @@ pub struct Source<'a> {
     pub choice: &'a Choice,
     /// The moment at which the request of an open story began.
     pub followed: Option<MomentId>,
+    pub opened: Option<Opened<'a>>,
     pub capacity: Capacity,
 }
 
-/// A member's log and store: in its memory, or else on its disk.
-struct Contents<'a> {
-    view: &'a MemberView,
-    machine: Option<&'a Machine>,
-    live: MemberLog<'a>,
-    stopped: Option<Rc<Stopped>>,
-}
-
-impl<'a> Contents<'a> {
-    fn server(&self) -> Option<&'a EtcdServer> {
-        self.machine?.server.as_ref()
-    }
-
-    fn log(&self) -> &MemberLog<'a> {
-        self.stopped.as_ref().map_or(&self.live, |stopped| &stopped.log)
-    }
-
-    fn store(&self) -> Option<&Store> {
-        self.server().map(EtcdServer::store).or_else(|| self.stopped.as_ref()?.store.as_ref())
-    }
-
-    /// Returns true for a member that was removed and has stopped.
-    fn is_former(&self) -> bool {
-        self.view.standing == Standing::Removed && self.view.role == Role::Crashed
-    }
+/// The member whose row is open.
+#[derive(Clone, Copy)]
+pub struct Opened<'a> {
+    pub member: MachineId,
+    /// The story that plays there, and the number of its steps that have happened.
+    pub story: Option<(&'a Story, usize)>,
 }
 
 impl Rows {
     pub fn read(source: &Source, disks: &mut Disks) -> Rows {
-        let Source { timeline, frame, choice, capacity, .. } = *source;
-        let members = contents(source, disks);
-        let request = Request::followed(timeline, source.followed);
+        let Source { timeline, frame, choice, capacity, opened, .. } = *source;
+        let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
+        let pending = script.as_ref().map_or(&[][..], |script| &script.pending);
+        let before = (!pending.is_empty()).then(|| timeline.world_at(timeline.cursor() - 1));
+        let members = Contents::all(source, script.as_ref(), before.as_ref(), disks);
+        let request = match &script {
+            Some(script) => Request::of_story(timeline, script),
+            None => Request::followed(timeline, source.followed),
+        };
+        let focus = focus(script.as_ref(), request.as_ref());
         let agreement = log::agreement(&members);
-        let indexes = log::axis(&members, choice, request.as_ref(), agreement, capacity.indexes);
-        let revisions = store::axis(&members, request.as_ref(), capacity.revisions);
-        let keys = store::keys(&members, choice, request.as_ref());
+        let indexes = log::axis(&members, choice, &focus, agreement, capacity.indexes);
+        let revisions = store::axis(&members, &focus, capacity.revisions);
+        let keys = store::keys(&members, choice, &focus);
         let names = timeline.world().names();
+        let is_followed = |entry: &raft::Entry| match (&request, &script) {
+            (Some(request), _) => request.is_in(entry),
+            (None, Some(script)) => script.follows_entry() && focus.index == Some(entry.index),
+            (None, None) => false,
+        };
+        let describe = |entry: &raft::Entry| Entry::new(entry, &names, is_followed(entry));
         let row = |member: &Contents| Row {
             member: member.view.clone(),
-            log: Log::read(member, &indexes, &names, request.as_ref()),
+            log: Log::read(member, &indexes, &describe),
             store: Keys::read(member, &members, &keys, &revisions),
-            tally: tally_at(timeline, member.view.id, request.as_ref()),
+            tally: tally_at(timeline, member.view.id, request.as_ref())
+                .or_else(|| member.script?.tally(member.world)),
             waiting: waiting(member, request.as_ref()),
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
         let is_flood = is_flood(timeline);
+        let mut network = Network::read(timeline.world(), frame, &rows, request.as_ref(), is_flood);
+        if let Some(script) = &script {
+            network.keep_to(script, timeline.now());
+        }
+        let open = members.iter().find(|it| Some(it.view.id) == opened.map(|it| it.member));
+        let inside = open.map(|member| {
+            let reader = Reader {
+                member,
+                now: timeline.now(),
+                focus: &focus,
+                indexes: &indexes,
+                revisions: &revisions,
+                describe: &describe,
+            };
+            reader.inside()
+        });
         Rows {
             now: timeline.now(),
-            network: Network::read(timeline.world(), frame, &rows, request.as_ref(), is_flood),
-            committed: members.iter().map(|it| it.log().committed()).max().unwrap_or(0),
+            committed: members.iter().map(Contents::committed).max().unwrap_or(0),
             chosen: log::chosen(&members, choice, timeline, agreement),
+            network,
             indexes,
             revisions,
             keys,
             rows,
             request,
+            focus,
+            inside,
+            script,
             agreement,
-            is_flood,
         }
     }
 
@@ -157,27 +179,15 @@ impl Rows {
     }
 }
 
-/// Returns the members that get a row. A former member only matters if its log differs from a present one's.
-fn contents<'a>(source: &Source<'a>, disks: &mut Disks) -> Vec<Contents<'a>> {
-    let Source { timeline, frame, .. } = *source;
-    let all = frame.members.iter().map(|view| {
-        let machine = timeline.world().machine(view.id);
-        let server = machine.and_then(|machine| machine.server.as_ref());
-        Contents {
-            view,
-            machine,
-            live: server.map_or(MemberLog::Unread, MemberLog::Live),
-            stopped: machine.and_then(|it| disks.read(timeline, it, timeline.cursor())),
-        }
-    });
-    let (former, mut members): (Vec<_>, Vec<_>) = all.partition(Contents::is_former);
-    let differs = |old: &Contents| {
-        members.iter().any(|member| log::first_difference(old.log(), member.log()).is_some())
-    };
-    let former: Vec<_> = former.into_iter().filter(differs).collect();
-    members.extend(former);
-    members.sort_by_key(|member| member.view.id);
-    members
+/// Returns what must not be folded: what the story is about, or else the followed request.
+fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
+    let mut focus = script.map(|script| script.focus.clone()).unwrap_or_default();
+    if let Some(request) = request {
+        focus.index = focus.index.or(request.index).or(request.flag.map(|flag| flag.index));
+        focus.revision = focus.revision.or(request.written).or(request.read);
+        focus.keys.extend(request.key.clone());
+    }
+    focus
 }
 
 /// Returns what a member is counting. The tally of a request that got no majority says more than a pre-vote that is tried again
@@ -209,7 +219,8 @@ fn waiting(member: &Contents, followed: Option<&Request>) -> Vec<ClientId> {
     callers.collect()
 }
 
-fn is_flood(timeline: &Timeline) -> bool {
+/// Returns true if so much is happening that no one could follow it.
+pub fn is_flood(timeline: &Timeline) -> bool {
     let earlier = timeline.cursor().checked_sub(FLOOD_MOMENTS).and_then(|id| timeline.moment(id));
     earlier.is_some_and(|moment| timeline.now().since(moment.at) < FLOOD_SPAN)
 }

@@ -1,9 +1,9 @@
 //! Who can reach whom, and the messages between the rows.
 
-use super::{Row, log::Entry, request::Request};
+use super::{Row, log::Entry, request::Request, script::Script};
 use crate::present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing};
 use engine::{
-    base::{Index, MachineId},
+    base::{Index, MachineId, Time},
     etcd::raft::MessageType,
     sim::{Body, Peer, World},
 };
@@ -93,6 +93,16 @@ impl Network {
         }
         let messages = if is_flood { Vec::new() } else { messages(world, frame, rows, request) };
         Network { sheets, cuts, messages, lost }
+    }
+
+    /// Leaves out the messages that a story isn't about, and those that a later step sends.
+    pub(super) fn keep_to(&mut self, script: &Script, now: Time) {
+        self.lost.retain(|lost| lost.is_followed);
+        self.messages.retain(|message| {
+            let is_early = script.is_before_sending() && message.packet.sent == now;
+            !is_early
+                && (message.is_followed || message.entries.iter().any(|entry| entry.is_followed))
+        });
     }
 }
 

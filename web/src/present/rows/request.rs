@@ -1,6 +1,6 @@
 //! The one request that is followed: where it is, who has confirmed it, and how it ended.
 
-use super::{network::Lost, store::last_put};
+use super::{network::Lost, script::Script, store::last_put};
 use crate::{
     present::{
         cluster::{
@@ -21,6 +21,7 @@ use engine::{
         insight::{
             fate::Fate,
             path::{Followed, Path, PathStep, StepKind, begun_at, follow},
+            story::Kind,
         },
         script::TERMINAL,
     },
@@ -40,6 +41,11 @@ pub struct Request {
     pub member: MachineId,
     pub label: Label,
     pub key: Option<Bytes>,
+    pub is_serializable: bool,
+    /// The past revision that a read asks for.
+    pub reads_at: Option<i64>,
+    /// It has reached its member.
+    pub has_arrived: bool,
     pub progress: Progress,
     /// Its entry, and the ID in it. Another entry may have the same index.
     pub index: Option<Index>,
@@ -74,13 +80,15 @@ pub struct Trip {
 }
 
 /// What a request is waiting for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Wait {
     /// It hasn't reached the member.
     Connection,
     Leader,
     /// The member has to apply the read index.
     Apply(Index),
+    /// The member has this answer, but the story hasn't come to it.
+    Step(Answer),
     Other,
 }
 
@@ -136,6 +144,65 @@ impl Request {
         (!is_done || past.last()?.moment <= ended).then_some(request)
     }
 
+    /// Returns a story's request, as far as it has come at the step that is shown.
+    pub(super) fn of_story(timeline: &Timeline, script: &Script) -> Option<Request> {
+        let asked = script.focus.request.as_ref()?;
+        // a keepalive is one message of a stream, so it has no path
+        if script.kinds.contains(&Kind::Renewed) {
+            let is_renewed = script.has_passed(Kind::Renewed);
+            return script.has_passed(Kind::Arrives).then(|| Request {
+                label: Label::new("keep-alive", ""),
+                has_arrived: true,
+                progress: if is_renewed {
+                    Progress::Ended(Answer::Ok)
+                } else {
+                    Progress::Waiting(Wait::Other)
+                },
+                ..Request::new(script.began, script.member, asked)
+            });
+        }
+        let path = follow(timeline, begun_at(timeline, script.began)?);
+        let mut request = Request::read(timeline, &path)?;
+        if script.is_before_sending() {
+            request.tally = None;
+            request.flag = None;
+            request.trails.clear();
+            request.lost.clear();
+        }
+        if let Progress::Returning(_, answer) | Progress::Ended(answer) = &request.progress
+            && script.awaits_answer()
+        {
+            request.progress = Progress::Waiting(Wait::Step(answer.clone()));
+        }
+        Some(request)
+    }
+
+    /// Returns a request of yours that nothing has happened to yet.
+    fn new(began: MomentId, member: MachineId, request: &server::Request) -> Request {
+        let range = if let server::Request::Range(range) = request { Some(range) } else { None };
+        Request {
+            began,
+            client: TERMINAL,
+            number: RequestId::default(),
+            member,
+            label: Label::of_request(request),
+            key: key_of(request),
+            is_serializable: range.is_some_and(|range| range.serializable),
+            reads_at: range.map(|range| range.revision).filter(|revision| *revision > 0),
+            has_arrived: false,
+            progress: Progress::Waiting(Wait::Connection),
+            index: None,
+            id: None,
+            written: None,
+            read: None,
+            flag: None,
+            tally: None,
+            packets: Vec::new(),
+            trails: Vec::new(),
+            lost: Vec::new(),
+        }
+    }
+
     pub fn has_ended(&self) -> bool {
         matches!(self.progress, Progress::Ended(_))
     }
@@ -158,23 +225,15 @@ impl Request {
             if let StepKind::Arrived { member, .. } = step.what { Some(member) } else { None }
         });
         let members = [open.map(|open| open.member), taker, first_endpoint(timeline, path.id)];
+        let member = members.into_iter().flatten().find(|id| world.machine(*id).is_some())?;
         let mut followed = Request {
-            began: path.id,
             client: *client,
             number: *number,
-            member: members.into_iter().flatten().find(|id| world.machine(*id).is_some())?,
-            label: Label::of_request(request),
-            key: key_of(request),
-            progress: Progress::Waiting(Wait::Connection),
+            has_arrived: taker.is_some(),
             index: path.round.entry,
             id: path.round.proposed,
-            written: None,
-            read: None,
-            flag: None,
-            tally: None,
             packets: path.packets(timeline),
-            trails: Vec::new(),
-            lost: Vec::new(),
+            ..Request::new(path.id, member, request)
         };
         followed.follow_read(world, steps);
         followed.follow_write(timeline, steps);
@@ -262,8 +321,7 @@ impl Request {
         if servers(world).filter(holds).any(|server| server.applied() >= index) {
             self.written = timeline.revision_of(index);
         }
-        let topic =
-            if world.rules().persist_before_answer { Topic::OnDisk } else { Topic::Confirmed };
+        let topic = Topic::of_write(world);
         let counter = committed.map(|(_, leader)| leader).or(holder.map(|_| leader));
         self.tally = counter.and_then(|leader| Tally::new(world, leader, topic, &yes));
         let until = committed.map_or(timeline.cursor(), |(moment, _)| moment);
@@ -338,12 +396,11 @@ impl Request {
         };
         self.read = found.map(|kv| kv.mod_revision);
         self.key = found.map(|kv| kv.key.clone()).or(self.key.take());
-        let is_of_past = matches!(&path.what,
-            Followed::Request { request: server::Request::Range(range), .. } if range.revision > 0);
         let is_checked = self.flag.is_some_and(|flag| flag.is_confirmed) || self.index.is_some();
         let foremost = foremost(world).map(EtcdServer::store);
         let newest = foremost.zip(self.key.as_ref()).and_then(|(store, key)| last_put(store, key));
-        let is_old = !is_checked && !is_of_past && newest.map(|it| it.main) != self.read;
+        let is_old =
+            !is_checked && self.reads_at.is_none() && newest.map(|it| it.main) != self.read;
         Answer::Found { value: found.map(|kv| label::value(&kv.value)), is_old }
     }
 }

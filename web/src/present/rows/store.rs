@@ -1,11 +1,11 @@
 //! The members' stores: which revisions and keys are shown, and each key's generations at each member.
 
-use super::{Blank, Contents, Piece, pieces, request::Request};
+use super::{Blank, Contents, Piece, pieces};
 use crate::{
     present::member::{
         Label,
         axis::{Column, columns},
-        key_cell,
+        staging::Facet,
     },
     state::look::options::Choice,
 };
@@ -15,6 +15,7 @@ use engine::{
         mvcc::{KeyIndex, Revision, Store},
         snap,
     },
+    lab::insight::story::Focus,
 };
 
 /// One member's store.
@@ -70,17 +71,19 @@ impl Keys {
         columns: &[Column],
     ) -> Result<Keys, Blank> {
         let has_file = member.machine.is_some_and(|machine| machine.disk.exists(snap::DB));
-        let store = member.store().ok_or(if has_file { Blank::Unread } else { Blank::NoFile })?;
-        let revision = store.revision();
-        let pieces = pieces(columns, &[store.compact_revision() - 1], revision);
+        let store = member.at(Facet::Keys).store();
+        let store = store.ok_or(if has_file { Blank::Unread } else { Blank::NoFile })?;
+        let indexed = member.revision(Facet::Keys);
+        let compacted = member.compacted();
+        let pieces = pieces(columns, &[compacted - 1], indexed);
         let newest = foremost(members).unwrap_or(store);
         Ok(Keys {
-            revision,
-            compacted: store.compact_revision(),
+            revision: member.revision(Facet::Revision),
+            compacted,
             count: store.tree().len(),
             histories: keys.iter().map(|key| History::read(store, newest, key, &pieces)).collect(),
             pieces,
-            newest_index: member.server().and_then(|server| server.index_of_revision(revision)),
+            newest_index: member.server().and_then(|server| server.index_of_revision(indexed)),
         })
     }
 }
@@ -93,13 +96,13 @@ impl History {
         };
         let value_at = |revision| Label::of_row(&store.row(index.get(revision)?.modified)?).bottom;
         let changes = pieces.iter().filter_map(|piece| {
-            let first = Revision { main: piece.from, sub: 0 };
-            let cell = key_cell(index, (first, Revision { main: piece.to, sub: i64::MAX }));
-            let change = match cell.since {
-                _ if cell.changes == 0 => return None,
-                _ if piece.is_folded => Change::Folded(cell.changes),
-                Some(_) => Change::Put(value_at(piece.to).unwrap_or_default()),
-                None => Change::Tombstone,
+            let change = match count_changes(index, *piece) {
+                0 => return None,
+                changes if piece.is_folded => Change::Folded(changes),
+                _ if index.get(piece.to).is_some() => {
+                    Change::Put(value_at(piece.to).unwrap_or_default())
+                }
+                _ => Change::Tombstone,
             };
             Some((*piece, change))
         });
@@ -110,6 +113,16 @@ impl History {
             is_old,
         }
     }
+}
+
+/// Counts a key's puts and tombstones in a piece, up to `COUNTED`.
+fn count_changes(index: &KeyIndex, Piece { from, to, .. }: Piece) -> usize {
+    let changes = index.generations_within(from, to).flat_map(|generation| {
+        let puts = generation.versions_up_to(to).rev().map(|(revision, _)| revision);
+        let all = generation.tombstone.into_iter().chain(puts).filter(|it| it.main <= to);
+        0..all.take_while(|it| it.main >= from).take(COUNTED).count()
+    });
+    changes.take(COUNTED).count()
 }
 
 /// Returns the revision of a key's value, if it has one.
@@ -125,13 +138,14 @@ fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
     let live = index.generations().next_back().filter(|_| index.is_live());
     let all = shown.chain(live).filter_map(|generation| {
         let oldest = generation.versions().next().map(|(revision, _)| revision);
-        let start = piece_of(oldest.or(generation.tombstone)?.main);
+        let start = piece_of(oldest.or(generation.tombstone).filter(|it| it.main <= last.to)?.main);
+        let tombstone = generation.tombstone.filter(|it| it.main <= last.to);
         Some(Generation {
             created: generation.created().main,
             start,
-            end: generation.tombstone.map_or(*last, |tombstone| piece_of(tombstone.main)),
+            end: tombstone.map_or(*last, |tombstone| piece_of(tombstone.main)),
             is_clipped: start.is_folded || oldest != Some(generation.created()),
-            is_live: generation.tombstone.is_none(),
+            is_live: tombstone.is_none(),
         })
     });
     let mut all: Vec<Generation> = all.collect();
@@ -142,25 +156,25 @@ fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
 /// Returns the store that has come farthest. Those of former members belong to another history.
 fn foremost<'a>(members: &'a [Contents]) -> Option<&'a Store> {
     let present = members.iter().filter(|member| !member.is_former());
-    present.filter_map(Contents::store).max_by_key(|store| store.revision())
+    present.filter_map(|member| member.at(Facet::Keys).store()).max_by_key(|store| store.revision())
 }
 
-/// Returns the columns: the revision that your request has read or written, the newest, the compacted one, and then more new ones.
-pub(super) fn axis(members: &[Contents], request: Option<&Request>, room: usize) -> Vec<Column> {
-    let newest = members.iter().filter_map(Contents::store).map(Store::revision).max().unwrap_or(0);
-    let followed = request.and_then(|request| request.written.or(request.read));
+/// Returns the columns: the followed revision, the newest, the compacted one, and then more new ones.
+pub(super) fn axis(members: &[Contents], focus: &Focus, room: usize) -> Vec<Column> {
+    let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
     let compacted = foremost(members).map(Store::compact_revision);
-    let wanted: Vec<i64> = [followed, Some(newest), compacted].into_iter().flatten().collect();
+    let wanted: Vec<i64> =
+        [focus.revision, Some(newest), compacted].into_iter().flatten().collect();
     columns(FIRST_CHANGE, newest, &wanted, room)
 }
 
-/// Returns the chosen key, that of your request, those that changed last, and then the first of all.
-pub(super) fn keys(members: &[Contents], choice: &Choice, request: Option<&Request>) -> Vec<Bytes> {
+/// Returns the chosen key, the followed ones, those that changed last, and then the first of all.
+pub(super) fn keys(members: &[Contents], choice: &Choice, focus: &Focus) -> Vec<Bytes> {
     let Some(store) = foremost(members) else { return Vec::new() };
     let revisions = (FIRST_CHANGE..=store.revision()).rev().take(RECENT);
     let recent = revisions.filter_map(|main| Some(store.row(Revision { main, sub: 0 })?.kv.key));
     let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
-    let wanted = choice.key.clone().into_iter().chain(request.and_then(|it| it.key.clone()));
+    let wanted = choice.key.clone().into_iter().chain(focus.keys.iter().cloned());
     let mut keys = Vec::new();
     for key in wanted.chain(recent).chain(first) {
         if keys.len() < KEYS && !keys.contains(&key) {
@@ -173,6 +187,8 @@ pub(super) fn keys(members: &[Contents], choice: &Choice, request: Option<&Reque
 /// An empty store is at revision 1.
 const FIRST_CHANGE: i64 = 2;
 /// The most keys that a row shows.
-pub const KEYS: usize = 3;
+pub const KEYS: usize = 4;
+/// Changes and rows in one fold are counted up to this number.
+pub const COUNTED: usize = 999;
 /// How many of the last revisions are searched for keys.
 const RECENT: usize = 12;

@@ -120,7 +120,7 @@ impl Tour {
         let level = if self.stop == Stop::Write { Level::Cluster } else { Level::Rows };
         look.lead_to(Sight { level, member: None });
         if matches!(self.stop, Stop::Delete | Stop::WriteAgain) {
-            look.options.half = Half::Store;
+            look.options.half = Some(Half::Store);
         }
     }
 

@@ -30,7 +30,8 @@ pub struct Options {
     pub history_key: Option<Bytes>,
     /// Show tables instead of pictures.
     pub tables: bool,
-    pub half: Half,
+    /// Without a choice, a story shows the half that its step is about.
+    pub half: Option<Half>,
 }
 
 /// What the rows show if there's no room for both.

@@ -1,31 +1,64 @@
 //! The map of a member, and the stories that play on it. The steps' own sentences are the engine's.
 
 use crate::{
+    present::member::staging::{Module, Zone},
     state::guide::{cluster_story::ClusterStory, ideas::Idea},
     words,
 };
 use engine::base::MachineId;
 
 words! {
-    /// The names on the map. Those in the gutters have room for about ten letters.
+    /// The words in an opened row. A part's summary is left out if it doesn't fit.
     pub struct MapWords {
         name(member: MachineId): "The inside of {member}";
         open(part: &str): "Open the close-up: {part}";
-        halves: [
-            ("The log", "what the members agree on, by index"),
-            ("The store", "every value of every key, by revision"),
-        ];
-        bands: ["network", "memory", "disk"];
-        memory_gone: ["The log in memory is gone.", "The key index and the batch are gone."];
+        zone(Zone): {
+            Requests => "Requests",
+            Log => "Raft log",
+            Leases => "Leases",
+            Wal => "WAL",
+            Snapshot => "Snapshot",
+            Watchers => "Watchers",
+            Keys => "Key index",
+            Batch => "Batch",
+            Database => "Database",
+            Pages => "Pages",
+        };
+        /// For screen readers.
+        spoken(zone: &str, summary: &str, action: &str): "{zone}: {summary}. {action}";
+        module(Module): {
+            Server => "gRPC → EtcdServer",
+            RaftNode => "raft node",
+            Transport => "transport",
+            Appliers => "appliers",
+            Backend => "backend",
+        };
+        gates: "appliers: alarms, permissions, quota";
+        bands: ["memory", "disk"];
+        none: "none";
+        gone: "gone";
+        requests_waiting(n: usize): "{n} waiting";
+        committed_to(index: u64): "committed {index}";
+        applied_to(index: u64): "applied {index}";
+        synced_to(index: u64): "on disk up to {index}";
+        syncing(index: u64): "writing {index}";
+        replaced: "replaced";
+        files(n: usize): { 1 => "{n} file", _ => "{n} files" };
+        bookmark(index: u64): "bookmark at {index}, no keys";
+        free: "free";
+        filling: "filling";
+        full: "full";
+        needed: "needed";
+        rows(n: usize): { 1 => "{n} row", _ => "{n} rows" };
+        many_rows: "many rows";
+        no_revisions: "no new revision";
+        sent_to(client: u64): "to c{client}";
+        on_its_way: "sent, not yet received";
+        next(client: u64, revision: i64): "c{client}: next {revision}";
+        next_of(client: u64, key: &str, revision: i64): "c{client}: {key}, next {revision}";
+        cancelled(client: u64): "c{client}: cancelled";
         leader: "leader";
-        cut_off: "cut off";
-        not_running: "not running";
-        other_members(n: usize): "{n} more members";
-        requests: "Requests";
         waiting: "waiting";
-        answered: "answered";
-        failed: "failed";
-        no_answer: "no answer";
         index: "Index";
         log: "Raft log";
         term(term: u64): "term {term}";
@@ -39,12 +72,8 @@ words! {
         seconds(left: i64): "{left} s";
         ttl(ttl: i64): "TTL {ttl} s";
         no_keys: "no keys";
-        its_keys: "keys:";
         wal: "WAL";
-        wal_more: "write-ahead";
         on_disk: "on disk";
-        unread: "damaged, or too large";
-        segments: "Segments";
         entries(span: &str): "entries {span}";
         released: "released";
         deleted: "deleted";
@@ -52,28 +81,17 @@ words! {
         snapshot: "Snapshot";
         up_to(index: u64): "up to entry {index}";
         database_at(index: u64): "database at {index}";
-        watching(client: u64): "c{client}, watching";
         received: "received";
-        not_reading: "not reading";
+        not_reading(client: u64): "c{client} isn’t reading";
         watchers: "Watchers";
         groups: ["synced", "unsynced", "victims"];
         buffer(used: usize, all: usize): "buffer: {used} of {all}";
-        apply: "apply →";
         revision: "Revision";
-        key_index: "Key index";
-        generations: "each key’s generations";
         more_keys(n: usize): { 1 => "{n} more key", _ => "{n} more keys" };
         since(revision: i64): "since {revision}";
         batch: "Batch";
-        batch_more: "for the file";
-        database: "Database";
-        database_more: "BoltDB file";
         compacted_at(revision: i64): "compacted at {revision}";
-        pages: "Pages";
         pages_used(used: u64, free: u64): "{used} in use, {free} free";
-        stored: "Metadata";
-        applied_up_to(index: u64): "applied up to entry {index}";
-        lease_rows(n: usize): { 1 => "{n} lease", _ => "{n} leases" };
     }
 }
 

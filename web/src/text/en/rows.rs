@@ -35,6 +35,7 @@ words! {
         value: "value now";
         verdict(running: usize, voters: usize, side: &str): "{running} of {voters}: {side}";
         sides: ["too few", "a majority"];
+        more_rows(n: usize): "+{n} more";
         cuts(n: usize): "{n} cut links: see the ring";
         safety(Safety): { Committed => "committed", Stored => "stored", NotOnDisk => "not on disk", Cut => "cut" };
         behind(entries: u64): "{entries} behind";
@@ -60,8 +61,13 @@ words! {
         connecting: "connecting";
         waits_for_leader: "waits for a leader";
         waits_to_apply(index: Index): "waits until {index} is applied";
+        is_applied(index: Index): "{index} is applied: it may read";
+        at_revision(revision: i64): "as of revision {revision}";
         timed_out: "timeout";
         failed: "failed";
+        serializable: "serializable";
+        old_serializable: "serializable, and old";
+        heartbeat: "heartbeat";
         old_answer: "an old answer";
         may_commit: "may still commit";
         did_commit: "committed anyway";

@@ -15,7 +15,7 @@ use crate::{
     scene::{Anchor, Rect},
     state::look::options::Choice,
     text::measure::{count, span, tail, text_width},
-    views::member::{canvas::Form, geometry::Half},
+    views::closeup::canvas::{Form, Half},
 };
 use engine::{
     base::Bytes,
@@ -85,7 +85,7 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
             () if column.has(newest) => "ink",
             () => "plain",
         };
-        let shown = if is_read { Column { from: at, to: at, subs: None } } else { *column };
+        let shown = if is_read { Column { from: at, to: at } } else { *column };
         sheet.bead(rect, &shown, true, class);
         let whole = Rect { top, bottom: top + 82, ..rect.grown(2) };
         sheet.hit(whole, &text.read_at_revision(column.to), read_at(column.to));

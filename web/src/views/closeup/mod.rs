@@ -2,12 +2,14 @@
 //!
 //! A part has one file, which draws onto a [`Sheet`]: plain values that a test can check without a browser. `view` shows a sheet.
 
+pub mod canvas;
 mod database;
 mod details;
 mod key_index;
 mod leases;
 mod raft;
 pub mod sheet;
+mod svg;
 mod view;
 mod wal;
 mod watchers;
@@ -16,7 +18,7 @@ use crate::{
     present::closeup::wal_index::WalIndex,
     state::look::{level::Part, options::Choice},
     text::Words,
-    views::member::why_down,
+    views::story::why_down,
 };
 pub use details::{Detail, of_raft as raft_details};
 use engine::sim::{Machine, timeline::Timeline};

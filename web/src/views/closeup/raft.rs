@@ -14,7 +14,7 @@ use crate::{
         Span,
         measure::{span, text_width},
     },
-    views::member::canvas::Form,
+    views::closeup::canvas::Form,
 };
 use engine::{
     base::{Index, NONE, Name, Time},

@@ -9,11 +9,7 @@ use crate::{
         Words,
         measure::{middle, span, tail, text_width},
     },
-    views::member::{
-        canvas::{Canvas, Form},
-        geometry::Half,
-        light::Line,
-    },
+    views::closeup::canvas::{Canvas, Form, Half, Line},
 };
 use engine::base::Term;
 use std::ops::{Deref, DerefMut};
@@ -22,7 +18,7 @@ use std::ops::{Deref, DerefMut};
 #[derive(Clone, PartialEq)]
 pub struct Sheet {
     pub words: Words,
-    pub canvas: Canvas<()>,
+    pub canvas: Canvas,
     pub width: i32,
     pub height: i32,
     /// The headline, and what it means.
@@ -61,7 +57,7 @@ impl Sheet {
     pub fn new(words: Words, (width, height): (i32, i32)) -> Sheet {
         Sheet {
             words,
-            canvas: Canvas::new(()),
+            canvas: Canvas::default(),
             width,
             height,
             answer: String::new(),
@@ -110,7 +106,7 @@ impl Sheet {
         self.term = if is_disk { "shaded" } else { "" };
         let mut end = right;
         if start == 0 || self.ground == Some(start) {
-            let home = self.words.map.bands[1 + usize::from(is_disk)];
+            let home = self.words.map.bands[usize::from(is_disk)];
             end = self.text(right, y, Anchor::End, home, "band").left - 8;
         } else {
             self.add(Rect::between(LEFT, right, start, 0), Form::Line, "rail");
@@ -154,7 +150,7 @@ impl Sheet {
     pub fn columns(&self, start: i32, pitch: i32) -> (Half, usize) {
         let count = (self.right() - start) / pitch;
         let pitch = (self.right() - start) / count;
-        (Half { gutter: LEFT, start, end: start + pitch * count, pitch }, count as usize)
+        (Half { start, end: start + pitch * count, pitch }, count as usize)
     }
 
     /// Draws the number of a column on an axis: round for a revision, square for an index.
@@ -272,15 +268,15 @@ pub fn number_on(class: &str) -> &'static str {
 }
 
 impl Deref for Sheet {
-    type Target = Canvas<()>;
+    type Target = Canvas;
 
-    fn deref(&self) -> &Canvas<()> {
+    fn deref(&self) -> &Canvas {
         &self.canvas
     }
 }
 
 impl DerefMut for Sheet {
-    fn deref_mut(&mut self) -> &mut Canvas<()> {
+    fn deref_mut(&mut self) -> &mut Canvas {
         &mut self.canvas
     }
 }

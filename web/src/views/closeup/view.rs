@@ -17,7 +17,7 @@ use crate::{
         send,
         table::{plain, scrolling},
     },
-    views::member::svg,
+    views::closeup::svg,
 };
 use engine::base::MachineId;
 use yew::prelude::*;

@@ -21,7 +21,9 @@ use crate::{
     },
     text::Words,
     views::{
-        closeup, member, rows,
+        closeup,
+        pace::Pacer,
+        rows, story,
         terminal::{Completion, Terminals},
         tools::{Inspector, Panel, Seen, Subject},
     },
@@ -58,8 +60,9 @@ pub struct Slots {
     read: RefCell<Read>,
     /// The lab's `record_id` when that was read.
     record_id: Cell<u32>,
-    map: RefCell<member::MapCache>,
+
     rows: RefCell<rows::RowsCache>,
+    pacer: RefCell<Pacer>,
 }
 
 impl Slots {
@@ -71,8 +74,9 @@ impl Slots {
             on: on.clone(),
             read: RefCell::default(),
             record_id: Cell::default(),
-            map: RefCell::default(),
+
             rows: RefCell::default(),
+            pacer: RefCell::default(),
         }
     }
 
@@ -108,7 +112,7 @@ impl Slots {
 
     /// Everything that depends on the level.
     pub fn level(&self, view: &View) -> LevelParts {
-        let View { words, state, look, .. } = *view;
+        let look = view.look;
         let mut parts = LevelParts::default();
         if look.level.tab().is_some() || look.why.is_some() || look.shows_tools {
             parts = self.panels(view).unwrap_or_default();
@@ -116,19 +120,15 @@ impl Slots {
         if let Level::Part(part) = look.level {
             self.close_up(part, view, &mut parts);
         }
-        if look.level == Level::Member {
-            let map = &mut self.map.borrow_mut();
-            parts.stage = member::stage(words, state, map, &self.on);
-            parts.headline = member::headline(words, state, map);
-            parts.column = member::column(words, state, &self.on);
-            parts.command = Some(member::suggestion(state));
-        }
-        if look.level == Level::Rows {
+        if let Level::Rows | Level::Member = look.level {
             self.rows(view, &mut parts);
         } else {
             let ring =
                 (look.level == Level::Cluster).then(|| (view.layout.clone(), view.frame.clone()));
             self.rows.borrow_mut().leave(ring);
+        }
+        if let Level::Cluster | Level::Tool(_) = look.level {
+            self.pacer.take();
         }
         parts
     }
@@ -136,13 +136,20 @@ impl Slots {
     /// The rows, with the open story or else the menu of theirs.
     fn rows(&self, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
-        parts.stage = rows::stage(words, state, &view.frame, &mut self.rows.borrow_mut(), &self.on);
-        if state.guide.following().is_some() {
-            parts.headline = member::headline(words, state, &self.map.borrow());
-            parts.column = member::column(words, state, &self.on);
-            parts.command = Some(member::suggestion(state));
+        parts.stage = rows::stage(
+            words,
+            state,
+            &view.frame,
+            &mut self.rows.borrow_mut(),
+            &mut self.pacer.borrow_mut(),
+            &self.on,
+        );
+        if state.guide.following().is_some() || state.look.level == Level::Member {
+            parts.headline = story::headline(words, state);
+            parts.column = story::column(words, state, &self.on);
+            parts.command = Some(story::suggestion(state));
         } else if let Guide::Visitor = state.guide {
-            parts.column = member::cluster_stories(words, &self.on);
+            parts.column = story::cluster_stories(words, &self.on);
         }
     }
 

@@ -18,7 +18,10 @@ impl Drawing<'_> {
     pub(super) fn axes(&self, scene: &mut Scene) {
         let text = &self.words.rows;
         let title = |axis, ruler: Ruler, title: &str| {
-            let at = Point { x: ruler.span.left + 2, y: TITLES };
+            let at = Point {
+                x: (ruler.span.left + 2).min(self.geometry.width - Font::BoldWord.width(title)),
+                y: TITLES,
+            };
             Thing::text(
                 What::Title(axis).shared(),
                 at,
@@ -45,6 +48,18 @@ impl Drawing<'_> {
             scene.add(title(Axis::Revision, ruler, long.as_deref().unwrap_or(text.store)));
             self.numbers(scene, Axis::Revision, ruler, &self.rows.revisions);
         }
+        if let hidden @ 1.. = self.rows.rows.len() - self.stack.bands.len() {
+            let at = Point { x: 4, y: TITLES };
+            let more = Thing::text(
+                What::MoreRows.shared(),
+                at,
+                Anchor::Start,
+                &text.more_rows(hidden),
+                Font::Word,
+                Tone::Ink,
+            );
+            scene.add(more.control(Control::Pointer));
+        }
         if let Some(value) = self.geometry.value {
             let at = Point { x: value.x(), y: NUMBERS };
             let id = What::ValueTitle.shared();
@@ -58,7 +73,7 @@ impl Drawing<'_> {
         let is_index = axis == Axis::Index;
         let followed = match axis {
             Axis::Index => request.and_then(|request| Some(request.index? as i64)),
-            Axis::Revision => request.and_then(|request| request.written.or(request.read)),
+            Axis::Revision => self.followed_revision(),
         };
         let chosen = self.rows.chosen.first().filter(|_| is_index).map(|it| it.index as i64);
         for (at, column) in columns.iter().enumerate() {

@@ -2,11 +2,10 @@
 //! the faults decide them, so traffic resizes nothing.
 
 use crate::{
-    present::rows::{Capacity, Piece, network::Sheet},
+    present::rows::{Capacity, Piece},
     scene::Rect,
     state::look::options::Half,
 };
-use engine::base::MachineId;
 
 /// A stretch from left to right.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,6 +57,15 @@ impl Ruler {
         let at = |part: usize| column.left + column.width() * part as i32 / piece.parts as i32;
         Span { left: at(piece.part), right: at(piece.part + 1) }
     }
+}
+
+/// What an opened row needs its width for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Wish {
+    /// The half that is shown if only one fits, and the one that gets more columns if both do.
+    pub half: Half,
+    pub emphasis: Option<Half>,
+    pub has_long_keys: bool,
 }
 
 /// What all rows have at the same place, from left to right.
@@ -128,6 +136,32 @@ impl Geometry {
         }
     }
 
+    /// Returns the measures while a row is open. A revision then needs as much room as an entry, and the lane gives that up.
+    pub fn opened(width: i32, wish: Wish) -> Geometry {
+        let circle = Geometry::new(width, wish.half).circle;
+        let is_wide = width >= 780;
+        let lane = circle.then(if is_wide { NARROW_LANE + 12 } else { NARROW_LANE });
+        let names = if wish.has_long_keys && width >= 600 { 2 * KEYS } else { KEYS }
+            + if is_wide { 16 } else { 0 };
+        let end = width - MARGIN;
+        let value = is_wide.then_some(Span { left: end - VALUE, right: end });
+        let end = value.map_or(end, |value| value.left);
+        let room = end - lane.right - names;
+        let columns = (room / ENTRY).min(12);
+        let (indexes, revisions) = match (wish.emphasis, wish.half) {
+            (_, Half::Log) if columns < 7 => (columns + 1, 0),
+            (_, Half::Store) if columns < 7 => (0, room / (ENTRY - 6)),
+            (Some(Half::Log), _) => (columns - 3, 3),
+            (Some(Half::Store), _) => ((columns - 7).max(3), (columns - 3).min(7)),
+            (None, _) => (columns / 2, columns - columns / 2),
+        };
+        let log = lane.then(if revisions == 0 { room + names } else { room / columns * indexes });
+        let keys = log.then(if revisions == 0 { 0 } else { names });
+        let ruler = |span, columns| (columns > 0).then_some(Ruler { span, columns });
+        let store = ruler(Span { left: keys.right, right: end }, revisions);
+        Geometry { width, circle, lane, log: ruler(log, indexes), keys, store, value }
+    }
+
     pub fn has_both_halves(self) -> bool {
         self.log.is_some() && self.store.is_some()
     }
@@ -138,74 +172,9 @@ impl Geometry {
     }
 }
 
-/// The place of one row.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Band {
-    pub member: MachineId,
-    /// Its sheet, counted from the top.
-    pub sheet: usize,
-    pub is_first: bool,
-    pub top: i32,
-    pub height: i32,
-}
-
-impl Band {
-    pub fn y(self) -> i32 {
-        self.top + self.height / 2
-    }
-}
-
-/// Where the sheets and their rows are, from top to bottom.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Stack {
-    pub sheets: Vec<Rect>,
-    pub bands: Vec<Band>,
-    /// Each sheet has a line for its verdict.
-    pub has_headings: bool,
-}
-
-impl Stack {
-    pub fn new(sheets: &[Sheet], geometry: Geometry, height: i32) -> Stack {
-        let rows = sheets.iter().map(|sheet| sheet.members.len() as i32).sum::<i32>().max(1);
-        let count = sheets.len() as i32;
-        let row = |heading: i32, gap: i32| (height - TOP - count * (heading + gap) + gap) / rows;
-        let has_headings = count > 1 && row(HEADING, GAP) >= 34;
-        let heading = if has_headings { HEADING } else { 0 };
-        let gap = if has_headings { GAP } else { GAP / 3 };
-        let height = row(heading, gap).clamp(26, 130);
-        let mut stack = Stack { sheets: Vec::new(), bands: Vec::new(), has_headings };
-        let mut top = TOP;
-        for (sheet, Sheet { members, .. }) in sheets.iter().enumerate() {
-            let bottom = top + heading + height * members.len() as i32;
-            stack.sheets.push(Rect { left: 1, top, right: geometry.width - 1, bottom });
-            for (at, member) in members.iter().copied().enumerate() {
-                let top = top + heading + height * at as i32;
-                stack.bands.push(Band { member, sheet, is_first: at == 0, top, height });
-            }
-            top = bottom + gap;
-        }
-        stack
-    }
-
-    pub fn band(&self, member: MachineId) -> Option<Band> {
-        self.bands.iter().copied().find(|band| band.member == member)
-    }
-
-    /// Returns the middle of the first gap on the way from one row to another, if they're on different sheets.
-    pub fn gap(&self, from: Band, to: Band) -> Option<i32> {
-        let above = if from.sheet < to.sheet { from.sheet } else { from.sheet.checked_sub(1)? };
-        (from.sheet != to.sheet)
-            .then(|| (self.sheets[above].bottom + self.sheets[above + 1].top) / 2)
-    }
-}
-
 /// The heights of the two lines above the rows.
 pub const TITLES: i32 = 11;
 pub const NUMBERS: i32 = 35;
-/// Where the first sheet begins.
-const TOP: i32 = 51;
-pub const HEADING: i32 = 18;
-const GAP: i32 = 28;
 const MARGIN: i32 = 6;
 /// The lane has room for a request and a tally side by side. A narrow one has them above each other.
 pub const LANE: i32 = 168;

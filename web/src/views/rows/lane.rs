@@ -2,12 +2,17 @@
 
 use super::{
     Drawing,
-    geometry::{Band, LANE, Span},
+    geometry::{LANE, Span},
+    stack::Band,
 };
 use crate::{
-    present::rows::{
-        Row,
-        request::{Answer, Progress, Request, Trip, Wait},
+    present::{
+        cluster::frame::Role,
+        member::staging::Zone,
+        rows::{
+            Row,
+            request::{Answer, Progress, Request, Trip, Wait},
+        },
     },
     scene::{
         Anchor, Beat, Control, Flight, Font, Hue, Id, Origin, Point, Rect, Route, Scene, Shape,
@@ -16,14 +21,17 @@ use crate::{
     text::measure::head,
     views::{cluster::member::label, rows::log::lines, tally},
 };
-use engine::lab::{insight::fate::Fate, script::TERMINAL};
+use engine::lab::{
+    insight::{fate::Fate, story::Kind},
+    script::TERMINAL,
+};
 
 /// The places in one row's lane.
 struct Slots {
     chip: Rect,
     tally: Rect,
-    /// The height of the line below both, if there's room for one.
-    status: Option<i32>,
+    /// The line for what the request waits for, if there's room for one.
+    status: Option<Rect>,
 }
 
 impl Slots {
@@ -43,13 +51,38 @@ impl Slots {
         } else {
             (lane.rect(y, 20), lane.rect(y, height))
         };
-        Slots { chip, tally, status: has_status.then_some(tally.bottom + 8) }
+        Slots {
+            chip,
+            tally,
+            status: has_status
+                .then(|| Span { right: lane.right + 2, ..lane }.rect(tally.bottom + 8, 12)),
+        }
     }
 }
 
 impl Drawing<'_> {
+    /// In an opened row, the request waits in its own part, and the tally stands beside the log.
+    fn slots(&self, band: Band) -> Slots {
+        let lane = self.geometry.lane;
+        let Some(floor) = self.floor_of(band) else { return Slots::new(lane, band) };
+        let Some((requests, log)) = floor.room(Zone::Requests).zip(floor.room(Zone::Log)) else {
+            return Slots::new(lane, floor.head());
+        };
+        let height = if log.height() > tally::HEIGHT { tally::HEIGHT } else { 32 };
+        Slots {
+            chip: lane.inset(3).rect(requests.y(), (requests.height() - 4).min(40)),
+            tally: lane.inset(3).rect(log.y(), height),
+            status: Some(Rect::between(
+                lane.right + 4,
+                requests.right,
+                requests.y() - if requests.height() > 30 { 10 } else { 5 },
+                12,
+            )),
+        }
+    }
+
     pub(super) fn lane(&self, scene: &mut Scene, row: &Row, band: Band) {
-        let slots = Slots::new(self.geometry.lane, band);
+        let slots = self.slots(band);
         let mut taken = Vec::new();
         if let Some(tally) = &row.tally {
             tally::draw(scene, self.words, tally, tally::hue(tally, row.member.term), slots.tally);
@@ -61,6 +94,9 @@ impl Drawing<'_> {
             Some(*free)
         };
         if let Some(request) = self.rows.request.as_ref().filter(|it| it.member == band.member)
+            && (request.has_arrived
+                || self.floor_of(band).is_none()
+                || matches!(request.progress, Progress::Sent(_)))
             && let Some(place) = take(&[slots.chip])
         {
             self.request(scene, request, band, place);
@@ -99,7 +135,13 @@ impl Drawing<'_> {
     fn note(&self, row: &Row, band: Band) -> Option<String> {
         let view = &row.member;
         let alarm = view.alarm.map(|alarm| alarm.name());
-        let role = label(self.words, view).filter(|_| self.word_below(view, band).is_none());
+        // in a story, the leader's lane is for what it's asked
+        let is_plain = self.rows.script.is_some()
+            && view.role == Role::Leader
+            && !view.paused
+            && self.rows.request.is_some();
+        let role =
+            label(self.words, view).filter(|_| !is_plain && self.word_below(view, band).is_none());
         let verdict = self.rows.network.sheets[band.sheet].verdict;
         let verdict = verdict.filter(|_| band.is_first && !self.stack.has_headings);
         let verdict = verdict.map(|it| self.words.rows.sides[usize::from(it.is_majority)]);
@@ -116,8 +158,19 @@ impl Drawing<'_> {
             Route { from: start, controls: [Point { x, ..start }, Point { x, ..to }], to }
         };
         let thread = way(Point { x: circle.left, y: circle.y() });
-        let thread = Thing::curve(What::Thread.shared(), thread, Style::Line);
-        scene.add(thread.hue(Hue::You).beat(Beat::Request));
+        let is_answered = matches!(request.progress, Progress::Returning(..) | Progress::Ended(_));
+        let is_failed = matches!(request.progress, Progress::Ended(Answer::Failed { .. }));
+        let shape = if is_answered && !is_failed {
+            Shape::Arrow(thread.reversed())
+        } else {
+            Shape::Curve(thread)
+        };
+        let thread = Thing::new(What::Thread.shared(), Rect::default(), shape, Style::Line);
+        scene.add(thread.hue(Hue::You).beat(Beat::Request).changes(if is_answered {
+            Beat::Answer
+        } else {
+            Beat::Room
+        }));
         let route = way(Point { x: place.x(), y: place.y() });
         let flight = |route, trip: &Trip| Flight { route, sent: trip.sent, due: trip.due };
         let id = What::Request(request.began).shared();
@@ -130,16 +183,17 @@ impl Drawing<'_> {
                 asking(Style::Outlined).flying(flight(route, trip), self.rows.now)
             }
             Progress::Waiting(_) => asking(Style::Dashed).origin(Origin::Along(route)),
-            Progress::Returning(trip, answer) => {
+            Progress::Returning(trip, answer) if self.rows.script.is_none() => {
                 let copy = self.answer(What::Message(trip.packet).shared(), place, answer);
                 scene.add(
                     copy.flying(flight(route.reversed(), trip), self.rows.now).beat(Beat::Answer),
                 );
                 self.answer(id, place, answer)
             }
-            Progress::Ended(answer) => self.answer(id, place, answer),
+            Progress::Returning(_, answer) | Progress::Ended(answer) => {
+                self.answer(id, place, answer)
+            }
         };
-        let is_answered = matches!(request.progress, Progress::Returning(..) | Progress::Ended(_));
         // an answer that you didn't see being asked still comes after its causes
         let chip = chip.beat(if is_answered { Beat::Answer } else { Beat::Request });
         scene.add(chip.control(Control::Button(self.words.stage.see_inside(request.member))));
@@ -170,15 +224,30 @@ impl Drawing<'_> {
     }
 
     /// Says what the request waits for, or what its answer doesn't tell.
-    fn status(&self, scene: &mut Scene, request: &Request, y: Option<i32>) {
+    fn status(&self, scene: &mut Scene, request: &Request, line: Option<Rect>) {
         let text = &self.words.rows;
+        let is_at_flag = self
+            .rows
+            .script
+            .as_ref()
+            .is_some_and(|it| matches!(it.step.kind, Kind::IndexKnown | Kind::CaughtUp));
+        let passed = self.rows.focus.index.filter(|_| is_at_flag);
         let status: String = match &request.progress {
             Progress::Sent(_) => return,
             Progress::Waiting(Wait::Connection) => text.connecting.into(),
+            Progress::Waiting(_) if request.is_serializable => text.serializable.into(),
             Progress::Waiting(Wait::Leader) => text.waits_for_leader.into(),
             Progress::Waiting(Wait::Apply(index)) => text.waits_to_apply(*index),
-            Progress::Waiting(Wait::Other) => self.words.map.waiting.into(),
+            Progress::Waiting(Wait::Step(_)) if let Some(index) = passed => text.is_applied(index),
+            Progress::Waiting(_) if let Some(revision) = request.reads_at => {
+                text.at_revision(revision)
+            }
+            Progress::Waiting(Wait::Other | Wait::Step(_)) => self.words.map.waiting.into(),
             Progress::Returning(_, answer) | Progress::Ended(answer) => match answer {
+                Answer::Found { is_old: true, .. } if request.is_serializable => {
+                    text.old_serializable.into()
+                }
+                Answer::Found { .. } if request.is_serializable => text.serializable.into(),
                 Answer::Found { is_old: true, .. } => text.old_answer.into(),
                 Answer::Failed { fate: Some(Fate::UnderWay | Fate::Open { .. }), .. } => {
                     text.may_commit.into()
@@ -190,9 +259,10 @@ impl Drawing<'_> {
                 Answer::Ok | Answer::Found { .. } | Answer::Failed { .. } => return,
             },
         };
-        let lane = self.geometry.lane.inset(2);
-        let Some(y) = y.filter(|_| Font::Word.width(&status) <= lane.width()) else { return };
-        let at = Point { x: lane.left, y };
+        let Some(line) = line.filter(|line| Font::Word.width(&status) <= line.width()) else {
+            return;
+        };
+        let at = Point { x: line.left, y: line.y() };
         let id = What::Status(request.began).shared();
         let status = Thing::text(id, at, Anchor::Start, &status, Font::Word, Tone::Ink);
         scene.add(status.beat(Beat::Answer));

@@ -2,12 +2,13 @@
 
 use super::{
     Drawing,
-    geometry::{Band, Ruler, Span},
+    geometry::{Ruler, Span},
+    stack::Band,
 };
 use crate::{
     present::{
         cluster::frame::Role,
-        member::{Label, label::Purpose},
+        member::{Label, label::Purpose, staging::Zone},
         rows::{
             Blank, Row,
             log::{Cell, Entry, Log, Safety},
@@ -92,13 +93,13 @@ impl Drawing<'_> {
 
     /// Returns the place of an entry in a column.
     pub(super) fn cell(&self, column: Span, band: Band) -> Rect {
-        let Lines { y, cell, .. } = Lines::new(band);
+        let Lines { y, cell, .. } = Lines::new(self.part(band, Zone::Log));
         column.inset(if column.width() >= 12 { 2 } else { 1 }).rect(y, cell)
     }
 
     /// Returns the height of the bar below a row's entries.
     pub(super) fn rail(&self, band: Band) -> i32 {
-        let Lines { y, cell, .. } = Lines::new(band);
+        let Lines { y, cell, .. } = Lines::new(self.part(band, Zone::Log));
         y + cell / 2 + 3
     }
 

@@ -1,6 +1,6 @@
 //! A row's circle, with the same marks as on the ring: the term's colour and number, the crown, and the election timer.
 
-use super::{Drawing, geometry::Band};
+use super::{Drawing, stack::Band};
 use crate::{
     present::{
         cluster::frame::{MemberView, Role},
@@ -32,6 +32,19 @@ impl Drawing<'_> {
             let crown = Thing::new(What::Crown.of(view.id), rect, Shape::Sign(CROWN), Style::Sheet);
             scene.add(crown.beat(Beat::Win));
         }
+        if view.role == Role::Leader
+            && !view.paused
+            && self.floor.is_some()
+            && circle.left >= 24
+            && radius < 18
+        {
+            let rect = Rect::around(circle.left - 12, circle.y(), 18, 12);
+            scene.add(
+                Thing::new(What::Crown.of(view.id), rect, Shape::Sign(CROWN), Style::Solid)
+                    .hue(hue)
+                    .beat(Beat::Win),
+            );
+        }
         if let Some((part @ 1.., whole)) = view.timer {
             let arc = Shape::Arc { part, whole };
             scene.add(Thing::new(What::Timer.of(view.id), circle.grown(3), arc, Style::Line));
@@ -56,6 +69,7 @@ impl Drawing<'_> {
     }
 
     pub(super) fn circle(&self, band: Band) -> Rect {
+        let band = self.floor_of(band).map_or(band, |floor| floor.head());
         let column = self.geometry.circle;
         let below = if band.height >= WORD_HEIGHT { 12 } else { 0 };
         let size = (band.height - below - 12).clamp(20, (column.width() - 16).min(52)) / 2 * 2;

@@ -1,26 +1,37 @@
-//! All members side by side: a row for each, with its log, its generations and its value.
+//! All members side by side: a row for each, with its log, its generations and its value. One row may be open, and
+//! then shows all of its member's memory and disk.
 //!
 //! [`crate::present::rows`] reads the cluster. A `Drawing` lays that out as a scene, with a file for each part of a row, and
 //! `view` puts the scene on the page.
 
 mod axes;
+mod cache;
 pub mod geometry;
+mod inside;
 mod lane;
 mod log;
 mod member;
 mod network;
+mod stack;
 mod store;
 mod table;
 mod view;
 
 use crate::{
-    present::rows::{Rows, log::Agreement},
+    present::{
+        member::staging::Zone,
+        rows::{Rows, log::Agreement},
+    },
     scene::{Point, Scene},
     text::Words,
 };
-use geometry::{Band, Geometry, Stack};
+pub use cache::RowsCache;
+use geometry::Geometry;
+use inside::Floor;
+pub use inside::wish;
+use stack::{Band, Stack};
 pub use table::tables;
-pub use view::{RowsCache, stage};
+pub use view::stage;
 
 /// What a scene is laid out from.
 struct Drawing<'a> {
@@ -28,6 +39,8 @@ struct Drawing<'a> {
     rows: &'a Rows,
     geometry: Geometry,
     stack: Stack,
+    /// The parts of the opened row.
+    floor: Option<Floor>,
     /// Where your requests come from, if the prompt is beside the picture.
     prompt: Option<Point>,
 }
@@ -40,27 +53,49 @@ pub fn scene(
     height: i32,
     prompt: Option<Point>,
 ) -> Scene {
-    let stack = Stack::new(&rows.network.sheets, geometry, height);
+    let stack = Stack::new(rows, geometry.width, height);
+    let floor = Floor::new(rows, geometry, &stack);
     let bottom = stack.sheets.last().map_or(0, |sheet| sheet.bottom);
     let mut scene = Scene { width: geometry.width, height: height.max(bottom), things: Vec::new() };
-    let drawing = Drawing { words, rows, geometry, stack, prompt };
+    let drawing = Drawing { words, rows, geometry, stack, floor, prompt };
     drawing.sheets(&mut scene);
     drawing.axes(&mut scene);
     for band in &drawing.stack.bands {
         let Some(row) = rows.row(band.member) else { continue };
         drawing.member(&mut scene, row, *band);
         drawing.lane(&mut scene, row, *band);
-        drawing.log(&mut scene, row, *band);
-        drawing.store(&mut scene, row, *band);
+        // a closed row shows its disk instead of an empty memory, but an opened one has both
+        let inside = rows.inside.as_ref().filter(|inside| inside.member == band.member);
+        if inside.is_none_or(|inside| inside.is_running) {
+            drawing.log(&mut scene, row, drawing.part(*band, Zone::Log));
+        }
+        if inside.is_none_or(|inside| inside.has_key_index) {
+            drawing.store(&mut scene, row, drawing.part(*band, Zone::Keys));
+        }
     }
     drawing.traffic(&mut scene);
+    drawing.inside(&mut scene);
     scene
 }
 
 impl Drawing<'_> {
     /// Returns true for the rows that say everything. The others would only repeat it.
     fn has_captions(&self, band: Band) -> bool {
+        if self.floor.is_some() {
+            return self.floor_of(band).is_some();
+        }
         band.is_first || self.rows.request.as_ref().is_some_and(|it| it.member == band.member)
+    }
+
+    /// Returns the parts of a row, if it's open.
+    fn floor_of(&self, band: Band) -> Option<&Floor> {
+        self.floor.as_ref().filter(|floor| floor.band.member == band.member)
+    }
+
+    /// Returns the heights of one part of an opened row, or the whole of a closed one.
+    fn part(&self, band: Band, zone: Zone) -> Band {
+        let room = self.floor_of(band).and_then(|floor| floor.room(zone));
+        room.map_or(band, |room| Band { top: room.top, height: room.height(), ..band })
     }
 }
 

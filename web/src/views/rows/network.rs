@@ -2,20 +2,22 @@
 
 use super::{
     Drawing,
-    geometry::{Band, HEADING, NUMBERS},
+    geometry::NUMBERS,
     log,
+    stack::{Band, HEADING},
 };
 use crate::{
     present::{
         cluster::message::Class,
+        member::staging::Zone,
         rows::{
             log::Safety,
             network::{Cut, Lost, Message},
         },
     },
     scene::{
-        Anchor, Beat, Control, Flight, Font, Hue, Origin, Point, Rect, Route, Scene, Shape, Style,
-        Thing, Tone, What,
+        Anchor, Beat, Control, Flight, Font, Hue, Id, Origin, Point, Rect, Route, Scene, Shape,
+        Style, Thing, Tone, What,
     },
     views::cluster::shape::sign,
 };
@@ -41,7 +43,9 @@ impl Drawing<'_> {
                     .beat(Beat::Request),
             );
         }
-        for band in self.stack.bands.iter().filter(|band| !band.is_first) {
+        for band in
+            self.stack.bands.iter().filter(|band| !band.is_first && self.floor_of(**band).is_none())
+        {
             let rect = Rect::between(10, self.geometry.width - 10, band.top, 1);
             scene.add(Thing::new(
                 What::Divider.of(band.member),
@@ -83,7 +87,9 @@ impl Drawing<'_> {
         let start = self.rim(from, to);
         let end = self.rim(to, from);
         let down = end.y - start.y;
-        let x = start.x + (26 + down.abs() / 3).min(self.geometry.lane.width());
+        // an opened row has its parts in the lane
+        let most = if self.floor.is_some() { 24 } else { self.geometry.lane.width() };
+        let x = start.x.max(end.x) + (26 + down.abs() / 3).min(most);
         let controls = [Point { x, y: start.y + down / 5 }, Point { x, y: end.y - down / 5 }];
         Route { from: start, controls, to: end }
     }
@@ -160,6 +166,8 @@ impl Drawing<'_> {
         let packet = &message.packet;
         let (from, to) = self.bands(message.from, message.to)?;
         let flight = |route| Flight { route, sent: packet.sent, due: packet.due };
+        // a step holds the clock as the message leaves, so it shows the message just short of its goal
+        let is_ahead = self.rows.script.is_some() && !packet.held;
         let mut is_drawn = false;
         for entry in message.entries.iter().filter(|_| !packet.held) {
             let Some((route, rect)) = self.down_column(entry.index, from, to, message.is_doomed)
@@ -167,8 +175,21 @@ impl Drawing<'_> {
                 continue;
             };
             // it's the receiver's entry already, so it stays the same thing when it lands
-            let copy = log::entry(message.to, entry, Safety::NotOnDisk, rect);
-            scene.add(copy.flying(flight(route), self.rows.now).beat(Beat::Send));
+            let is_ahead = is_ahead && self.floor_of(to).is_none();
+            let place = Rect::around(
+                route.to.x,
+                route.to.y - 4 * (to.top - from.top).signum(),
+                rect.width(),
+                16,
+            );
+            let copy = log::entry(
+                message.to,
+                entry,
+                Safety::NotOnDisk,
+                if is_ahead { place } else { rect },
+            );
+            let copy = copy.flying(flight(route), self.rows.now).beat(Beat::Send);
+            scene.add(if is_ahead { Thing { rect: place, ..copy } } else { copy });
             is_drawn = true;
         }
         if is_drawn {
@@ -176,6 +197,13 @@ impl Drawing<'_> {
         }
         let route =
             if message.is_doomed { self.dead_end(from, to, false) } else { self.arc(from, to) };
+        // a story has its own steps for the other messages
+        if is_ahead && !message.is_doomed {
+            let heartbeat = self.heartbeat(scene, message, to)?;
+            self.trail(scene, message.from, message.to, None);
+            scene.add(heartbeat.origin(Origin::Flight(flight(route))).beat(Beat::Send));
+            return Some(());
+        }
         if message.is_followed {
             self.trail(scene, message.from, message.to, message.is_doomed.then_some(route));
         }
@@ -188,6 +216,29 @@ impl Drawing<'_> {
         // a held message waits near its sender
         scene.add(if packet.held { mark } else { mark.flying(flight(route), self.rows.now) });
         Some(())
+    }
+
+    /// Returns a heartbeat with its name, in the lane of its receiver.
+    fn heartbeat(&self, scene: &Scene, message: &Message, to: Band) -> Option<Thing> {
+        let id = What::Message(message.packet.id).shared();
+        self.pill(scene, id, to, self.words.rows.heartbeat, Font::BoldWord)
+            .filter(|_| message.packet.class == Class::Heartbeat)
+    }
+
+    /// Returns a message in words, in the lane beside a member's log, if there's room.
+    pub(super) fn pill(
+        &self,
+        scene: &Scene,
+        id: Id,
+        band: Band,
+        text: &str,
+        font: Font,
+    ) -> Option<Thing> {
+        let rect = self.geometry.lane.inset(3).rect(self.part(band, Zone::Log).y(), 20);
+        let is_taken = scene.things.iter().any(|it| !it.captions.is_empty() && it.rect.meets(rect));
+        let pill = Thing::new(id, rect, Shape::Round, Style::Solid).hue(Hue::You);
+        (!is_taken && font.width(text) <= rect.width())
+            .then(|| pill.caption(0, text, font, Tone::Inverse))
     }
 
     /// Draws a lasting crossed arrow.

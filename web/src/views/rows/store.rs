@@ -2,16 +2,17 @@
 
 use super::{
     Drawing,
-    geometry::{Band, Ruler, Span},
+    geometry::{Ruler, Span},
     log::fitted,
+    stack::Band,
 };
 use crate::{
     present::{
         cluster::frame::Role,
-        member::{COUNTED, label},
+        member::{label, staging::Zone},
         rows::{
             Row,
-            store::{Change, Generation, History, Keys},
+            store::{COUNTED, Change, Generation, History, Keys},
         },
     },
     scene::{
@@ -25,7 +26,6 @@ use engine::base::Bytes;
 /// One key in one row.
 struct Line<'a> {
     row: &'a Row,
-    store: &'a Keys,
     key: &'a Bytes,
     history: &'a History,
     /// The middle of its capsules, and their height.
@@ -52,32 +52,38 @@ impl Line<'_> {
 
 /// Returns how many keys a row of this height has room for.
 pub(super) fn room_for_keys(height: i32) -> usize {
-    ((height - 18) / 24).max(1) as usize
+    ((height - 18) / 24).clamp(1, 3) as usize
 }
 
 impl Drawing<'_> {
     pub(super) fn store(&self, scene: &mut Scene, row: &Row, band: Band) {
-        let Some(value) = self.geometry.value else { return };
+        // a key index holds no values, and an opened row has them where they really are
+        let value = self.geometry.value.filter(|_| self.floor_of(band).is_none());
+        let Some(whole) = self.geometry.store.map(|ruler| ruler.span).or(value) else { return };
         let store = match &row.store {
             Ok(store) => store,
             Err(blank) => {
-                let left = self.geometry.store.map_or(value.left, |ruler| ruler.span.left);
-                return self.blank(scene, Axis::Revision, *blank, Span { left, ..value }, band);
+                let right = value.unwrap_or(whole).right;
+                return self.blank(scene, Axis::Revision, *blank, Span { right, ..whole }, band);
             }
         };
         let lines = self.lines(row, store, band);
         for line in &lines {
-            if let Some(ruler) = self.geometry.store {
+            if let Some(ruler) =
+                self.geometry.store.filter(|_| !line.history.changes.is_empty() || value.is_some())
+            {
                 self.key(scene, line);
                 self.generations(scene, line, ruler);
                 self.changes(scene, line, ruler);
             }
-            self.value(scene, line, value);
+            if let Some(value) = value {
+                self.value(scene, line, value);
+            }
         }
         if let Some(ruler) = self.geometry.store {
             compacted(scene, store, ruler, band);
         }
-        if band.height >= 36 || lines.is_empty() {
+        if let Some(value) = value.filter(|_| band.height >= 36 || lines.is_empty()) {
             let is_old = lines.iter().any(|line| line.history.is_old);
             let y = lines.last().map_or(band.y(), Line::below);
             self.revision(scene, row, store.revision, is_old, value.rect(y, 12));
@@ -86,7 +92,12 @@ impl Drawing<'_> {
 
     /// Returns the keys that fit, in key order. Where only values are shown, that's one, because there's no room for names.
     fn lines<'a>(&'a self, row: &'a Row, store: &'a Keys, band: Band) -> Vec<Line<'a>> {
-        let most = if self.geometry.store.is_some() { room_for_keys(band.height) } else { 1 };
+        let is_open = self.floor_of(band).is_some();
+        let most = match self.geometry.store {
+            Some(_) if is_open => (band.height / 24) as usize,
+            Some(_) => room_for_keys(band.height),
+            None => 1,
+        };
         let mut keys: Vec<_> = self.rows.keys.iter().zip(&store.histories).take(most).collect();
         keys.sort_by_key(|(key, _)| *key);
         let count = keys.len().max(1) as i32;
@@ -96,15 +107,14 @@ impl Drawing<'_> {
             _ if band.height >= 40 => 20,
             _ => 16,
         };
-        let above = if room >= height + 32 { 14 } else { 0 };
-        let below = if room >= height + 18 { 14 } else { 0 };
+        let above = if room >= height + if is_open { 18 } else { 32 } { 14 } else { 0 };
+        let below = if room >= height + 18 && !is_open { 14 } else { 0 };
         let pitch = above + height + below + 4;
         // the revision stands below the last value
-        let last = if below == 0 && band.height >= 36 { 14 } else { 0 };
+        let last = if below == 0 && band.height >= 36 && !is_open { 14 } else { 0 };
         let first = band.y() - (pitch * count + last) / 2 + 2 + above + height / 2;
         let lines = keys.into_iter().enumerate().map(|(at, (key, history))| Line {
             row,
-            store,
             key,
             history,
             y: first + pitch * at as i32,
@@ -177,10 +187,8 @@ impl Drawing<'_> {
             };
             let id = What::Change { key: key.clone(), revision }.of(member);
             let mark = Thing::new(id, Rect::around(span.x(), line.y, size, size), shape, style);
-            let is_written =
-                self.rows.request.as_ref().is_some_and(|it| it.written == Some(revision));
-            let mark = mark.hue(line.hue(is_written || self.read_in(line) == Some(revision)));
-            scene.add(mark.origin(origin(line, revision)).beat(Beat::Apply));
+            let mark = mark.hue(line.hue(self.is_followed(line, revision)));
+            scene.add(mark.origin(origin(line.row, revision)).beat(Beat::Apply));
             if line.has_values {
                 let id = What::ChangeCaption { key, revision }.of(member);
                 let at = Point { x: span.x(), y: line.below() };
@@ -193,12 +201,22 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns the revision that the followed read has found in this line.
-    fn read_in(&self, line: &Line) -> Option<i64> {
-        let request = self.rows.request.as_ref()?;
-        request.read.filter(|_| {
-            request.member == line.row.member.id && request.key.as_ref() == Some(line.key)
-        })
+    /// Returns the revision that is written or read. In a story, it's only blue once a step has got to the store.
+    pub(super) fn followed_revision(&self) -> Option<i64> {
+        let is_reached = self
+            .rows
+            .script
+            .as_ref()
+            .is_none_or(|it| it.has_reached(Zone::Keys) || it.has_reached(Zone::Batch));
+        self.rows.focus.revision.filter(|_| is_reached)
+    }
+
+    /// Returns true for the followed write at any member, and for what the followed read has found at its own.
+    fn is_followed(&self, line: &Line, revision: i64) -> bool {
+        let read = self.rows.request.as_ref().filter(|request| request.read.is_some());
+        let is_here = read
+            .is_none_or(|it| it.member == line.row.member.id && it.key.as_ref() == Some(line.key));
+        is_here && self.followed_revision() == Some(revision)
     }
 
     /// Draws a key's value: solid if it's the newest, and dashed if another member has come farther.
@@ -234,11 +252,12 @@ impl Drawing<'_> {
 }
 
 /// The newest change is a copy of the entry that made it.
-fn origin(line: &Line, revision: i64) -> Origin {
-    let cells = line.row.log.iter().flat_map(|log| &log.cells);
-    let index = line.store.newest_index.filter(|_| revision == line.store.revision);
+pub(super) fn origin(row: &Row, revision: i64) -> Origin {
+    let cells = row.log.iter().flat_map(|log| &log.cells);
+    let index =
+        row.store.iter().find(|store| store.revision == revision).and_then(|it| it.newest_index);
     let entry = cells.flat_map(|cell| &cell.entry).find(|entry| Some(entry.index) == index);
-    let id = entry.map(|it| What::Entry { index: it.index, term: it.term }.of(line.row.member.id));
+    let id = entry.map(|it| What::Entry { index: it.index, term: it.term }.of(row.member.id));
     id.map_or(Origin::InPlace, Origin::Copy)
 }
 

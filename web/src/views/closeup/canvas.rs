@@ -1,6 +1,5 @@
-//! The shapes that the map is made of, as plain values with their places. A test can check them without a browser.
+//! The shapes that a close-up is made of, as plain values with their places. A test can check them without a browser.
 
-use super::geometry::{Area, Geometry, Half, Y};
 use crate::{
     present::member::Label,
     scene::{Anchor, Rect, term_class},
@@ -11,15 +10,13 @@ use engine::base::Term;
 /// One box, line or text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Shape {
-    pub area: Area,
     /// For a text, this is an estimate that holds for wide typefaces too.
     pub rect: Rect,
     pub form: Form,
-    /// Its classes in `static/styles/levels/member.css`.
+    /// Its classes in `static/styles/levels/marks.css`.
     pub class: &'static str,
     /// The class of its term's colour.
     pub term: &'static str,
-    pub tag: Tag,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,84 +30,20 @@ pub enum Form {
     Text(String, Anchor),
 }
 
-/// What a step can light within an area.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tag {
-    /// The area's name, a rail or a limit. It's never lit.
-    Name,
-    Plain,
-    /// What is followed.
-    Mine,
-    /// What else a step can be about: the leader's row, the newest segment, the followed key, the rows before a compaction.
-    Other,
-}
-
-/// Collects shapes. `area`, `tag` and `term` apply to those that are added next.
-#[derive(Clone, PartialEq)]
-pub struct Canvas<G = Geometry> {
-    /// The map's measures. A close-up has none.
-    pub geometry: G,
+/// Collects shapes. `term` applies to those that are added next.
+#[derive(Clone, Default, PartialEq)]
+pub struct Canvas {
     pub shapes: Vec<Shape>,
-    pub area: Area,
-    pub tag: Tag,
     pub term: &'static str,
 }
 
 impl Canvas {
-    pub fn y(&self, row: Y) -> i32 {
-        self.geometry.y(row)
-    }
-
-    /// Begins an area with its name in the gutter, and a second line if that fits. An empty area has only a pale name.
-    pub fn begin(
-        &mut self,
-        area: Area,
-        half: Half,
-        y: i32,
-        (name, more): (&str, &str),
-        is_empty: bool,
-    ) {
-        (self.area, self.tag, self.term) = (area, Tag::Name, "");
-        let has_more = !is_empty && !more.is_empty() && text_width(more, "note") <= half.names();
-        let class = if is_empty { "name empty" } else { "name" };
-        self.text(half.gutter, if has_more { y - 8 } else { y }, Anchor::Start, name, class);
-        if has_more {
-            self.text(half.gutter, y + 9, Anchor::Start, more, "note");
-        }
-        self.tag = Tag::Plain;
-    }
-
-    /// A hairline under the columns of a half.
-    pub fn rail(&mut self, half: Half, y: i32) {
-        let tag = std::mem::replace(&mut self.tag, Tag::Name);
-        self.add(Rect::between(half.start, half.end, y, 0), Form::Line, "rail");
-        self.tag = tag;
-    }
-}
-
-impl<G> Canvas<G> {
-    pub fn new(geometry: G) -> Canvas<G> {
-        Canvas { geometry, shapes: Vec::new(), area: Area::Frame, tag: Tag::Name, term: "" }
-    }
-
-    /// Tags the next shapes as followed, or as plain.
-    pub fn mine(&mut self, is_mine: bool) {
-        self.tag = if is_mine { Tag::Mine } else { Tag::Plain };
-    }
-
     pub fn of_term(&mut self, term: Term) {
         self.term = term_class(term);
     }
 
     pub fn add(&mut self, rect: Rect, form: Form, class: &'static str) {
-        self.shapes.push(Shape {
-            area: self.area,
-            rect,
-            form,
-            class,
-            term: self.term,
-            tag: self.tag,
-        });
+        self.shapes.push(Shape { rect, form, class, term: self.term });
     }
 
     pub fn boxed(&mut self, rect: Rect, radius: i32, class: &'static str) {
@@ -203,12 +136,27 @@ impl<G> Canvas<G> {
             None => self.add(Rect::around(x, y + 8, 9, 9), Form::Cross, "cross"),
         }
     }
+}
 
-    /// Returns the smallest rectangle around the shapes of an area with this tag. `Plain` stands for all its contents.
-    pub fn find(&self, area: Area, tag: Tag) -> Option<Rect> {
-        let is_it =
-            |shape: &&Shape| shape.tag == tag || tag == Tag::Plain && shape.tag != Tag::Name;
-        let shapes = self.shapes.iter().filter(|shape| shape.area == area);
-        shapes.filter(is_it).map(|shape| shape.rect).reduce(Rect::join)
+/// The columns of an axis.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Half {
+    pub start: i32,
+    pub end: i32,
+    pub pitch: i32,
+}
+
+impl Half {
+    /// The middle of a column.
+    pub fn x(self, column: usize) -> i32 {
+        self.start + self.pitch * column as i32 + self.pitch / 2
+    }
+
+    /// The width of a cell.
+    pub fn cell(self) -> i32 {
+        self.pitch - 4
     }
 }
+
+/// A line with an arrowhead, as its corners.
+pub type Line = Vec<(i32, i32)>;

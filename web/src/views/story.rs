@@ -1,9 +1,11 @@
-//! The words beside the map: the headline, the steps of the open story with their reasons, or the menu of stories.
+//! The words beside the rows: the headline, the steps of the open story with their reasons, or the menu of stories.
 
-use super::{MapCache, kinds::staging};
 use crate::{
     explain::{self, rule::Rule},
-    present::cluster::{frame::Standing, members::standing},
+    present::{
+        cluster::{frame::Standing, members::standing},
+        member::staging::staging,
+    },
     state::{
         State,
         guide::{
@@ -33,17 +35,16 @@ use engine::{
 use yew::prelude::*;
 
 /// The headline and the sentence below it.
-pub fn headline(words: Words, state: &State, cache: &MapCache) -> Html {
+pub fn headline(words: Words, state: &State) -> Html {
     let text = &words.story;
     let Some(member) = state.member() else { return Html::default() };
     let open = state.guide.following();
     let step = open.and_then(|open| open.story.steps[..open.done].last());
-    // the headline names the revision that the map shows
-    let (title, more) = match (step, cache.drawn.as_ref().map(|it| it.picture.revision)) {
+    let server = state.lab.timeline().world().machine(member).and_then(|it| it.server.as_ref());
+    let (title, more) = match (step, server.map(|server| server.store().revision())) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => (words.engine(&step.headline), words.engine(&step.text)),
-        (None, None) => return Html::default(),
-        (None, Some(0)) => {
+        (None, None) => {
             (text.down(member), why_down(words, state.lab.timeline().world(), member).into())
         }
         (None, Some(revision)) => (text.holds(member, revision), text.holds_more.into()),

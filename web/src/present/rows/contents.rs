@@ -1,0 +1,110 @@
+//! Where a member's log and store are read from: its memory, its disk if it's down, or its state before the moment.
+
+use super::{Source, log::first_difference, script::Script};
+use crate::present::{
+    cluster::frame::{MemberView, Role, Standing},
+    member::{Disks, Stopped, staging::Facet},
+};
+use engine::{
+    base::Index,
+    etcd::{mvcc::Store, server::EtcdServer},
+    lab::insight::member_log::MemberLog,
+    sim::{Machine, World},
+};
+use std::rc::Rc;
+
+/// One member.
+pub(super) struct Contents<'a> {
+    pub view: &'a MemberView,
+    pub world: &'a World,
+    pub machine: Option<&'a Machine>,
+    /// The story that plays in this member.
+    pub script: Option<&'a Script>,
+    before: Option<Box<Contents<'a>>>,
+    live: MemberLog<'a>,
+    stopped: Option<Rc<Stopped>>,
+}
+
+impl<'a> Contents<'a> {
+    /// Returns the members that get a row. A former member only matters if it's open, or if its log differs from a present one's.
+    pub fn all(
+        source: &Source<'a>,
+        script: Option<&'a Script>,
+        before: Option<&'a World>,
+        disks: &mut Disks,
+    ) -> Vec<Contents<'a>> {
+        let Source { timeline, frame, opened, .. } = *source;
+        let is_open = |view: &MemberView| opened.is_some_and(|opened| opened.member == view.id);
+        let mut read = |view: &'a MemberView, world: &'a World, moment| {
+            let machine = world.machine(view.id);
+            let server = machine.and_then(|machine| machine.server.as_ref());
+            Contents {
+                view,
+                world,
+                machine,
+                script: None,
+                before: None,
+                live: server.map_or(MemberLog::Unread, MemberLog::Live),
+                stopped: machine.and_then(|machine| disks.read(timeline, machine, moment)),
+            }
+        };
+        let all = frame.members.iter().map(|view| {
+            let mut member = read(view, timeline.world(), timeline.cursor());
+            if is_open(view) {
+                member.script = script;
+                member.before = before.map(|it| Box::new(read(view, it, timeline.cursor() - 1)));
+            }
+            member
+        });
+        let (mut former, mut members): (Vec<_>, Vec<_>) = all.partition(Contents::is_former);
+        former.retain(|old| {
+            is_open(old.view)
+                || members.iter().any(|member| first_difference(old.log(), member.log()).is_some())
+        });
+        members.extend(former);
+        members.sort_by_key(|member| member.view.id);
+        members
+    }
+
+    /// Returns the state that a facet is read from.
+    pub fn at(&self, facet: Facet) -> &Contents<'a> {
+        let is_pending = self.script.is_some_and(|script| script.pending.contains(&facet));
+        self.before.as_deref().filter(|_| is_pending).unwrap_or(self)
+    }
+
+    pub fn server(&self) -> Option<&'a EtcdServer> {
+        self.machine?.server.as_ref()
+    }
+
+    pub fn log(&self) -> &MemberLog<'a> {
+        self.log_for(Facet::Log)
+    }
+
+    pub fn log_for(&self, facet: Facet) -> &MemberLog<'a> {
+        let Contents { stopped, live, .. } = self.at(facet);
+        stopped.as_ref().map_or(live, |stopped| &stopped.log)
+    }
+
+    pub fn committed(&self) -> Index {
+        self.log_for(Facet::Committed).committed()
+    }
+
+    pub fn store(&self) -> Option<&Store> {
+        self.server().map(EtcdServer::store).or_else(|| self.stopped.as_ref()?.store.as_ref())
+    }
+
+    /// Returns the newest revision that has reached a facet.
+    pub fn revision(&self, facet: Facet) -> i64 {
+        let until = self.script.and_then(|script| script.until).unwrap_or(i64::MAX);
+        self.at(facet).store().map_or(0, Store::revision).min(until)
+    }
+
+    pub fn compacted(&self) -> i64 {
+        self.at(Facet::Compacted).store().map_or(0, Store::compact_revision)
+    }
+
+    /// Returns true for a member that was removed and has stopped.
+    pub fn is_former(&self) -> bool {
+        self.view.standing == Standing::Removed && self.view.role == Role::Crashed
+    }
+}

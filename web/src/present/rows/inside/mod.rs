@@ -1,0 +1,53 @@
+//! What an opened row has beyond its log and its key index: the WAL, the batch and the database, watchers and leases.
+
+pub mod backend;
+pub mod leases;
+pub mod wal;
+pub mod watchers;
+
+use super::{Blank, Contents, log::Entry};
+use crate::present::member::{axis::Column, staging::Facet};
+use engine::{
+    base::{MachineId, Time},
+    etcd::raft,
+    lab::insight::story::Focus,
+};
+
+/// The opened member.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Inside {
+    pub member: MachineId,
+    pub is_running: bool,
+    /// False while the member is down, and until a restart has rebuilt it.
+    pub has_key_index: bool,
+    pub wal: Result<wal::Wal, Blank>,
+    pub snapshot: Option<wal::Snapshot>,
+    pub backend: Result<backend::Backend, Blank>,
+    pub watchers: watchers::Watchers,
+    pub leases: leases::Leases,
+}
+
+/// Reads the opened member into the columns of the rows.
+pub(super) struct Reader<'a> {
+    pub member: &'a Contents<'a>,
+    pub now: Time,
+    pub focus: &'a Focus,
+    pub indexes: &'a [Column],
+    pub revisions: &'a [Column],
+    pub describe: &'a dyn Fn(&raft::Entry) -> Entry,
+}
+
+impl Reader<'_> {
+    pub fn inside(&self) -> Inside {
+        Inside {
+            member: self.member.view.id,
+            is_running: self.member.server().is_some(),
+            has_key_index: self.member.at(Facet::Keys).server().is_some(),
+            wal: self.wal(),
+            snapshot: self.member.machine.and_then(wal::snapshot),
+            backend: self.backend(),
+            watchers: self.watchers().unwrap_or_default(),
+            leases: self.leases().unwrap_or_default(),
+        }
+    }
+}

@@ -1,0 +1,432 @@
+//! An opened row and its stories: every story happens, moves from cause to effect, and is whole and true at every step.
+
+use super::{Viewer, after, count, faults, motion::check_step, random_line, shows, truth::lies};
+use engine::{
+    base::{MachineId, Release, Rng},
+    lab::insight::story::{Kind, Story},
+    sim::{Scenario, timeline::Timeline},
+};
+use std::collections::BTreeSet;
+use web::{
+    present::{
+        member::staging::{KINDS, Zone, staging},
+        rows::Rows,
+    },
+    scene::{Clock, Inner, Pace, Pose, Rect, Scene, Style, Thing, Transition, What},
+    state::{
+        guide::ideas::{GROUPS, Idea, Made, StandIn, make},
+        lab::{Lab, newest},
+        look::options::Half,
+    },
+    text::Words,
+};
+
+/// The room for the picture at 1440×900, 1280×720 and 1024×768, on a phone, and in the hall below a headline and beside a bet.
+const ROOMS: [(i32, i32); 6] =
+    [(1042, 736), (882, 556), (696, 604), (382, 432), (814, 410), (630, 454)];
+const N1: MachineId = MachineId(1);
+
+fn lab(scenario: Scenario) -> Lab {
+    Lab::paused(Timeline::new(scenario))
+}
+
+fn ideas() -> impl Iterator<Item = Idea> {
+    GROUPS.into_iter().flatten().copied()
+}
+
+fn inside(member: MachineId) -> Viewer {
+    Viewer { open: Some(member), half: None, room: ROOMS[0], ..Viewer::default() }
+}
+
+/// Returns the things in one part of the opened row.
+fn within(scene: &Scene, member: MachineId, zone: Zone) -> impl Iterator<Item = &Thing> {
+    let part = scene.find(&Inner::Zone(zone).of(member)).map_or(Rect::default(), |it| it.rect);
+    scene.things.iter().filter(move |it| {
+        it.id.member == Some(member) && it.rect.grown(1).meets(part) && it.flight().is_none()
+    })
+}
+
+fn texts(scene: &Scene, member: MachineId, zone: Zone) -> Vec<&str> {
+    within(scene, member, zone)
+        .flat_map(|thing| &thing.captions)
+        .map(|it| it.text.as_str())
+        .collect()
+}
+
+/// Returns the picture at each step of a story.
+fn pictures(lab: &mut Lab, story: &Story, viewer: &Viewer) -> Vec<(Rows, Scene)> {
+    let steps = story.steps.iter().zip(1..).map(|(step, done)| {
+        lab.seek(step.moment);
+        viewer.look_at(lab.timeline(), Some((story, done)))
+    });
+    steps.collect()
+}
+
+/// Plays a story of the menu in a cluster of five, and returns each step's kind and scene.
+fn play(idea: Idea) -> (MachineId, Vec<(Kind, Scene)>) {
+    let Made { mut lab, story, .. } = make(&after(5, ""), idea, N1).expect("it plays");
+    let scenes = pictures(&mut lab, &story, &inside(story.member)).into_iter().map(|it| it.1);
+    (story.member, story.steps.iter().map(|step| step.kind).zip(scenes).collect())
+}
+
+/// Returns what's wrong at the steps of a story. What it follows must never be folded.
+fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) -> Vec<String> {
+    let viewer = Viewer { words, room, ..inside(story.member) };
+    let mut found = Vec::new();
+    for (step, done) in story.steps.iter().zip(1..) {
+        lab.seek(step.moment);
+        let (rows, scene) = viewer.look_at(lab.timeline(), Some((story, done)));
+        let mut wrong = faults(&scene);
+        // within a moment, the picture only reaches the engine's state at the last step
+        if story.steps.get(done).is_none_or(|next| next.moment > step.moment)
+            && step.revision.is_none()
+        {
+            wrong.extend(lies(lab.timeline(), &rows, &scene));
+        }
+        let axes = [
+            (Zone::Log, &rows.indexes, story.focus.index.map(|it| it as i64)),
+            (Zone::Keys, &rows.revisions, story.focus.revision),
+        ];
+        for (zone, columns, followed) in axes {
+            let is_shown = scene.find(&Inner::Zone(zone).of(story.member)).is_some();
+            let is_folded = followed
+                .is_some_and(|it| columns.iter().any(|column| column.has(it) && column.is_fold()));
+            wrong.extend(
+                (is_shown && is_folded).then(|| format!("{followed:?} is folded in {zone:?}")),
+            );
+        }
+        found.extend(
+            wrong.iter().take(1).map(|fault| format!("{fault} ({:?}, {room:?})", step.kind)),
+        );
+    }
+    found
+}
+
+#[track_caller]
+fn assert_none(faults: impl IntoIterator<Item = String>) {
+    let all: BTreeSet<String> = faults.into_iter().collect();
+    assert!(all.is_empty(), "{}: {all:#?}", all.len());
+}
+
+#[test]
+fn every_story_of_the_menu_plays_in_every_release() {
+    let chinese = Words::chinese();
+    let mut found = Vec::new();
+    let mut seen = Vec::new();
+    for (release, seed) in Release::ALL.into_iter().zip(1..) {
+        for idea in ideas() {
+            let lab = lab(Scenario { release, ..Scenario::new(5, seed) });
+            let words = if seed % 2 == 0 { chinese } else { Words::EN };
+            let Made { mut lab, story, stand_in } =
+                make(&lab, idea, MachineId(2)).unwrap_or_else(|| panic!("{idea:?} in {release:?}"));
+            assert_ne!(
+                stand_in,
+                StandIn::Cannot,
+                "{idea:?} plays in a healthy cluster of {}",
+                release.version
+            );
+            assert!(story.over && story.steps.len() > 2, "{idea:?}: {story:#?}");
+            found.extend(ROOMS.map(|room| story_faults(words, &mut lab, &story, room)).concat());
+            seen.extend(story.steps.iter().map(|step| step.kind));
+            // the terminal prints the same steps
+            let printed = lab.run_to_end(&format!("path {}", story.id)).to_string();
+            for (step, number) in story.steps.iter().zip(1..) {
+                assert!(
+                    printed.contains(&format!("{number}. {}", step.title)),
+                    "{idea:?}: {printed}"
+                );
+            }
+        }
+    }
+    assert_none(found);
+    let unseen: Vec<Kind> = KINDS.iter().copied().filter(|kind| !seen.contains(kind)).collect();
+    assert_eq!(unseen, [Kind::Waits, Kind::Refused, Kind::Unchanged, Kind::Other]);
+}
+
+#[test]
+fn every_step_moves_from_cause_to_effect_and_changes_the_picture() {
+    for idea in ideas() {
+        for pair in play(idea).1.windows(2) {
+            let name = format!("{idea:?}, {:?}", pair[1].0);
+            assert!(pair[0].1 != pair[1].1, "{name} shows nothing new");
+            check_step(&name, &pair[0].1, &pair[1].1);
+        }
+    }
+}
+
+#[test]
+fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
+    let own = after(5, "");
+    let mut found = Vec::new();
+    for idea in ideas() {
+        let Made { mut lab, story, .. } = make(&own, idea, N1).expect("it plays");
+        for room in ROOMS {
+            let pictures = pictures(&mut lab, &story, &Viewer { room, ..inside(story.member) });
+            for (step, (_, scene)) in story.steps.iter().zip(pictures) {
+                let name = format!("{idea:?}, {:?}, {room:?}", step.kind);
+                assert_eq!(scene.height, room.1, "{name}");
+                let subject = staging(step.kind).subjects[0];
+                let lit = scene.find(&Inner::Zone(subject).of(story.member)).expect(&name);
+                found.extend(
+                    (lit.style != Style::Lit || lit.rect.height() < 38)
+                        .then(|| format!("{name} is folded")),
+                );
+                for part in scene.things.iter().filter(|thing| thing.rect.height() < 38) {
+                    let What::Inner(Inner::Zone(zone)) = part.id.what else { continue };
+                    let summary = scene.find(&Inner::Summary(zone).of(story.member)).expect(&name);
+                    found.extend(
+                        summary.captions[0]
+                            .text
+                            .is_empty()
+                            .then(|| format!("{name}: {zone:?} looks empty")),
+                    );
+                }
+            }
+        }
+    }
+    assert_none(found);
+}
+
+#[test]
+fn stories_are_true_without_a_safeguard_with_each_way_to_read_with_users_and_at_a_learner() {
+    let learner =
+        "run 6s; member add n4 --peer-urls=http://127.0.0.1:23804 --learner; start n4; run 2s";
+    let users = "user add root:secret; user grant-role root root; auth enable";
+    let setups = [
+        "rule persist-before-answer off",
+        "rule check-quorum off",
+        "reads log",
+        "reads forward",
+        "reads lease",
+        users,
+        learner,
+    ];
+    for setup in setups {
+        let mut own = after(3, "");
+        assert!(own.run_to_end(setup).ok, "{setup}");
+        for idea in ideas() {
+            let member = MachineId(if setup == learner { 4 } else { 2 });
+            let Made { mut lab, story, .. } = make(&own, idea, member).expect("it plays");
+            assert_none(story_faults(Words::EN, &mut lab, &story, ROOMS[1]));
+        }
+    }
+}
+
+#[test]
+fn a_row_opens_in_place_and_the_others_stay() {
+    let lab = after(5, "put pet cat; run 300ms");
+    let (_, closed) = Viewer::default().look(lab.timeline());
+    let (_, open) = Viewer { open: Some(MachineId(3)), ..Viewer::default() }.look(lab.timeline());
+    let is_kept = |thing: &&Thing| {
+        matches!(thing.id.what, What::Member | What::Entry { .. } | What::Change { .. })
+    };
+    let kept: Vec<&Thing> = closed.things.iter().filter(is_kept).collect();
+    assert_eq!(kept.len(), 15);
+    let tops: Vec<i32> =
+        kept.iter().map(|it| open.find(&it.id).expect("it stays").rect.top).collect();
+    assert!(tops.iter().step_by(3).is_sorted(), "{tops:?}");
+}
+
+#[test]
+fn a_put_passes_each_module_and_its_row_sinks_from_the_batch_into_the_file() {
+    let (member, steps) = play(Idea::Put);
+    let [.., (_, answered), (Kind::Batch, written)] = &steps[..] else {
+        panic!("the batch is last")
+    };
+    shows(
+        written,
+        Some(member.0),
+        &["gRPC → EtcdServer", "raft node", "transport", "appliers", "backend"],
+    );
+    let row = Inner::Row(2).of(member);
+    let transition = Transition::at_rest(answered).towards(written, Pace::Step, Clock::default());
+    let actor = transition.actors.iter().find(|actor| actor.thing.id == row).expect("one thing");
+    let [first, last] =
+        [0.0, transition.end_ms()].map(|real_ms| actor.pose(Clock { real_ms, virtual_us: None }));
+    assert_eq!(first, Pose::of(answered.find(&row).expect("in the batch").rect));
+    assert!(last.x == first.x && last.y > first.y + 30.0, "{first:?} to {last:?}");
+}
+
+#[test]
+fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
+    let (member, steps) = play(Idea::Unsynced);
+    let seen = steps.iter().map(|(_, scene)| {
+        let is_cursor = |thing: &&Thing| matches!(thing.id.what, What::Inner(Inner::Watcher(_)));
+        let cursor = scene.things.iter().find(is_cursor).expect("a cursor");
+        let is_in = |lane: &usize| {
+            scene.find(&Inner::Lane(*lane).of(member)).is_some_and(|it| it.rect.meets(cursor.rect))
+        };
+        let events = count(scene, |thing| matches!(thing.id.what, What::Inner(Inner::Event(_))));
+        (cursor.captions[0].text.as_str(), (0..3).find(is_in), events)
+    });
+    let mut seen: Vec<_> = seen.collect();
+    seen.dedup();
+    assert_eq!(
+        seen,
+        [
+            ("c2: pet, next 2", Some(1), 0),
+            ("c2: pet, next 2", Some(1), 2),
+            ("c2: pet, next 5", Some(0), 2)
+        ]
+    );
+}
+
+#[test]
+fn a_lease_is_tied_to_its_key_everywhere_but_only_runs_down_at_the_leader() {
+    let lab = after(3, "lock job; run 200ms");
+    for member in MachineId::first(3) {
+        let (_, scene) = inside(member).look(lab.timeline());
+        assert_eq!(count(&scene, |it| matches!(it.id.what, What::Inner(Inner::Tie(_)))), 1);
+        assert_eq!(texts(&scene, member, Zone::Leases).contains(&"TTL 10 s"), member != N1);
+    }
+}
+
+#[test]
+fn pages_are_in_use_as_in_etcds_own_status() {
+    let lab = after(3, "put pet cat; run 200ms");
+    let server =
+        lab.timeline().world().machine(N1).and_then(|it| it.server.as_ref()).expect("it runs");
+    assert_eq!(server.store().backend().sizes(), (20 << 10, 16 << 10));
+    shows(&inside(N1).look(lab.timeline()).1, Some(1), &["4 in use, 1 free"]);
+}
+
+#[test]
+fn every_step_has_a_rule_and_a_place_in_each_release() {
+    for kind in KINDS {
+        let staging = staging(*kind);
+        assert!(
+            !Words::EN.rule(web::explain::rule::Rule::Of(staging.rule)).rule.is_empty(),
+            "{kind:?}"
+        );
+        for release in Release::ALL {
+            let sources = web::explain::rule::sources(staging.source, release);
+            assert!(
+                sources.len() == 1 && sources[0].url().is_some(),
+                "{kind:?} in {}",
+                release.version
+            );
+        }
+    }
+}
+
+#[test]
+fn stories_use_your_key_on_a_copy_of_your_cluster() {
+    let mut lab = lab(newest(3, 4));
+    lab.run_to_end("run until leader; put /shop/door open");
+    for idea in ideas() {
+        let Made { mut lab, story, stand_in } = make(&lab, idea, MachineId(1)).expect("it plays");
+        assert_ne!(stand_in, StandIn::Cannot, "{idea:?}");
+        if matches!(idea, Idea::Put | Idea::Get | Idea::Delete | Idea::Unsynced) {
+            assert_eq!(&*story.focus.keys[0], b"/shop/door", "{idea:?}");
+        }
+        assert_none(story_faults(Words::EN, &mut lab, &story, ROOMS[0]));
+    }
+}
+
+#[test]
+fn each_part_changes_at_its_own_step_within_a_moment() {
+    let (member, steps) = play(Idea::Put);
+    let seen = steps.iter().map(|(kind, scene)| {
+        let has = |zone, text| texts(scene, member, zone).contains(&text);
+        let marks = [
+            has(Zone::Log, "pet="),
+            has(Zone::Wal, "pet="),
+            has(Zone::Keys, "revision 2"),
+            has(Zone::Keys, "pet"),
+            has(Zone::Batch, "pet="),
+            has(Zone::Database, "pet="),
+        ];
+        (*kind, marks.map(|has| if has { 'x' } else { '.' }).iter().collect::<String>())
+    });
+    let seen: Vec<_> = seen.collect();
+    let expected = [
+        (Kind::Arrives, "......"),
+        (Kind::Appended, "x....."),
+        (Kind::Ready, "xx...."),
+        (Kind::Synced, "xx...."),
+        (Kind::Committed, "xx...."),
+        (Kind::Applied, "xxx..."),
+        (Kind::Put, "xxxxx."),
+        (Kind::Answered, "xxxxx."),
+        (Kind::Batch, "xxxx.x"),
+    ];
+    assert_eq!(seen, expected.map(|(kind, marks)| (kind, marks.to_string())));
+}
+
+#[test]
+fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
+    let mut lab = lab(newest(3, 1));
+    lab.run_to_end("run until leader; put a 1; put a 2; run 1s; crash n1");
+    let (_, scene) = inside(N1).look(lab.timeline());
+    for zone in [Zone::Requests, Zone::Log, Zone::Leases, Zone::Watchers, Zone::Keys, Zone::Batch] {
+        assert_eq!(texts(&scene, N1, zone), [Words::EN.map.zone(zone), "gone"]);
+    }
+    for zone in [Zone::Wal, Zone::Database] {
+        assert!(texts(&scene, N1, zone).join(" ").contains("a= 1 a= 2"), "{zone:?}");
+    }
+}
+
+#[test]
+fn folds_count_all_the_rows_of_a_large_store() {
+    let mut lab = lab(newest(1, 1));
+    lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
+    let (rows, scene) = inside(N1).look(lab.timeline());
+    assert_eq!(rows.revisions.len(), 6);
+    assert_eq!(texts(&scene, N1, Zone::Database)[0], "+1995");
+    assert_eq!(faults(&scene), [""; 0]);
+
+    // the check itself sees a fold that has slipped onto its neighbour, and one that has left the picture
+    for (by, fault) in [(20, "overlaps"), (2000, "leaves")] {
+        let mut slipped = scene.clone();
+        let fold = slipped.things.iter_mut().find(|it| it.id == Inner::Rows { from: 2 }.of(N1));
+        fold.expect("a fold").rect.right += by;
+        assert!(faults(&slipped).iter().any(|found| found.contains(fault)));
+    }
+}
+
+#[test]
+fn an_opened_row_is_whole_and_true_at_2000_moments_of_random_runs() {
+    let mut found = Vec::new();
+    let mut live = 0;
+    let mut steps = 0;
+    for seed in 0..27 {
+        let (mut rng, members) = (Rng::stream(seed, "map", 0), 1 + seed % 9);
+        let release = Release::ALL[seed as usize % Release::ALL.len()];
+        let tiny = Scenario {
+            segment_bytes: 1024,
+            snapshot_count: 30,
+            catch_up_entries: 2,
+            ..Scenario::new(members, seed)
+        };
+        let mut lab = lab(Scenario {
+            release,
+            ..if seed % 2 == 0 { tiny } else { Scenario::new(members, seed) }
+        });
+        let words = if seed % 3 == 0 { Words::chinese() } else { Words::EN };
+        lab.run_to_end("run until leader; run 300ms");
+        for _ in 0..40 {
+            lab.run_to_end(&random_line(&mut rng, members));
+            lab.run_to_end(&format!("run {}ms", 1 + rng.below(250)));
+        }
+        let head = lab.timeline().head();
+        for n in 0..75 {
+            lab.seek(head * n / 75 + rng.below(u64::from(head / 75)) as u32);
+            let room = ROOMS[n as usize % ROOMS.len()];
+            let half = Some(if rng.below(2) == 0 { Half::Log } else { Half::Store });
+            let viewer = Viewer { words, room, half, ..inside(MachineId(1 + rng.below(members))) };
+            let (rows, scene) = viewer.look(lab.timeline());
+            let wrong = faults(&scene).into_iter().chain(lies(lab.timeline(), &rows, &scene));
+            found.extend(wrong.take(1).map(|fault| format!("{fault} (seed {seed}, {room:?})")));
+            live += 1;
+        }
+        let acts: Vec<u32> =
+            lab.timeline().acts().iter().map(|act| act.moment).step_by(2).collect();
+        for (n, moment) in acts.into_iter().enumerate() {
+            let Some(story) = Story::at(lab.timeline(), moment) else { continue };
+            found.extend(story_faults(words, &mut lab, &story, ROOMS[n % ROOMS.len()]));
+            steps += story.steps.len();
+        }
+    }
+    assert_none(found);
+    assert!(live >= 2000 && steps >= 1000, "{live} moments and {steps} steps");
+}

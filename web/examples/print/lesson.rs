@@ -29,7 +29,7 @@ use web::{
     },
     text::Words,
     views::{
-        closeup::{self, Source, sheet::Sheet},
+        closeup::Source,
         cluster::{StageProps, geometry::Layout, picture},
         lanes::svg,
         player::{Player, PlayerProps},
@@ -200,7 +200,7 @@ fn close_up(words: Words, timeline: &Timeline, step: &Step) -> String {
     };
     let source = Source { words, timeline, machine, choice: &Choice::default() };
     let sheet = source.draw(part, CLOSE_UP, &mut WalIndex::default());
-    format!("<figure>{}</figure>", drawn::<CloseUp>(CloseUpProps { sheet }))
+    figure(sheet.canvas.scene, sheet.answer)
 }
 
 fn side_by_side(words: Words, timeline: &Timeline) -> String {
@@ -216,19 +216,12 @@ fn side_by_side(words: Words, timeline: &Timeline) -> String {
     let read = Rows::read(&source, &mut Disks::default());
     let mut scene = rows::scene(words, &read, geometry, ROWS.1, None);
     scene.freeze();
+    figure(scene, rows::summary(words, read.agreement))
+}
+
+fn figure(scene: web::scene::Scene, name: String) -> String {
     let scene = Rc::new(scene);
-    let name = rows::summary(words, read.agreement);
     format!("<figure>{}</figure>", drawn::<Player>(yew::props!(PlayerProps { scene, name })))
-}
-
-#[derive(Properties, PartialEq)]
-struct CloseUpProps {
-    sheet: Sheet,
-}
-
-#[component]
-fn CloseUp(props: &CloseUpProps) -> Html {
-    closeup::picture(&props.sheet, 100, &Callback::noop())
 }
 
 /// Renders a component of the page.

@@ -108,6 +108,12 @@ pub enum What {
 
     /// Something that only an opened row has.
     Inner(Inner),
+    /// Something in a close-up, and which one it is of those with that name.
+    Detail {
+        layer: Layer,
+        name: String,
+        nth: usize,
+    },
 
     /// The followed request, by the moment at which it began.
     Request(MomentId),
@@ -285,6 +291,7 @@ impl What {
         use What::*;
         match self {
             Inner(inner) => inner.layer(),
+            Detail { layer, .. } => *layer,
             Sheet(_) => Layer::Ground,
             Divider
             | Timer

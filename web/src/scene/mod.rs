@@ -264,6 +264,8 @@ pub enum Control {
     Pointer,
     /// It's a button with this name.
     Button(String),
+    /// A button that is also chosen by dragging over it.
+    Handle(String),
 }
 
 /// The height of a line of text.

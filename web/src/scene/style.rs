@@ -84,7 +84,6 @@ pub fn term_class(term: Term) -> &'static str {
 pub enum Font {
     Word,
     BoldWord,
-    Title,
     Number,
     /// A member's name.
     Name,
@@ -99,7 +98,7 @@ impl Font {
         match self {
             Font::Word | Font::Number => "",
             Font::BoldWord | Font::Name => "bold",
-            Font::Title => "title",
+
             Font::Data => "data",
             Font::BoldData => "data bold",
         }
@@ -107,7 +106,7 @@ impl Font {
 
     /// Returns true for texts that are the same in every language.
     pub fn is_verbatim(self) -> bool {
-        !matches!(self, Font::Word | Font::BoldWord | Font::Title)
+        !matches!(self, Font::Word | Font::BoldWord)
     }
 }
 

@@ -17,13 +17,7 @@ pub fn text_width(text: &str, class: &str) -> i32 {
         '\0'..='\x7f' => 75,
         _ => 120,
     });
-    // bold and larger types are wider
-    let percent = match () {
-        () if class.contains("title") => 142,
-        () if class.contains("name") => 121,
-        () if class.contains("bold") => 112,
-        () => 100,
-    };
+    let percent = if class.contains("bold") { 112 } else { 100 };
     (tenths.sum::<u32>() * percent).div_ceil(1000) as i32
 }
 

@@ -46,6 +46,9 @@ pub struct PlayerProps {
     pub opening: Option<Rc<Scene>>,
     #[prop_or_default]
     pub timing: Timing,
+    /// How much the scene is enlarged.
+    #[prop_or(100)]
+    pub percent: i32,
     #[prop_or_default]
     pub choose: Callback<Id>,
 }
@@ -105,7 +108,7 @@ impl Component for Player {
             return true;
         }
         self.pose(ctx);
-        *name != old.name
+        *name != old.name || ctx.props().percent != old.percent
     }
 
     fn update(&mut self, ctx: &Context<Player>, msg: PlayerMsg) -> bool {
@@ -128,7 +131,7 @@ impl Component for Player {
     }
 
     fn view(&self, ctx: &Context<Player>) -> Html {
-        let PlayerProps { scene, name, pace, .. } = ctx.props();
+        let PlayerProps { scene, name, pace, percent, .. } = ctx.props();
         let mut all: Vec<(&Actor, &Node)> =
             self.transition.actors.iter().zip(&self.nodes).collect();
         all.sort_by_key(|(actor, _)| actor.thing.id.what.layer());
@@ -153,7 +156,7 @@ impl Component for Player {
         let Scene { width, height, .. } = **scene;
         html! {
             <svg class={classes!("scene", (*pace != Pace::Snap).then_some("eases"))} role="group"
-                aria-label={name.clone()} width={width.to_string()} height={height.to_string()}
+                aria-label={name.clone()} width={(width * percent / 100).to_string()} height={(height * percent / 100).to_string()}
                 viewBox={format!("0 0 {width} {height}")}>
                 <g>{ for below }</g>
                 <g>{ for rows }</g>
@@ -245,6 +248,12 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
     let id = thing.id.clone();
     let chosen = choose.reform(move |()| id.clone());
     let onclick = is_control.then(|| chosen.reform(drop));
+    let is_handle = matches!(thing.control, Control::Handle(_));
+    let onpointerover = is_handle.then(|| {
+        let dragged =
+            chosen.filter_reform(|event: PointerEvent| (event.buttons() == 1).then_some(()));
+        move |event| _ = dragged.emit(event)
+    });
     let onkeydown = is_button.then_some(move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {
             event.prevent_default();
@@ -262,13 +271,19 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
             data-part={part(&thing.id.what)}
             role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
             aria-label={label} data-verbatim={is_button.then_some("aria-label")}
-            aria-hidden={(!is_button).then_some("true")} {onclick} {onkeydown}>
+            aria-hidden={(!is_button).then_some("true")} {onclick} {onkeydown} {onpointerover}
+            onpointerdown={is_handle.then_some(release)}>
             if thing.shape != Shape::None {
                 <path class={thing.style.class()} d={thing.shape.outline(pose.width, pose.height)} />
             }
             { for texts }
         </g>
     }
+}
+
+/// A finger is bound to the place that it touched first, and would never be over another one.
+fn release(event: PointerEvent) {
+    _ = event.target_unchecked_into::<Element>().release_pointer_capture(event.pointer_id());
 }
 
 /// Returns the name by which a lesson's term finds a part of a member.
@@ -279,7 +294,7 @@ fn part(what: &What) -> Option<&'static str> {
 
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
 fn label(thing: &Thing) -> Option<String> {
-    let Control::Button(label) = &thing.control else { return None };
+    let (Control::Button(label) | Control::Handle(label)) = &thing.control else { return None };
     let texts: Vec<&str> = thing.captions.iter().map(|caption| caption.text.as_str()).collect();
     let visible = texts.join(" ");
     Some(if label.contains(&visible) { label.clone() } else { format!("{visible}: {label}") })

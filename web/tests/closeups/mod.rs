@@ -5,7 +5,7 @@ mod raft;
 
 use crate::{
     render::{led, run_to_end},
-    rows::random_line,
+    rows::{faults, random_line},
 };
 use answers::check_answers;
 use engine::{
@@ -19,18 +19,16 @@ use web::{
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,
     },
-    scene::Rect,
+    scene::{Hue, Shape, What},
     state::{
         lab::Lab,
         look::{level::Part, options::Choice},
     },
     text::Words,
-    views::{
-        closeup::canvas::Form,
-        closeup::{
-            Detail, Source,
-            sheet::{LEAST, Sheet},
-        },
+    views::closeup::{
+        Detail, Source,
+        canvas::Mark,
+        sheet::{LEAST, Sheet},
     },
 };
 
@@ -51,15 +49,20 @@ fn newest(timeline: &Timeline, member: MachineId, part: Part) -> Sheet {
 }
 
 fn texts(sheet: &Sheet) -> Vec<&str> {
-    let texts = sheet
-        .shapes
-        .iter()
-        .map(|it| if let Form::Text(text, _) = &it.form { text.as_str() } else { "" });
-    texts.filter(|text| !text.is_empty()).collect()
+    sheet.scene.things.iter().flat_map(|thing| &thing.captions).map(|it| it.text.as_str()).collect()
 }
 
-fn count(sheet: &Sheet, class: &str) -> usize {
-    sheet.shapes.iter().filter(|shape| shape.class == class).count()
+fn count(sheet: &Sheet, mark: Mark) -> usize {
+    sheet.scene.things.iter().filter(|it| it.style == mark.style && it.hue == mark.hue).count()
+}
+
+fn generations(sheet: &Sheet) -> usize {
+    let things = sheet.scene.things.iter();
+    things
+        .filter(
+            |it| matches!(&it.id.what, What::Detail { name, .. } if name.ends_with("generation")),
+        )
+        .count()
 }
 
 /// Returns a second view as text, with a line for each row.
@@ -79,21 +82,6 @@ fn details(timeline: &Timeline, member: MachineId, part: Part) -> String {
 fn shows(sheet: &Sheet, wanted: &[&str]) {
     let all = texts(sheet);
     assert!(wanted.iter().all(|text| all.contains(text)), "{wanted:?} in {all:?}");
-}
-
-/// Returns the texts that overlap, and the shapes that leave the sheet.
-fn faults(sheet: &Sheet) -> Vec<String> {
-    let whole = Rect { left: 0, top: 0, right: sheet.width, bottom: sheet.height };
-    let outside = sheet.shapes.iter().filter(|shape| whole.join(shape.rect) != whole);
-    let mut faults: Vec<String> =
-        outside.map(|shape| format!("{shape:?} leaves the sheet")).collect();
-    let texts: Vec<_> =
-        sheet.shapes.iter().filter(|it| matches!(it.form, Form::Text(..))).collect();
-    for (n, one) in texts.iter().enumerate() {
-        let others = texts[..n].iter().filter(|other| one.rect.meets(other.rect));
-        faults.extend(others.map(|other| format!("{:?} on {:?}", one.form, other.form)));
-    }
-    faults
 }
 
 #[test]
@@ -130,7 +118,10 @@ fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
                             && !source.details(*part, &mut WalIndex::default()).is_empty()
                     );
                     found.extend(
-                        faults(&sheet).iter().take(1).map(|it| format!("{part:?} {size:?}: {it}")),
+                        faults(&sheet.scene)
+                            .iter()
+                            .take(1)
+                            .map(|it| format!("{part:?} {size:?}: {it}")),
                     );
                     let hit = sheet.hits.get(rng.below(sheet.hits.len().max(1) as u64) as usize);
                     choice = hit.map_or(Choice::default(), |hit| hit.to.clone());
@@ -156,11 +147,11 @@ fn the_key_index_reads_the_past_and_follows_a_compaction() {
     assert_eq!(then.command.as_deref(), Some("get color --rev=3"));
     assert_eq!(then.facts.iter().map(|it| it.2.as_str()).collect::<Vec<_>>(), ["2", "2", "1"]);
     shows(&then, &["v1", "v2", "generation from 2 to 5", "generation since 6", "red", "gold"]);
-    assert_eq!(count(&then, "capsule"), 2);
+    assert_eq!(generations(&then), 2);
     assert_eq!(at(&timeline, 5).answer, "At revision 5, color didn’t exist.");
     run_to_end(&mut timeline, "compaction 6; run 300ms");
     assert_eq!(at(&timeline, 3).answer, "Revision 3 can’t be read any more.");
-    assert_eq!(count(&at(&timeline, 6), "capsule"), 1);
+    assert_eq!(generations(&at(&timeline, 6)), 1);
 }
 
 #[test]
@@ -184,7 +175,7 @@ fn every_key_of_a_large_tree_can_be_reached_by_clicks() {
     let (mut seen, mut next) = (std::collections::BTreeSet::new(), vec![Choice::default()]);
     while let Some(choice) = next.pop() {
         let sheet = sheet(&timeline, leader, Part::KeyIndex, &choice);
-        assert_eq!(faults(&sheet), [""; 0]);
+        assert_eq!(faults(&sheet.scene), [""; 0]);
         next.extend(
             sheet.hits.into_iter().map(|hit| hit.to).filter(|to| seen.insert(to.key.clone())),
         );
@@ -256,7 +247,7 @@ fn the_wal_shows_a_damaged_record_and_says_when_an_entry_comes_back() {
     run_to_end(&mut timeline, &format!("crash {leader}; flip {leader} wal 300"));
     let sheet = newest(&timeline, leader, Part::Wal);
     assert!(sheet.answer.ends_with("of segment 0 is damaged."), "{}", sheet.answer);
-    assert_eq!(count(&sheet, "alarm"), 1);
+    assert_eq!(count(&sheet, Mark::DAMAGED), 1);
     check_answers(&timeline, timeline.world().machine(leader).expect("it's there"), 1);
 }
 
@@ -296,6 +287,30 @@ fn the_copied_pages_are_those_that_the_commit_writes() {
 }
 
 #[test]
+fn the_old_tree_and_the_new_one_share_the_leaves_that_a_commit_leaves_alone() {
+    let (mut timeline, leader) = led(Scenario::new(1, 7));
+    run_to_end(&mut timeline, "load 100/s put --for=110ms --size=900; run 1s; put a 1; run 200ms");
+    let machine = timeline.world().machine(leader).expect("it leads");
+    let db = Database::read(machine, &Choice::default()).expect("a database");
+    let [root, branch, leaf] = &db.levels[..] else { panic!("{} levels", db.levels.len()) };
+    let [_, old_branch, old_leaf] =
+        [root, branch, leaf].map(|it| it.replaces.clone().expect("a copy"));
+    let leaves = branch.rows.iter().filter_map(|row| row.page);
+    let kept: Vec<u64> = leaves.filter(|page| !db.copied.contains(page)).collect();
+    assert!(kept.len() >= 2, "{kept:?}");
+    assert_eq!([&kept[..], &[old_leaf.page]].concat(), old_branch.children);
+
+    let sheet = newest(&timeline, leader, Part::Database);
+    let ends = |hue| {
+        let edges = sheet.scene.things.iter().filter(move |thing| thing.hue == hue);
+        edges
+            .filter_map(|it| if let Shape::Curve(route) = it.shape { Some(route.to) } else { None })
+    };
+    let shared = ends(Hue::Grey).filter(|old| ends(Hue::You).any(|new| new == *old));
+    assert_eq!(shared.count(), kept.len());
+}
+
+#[test]
 fn a_watcher_from_the_past_catches_up_and_joins_the_interval_tree() {
     let (mut timeline, leader) = led(Scenario::new(3, 7));
     let at = format!("--endpoints={leader}");
@@ -309,7 +324,7 @@ fn a_watcher_from_the_past_catches_up_and_joins_the_interval_tree() {
     let sheet = newest(&timeline, leader, Part::Watchers);
     assert_eq!(sheet.answer, "All 2 watchers are synced.");
     shows(&sheet, &["a → c1", "[b, d)", "c2 · max d"]);
-    assert_eq!(count(&sheet, "you"), 1, "b changed last, and only the range has it");
+    assert_eq!(count(&sheet, Mark::FOUND), 1, "b changed last, and only the range has it");
 }
 
 #[test]
@@ -319,7 +334,7 @@ fn only_the_leader_knows_how_long_a_lease_lives() {
     for id in MachineId::first(3) {
         let sheet = newest(&timeline, id, Part::Leases);
         assert_eq!(sheet.answer.contains("ends in"), id == leader, "{}", sheet.answer);
-        assert_eq!(count(&sheet, "you"), usize::from(id == leader), "the top of the heap");
+        assert_eq!(count(&sheet, Mark::FOUND), usize::from(id == leader), "the top of the heap");
         assert_eq!(texts(&sheet).iter().filter(|it| it.starts_with("job/")).count(), 1);
         shows(&sheet, &["TTL 30"]);
     }

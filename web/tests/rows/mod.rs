@@ -122,7 +122,7 @@ fn count(scene: &Scene, is_it: impl Fn(&Thing) -> bool) -> usize {
 }
 
 /// Returns a sentence for each identity that isn't unique, and for what overlaps or leaves the scene.
-fn faults(scene: &Scene) -> Vec<String> {
+pub fn faults(scene: &Scene) -> Vec<String> {
     let whole = Rect { left: 0, top: 0, right: scene.width, bottom: scene.height };
     let mut faults = Vec::new();
     let mut ids = BTreeSet::new();

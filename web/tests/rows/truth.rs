@@ -54,17 +54,6 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
             row.tally.as_ref().filter(|it| !is_true_tally(timeline, rows, it, server))
         {
             lies.push(format!("{tally:?} is false"));
-            eprintln!(
-                "XX {:?} {:?}",
-                rows.request,
-                world
-                    .machines()
-                    .map(|m| {
-                        let l = MemberLog::up_to(m, u64::MAX);
-                        (m.is_up(), l.first(), l.last())
-                    })
-                    .collect::<Vec<_>>()
-            );
         }
     }
     lies.extend(
@@ -183,7 +172,7 @@ fn is_true_tally(timeline: &Timeline, rows: &Rows, tally: &Tally, server: &EtcdS
         (Topic::OnDisk | Topic::Confirmed, _) if request.is_none() => {
             let matched =
                 raft.tracker.progress.iter().filter(|it| Some(it.1.matched) >= rows.focus.index);
-            is_all_of(matched.map(|it| *it.0).collect())
+            is_all_of(matched.map(|it| it.0).collect())
         }
         (Topic::OnDisk | Topic::Confirmed, _) => {
             let Some((request, index)) = request.and_then(|it| Some((it, it.index?))) else {

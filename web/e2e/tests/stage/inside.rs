@@ -48,11 +48,13 @@ async fn segments_can_be_inspected_and_power_can_fail_before_a_sync() -> Answer 
     run(&browser, "load 20/s put --for=4s").await?;
     run(&browser, "run 5s").await?;
     show(&browser, "wal").await?;
-    browser.until("document.querySelectorAll('.part-picture .released').length > 1").await?;
+    browser
+        .until("document.querySelector('.part-picture').textContent.split('released').length > 2")
+        .await?;
     browser.shots("wal-segments").await?;
     // only the newest segment has records that aren't on the disk yet
     tap(&browser, ".part-picture [role=button]").await?;
-    browser.until("!document.querySelector('.part-picture .pending')").await?;
+    browser.until("!document.querySelector('.part-picture .is-dashed')").await?;
     let item = "[...document.querySelectorAll('.menu li button')]\
                 .find(b => b.textContent.includes('Disks and power'))";
     browser.eval(&format!("{item}.click()")).await?;

@@ -20,6 +20,7 @@ pub struct Database {
     pub pages: Vec<PageView>,
     /// The pages that the last commit wrote.
     pub copied: BTreeSet<u64>,
+    pub txid: u64,
     /// The size of the file, and how much of it is in use, in bytes.
     pub size: u64,
     pub in_use: u64,
@@ -42,6 +43,14 @@ pub struct Level {
     pub rows: Vec<Row>,
     /// The row that the way goes through.
     pub chosen: Option<usize>,
+    pub replaces: Option<Replaced>,
+}
+
+/// A page of the tree before the last commit, which that commit has copied.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Replaced {
+    pub page: u64,
+    pub children: Vec<u64>,
 }
 
 /// One of the two meta pages.
@@ -113,7 +122,9 @@ impl Database {
         let (db, (size, in_use)) = (backend.file()?, backend.sizes());
         let pages = db.map();
         let root = root(db, &pages)?;
-        let levels = levels(db, &pages, root, choice);
+        let metas = meta_pages(machine);
+        let mut levels = levels(db, &pages, root, choice);
+        find_replaced(db, &metas, &mut levels);
         let last = levels.iter().rev().find_map(|level| level.page).unwrap_or(root);
         let bytes = db.page(last).map_or(Vec::new(), |page| page[..page.len().min(BYTES)].to_vec());
         let batch = backend.batch().skip(backend.pending().saturating_sub(ROWS));
@@ -122,7 +133,8 @@ impl Database {
             pages,
             size,
             in_use,
-            metas: meta_pages(machine),
+            metas,
+            txid: db.txid(),
             state: match server {
                 Some(server) => CrashState::read(server),
                 None => CrashState::Down { consistent: schema::consistent_index(backend).0 },
@@ -139,11 +151,14 @@ impl Database {
 
 /// Returns the pages that a page links to.
 fn children(db: &Db, page: u64) -> Vec<u64> {
-    let link = |item: PageItem| match item.content {
+    db.items(page).into_iter().filter_map(link).collect()
+}
+
+fn link(item: PageItem) -> Option<u64> {
+    match item.content {
         ItemContent::Page(page) | ItemContent::Bucket(page) => Some(page),
         ItemContent::Value(_) | ItemContent::Inline(_) => None,
-    };
-    db.items(page).into_iter().filter_map(link).collect()
+    }
 }
 
 /// Returns the root of the newest tree, which the meta pages on the disk may not know yet.
@@ -192,7 +207,7 @@ fn levels(db: &Db, pages: &[PageView], root: u64, choice: &Choice) -> Vec<Level>
         page: page_of(it),
         ..Row::default()
     });
-    let mut levels = vec![Level { page: Some(root), rows: rows.collect(), chosen }];
+    let mut levels = vec![Level { page: Some(root), rows: rows.collect(), chosen, replaces: None }];
     let Some(bucket) = chosen.map(|at| &buckets[at]) else { return levels };
     if let ItemContent::Inline(inside) = &bucket.content {
         let rows = inside.iter().map(|(key, value)| row(name, key, Some(value)));
@@ -212,9 +227,22 @@ fn levels(db: &Db, pages: &[PageView], root: u64, choice: &Choice) -> Vec<Level>
         let (rows, chosen): (Vec<Row>, _) =
             (rows.collect(), is_branch(page).then_some(before.saturating_sub(1)));
         next = chosen.and_then(|at| rows.get(at)?.page);
-        levels.push(Level { page: Some(page), rows, chosen });
+        levels.push(Level { page: Some(page), rows, chosen, replaces: None });
     }
     levels
+}
+
+/// Goes the same way down the tree of the commit before, for as long as its pages were replaced.
+fn find_replaced(db: &Db, metas: &[Meta], levels: &mut [Level]) -> Option<()> {
+    let replaced = db.freelist().pending_pages();
+    let mut page = metas.iter().find(|meta| meta.txid + 1 == db.txid())?.root;
+    for level in levels {
+        let new = level.page.filter(|_| replaced.contains(&page))?;
+        level.replaces = Some(Replaced { page, children: children(db, page) });
+        let key = db.items(new).get(level.chosen?)?.key.clone();
+        page = link(db.items(page).into_iter().rfind(|item| item.key <= key)?)?;
+    }
+    Some(())
 }
 
 impl CrashState {

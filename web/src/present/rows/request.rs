@@ -229,16 +229,18 @@ impl Request {
         let mut followed = Request {
             client: *client,
             number: *number,
-            has_arrived: taker.is_some(),
+            has_arrived: taker == Some(member),
             index: path.round.entry,
             id: path.round.proposed,
             packets: path.packets(timeline),
             ..Request::new(path.id, member, request)
         };
+        // an attempt that is still on its way has no steps yet
+        let steps = if followed.has_arrived { steps } else { &[] };
         followed.follow_read(world, steps);
         followed.follow_write(timeline, steps);
         followed.lost.retain(|lost| still_fails(world, lost));
-        if taker == Some(followed.member) {
+        if followed.has_arrived {
             followed.progress = Progress::Waiting(followed.wait(world));
         }
         followed.find_answer(timeline, path);

@@ -81,7 +81,7 @@ words! {
         copies: "A commit never overwrites the tree. It copies the pages that change, up to the root, and then a meta page points to the copy.";
         batch_more: "changes wait here for the next commit";
         b_tree: "B+ tree";
-        b_tree_more: "meta page, buckets, rows; the last commit wrote the blue pages";
+        b_tree_more: "grey is the old tree, blue the new; they share the rest";
         inline: "inline";
         file: "File";
         page_marks: ["copied", "kept", "replaced", "free"];

@@ -1,162 +1,189 @@
-//! The shapes that a close-up is made of, as plain values with their places. A test can check them without a browser.
+//! The marks that a close-up is made of. Each becomes a thing of its scene, and is known by what it says, so a key, a row or a page
+//! stays the same thing wherever the next picture has it.
 
 use crate::{
     present::member::Label,
-    scene::{Anchor, Rect, term_class},
-    text::measure::{head, tail, text_width},
+    scene::{
+        Anchor, Font, Hue, Id, Layer, Point, Rect, Route, Scene, Shape, Style, Thing, Tone, What,
+    },
+    text::measure::{head, tail},
 };
-use engine::base::Term;
+use std::collections::BTreeMap;
 
-/// One box, line or text.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Shape {
-    /// For a text, this is an estimate that holds for wide typefaces too.
-    pub rect: Rect,
-    pub form: Form,
-    /// Its classes in `static/styles/levels/marks.css`.
-    pub class: &'static str,
-    /// The class of its term's colour.
-    pub term: &'static str,
+/// The look of a box. Each means the same in all close-ups.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Mark {
+    pub style: Style,
+    pub hue: Hue,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Form {
-    /// A box, and the radius of its corners.
-    Box(i32),
-    /// From the top left of the rectangle to its bottom right.
-    Line,
-    Cross,
-    Tick,
-    Text(String, Anchor),
+impl Mark {
+    pub const PLAIN: Mark = Mark { style: Style::Plain, hue: Hue::Ink };
+    pub const STRONG: Mark = Mark { style: Style::Outlined, hue: Hue::Ink };
+    pub const SOLID: Mark = Mark { style: Style::Solid, hue: Hue::Ink };
+    /// What the answer is about, and what leads there.
+    pub const FOUND: Mark = Mark { style: Style::Solid, hue: Hue::You };
+    pub const PASSED: Mark = Mark { style: Style::Outlined, hue: Hue::You };
+    /// It isn't safe yet.
+    pub const PENDING: Mark = Mark { style: Style::Dashed, hue: Hue::Ink };
+    /// It's still there, but no longer needed.
+    pub const OLD: Mark = Mark { style: Style::Tinted, hue: Hue::Ink };
+    pub const FOLD: Mark = Mark { style: Style::Tinted, hue: Hue::Grey };
+    pub const GONE: Mark = Mark { style: Style::Hollow, hue: Hue::Ink };
+    pub const DAMAGED: Mark = Mark { style: Style::Outlined, hue: Hue::Alarm };
+
+    pub fn tone(self) -> Tone {
+        if self.style == Style::Solid { Tone::Inverse } else { Tone::Ink }
+    }
 }
 
-/// Collects shapes. `term` applies to those that are added next.
+/// The look of a text that stands by itself.
+#[derive(Clone, Copy)]
+pub struct Pen {
+    pub font: Font,
+    tone: Tone,
+}
+
+impl Pen {
+    pub const WORD: Pen = Pen { font: Font::Word, tone: Tone::Ink };
+    pub const BOLD: Pen = Pen { font: Font::BoldWord, tone: Tone::Ink };
+    pub const NOTE: Pen = Pen { font: Font::Word, tone: Tone::Muted };
+    pub const NUMBER: Pen = Pen { font: Font::Number, tone: Tone::Muted };
+    pub const NAME: Pen = Pen { font: Font::Name, tone: Tone::Ink };
+    pub const DATA: Pen = Pen { font: Font::Data, tone: Tone::Ink };
+    pub const VALUE: Pen = Pen { font: Font::BoldData, tone: Tone::Ink };
+}
+
+/// Collects things.
 #[derive(Clone, Default, PartialEq)]
 pub struct Canvas {
-    pub shapes: Vec<Shape>,
-    pub term: &'static str,
+    pub scene: Scene,
+    /// The band that is being drawn, counted from the top.
+    pub band: usize,
+    /// How many things have each name.
+    names: BTreeMap<String, usize>,
 }
 
 impl Canvas {
-    pub fn of_term(&mut self, term: Term) {
-        self.term = term_class(term);
+    /// Returns the identity of the next thing with this name in the band.
+    pub fn id(&mut self, layer: Layer, name: &str) -> Id {
+        self.travelling_id(layer, &format!("{} {name}", self.band))
     }
 
-    pub fn add(&mut self, rect: Rect, form: Form, class: &'static str) {
-        self.shapes.push(Shape { rect, form, class, term: self.term });
+    /// Returns the identity of a thing that may go from one band to another.
+    pub fn travelling_id(&mut self, layer: Layer, name: &str) -> Id {
+        let nth = self.names.entry(name.into()).or_default();
+        *nth += 1;
+        What::Detail { layer, name: name.into(), nth: *nth }.shared()
     }
 
-    pub fn boxed(&mut self, rect: Rect, radius: i32, class: &'static str) {
-        self.add(rect, Form::Box(radius), class);
+    /// Returns a box that isn't added yet.
+    pub fn thing(&mut self, name: &str, rect: Rect, radius: i32, mark: Mark) -> Thing {
+        Thing::new(self.id(Layer::Things, name), rect, Shape::Box(radius), mark.style).hue(mark.hue)
     }
 
-    pub fn dot(&mut self, x: i32, y: i32, class: &'static str) {
-        self.boxed(Rect::around(x, y, 12, 12), 6, class);
+    /// A box that other things may lie on.
+    pub fn boxed(&mut self, name: &str, rect: Rect, radius: i32, mark: Mark) {
+        let id = self.id(Layer::Frames, name);
+        self.scene.add(Thing::new(id, rect, Shape::Box(radius), mark.style).hue(mark.hue));
     }
 
-    /// Adds a text with its middle at `y`, and returns its place.
-    pub fn text(
-        &mut self,
-        x: i32,
-        y: i32,
-        anchor: Anchor,
-        text: &str,
-        class: &'static str,
-    ) -> Rect {
-        let width = text_width(text, class);
-        let left = match anchor {
-            Anchor::Start => x,
-            Anchor::Middle => x - width / 2,
-            Anchor::End => x - width,
-        };
-        let rect = Rect::between(left, left + width, y, 12);
+    /// Adds a text with its middle at `y`, and returns its place. It stays the same thing while only its numbers change.
+    pub fn text(&mut self, x: i32, y: i32, anchor: Anchor, text: &str, pen: Pen) -> Rect {
+        let id = self.id(Layer::Things, &text.replace(|sign: char| sign.is_ascii_digit(), ""));
+        let thing = Thing::text(id, Point { x, y }, anchor, text, pen.font, pen.tone);
+        let rect = thing.rect;
         if !text.is_empty() {
-            self.add(rect, Form::Text(text.into(), anchor), class);
+            self.scene.add(thing);
         }
         rect
     }
 
     /// A box with one line of text in its middle.
-    pub fn plate(
-        &mut self,
-        rect: Rect,
-        radius: i32,
-        class: &'static str,
-        text: &str,
-        ink: &'static str,
-    ) {
-        self.boxed(rect, radius, class);
-        self.text(rect.x(), rect.y(), Anchor::Middle, text, ink);
+    pub fn plate(&mut self, rect: Rect, radius: i32, mark: Mark, text: &str, font: Font) {
+        let plate = self.thing(text, rect, radius, mark);
+        self.scene.add(plate.caption(0, text, font, mark.tone()));
+    }
+
+    pub fn cross(&mut self, rect: Rect) {
+        let id = self.id(Layer::Badges, "cross");
+        self.scene.add(Thing::new(id, rect, Shape::Cross, Style::Line));
+    }
+
+    /// A level hairline.
+    pub fn rail(&mut self, left: i32, right: i32, y: i32) {
+        let id = self.id(Layer::Lines, "rail");
+        self.scene.add(
+            Thing::new(id, Rect::between(left, right, y, 1), Shape::Box(0), Style::Tinted)
+                .hue(Hue::Grey),
+        );
+    }
+
+    /// An upright line up to which something holds.
+    pub fn limit(&mut self, x: i32, top: i32, bottom: i32) {
+        self.over("limit", Rect { left: x - 1, top, right: x + 1, bottom }, Style::Solid);
+    }
+
+    /// The line from a node of a tree down to its child.
+    pub fn edge(&mut self, parent: Rect, child: Rect, hue: Hue) {
+        let route = Route::straight(
+            Point { x: parent.x(), y: parent.bottom },
+            Point { x: child.x(), y: child.top },
+        );
+        let id = self.id(Layer::Lines, "edge");
+        self.scene.add(Thing::curve(id, route, Style::Line).hue(hue));
+    }
+
+    /// An arrow down to the next place of a search.
+    pub fn arrow(&mut self, from: Point, to: Point) {
+        let y = (from.y + to.y) / 2;
+        let route = Route { from, controls: [Point { y, ..from }, Point { y, ..to }], to };
+        let id = self.id(Layer::Ways, "arrow");
+        self.scene
+            .add(Thing::new(id, Rect::default(), Shape::Arrow(route), Style::Line).hue(Hue::You));
+    }
+
+    /// A blue frame around what is chosen.
+    pub fn light(&mut self, rect: Rect) {
+        let id = self.id(Layer::Ways, "light");
+        self.scene.add(Thing::new(id, rect, Shape::Box(7), Style::Line).hue(Hue::You));
     }
 
     /// A bar that is filled to `part` of `whole`.
     pub fn gauge(&mut self, bar: Rect, part: u64, whole: u64) {
         let filled = (bar.width() as u64 * part.min(whole)).div_ceil(whole.max(1)) as i32;
-        self.boxed(bar, 2, "plain");
-        if filled > 0 {
-            self.boxed(Rect { right: bar.left + filled, ..bar }, 2, "ink");
-        }
+        self.over("track", bar, Style::Plain);
+        self.over("level", Rect { right: bar.left + filled, ..bar }, Style::Solid);
     }
 
-    /// The cell of an entry or a row. On the disk, its number is its first line.
+    /// A box that lies on other things.
+    fn over(&mut self, name: &str, rect: Rect, style: Style) {
+        let id = self.id(Layer::Badges, name);
+        self.scene.add(Thing::new(id, rect, Shape::Box(2), style));
+    }
+
+    /// The cell of a record or a row, with a heading as its first line if it has one.
     pub fn cell(
         &mut self,
+        name: &str,
         rect: Rect,
-        class: &'static str,
-        number: Option<&str>,
-        label: Option<&Label>,
+        mark: Mark,
+        heading: Option<(&str, Font)>,
+        label: &Label,
     ) {
-        self.boxed(rect, 3, class);
-        let is_filled = class.contains("full");
-        let (x, room) = (rect.x(), rect.width() - 1);
-        let y = if number.is_some() { rect.y() + 8 } else { rect.y() };
-        if let Some(number) = number {
-            self.text(
-                x,
-                rect.top + 11,
-                Anchor::Middle,
-                &tail(number, room),
-                if is_filled { "number on" } else { "number note" },
-            );
+        let mut cell = self.thing(name, rect, 3, mark);
+        let room = rect.width() - 1;
+        let y = if heading.is_some() { 8 } else { 0 };
+        if let Some((text, font)) = heading {
+            cell = cell.caption(11 - rect.height() / 2, text, font, Tone::Muted);
         }
-        let Some(Label { top, bottom, .. }) = label else { return };
-        let top_y = if bottom.as_deref() == Some("") { y } else { y - 8 };
-        self.text(
-            x,
-            top_y,
-            Anchor::Middle,
-            &tail(top, room),
-            if is_filled { "data on" } else { "data" },
+        let bottom = label.bottom.as_deref().unwrap_or("✕");
+        cell = cell.caption(
+            if bottom.is_empty() { y } else { y - 8 },
+            &tail(&label.top, room),
+            Font::Data,
+            Tone::Ink,
         );
-        match bottom {
-            Some(bottom) => {
-                let class = if is_filled { "data bold on" } else { "data bold" };
-                self.text(x, y + 8, Anchor::Middle, &head(bottom, room), class);
-            }
-            None => self.add(Rect::around(x, y + 8, 9, 9), Form::Cross, "cross"),
-        }
+        self.scene.add(cell.caption(y + 8, &head(bottom, room), Font::BoldData, Tone::Ink));
     }
 }
-
-/// The columns of an axis.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Half {
-    pub start: i32,
-    pub end: i32,
-    pub pitch: i32,
-}
-
-impl Half {
-    /// The middle of a column.
-    pub fn x(self, column: usize) -> i32 {
-        self.start + self.pitch * column as i32 + self.pitch / 2
-    }
-
-    /// The width of a cell.
-    pub fn cell(self) -> i32 {
-        self.pitch - 4
-    }
-}
-
-/// A line with an arrowhead, as its corners.
-pub type Line = Vec<(i32, i32)>;

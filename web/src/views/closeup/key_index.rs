@@ -2,7 +2,9 @@
 
 use super::{
     Source,
-    sheet::{LEFT, Sheet},
+    canvas::{Mark, Pen},
+    sheet::{Grid, LEFT, Sheet},
+    tree::{Cell, Cells},
 };
 use crate::{
     present::{
@@ -12,10 +14,9 @@ use crate::{
             axis::{Column, columns},
         },
     },
-    scene::{Anchor, Rect},
+    scene::{Anchor, Font, Hue, Point, Rect},
     state::look::options::Choice,
-    text::measure::{count, span, tail, text_width},
-    views::closeup::canvas::{Form, Half},
+    text::measure::{count, span, tail},
 };
 use engine::{
     base::Bytes,
@@ -66,50 +67,56 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, store: &Store) {
     sheet.steps = Some([read_at(at - 1), read_at(at + 1)]);
 
     let (path, changes) = (search(store, &key), changes(index));
-    let heights = [path.len() as i32 * LEVEL - 6, 102, 56];
+    let below = path.len() as i32 - 1;
+    let pitch = ((sheet.height - 270) / below.max(1)).min(64);
+    let heights = [28 + below * pitch, 102, 56];
     sheet.plan(&heights);
     let top = sheet.band(heights[0], text.find_key, &text.tree_of(store.tree().len()));
-    let start = tree(sheet, &path, top, &choice);
-    let (half, room) = sheet.columns(LEFT, 62);
+    let start = tree(sheet, &path, top, pitch, &choice);
+    let (grid, room) = sheet.columns(LEFT, 62);
     let columns = columns(1, newest, &wanted(&changes, at, store, room), room);
-    let half = Half { pitch: ((half.end - half.start) / columns.len() as i32).min(96), ..half };
-    let x = |revision| half.x(columns.iter().position(|it| it.has(revision)).unwrap_or(0));
-    let turn = sheet.next;
+    let grid = Grid { pitch: ((grid.end - grid.start) / columns.len() as i32).min(96), ..grid };
+    let x = |revision| grid.x(columns.iter().position(|it| it.has(revision)).unwrap_or(0));
+
     let top = sheet.band(heights[1], text.find_revision, text.in_generations);
-    let mut way = vec![(start.x(), start.bottom), (start.x(), turn), (x(at), turn)];
+    sheet.arrow(Point { x: start.x(), y: start.bottom }, Point { x: x(at), y: top });
     for (n, column) in columns.iter().enumerate() {
-        let (rect, is_read) = (Rect::around(half.x(n), top + 38, half.cell(), 22), column.has(at));
-        let class = match () {
-            () if is_read => "you",
-            () if column.to < store.compact_revision() => "gone opaque",
-            () if column.has(newest) => "ink",
-            () => "plain",
+        let (rect, is_read) = (Rect::around(grid.x(n), top + 38, grid.cell(), 22), column.has(at));
+        let mark = match () {
+            () if is_read => Mark::FOUND,
+            () if column.to < store.compact_revision() => Mark::GONE,
+            () if column.has(newest) => Mark::SOLID,
+            () => Mark::PLAIN,
         };
         let shown = if is_read { Column { from: at, to: at } } else { *column };
-        sheet.bead(rect, &shown, true, class);
+        sheet.bead(rect, &shown, true, mark);
         let whole = Rect { top, bottom: top + 82, ..rect.grown(2) };
         sheet.hit(whole, &text.read_at_revision(column.to), read_at(column.to));
     }
-    let width = text_width(text.read_at, "bold") + 8;
+    let width = Font::BoldWord.width(text.read_at) + 8;
     let handle = x(at).clamp(4 + width / 2, sheet.width - 4 - width / 2);
-    sheet.plate(Rect::around(handle, top + 12, width, 22), 6, "you", text.read_at, "bold on");
+    sheet.plate(
+        Rect::around(handle, top + 12, width, 22),
+        6,
+        Mark::FOUND,
+        text.read_at,
+        Font::BoldWord,
+    );
     let found = found.map(|found| found.modified);
-    generations(sheet, half, top + 68, &columns, index, &changes, found);
+    generations(sheet, grid, top + 68, &columns, index, &changes, found);
     if let Some(n) = columns.iter().position(|it| it.has(store.compact_revision())) {
-        let x = half.start + half.pitch * n as i32;
-        sheet.link((x, top + 25), (x, top + 82), "limit");
+        let x = grid.start + grid.pitch * n as i32;
+        sheet.limit(x, top + 25, top + 82);
     }
     sheet.disk();
     let compacted = source.words.map.compacted_at(store.compact_revision());
     let note = if store.compact_revision() > 0 { &compacted } else { text.in_database };
     let below = sheet.band(heights[2], text.read_row, note);
-    rows(sheet, half, below + 27, &columns, store, &changes, found);
-    way.extend(match found {
-        Some(it) => vec![(x(at), top + 68), (x(it.main), top + 68), (x(it.main), below)],
-        None => vec![(x(at), top + 60)],
-    });
-    way.dedup();
-    sheet.ways.push(way);
+    rows(sheet, grid, below + 27, &columns, store, &changes, found);
+    if let Some(Revision { main, .. }) = found {
+        sheet.arrow(Point { x: x(at), y: top + 49 }, Point { x: x(main), y: top + 57 });
+        sheet.arrow(Point { x: x(main), y: top + 79 }, Point { x: x(main), y: below - 5 });
+    }
 }
 
 /// Says what a read at this revision finds.
@@ -135,63 +142,73 @@ fn answer(sheet: &mut Sheet, store: &Store, name: &str, at: i64, found: Option<K
     }
 }
 
-/// A node on the search path: its keys, with the first key of each child between them, and the place that the search takes.
+/// A node on the search path.
 struct Node<'a> {
-    cells: Vec<&'a Bytes>,
-    is_leaf: bool,
+    keys: Vec<&'a Bytes>,
+    /// Where it has the key, or where the search goes on.
+    place: Result<usize, usize>,
+    /// The first key of each child of its parent, and its own number among those.
+    siblings: Vec<&'a Bytes>,
     at: usize,
 }
 
-/// Returns the last three nodes on the way from the root to the key.
+/// Returns the last three nodes on the way from the root to the key. Below an inner node that has the key, one more shows its children.
 fn search<'a>(store: &'a Store, key: &Bytes) -> Vec<Node<'a>> {
-    let (mut path, mut node) = (Vec::new(), store.tree().root());
-    while let Some(this) = node.take() {
-        let mut cells: Vec<&Bytes> = this.keys().collect();
-        let (place, is_leaf) = (cells.binary_search(&key), this.children().len() == 0);
-        for (n, child) in this.children().enumerate() {
-            child.keys().take(1).for_each(|first| cells.insert(2 * n, first));
+    let mut path: Vec<Node> = Vec::new();
+    let mut next = store.tree().root().map(|root| (root, Vec::new(), 0));
+    while let Some((this, siblings, at)) = next.take() {
+        let keys: Vec<&Bytes> = this.keys().collect();
+        let place = keys.binary_search(&key);
+        let (Ok(child) | Err(child)) = place;
+        if path.iter().all(|node| node.place.is_err()) {
+            let firsts = this.children().filter_map(|child| child.keys().next()).collect();
+            next = this.children().nth(child).map(|node| (node, firsts, child));
         }
-        node = place.err().and_then(|at| this.children().nth(at));
-        let at = if is_leaf {
-            place.unwrap_or(0)
-        } else {
-            place.map_or_else(|at| 2 * at, |at| 2 * at + 1)
-        };
-        path.push(Node { cells, is_leaf, at });
+        path.push(Node { keys, place, siblings, at });
     }
     path.split_off(path.len().saturating_sub(3))
 }
 
-/// Draws a row for each node, and returns the key's place. A child is grey, and named after its first key.
-fn tree(sheet: &mut Sheet, path: &[Node], top: i32, choice: &Choice) -> Rect {
-    let mut above: Option<Rect> = None;
-    for (level, Node { cells, is_leaf, at }) in path.iter().enumerate() {
-        let longest = cells.iter().map(|key| key.len()).max().unwrap_or(0) as i32;
-        let pitch = (longest * 8 + 20).clamp(62, if sheet.is_narrow() { 110 } else { 150 });
-        let y = top + 12 + LEVEL * level as i32;
-        let rect = sheet.row((LEFT, y, pitch), (*at, cells.len()), &|n| {
-            let (name, to) = (
-                entry::text(cells[n], 96),
-                Some(Choice { key: Some(cells[n].clone()), ..*choice }),
-            );
-            match (*is_leaf || n % 2 == 1, n == *at) {
-                (true, is_it) => (name, if is_it { "you" } else { "plain" }, to),
-                (false, is_it) => (name + "…", if is_it { "asked" } else { "fold" }, to),
-            }
-        });
-        if let Some(above) = above.replace(rect) {
-            let turn = above.bottom + 5;
-            let mut way = vec![
-                (above.x(), above.bottom),
-                (above.x(), turn),
-                (rect.x(), turn),
-                (rect.x(), rect.top + 9),
-            ];
-            way.dedup();
-            sheet.ways.push(way);
+/// Draws the nodes between their siblings, and returns the key's place. A sibling is named after its first key.
+fn tree(sheet: &mut Sheet, path: &[Node], top: i32, pitch: i32, choice: &Choice) -> Rect {
+    let mut above = None;
+    let mut found = None;
+    for (node, level) in path.iter().zip(0..) {
+        let cell = |key: &Bytes, mark| Cell {
+            text: entry::text(key, 96),
+            mark,
+            to: Some(Choice { key: Some(key.clone()), ..*choice }),
+        };
+        let (Ok(at) | Err(at)) = node.place;
+        let longest = node.keys.iter().map(|key| key.len()).max().unwrap_or(0) as i32;
+        let keys = Cells {
+            count: node.keys.len(),
+            at: at.min(node.keys.len() - 1),
+            pitch: (longest * 8 + 20).clamp(62, if sheet.is_narrow() { 110 } else { 150 }),
+            keeps_start: false,
+            cell: &|at| {
+                cell(node.keys[at], if node.place == Ok(at) { Mark::FOUND } else { Mark::PLAIN })
+            },
+        };
+        let siblings = Cells {
+            count: node.siblings.len().max(1),
+            at: node.at,
+            pitch: if sheet.is_narrow() { 50 } else { 72 },
+            keeps_start: false,
+            cell: &|at| cell(node.siblings[at], Mark::FOLD),
+        };
+        let y = top + 14 + pitch * level;
+        let tier = sheet.tier(y, &siblings, false, |room| keys.width(room - 7) + 7);
+        let is_searched = found.is_none();
+        sheet.boxed("node", tier.open, 5, if is_searched { Mark::PASSED } else { Mark::PLAIN });
+        let rect = sheet.row(Rect::between(tier.open.left + 3, tier.open.right, y, 22), &keys);
+        found = found.or(node.place.is_ok().then_some(rect));
+        if let Some(parent) = above.replace(tier.open) {
+            tier.closed.iter().for_each(|(_, child)| sheet.edge(parent, *child, Hue::Grey));
+            sheet.edge(parent, tier.open, if is_searched { Hue::You } else { Hue::Grey });
         }
     }
-    above.unwrap_or_default()
+    found.unwrap_or_default()
 }
 
 /// Returns the revisions that should get a column. The key's changes come in pages, so the columns stay while "read at" is dragged.
@@ -212,7 +229,7 @@ fn within<'a>(changes: &'a [Change], column: &Column) -> &'a [Change] {
 /// Draws a capsule for each generation, with the version of each put and a cross for the tombstone.
 fn generations(
     sheet: &mut Sheet,
-    half: Half,
+    grid: Grid,
     y: i32,
     columns: &[Column],
     index: &KeyIndex,
@@ -224,8 +241,8 @@ fn generations(
         began = began.or((!within(changes, column).is_empty()).then_some(n));
         let is_over = index.get(column.to).is_none();
         let Some(first) = began.take_if(|_| is_over || n + 1 == columns.len()) else { continue };
-        let rect = Rect::between(half.x(first) - 26, half.x(n) + 26, y, 28);
-        sheet.boxed(rect, 14, "capsule");
+        let rect = Rect::between(grid.x(first) - 26, grid.x(n) + 26, y, 28);
+        sheet.boxed("generation", rect, 14, Mark::PLAIN);
         // a fold can hide several generations
         let mut all = index.generations_within(columns[first].to, column.to);
         let Some(generation) = all.next().filter(|_| all.next().is_none()) else { continue };
@@ -236,9 +253,9 @@ fn generations(
         };
         // the way goes down through the middle of a column
         let (left, right) =
-            (half.x(first) + 6, if is_over { rect.right + 20 } else { sheet.right() + 8 });
-        if !sheet.fit(left, y + 25, right, &name, "note halo") {
-            sheet.fit(left, y + 25, right, &words.map.since(since), "note halo");
+            (grid.x(first) + 6, if is_over { rect.right + 20 } else { sheet.right() + 8 });
+        if !sheet.fit(left, y + 25, right, &name, Pen::NOTE) {
+            sheet.fit(left, y + 25, right, &words.map.since(since), Pen::NOTE);
         }
     }
     for (n, column) in columns.iter().enumerate() {
@@ -246,13 +263,13 @@ fn generations(
             [] => {}
             [(revision, Some(version))] => {
                 let name = tail(&format!("v{version}"), 44);
-                let rect = Rect::around(half.x(n), y, (text_width(&name, "") + 6).max(22), 22);
-                let class = if Some(*revision) == found { "you" } else { "ink" };
-                sheet.plate(rect, 11, class, &name, "number on");
+                let rect = Rect::around(grid.x(n), y, (Font::Word.width(&name) + 6).max(22), 22);
+                let mark = if Some(*revision) == found { Mark::FOUND } else { Mark::SOLID };
+                sheet.plate(rect, 11, mark, &name, Font::Number);
             }
-            [(_, None)] => sheet.add(Rect::around(half.x(n), y, 11, 11), Form::Cross, "cross"),
+            [(_, None)] => sheet.cross(Rect::around(grid.x(n), y, 11, 11)),
             many => {
-                _ = sheet.text(half.x(n), y, Anchor::Middle, &count(many.len() as i64), "number")
+                _ = sheet.text(grid.x(n), y, Anchor::Middle, &count(many.len() as i64), Pen::NUMBER)
             }
         }
     }
@@ -261,7 +278,7 @@ fn generations(
 /// Draws the row of each revision. Those of other keys are grey.
 fn rows(
     sheet: &mut Sheet,
-    half: Half,
+    grid: Grid,
     y: i32,
     columns: &[Column],
     store: &Store,
@@ -271,26 +288,27 @@ fn rows(
     let batch = store.backend().batch().filter(|it| it.bucket == Bucket::Key && it.value.is_some());
     let unwritten = batch.filter_map(|it| Revision::of_row_key(&it.key)).next().map(|it| it.0);
     for (n, column) in columns.iter().enumerate() {
-        let rect = Rect::around(half.x(n), y, half.cell(), 54);
+        let rect = Rect::around(grid.x(n), y, grid.cell(), 54);
         let own = within(changes, column).last().map(|it| it.0);
         let revision = own.unwrap_or(Revision { main: column.to, sub: 0 });
         match store.row(revision).filter(|_| !column.is_fold()) {
             Some(row) => {
-                let class = match own {
-                    _ if unwritten.is_some_and(|first| first <= revision) => "pending",
-                    Some(_) => "plain",
-                    None => "fold",
+                let mark = match own {
+                    _ if unwritten.is_some_and(|first| first <= revision) => Mark::PENDING,
+                    Some(_) => Mark::PLAIN,
+                    None => Mark::FOLD,
                 };
-                sheet.cell(rect, class, Some(&revision.to_string()), Some(&Label::of_row(&row)));
+                let name = tail(&revision.to_string(), rect.width() - 1);
+                sheet.cell(&name, rect, mark, Some((&name, Font::Number)), &Label::of_row(&row));
             }
             // revision 1 is the empty store, and has never had a row
             None if column.to == 1 => {}
             None if column.to <= store.compact_revision() && own.is_none() && !column.is_fold() => {
-                sheet.boxed(rect, 3, "gone");
+                sheet.boxed("compacted", rect, 3, Mark::GONE);
             }
             None => {
-                let name = span(column.from, column.to, half.cell() - 2);
-                sheet.plate(rect, 3, "fold", &name, "number");
+                let name = span(column.from, column.to, grid.cell() - 2);
+                sheet.plate(rect, 3, Mark::FOLD, &name, Font::Number);
             }
         }
         if found.is_some_and(|it| column.has(it.main)) {
@@ -298,6 +316,3 @@ fn rows(
         }
     }
 }
-
-/// The distance between two levels of the tree.
-const LEVEL: i32 = 34;

@@ -2,6 +2,7 @@
 
 use super::{
     Source,
+    canvas::{Mark, Pen},
     sheet::{LEFT, Sheet},
 };
 use crate::{
@@ -9,7 +10,7 @@ use crate::{
         entry,
         member::{Label, label},
     },
-    scene::{Anchor, Rect},
+    scene::{Anchor, Font, Hue, Rect},
     text::{
         Words,
         measure::{count, head},
@@ -58,37 +59,44 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         let (x, y) = sheet.node(n + 1, top + 13, 32);
         if n > 0 {
             let (above_x, above_y) = sheet.node(n.div_ceil(2), top + 13, 32);
-            sheet.link((above_x, above_y + 11), (x, y - 11), "ground");
+            sheet.edge(Rect::around(above_x, above_y, 0, 22), Rect::around(x, y, 0, 22), Hue::Grey);
         }
         let name =
             format!("{} {}", label::lease(lease.id), left(words, lease, clock).unwrap_or_default());
-        let (class, ink) = if n == 0 { ("you", "data on") } else { ("plain", "data") };
-        sheet.plate(Rect::around(x, y, 120, 22), 6, class, &head(&name, 116), ink);
+        let mark = if n == 0 { Mark::FOUND } else { Mark::PLAIN };
+        let node = sheet.thing(&lease.id.to_string(), Rect::around(x, y, 120, 22), 6, mark);
+        sheet.scene.add(node.caption(0, &head(&name, 116), Font::Data, mark.tone()));
     }
     let top = sheet.band(heights[1], words.map.leases, &text.with_keys(all.len()));
     for (n, lease) in all.iter().take(rows).enumerate() {
         row(sheet, lease, clock, top + 11 + 24 * n as i32);
     }
     if all.is_empty() {
-        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, "note");
+        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, Pen::NOTE);
     }
     sheet.disk();
     let top = sheet.band(heights[2], text.stored, text.stored_more);
     if all.is_empty() {
-        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, "note");
+        sheet.text(LEFT, top + 11, Anchor::Start, words.map.empty, Pen::NOTE);
     }
-    let (half, room) = sheet.columns(LEFT, 84);
+    let (grid, room) = sheet.columns(LEFT, 84);
     for (n, lease) in all.iter().take(room).enumerate() {
-        let rect = Rect::around(half.x(n), top + 21, half.cell(), 42);
+        let rect = Rect::around(grid.x(n), top + 21, grid.cell(), 42);
         if n + 1 == room && all.len() > room {
-            sheet.plate(rect, 3, "fold", &count((all.len() - n) as i64), "number");
+            sheet.plate(rect, 3, Mark::FOLD, &count((all.len() - n) as i64), Font::Number);
             break;
         }
         let mut batch = server.store().backend().batch();
         let is_pending =
             batch.any(|it| it.bucket == Bucket::Lease && *it.key == lease.id.to_be_bytes());
         let label = Label::new(&label::lease(lease.id), format!("TTL {}", lease.ttl));
-        sheet.cell(rect, if is_pending { "pending" } else { "plain" }, None, Some(&label));
+        sheet.cell(
+            &label.top,
+            rect,
+            if is_pending { Mark::PENDING } else { Mark::PLAIN },
+            None,
+            &label,
+        );
     }
 }
 
@@ -96,18 +104,18 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
 fn row(sheet: &mut Sheet, lease: &Lease, clock: Time, y: i32) {
     let (words, is_narrow, right) = (sheet.words, sheet.is_narrow(), sheet.right());
     let id = if is_narrow { label::lease(lease.id) } else { format!("{:016x}", lease.id) };
-    let mut x = sheet.text(LEFT, y, Anchor::Start, &id, "data").right + 8;
+    let mut x = sheet.text(LEFT, y, Anchor::Start, &id, Pen::DATA).right + 8;
     if let Some(end) = lease.expiry {
         let bar = Rect::between(x, x + if is_narrow { 50 } else { 130 }, y, 10);
         sheet.gauge(bar, end.since(clock).us() / 100_000, lease.ttl as u64 * 10);
         x = bar.right + 8;
     }
     let time = left(words, lease, clock).unwrap_or(words.map.ttl(lease.ttl));
-    x = (x + 76).max(sheet.text(x, y, Anchor::Start, &time, "note").right + 8);
+    x = (x + 76).max(sheet.text(x, y, Anchor::Start, &time, Pen::NOTE).right + 8);
     if lease.keys.is_empty() {
-        sheet.fit(x, y, right, words.map.no_keys, "note");
+        sheet.fit(x, y, right, words.map.no_keys, Pen::NOTE);
     }
     let keys: Vec<String> = lease.keys.iter().take(12).map(|key| entry::text(key, 40)).collect();
     let more = if lease.keys.len() > keys.len() { ", …" } else { "" };
-    sheet.text(x, y, Anchor::Start, &head(&(keys.join(", ") + more), right - x), "data bold");
+    sheet.text(x, y, Anchor::Start, &head(&(keys.join(", ") + more), right - x), Pen::VALUE);
 }

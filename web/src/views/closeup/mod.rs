@@ -1,7 +1,8 @@
-//! The six close-ups. Each is one picture of a member's part that answers one question, in the marks of the member's map.
+//! The six close-ups. Each is one picture of a member's part that answers one question, in the marks of the rows.
 //!
-//! A part has one file, which draws onto a [`Sheet`]: plain values that a test can check without a browser. `view` shows a sheet.
+//! A part has one file, which draws onto a [`Sheet`]: a scene that a test can check without a browser. `view` shows a sheet.
 
+mod bolt_tree;
 pub mod canvas;
 mod database;
 mod details;
@@ -9,7 +10,7 @@ mod key_index;
 mod leases;
 mod raft;
 pub mod sheet;
-mod svg;
+mod tree;
 mod view;
 mod wal;
 mod watchers;
@@ -23,7 +24,7 @@ use crate::{
 pub use details::{Detail, of_raft as raft_details};
 use engine::sim::{Machine, timeline::Timeline};
 use sheet::Sheet;
-pub use view::{Placement, detail, facts, headline, picture, room, stage};
+pub use view::{Placement, detail, facts, headline, room, stage};
 
 /// What a close-up is drawn from.
 pub struct Source<'a> {

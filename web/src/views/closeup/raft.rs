@@ -2,19 +2,16 @@
 
 use super::{
     Source,
-    sheet::{LEFT, Sheet, number_on},
+    canvas::{Mark, Pen},
+    sheet::{LEFT, Sheet},
 };
 use crate::{
     present::{
         cluster::group::{self, Tally},
         member::axis::columns,
     },
-    scene::{Anchor, Rect},
-    text::{
-        Span,
-        measure::{span, text_width},
-    },
-    views::closeup::canvas::Form,
+    scene::{Anchor, Font, Hue, Rect, Style},
+    text::{Span, measure::span},
 };
 use engine::{
     base::{Index, NONE, Name, Time},
@@ -84,19 +81,20 @@ fn votes(sheet: &mut Sheet, height: i32, tally: &Tally) {
     let (name, right) = (if tally.pre { text.pre_votes } else { text.votes }, sheet.right());
     let top = sheet.band(height, name, "");
     for (half, y) in tally.halves.iter().zip([top + 16, top + 76]) {
-        let answers = [(&half.yes, "ink"), (&half.no, "plain"), (&half.open, "pending")];
         let answers =
-            answers.into_iter().flat_map(|(all, class)| all.iter().map(move |it| (it, class)));
-        for (n, (voter, class)) in answers.take(9).enumerate() {
+            [(&half.yes, Mark::SOLID), (&half.no, Mark::PLAIN), (&half.open, Mark::PENDING)];
+        let answers =
+            answers.into_iter().flat_map(|(all, mark)| all.iter().map(move |it| (it, mark)));
+        for (n, (voter, mark)) in answers.take(9).enumerate() {
             let rect = Rect::around(LEFT + 16 + 35 * n as i32, y, 32, 32);
             let name = voter.machine.map_or("?".into(), |id| id.to_string());
-            sheet.plate(rect, 16, class, &name, number_on(class));
-            if class == "plain" {
-                sheet.add(Rect::around(rect.right - 3, rect.top + 3, 8, 8), Form::Cross, "cross");
+            sheet.plate(rect, 16, mark, &name, Font::Number);
+            if mark == Mark::PLAIN {
+                sheet.cross(Rect::around(rect.right - 3, rect.top + 3, 8, 8));
             }
         }
         let tally = sheet.words.raft.tally(half.yes.len(), half.quorum);
-        sheet.fit(LEFT, y + 28, right, &tally, "note");
+        sheet.fit(LEFT, y + 28, right, &tally, Pen::NOTE);
     }
 }
 
@@ -111,25 +109,25 @@ fn progress(
     let (words, log) = (source.words, &raft.raft_log);
     let (text, peers) = (&words.closeup, group::peers(raft, &source.timeline.world().names()));
     let top = sheet.band(height, text.progress, &text.progress_more(lead));
-    let (half, room) = sheet.columns(if sheet.is_narrow() { 110 } else { 250 }, 48);
+    let (grid, room) = sheet.columns(if sheet.is_narrow() { 110 } else { 250 }, 48);
     let (last, committed) = (log.last_index() as i64, log.committed as i64);
     let ends = peers.iter().map(|peer| peer.matched as i64);
     let wanted: Vec<i64> = [last, committed].into_iter().chain(ends).collect();
     let columns = columns(1, last, &wanted, room);
     let bottom = top + 26 + pitch * peers.len().min(ROWS) as i32;
-    sheet.text(LEFT, top + 11, Anchor::Start, words.map.index, "note");
+    sheet.text(LEFT, top + 11, Anchor::Start, words.map.index, Pen::NOTE);
     for (n, column) in columns.iter().enumerate() {
-        sheet.bead(Rect::around(half.x(n), top + 11, half.cell(), 22), column, false, "plain");
+        sheet.bead(Rect::around(grid.x(n), top + 11, grid.cell(), 22), column, false, Mark::PLAIN);
         if column.to == committed {
-            let x = half.x(n) + half.pitch / 2;
-            sheet.link((x, top + 24), (x, bottom + 14), "limit");
-            sheet.text(x - 5, bottom + 8, Anchor::End, words.map.committed, "");
+            let x = grid.x(n) + grid.pitch / 2;
+            sheet.limit(x, top + 24, bottom + 14);
+            sheet.text(x - 5, bottom + 8, Anchor::End, words.map.committed, Pen::WORD);
         }
     }
     for (row, peer) in peers.iter().take(ROWS).enumerate() {
         let y = top + 26 + pitch * row as i32 + pitch / 2;
         let name = peer.id.machine.map_or("?".into(), |id| id.to_string());
-        sheet.text(LEFT, y, Anchor::Start, &name, "number bold");
+        sheet.text(LEFT, y, Anchor::Start, &name, Pen::NAME);
         let state = match peer.sending {
             _ if peer.id == lead => words.map.leader,
             ProgressState::Replicate if peer.learner => text.learner,
@@ -138,19 +136,34 @@ fn progress(
             }
         };
         let is_trouble = peer.id != lead && peer.sending != ProgressState::Replicate;
-        sheet.text(LEFT + 29, y, Anchor::Start, state, if is_trouble { "bold" } else { "note" });
-        sheet.fit(LEFT + 104, y, half.start, &text.match_next(peer.matched, peer.next), "note");
+        sheet.text(
+            LEFT + 29,
+            y,
+            Anchor::Start,
+            state,
+            if is_trouble { Pen::BOLD } else { Pen::NOTE },
+        );
+        sheet.fit(LEFT + 104, y, grid.start, &text.match_next(peer.matched, peer.next), Pen::NOTE);
         let sent = peer.inflight.last().copied().unwrap_or(0);
         for (n, column) in columns.iter().enumerate() {
-            let class = match column.to as Index {
-                index if index <= peer.matched && index <= log.committed => "old",
-                index if index <= peer.matched => "open",
-                _ if column.from as Index <= sent => "soon",
+            let style = match column.to as Index {
+                index if index <= peer.matched && index <= log.committed => Style::Tinted,
+                index if index <= peer.matched => Style::Outlined,
+                _ if column.from as Index <= sent => Style::Dashed,
                 _ => continue,
             };
-            sheet.of_term(log.term_or_zero(column.to as Index));
-            let class = if class == "old" && column.is_fold() { "fold" } else { class };
-            sheet.boxed(Rect::around(half.x(n), y, half.cell() - 2, pitch * 3 / 4), 3, class);
+            let hue = if column.is_fold() {
+                Hue::Grey
+            } else {
+                Hue::Term(log.term_or_zero(column.to as Index))
+            };
+            let mark = Mark { style, hue };
+            sheet.boxed(
+                &format!("{name} {}", column.from),
+                Rect::around(grid.x(n), y, grid.cell() - 2, pitch * 3 / 4),
+                3,
+                mark,
+            );
         }
     }
 }
@@ -209,14 +222,14 @@ fn ready(sheet: &mut Sheet, source: &Source, server: &EtcdServer, height: i32) {
         true => source.words.pages.entry(to),
         false => source.words.map.entries(&span(from as i64, to as i64, half - 72)),
     };
-    let pending = |is_waiting| if is_waiting && is_writing { "pending" } else { "plain" };
+    let pending = |is_waiting| if is_waiting && is_writing { Mark::PENDING } else { Mark::PLAIN };
     let messages = Some(ready.sent + ready.held).filter(|n| *n > 0).map(|n| text.messages(n));
     let saved = ready.saved.map_or(
         source.words.wal.kinds_short(crate::present::closeup::wal::RecordKind::State).into(),
         entries,
     );
     let mut jobs = [
-        (text.jobs[0], ready.applied.map(entries), "plain"),
+        (text.jobs[0], ready.applied.map(entries), Mark::PLAIN),
         (text.jobs[1], messages, pending(ready.held > 0)),
         (text.jobs[2], Some(saved), pending(true)),
     ];
@@ -224,16 +237,16 @@ fn ready(sheet: &mut Sheet, source: &Source, server: &EtcdServer, height: i32) {
     if ready.held > 0 {
         jobs.swap(1, 2);
     }
-    for (n, (name, what, class)) in jobs.into_iter().enumerate() {
+    for (n, (name, what, mark)) in jobs.into_iter().enumerate() {
         let left = LEFT + half * n as i32;
         let rect = Rect::between(left, left + half - 16, top + 24, 46);
-        sheet.boxed(rect, 8, class);
-        sheet.text(rect.x(), rect.y() - 9, Anchor::Middle, name, "bold");
+        sheet.boxed(name, rect, 8, mark);
+        sheet.text(rect.x(), rect.y() - 9, Anchor::Middle, name, Pen::BOLD);
         let what = what.unwrap_or(text.nothing.into());
-        let what = if text_width(&what, "") <= rect.width() { &what } else { "…" };
-        sheet.text(rect.x(), rect.y() + 9, Anchor::Middle, what, "");
+        let what = if Font::Word.width(&what) <= rect.width() { &what } else { "…" };
+        sheet.text(rect.x(), rect.y() + 9, Anchor::Middle, what, Pen::WORD);
         if n < 2 {
-            sheet.text(rect.right + 8, rect.y(), Anchor::Middle, "→", "number note");
+            sheet.text(rect.right + 8, rect.y(), Anchor::Middle, "→", Pen::NUMBER);
         }
     }
 }

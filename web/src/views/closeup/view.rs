@@ -2,12 +2,13 @@
 
 use super::{
     Detail,
-    sheet::{Hit, LEAST, Sheet},
+    sheet::{LEAST, Sheet},
 };
 use crate::{
+    scene::{Id, Inner, Layer, Rect, Scene, Thing, What},
     state::{
         look::{
-            level::Part,
+            level::{Level, Part},
             options::{Choice, Options},
         },
         msg::{Keep, Msg},
@@ -17,9 +18,10 @@ use crate::{
         send,
         table::{plain, scrolling},
     },
-    views::closeup::svg,
+    views::{pace::Playing, player::Player},
 };
 use engine::base::MachineId;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns the size to draw in, and the percentage by which it's enlarged. A large stage gets larger type, not only more room.
@@ -49,16 +51,20 @@ pub struct Placement {
     pub percent: i32,
     /// A lesson, the tour or a rehearsal has the headline.
     pub is_guided: bool,
+    pub playing: Playing,
+    /// What was on the stage before.
+    pub previous: Option<Rc<Scene>>,
 }
 
 /// The close-up with its line above it: the question, or the answer if the column has another headline.
 pub fn stage(
     sheet: &Sheet,
-    Placement { part, member, percent, is_guided }: Placement,
+    placement: &Placement,
     details: Option<Vec<Detail>>,
     options: &Options,
     on: &Callback<Msg>,
 ) -> Html {
+    let Placement { part, member, is_guided, .. } = *placement;
     let (words, is_table) = (sheet.words, details.is_some());
     let name = words.inspect.part(part);
     let switch = send(on, Msg::InspectAt(Options { tables: !is_table, ..options.clone() }));
@@ -66,7 +72,7 @@ pub fn stage(
     let choose = on.reform(move |choice| Msg::InspectAt(Options { choice, ..options.clone() }));
     let body = match &details {
         Some(details) => details.iter().map(|it| detail(it, name)).collect(),
-        None => picture(sheet, percent, &choose),
+        None => picture(sheet, placement, &choose),
     };
     html! {
         <section class="close-up" data-close-up={part.name()}>
@@ -77,7 +83,7 @@ pub fn stage(
                     <h2>{ name }<span>{ words.closeup.question(part) }</span></h2>
                 }
                 if !is_table {
-                    <Save title={words.storage.save} of=".part-picture" name={part.name()} />
+                    <Save title={words.storage.save} of=".part-picture .scene" name={part.name()} />
                 } else if part == Part::Wal {
                     <button class="quiet" id="wal-copy" title={words.wal.copy_title}
                         onclick={send(on, Msg::Keep(Keep::CopyWal(member)))}>{ words.wal.copy }</button>
@@ -108,8 +114,7 @@ pub fn detail(detail: &Detail, name: &str) -> Html {
 }
 
 /// The picture. Its places can be clicked, dragged over, or reached with Tab; the arrow keys move along its axis.
-pub fn picture(sheet: &Sheet, percent: i32, choose: &Callback<Choice>) -> Html {
-    let (below, above) = sheet.shapes.split_at(sheet.below);
+fn picture(sheet: &Sheet, placement: &Placement, choose: &Callback<Choice>) -> Html {
     let (steps, step) = (sheet.steps.clone(), choose.clone());
     let onkeydown = move |event: KeyboardEvent| {
         let side = ["ArrowLeft", "ArrowRight"].iter().position(|key| *key == event.key());
@@ -119,37 +124,29 @@ pub fn picture(sheet: &Sheet, percent: i32, choose: &Callback<Choice>) -> Html {
             step.emit(steps[side].clone());
         }
     };
-    let [width, height] = [sheet.width, sheet.height].map(|it| (it * percent / 100).to_string());
+    let hits = sheet.hits.clone();
+    let choose =
+        choose.filter_reform(move |id: Id| Some(hits.iter().find(|hit| hit.id == id)?.to.clone()));
+    let Playing { scene, pace, timing, .. } = placement.playing.clone();
     html! {
-        <svg class="part-picture drawing" role="group" aria-label={sheet.answer.clone()} {width} {height}
-            viewBox={format!("0 0 {} {}", sheet.width, sheet.height)} {onkeydown}>
-            <g>{ for below.iter().map(svg::shape) }</g>
-            <g>{ for sheet.ways.iter().map(svg::way) }</g>
-            <g>{ for above.iter().map(svg::shape) }</g>
-            <g>{ for sheet.hits.iter().map(|it| hit(it, choose)) }</g>
-        </svg>
+        <div class="part-picture" {onkeydown}>
+            <Player {scene} {pace} {timing} name={sheet.answer.clone()} percent={placement.percent}
+                opening={opening(placement)} choose={move |id| _ = choose.emit(id)} />
+        </div>
     }
 }
 
-fn hit(Hit { rect, name, to }: &Hit, choose: &Callback<Choice>) -> Html {
-    let to = to.clone();
-    let click = choose.reform(move |()| to.clone());
-    let enter = click.filter_reform(|it: KeyboardEvent| (it.key() == "Enter").then_some(()));
-    let drag = click.filter_reform(|it: PointerEvent| (it.buttons() == 1).then_some(()));
-    html! {
-        <g role="button" tabindex="0" aria-label={name.clone()} data-verbatim="aria-label"
-            onclick={click.reform(drop)} onkeydown={move |it| _ = enter.emit(it)}
-            onpointerover={move |it| _ = drag.emit(it)} onpointerdown={release}>
-            { svg::rect(*rect, 4, "hit".into()) }
-        </g>
-    }
-}
-
-/// A finger is bound to the place that it touched first, and would never be over another one.
-fn release(event: PointerEvent) {
-    _ = event
-        .target_unchecked_into::<web_sys::Element>()
-        .release_pointer_capture(event.pointer_id());
+/// Returns the close-up's ground in the place of the part that it grows out of.
+fn opening(Placement { part, percent, playing, previous, .. }: &Placement) -> Option<Rc<Scene>> {
+    let is_part = |it: &&Thing| matches!(it.id.what, What::Inner(Inner::Zone(zone)) if zone.level() == Level::Part(*part));
+    let zones = previous.as_ref().filter(|_| playing.can_move)?.things.iter().filter(is_part);
+    let place = zones.map(|zone| zone.rect).reduce(Rect::join)?;
+    let [left, top, right, bottom] =
+        [place.left, place.top, place.right, place.bottom].map(|it| it * 100 / percent);
+    let ground = playing.scene.things.iter().filter(|thing| thing.id.what.layer() == Layer::Ground);
+    let things =
+        ground.map(|thing| Thing { rect: Rect { left, top, right, bottom }, ..thing.clone() });
+    Some(Rc::new(Scene { things: things.collect(), ..Scene::default() }))
 }
 
 /// The height of the line above the picture, and the room beside it, as in `static/styles/levels/close-up.css`.

@@ -2,6 +2,7 @@
 
 use super::{
     Source,
+    canvas::{Mark, Pen},
     sheet::{LEFT, Sheet},
 };
 use crate::{
@@ -15,11 +16,11 @@ use crate::{
         },
         member::{Label, axis::columns},
     },
-    scene::{Anchor, Rect},
+    scene::{Anchor, Font, Rect},
     state::look::options::Choice,
     text::{
         Words,
-        measure::{count, head, tail, text_width},
+        measure::{count, head, tail},
         size,
     },
     views::tools::content,
@@ -48,20 +49,20 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let file = files(sheet, source, &all, segment.view, top);
     let top = sheet.band(heights[1], text.records, text.records_more);
     sheet.light(file.grown(3));
-    let (half, room) = sheet.columns(LEFT, 76);
+    let (grid, room) = sheet.columns(LEFT, 76);
     // a segment begins with the three kinds of record that are rare after that
     let mut wanted = vec![at, last, at.saturating_sub(1), 0, 1, 2];
     wanted.extend((0..at).rev().take(room));
     let wanted: Vec<i64> = wanted.into_iter().map(|it| it as i64).collect();
     let mut limit = None;
     for (n, column) in columns(0, last as i64, &wanted, room).iter().enumerate() {
-        let rect = Rect::around(half.x(n), top + 28, half.cell() - 4, 54);
+        let rect = Rect::around(grid.x(n), top + 28, grid.cell() - 4, 54);
         let Some(record) = segment.record(column.to as usize, &names) else { continue };
         let is_safe = record.offset + record.len <= segment.view.durable;
         limit = if is_safe { Some(rect.right + 4) } else { limit };
         sheet.hit(rect, &text.record(column.to as usize), choose(column.to as usize));
         if column.is_fold() {
-            sheet.plate(rect, 3, "fold", &count(column.to - column.from + 1), "number");
+            sheet.plate(rect, 3, Mark::FOLD, &count(column.to - column.from + 1), Font::Number);
         } else {
             self::record(sheet, rect, &record, is_safe);
         }
@@ -69,25 +70,25 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
             sheet.light(Rect { bottom: rect.bottom + 16, ..rect }.grown(3));
         }
         let crc = if column.is_fold() { "…".into() } else { format!("{:08x}", record.crc) };
-        let crc = sheet.text(rect.x(), top + 65, Anchor::Middle, &crc, "data note");
+        let crc = sheet.text(rect.x(), top + 65, Anchor::Middle, &crc, Pen::DATA);
         if n > 0 {
-            sheet.text(rect.left - 4, crc.y(), Anchor::Middle, "›", "number note");
+            sheet.text(rect.left - 4, crc.y(), Anchor::Middle, "›", Pen::NUMBER);
         }
     }
     if let Some(x) = limit {
-        sheet.link((x, top - 3), (x, top + 57), "limit");
+        sheet.limit(x, top - 3, top + 57);
         let anchor = if x > 100 { Anchor::End } else { Anchor::Start };
-        sheet.text(x, top + 83, anchor, words.map.on_disk, "bold");
+        sheet.text(x, top + 83, anchor, words.map.on_disk, Pen::BOLD);
     }
     let Some(open) = open else { return };
     let top =
         sheet.band(heights[2], &text.record(at), &text.bytes_at(open.bytes.len(), open.offset));
     for (rect, [bytes, name, value]) in fields {
         let (y, x) = (top + rect.top, rect.left + 4);
-        sheet.boxed(Rect::between(rect.left, rect.right, y + 9, 18), 3, "plain");
-        sheet.text(x, y + 9, Anchor::Start, &bytes, "data");
-        sheet.text(x, y + 26, Anchor::Start, &name, "number note");
-        sheet.text(x, y + 40, Anchor::Start, &value, "data bold");
+        sheet.boxed(&name, Rect::between(rect.left, rect.right, y + 9, 18), 3, Mark::PLAIN);
+        sheet.text(x, y + 9, Anchor::Start, &bytes, Pen::DATA);
+        sheet.text(x, y + 26, Anchor::Start, &name, Pen::NUMBER);
+        sheet.text(x, y + 40, Anchor::Start, &value, Pen::VALUE);
     }
 }
 
@@ -128,11 +129,11 @@ fn files(
     top: i32,
 ) -> Rect {
     let (words, mut found) = (source.words, Rect::default());
-    let (half, room) = sheet.columns(LEFT, 100);
+    let (grid, room) = sheet.columns(LEFT, 100);
     let (last, at) =
         (all.len() as i64 - 1, all.iter().position(|it| it == chosen).unwrap_or(0) as i64);
     let columns = columns(0, last, &[at, last, at - 1], room);
-    let pitch = ((half.end - half.start) / columns.len() as i32).min(290);
+    let pitch = ((grid.end - grid.start) / columns.len() as i32).min(290);
     for (n, column) in columns.iter().enumerate() {
         let (left, file) = (LEFT + 2 + pitch * n as i32, &all[column.to as usize]);
         let rect = Rect::between(left, left + pitch - 8, top + 22, 42);
@@ -140,16 +141,16 @@ fn files(
         sheet.hit(rect, &file.file, to);
         found = if column.has(at) { rect } else { found };
         if column.is_fold() {
-            sheet.plate(rect, 3, "fold", &count(column.to - column.from + 1), "number");
+            sheet.plate(rect, 3, Mark::FOLD, &count(column.to - column.from + 1), Font::Number);
             continue;
         }
-        sheet.boxed(rect, 3, if file.released { "released" } else { "plain" });
+        sheet.boxed(&file.file, rect, 3, if file.released { Mark::OLD } else { Mark::PLAIN });
         let room = rect.width() - 6;
-        let name = match text_width(&file.file, "data") <= room {
+        let name = match Font::Data.width(&file.file) <= room {
             true => file.file.clone(),
             false => tail(&format!("…{:x}-…{:x}.wal", file.seq, file.index), room),
         };
-        sheet.text(rect.x(), rect.top + 12, Anchor::Middle, &name, "data");
+        sheet.text(rect.x(), rect.top + 12, Anchor::Middle, &name, Pen::DATA);
         let (y, written) = (rect.bottom - 12, size(file.written));
         let note = if file.released { words.map.released } else { &written };
         let note = sheet.text(
@@ -157,7 +158,7 @@ fn files(
             y,
             Anchor::End,
             note,
-            if file.released { "note" } else { "number note" },
+            if file.released { Pen::NOTE } else { Pen::NUMBER },
         );
         if note.left - rect.left > 30 {
             sheet.gauge(Rect::between(rect.left + 6, note.left - 4, y, 6), file.written, file.len);
@@ -178,19 +179,18 @@ fn record(sheet: &mut Sheet, rect: Rect, record: &Record, is_safe: bool) {
         RecordContent::Crc(_) => two(String::new(), String::new()),
         RecordContent::Unknown(_) | RecordContent::Damaged(_) => Label::default(),
     };
-    let class = match kind == RecordKind::Damaged {
-        true => "alarm",
-        false if is_safe => "plain",
-        false => "pending",
+    let mark = match kind == RecordKind::Damaged {
+        true => Mark::DAMAGED,
+        false if is_safe => Mark::PLAIN,
+        false => Mark::PENDING,
     };
     let index =
         if let RecordContent::Entry { index, .. } = record.content { Some(index) } else { None };
     let name = index.map(|index| sheet.words.pages.entry(index));
     let name = name
-        .filter(|it| text_width(it, "note") <= rect.width())
+        .filter(|it| Font::Word.width(it) <= rect.width())
         .unwrap_or(text.kinds_short(kind).into());
-    sheet.cell(rect, class, Some(""), Some(&label));
-    sheet.text(rect.x(), rect.top + 11, Anchor::Middle, &name, "note");
+    sheet.cell(&record.offset.to_string(), rect, mark, Some((&name, Font::Word)), &label);
 }
 
 /// Lays out a record's fields in rows: the place of each, and its bytes, name and value.
@@ -201,9 +201,9 @@ fn fields(sheet: &Sheet, open: &OpenRecord) -> Vec<(Rect, [String; 3])> {
         let bytes = &open.bytes[field.bytes.clone()];
         let hex: Vec<String> = bytes.iter().take(most).map(|byte| format!("{byte:02x}")).collect();
         let hex = hex.join(" ") + if bytes.len() > most { "…" } else { "" };
-        let width = text_width(&hex, "data").max(text_width(field.name, "note"));
+        let width = Font::Data.width(&hex).max(Font::Word.width(field.name));
         let value = head(&value(sheet.words, field), width.max(60));
-        let width = width.max(text_width(&value, "data")) + 8;
+        let width = width.max(Font::Data.width(&value)) + 8;
         if x + width > sheet.right() {
             (x, y) = (LEFT, y + 50);
         }

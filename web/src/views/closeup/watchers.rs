@@ -2,7 +2,9 @@
 
 use super::{
     Source,
+    canvas::{Mark, Pen},
     sheet::{LEFT, Sheet},
+    tree::{Cell, Cells},
 };
 use crate::{
     present::{
@@ -10,10 +12,10 @@ use crate::{
         entry,
         member::axis::columns,
     },
-    scene::{Anchor, Rect},
+    scene::{Anchor, Font, Hue, Rect},
     state::look::options::Choice,
     text::{
-        measure::{count, middle, tail, text_width},
+        measure::{count, middle, tail},
         names,
     },
 };
@@ -47,39 +49,45 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
     let top = sheet.band(heights[1], text.key_map, &note);
     let keys: Vec<(&Bytes, &Ids)> = synced.keys().collect();
     if keys.is_empty() {
-        sheet.text(LEFT, top + 12, Anchor::Start, words.map.empty, "note");
+        sheet.text(LEFT, top + 12, Anchor::Start, words.map.empty, Pen::NOTE);
     } else {
         let at = keys.partition_point(|it| *it.0 < key).min(keys.len() - 1);
-        sheet.row((LEFT, top + 14, 156), (at, keys.len()), &|n| {
-            let name =
+        let cell = |n: usize| {
+            let text =
                 format!("{} → {}", middle(&entry::text(keys[n].0, 60), 66), clients(keys[n].1));
             let to = Choice { key: Some(keys[n].0.clone()), ..Choice::default() };
-            (name, if *keys[n].0 == key { "you" } else { "plain" }, Some(to))
-        });
+            Cell {
+                text,
+                mark: if *keys[n].0 == key { Mark::FOUND } else { Mark::PLAIN },
+                to: Some(to),
+            }
+        };
+        let cells = Cells { count: keys.len(), at, pitch: 156, keeps_start: false, cell: &cell };
+        sheet.row(Rect::between(LEFT, sheet.right(), top + 14, 24), &cells);
     }
     let top = sheet.band(heights[2], text.interval_tree, text.interval_tree_more);
     let mut nodes: Vec<(usize, &Node<Ids>)> =
         synced.ranges().root().map(|it| (1, it)).into_iter().collect();
     if nodes.is_empty() {
-        sheet.text(LEFT, top + 12, Anchor::Start, words.map.empty, "note");
+        sheet.text(LEFT, top + 12, Anchor::Start, words.map.empty, Pen::NOTE);
     }
     let width = ((sheet.right() - LEFT) >> (levels - 1)).min(260) - 8;
     while let Some((number, node)) = nodes.pop() {
         let (x, y) = sheet.node(number, top + 17, 41);
         let is_hit = node.from <= key && node.to.is_behind(&key);
-        let (class, ink) = if is_hit { ("you", "data on") } else { ("plain", "data") };
-        sheet.boxed(Rect::around(x, y, width, 32), 3, class);
+        let mark = if is_hit { Mark::FOUND } else { Mark::PLAIN };
+        let rect = Rect::around(x, y, width, 32);
         let range = middle(&watch::range(&node.from, &node.to), width - 4);
-        sheet.text(x, y - 7, Anchor::Middle, &range, ink);
         let more = format!("{} · max {}", clients(&node.value), watch::end(&node.max));
-        sheet.text(x, y + 7, Anchor::Middle, &middle(&more, width - 4), ink);
+        let thing = sheet.thing(&range, rect, 3, mark).caption(-7, &range, Font::Data, mark.tone());
+        sheet.scene.add(thing.caption(7, &middle(&more, width - 4), Font::Data, mark.tone()));
         for (side, child) in node.children().into_iter().enumerate() {
             let Some(child) = child else { continue };
             let (number, is_drawn) = (2 * number + side, number < 1 << (levels - 1));
             let (to_x, to_y) = sheet.node(number, top + 17, 41);
             // a stub shows that the tree goes on
             let to = if is_drawn { (to_x, to_y - 16) } else { (x - 10 + 20 * side as i32, y + 22) };
-            sheet.link((x, y + 16), to, "ground");
+            sheet.edge(rect, Rect::around(to.0, to.1, 0, 0), Hue::Grey);
             nodes.extend(is_drawn.then_some((number, child)));
         }
     }
@@ -117,30 +125,30 @@ fn answer(sheet: &mut Sheet, source: &Source, all: &[WatcherRow]) {
 /// Draws each watcher at its revision: a synced one at the newest, any other at the first that it still needs.
 fn groups(sheet: &mut Sheet, server: &EtcdServer, all: &[WatcherRow], top: i32) {
     let (words, store) = (sheet.words, server.store());
-    let (newest, (half, room)) = (store.revision(), sheet.columns(80, 56));
+    let (newest, (grid, room)) = (store.revision(), sheet.columns(80, 56));
     let place = |watcher: &WatcherRow| watcher.next.clamp(1, newest);
     let behind = all.iter().filter(|it| it.group != Group::Synced).map(place).take(room);
     let wanted: Vec<i64> =
         [newest].into_iter().chain(behind).chain([store.compact_revision()]).collect();
     let columns = columns(1, newest, &wanted, room);
-    sheet.text(LEFT, top + 11, Anchor::Start, words.map.revision, "note");
+    sheet.text(LEFT, top + 11, Anchor::Start, words.map.revision, Pen::NOTE);
     for (n, column) in columns.iter().enumerate() {
-        let class = match () {
-            () if column.has(newest) => "ink",
-            () if column.to < store.compact_revision() => "gone opaque",
-            () => "plain",
+        let mark = match () {
+            () if column.has(newest) => Mark::SOLID,
+            () if column.to < store.compact_revision() => Mark::GONE,
+            () => Mark::PLAIN,
         };
-        sheet.bead(Rect::around(half.x(n), top + 11, half.cell(), 22), column, true, class);
+        sheet.bead(Rect::around(grid.x(n), top + 11, grid.cell(), 22), column, true, mark);
     }
     let marks = [
-        (Group::Synced, "chip", "number bold"),
-        (Group::Unsynced, "chip pending", "number bold"),
-        (Group::Victim, "ink", "number bold on"),
+        (Group::Synced, Mark::SOLID),
+        (Group::Unsynced, Mark::STRONG),
+        (Group::Victim, Mark::PENDING),
     ];
-    for (row, (group, class, ink)) in marks.into_iter().enumerate() {
+    for (row, (group, mark)) in marks.into_iter().enumerate() {
         let y = top + 37 + 22 * row as i32;
-        sheet.text(LEFT, y, Anchor::Start, words.map.groups[row], "note");
-        sheet.link((half.start, y), (half.end, y), "rail");
+        sheet.text(LEFT, y, Anchor::Start, words.map.groups[row], Pen::NOTE);
+        sheet.rail(grid.start, grid.end, y);
         for (n, column) in columns.iter().enumerate() {
             let mut here = all.iter().filter(|it| it.group == group && column.has(place(it)));
             let Some(first) = here.next() else { continue };
@@ -148,10 +156,10 @@ fn groups(sheet: &mut Sheet, server: &EtcdServer, all: &[WatcherRow], top: i32) 
                 0 => first.client.clone(),
                 more => format!("{}{}", first.client, count(more as i64)),
             };
-            let name = tail(&name, half.cell() - 8);
+            let name = tail(&name, grid.cell() - 8);
             let rect =
-                Rect::around(half.x(n), y, (text_width(&name, ink) + 12).min(half.pitch), 19);
-            sheet.plate(rect, 6, class, &name, ink);
+                Rect::around(grid.x(n), y, (Font::Name.width(&name) + 12).min(grid.pitch), 19);
+            sheet.plate(rect, 6, mark, &name, Font::Name);
         }
     }
 }

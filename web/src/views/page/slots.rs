@@ -165,8 +165,12 @@ impl Slots {
         let sheet = source.draw(part, size, index);
         let details = options.tables.then(|| source.details(part, index));
         let is_guided = guide.has_text();
-        let placement = closeup::Placement { part, member: machine.id, percent, is_guided };
-        parts.stage = closeup::stage(&sheet, placement, details, options, &self.on);
+        let mut pacer = self.pacer.borrow_mut();
+        let playing = pacer.show(sheet.scene.clone(), view.state);
+        let previous = pacer.previous.clone();
+        let placement =
+            closeup::Placement { part, member: machine.id, percent, is_guided, playing, previous };
+        parts.stage = closeup::stage(&sheet, &placement, details, options, &self.on);
         (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
         parts.command = sheet.command;
     }

@@ -60,7 +60,7 @@ fn all(folder: &Path) -> Result<usize, String> {
         count += lessons.len() + 2;
     }
     let styles: Result<Vec<String>, String> =
-        ["tokens", "base", "levels/stage", "levels/marks", "levels/scene", "lanes", "print"]
+        ["tokens", "base", "levels/stage", "levels/scene", "lanes", "print"]
             .into_iter()
             .map(|name| text(&format!("static/styles/{name}.css")))
             .collect();

@@ -13,11 +13,11 @@
 //! - **Large windows enlarge the page** with `--zoom`. Code that reads a pointer's position divides it by `browser::dom::scale`.
 //! - **One column, one stage.** The column has the words and the prompt. The stage shows one `Level`, and shares its room
 //!   only with the lanes and a compared run. On a phone a pane covers both: `browser::width` and `static/styles/layout.css` have that limit.
-//! - **A thing keeps its identity while it moves.** The rows are a `scene::Scene`, a plain value. `scene::Transition` is the way
+//! - **A thing keeps its identity while it moves.** The rows or a close-up are a `scene::Scene`, a plain value. `scene::Transition` is the way
 //!   from one scene to the next, and `views::player` is the only code that draws it.
-//! - **The engine tells a member's stories.** `views::member` only draws their steps. `state::guide::cluster_story` has those of the
+//! - **The engine tells a member's stories.** `views::rows` only draws their steps. `state::guide::cluster_story` has those of the
 //!   whole cluster.
-//! - **The map folds, and its type never shrinks.** `present::member` looks at a bounded part of a member, however large it is.
+//! - **The map folds, and its type never shrinks.** `present::rows` looks at a bounded part of a member, however large it is.
 //! - **A list with keys gets a parent of its own.** Otherwise Yew rebuilds every item when one is added.
 //! - **Pictures of long histories stay cheap.** `present::closeup::wal_index` and `present::tools::journal_index` remember what they've found, and
 //!   look at a bounded part of the rest.

@@ -36,8 +36,6 @@ least => {
         const floats = /absolute|fixed/.test(style.position) && style.backgroundColor != 'rgba(0, 0, 0, 0)' && style.boxShadow != 'none';
         return floats ? e : layer(e.parentElement);
     });
-    // On a phone, such a picture may be larger than its frame, because the view follows the step.
-    const pans = e => innerWidth < 600 && e.closest('[data-pans]');
     // A key, a value or a command can be of any length, so it may end in an ellipsis.
     const isShortened = e => e.closest('[translate=no]') && [e, e.parentElement].some(it => getComputedStyle(it).textOverflow == 'ellipsis');
 
@@ -53,7 +51,7 @@ least => {
         for (const r of range.getClientRects()) {
             if (area(meet(r, all)) < 4) continue;
             const kept = meet(r, fixed), slack = high(r) * .22;
-            if ((wide(r) - wide(kept) > 3 && !isShortened(e) && !pans(e)) || high(kept) < .7 * high(r)) found.push(`cut: ${quote(node.data)}`);
+            if ((wide(r) - wide(kept) > 3 && !isShortened(e)) || high(kept) < .7 * high(r)) found.push(`cut: ${quote(node.data)}`);
             if (size < least - .3) found.push(`small (${size.toFixed(0)} px): ${quote(node.data)}`);
             texts.push({ node, layer: layer(e), ink: meet({ left: r.left, right: r.right, top: r.top + slack, bottom: r.bottom - slack }, all) });
         }
@@ -68,7 +66,7 @@ least => {
     });
     for (const e of root.querySelectorAll('svg,canvas')) {
         const r = e.getBoundingClientRect();
-        if (r.width < 150 || r.height < 100 || e.parentElement.closest('svg') || !shown(e) || pans(e)) continue;
+        if (r.width < 150 || r.height < 100 || e.parentElement.closest('svg') || !shown(e)) continue;
         const share = area(meet(r, windows(e.parentElement).all)) / area(r);
         const name = e.getAttribute('aria-label') ?? e.getAttribute('class') ?? e.textContent;
         if (share < .9) found.push(`picture needs scrolling (${Math.round(share * 100)} % in sight): ${quote(name)}`);

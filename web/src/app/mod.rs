@@ -17,6 +17,7 @@ use crate::{
     state::{
         State,
         lab::FRAME_MS,
+        look::level::Level,
         look::notice::Notice,
         msg::{LiveMsg, Msg},
     },
@@ -175,11 +176,7 @@ impl App {
     /// comes soon and no packets have to move. A busy cluster then gets the time.
     fn can_draw_later(&self, state: &State, next_ms: Option<f64>) -> bool {
         let level = state.look.level;
-        let soon = if level.is_overview() || level == crate::state::look::level::Level::Member {
-            0.0
-        } else {
-            FRAME_MS
-        };
+        let soon = if level.is_overview() || level == Level::Member { 0.0 } else { FRAME_MS };
         dom::clock_ms() - self.drawn.at_ms < UNSEEN_MS && next_ms.is_some_and(|ms| ms <= soon)
     }
 

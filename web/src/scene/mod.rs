@@ -153,6 +153,13 @@ impl Thing {
             && texts(self) == texts(other)
     }
 
+    /// Returns the tone in which a caption is drawn. "red" on a green entry would mislead, so such a value gets a neutral ground.
+    pub fn tone_of(&self, caption: &Caption) -> Tone {
+        let is_coloured = matches!(self.hue, Hue::Term(_) | Hue::You)
+            && (matches!(self.style, Style::Solid | Style::Tinted) || caption.tone == Tone::Hue);
+        if is_coloured && style::names_colour(&caption.text) { Tone::Neutral } else { caption.tone }
+    }
+
     /// Returns the room that each caption needs at most.
     pub fn text_places(&self) -> impl Iterator<Item = Rect> {
         self.captions.iter().map(|caption| {

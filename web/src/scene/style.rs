@@ -118,6 +118,8 @@ pub enum Tone {
     Hue,
     /// For a text on a solid thing.
     Inverse,
+    /// It has a plain ground of its own.
+    Neutral,
 }
 
 impl Tone {
@@ -126,10 +128,19 @@ impl Tone {
             Tone::Ink => "",
             Tone::Muted => "in-muted",
             Tone::Hue => "in-hue",
+            Tone::Neutral => "on-neutral",
             Tone::Inverse => "in-inverse",
         }
     }
 }
+
+/// Returns true for a value, or a key with its value, that is the name of a colour.
+pub(super) fn names_colour(text: &str) -> bool {
+    let value = text.rsplit(['=', ' ']).next().unwrap_or(text);
+    COLOURS.split(' ').any(|colour| colour.eq_ignore_ascii_case(value))
+}
+
+const COLOURS: &str = "red orange yellow gold lime green teal cyan blue purple violet pink brown grey gray black white";
 
 /// The point of a text that stays in place if it's narrower than estimated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

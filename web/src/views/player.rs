@@ -8,7 +8,7 @@ use crate::{
     browser::dom::{self, NextFrame},
     scene::{
         Actor, Anchor, Caption, Clock, Control, Id, Inner, Layer, Pace, Pose, Rect, Scene, Shape,
-        Thing, Transition, What,
+        Thing, Tone, Transition, What,
     },
     state::look::level::MapPart,
 };
@@ -262,7 +262,7 @@ fn ThingView(ThingProps { thing, name, first, element, choose }: &ThingProps) ->
     });
     // a button's lines are separate words, as in its name
     let texts = thing.captions.iter().enumerate().map(|(at, text)| {
-        html! { <>if is_button && at > 0 { { " " } }{ caption(text) }</> }
+        html! { <>if is_button && at > 0 { { " " } }{ caption(text, thing.tone_of(text)) }</> }
     });
     html! {
         <g ref={element} class={classes!(thing.hue.class(), is_control.then_some("control"))}
@@ -300,7 +300,7 @@ fn label(thing: &Thing) -> Option<String> {
     Some(if label.contains(&visible) { label.clone() } else { format!("{visible}: {label}") })
 }
 
-fn caption(Caption { text, x, y, anchor, font, tone }: &Caption) -> Html {
+fn caption(Caption { text, x, y, anchor, font, .. }: &Caption, tone: Tone) -> Html {
     let anchor = match anchor {
         Anchor::Start => "start",
         Anchor::Middle => "middle",

@@ -20,7 +20,7 @@ use web::{
         member::Disks,
         rows::{Opened, Rows, Source},
     },
-    scene::{Layer, Point, Rect, Scene, Style, Thing, What},
+    scene::{Layer, Point, Rect, Scene, Style, Thing, Tone, What},
     state::{
         lab::{Lab, newest},
         look::options::{Choice, Half},
@@ -322,6 +322,17 @@ fn a_write_that_times_out_may_still_commit() {
     let (_, scene) = Viewer::default().look(after(3, lines).timeline());
     shows(&scene, None, &["timeout", "may still commit"]);
     shows(&scene, Some(1), &["on disk", "1 of 2"]);
+}
+
+#[test]
+fn a_value_that_names_a_colour_has_a_neutral_ground() {
+    let (_, scene) =
+        Viewer::default().look(after(1, "put pet cat; put color red; put color green").timeline());
+    let tones = [5, 6, 7].map(|index| {
+        let entry = scene.find(&What::Entry { index, term: 2 }.of(MachineId(1))).expect("an entry");
+        entry.tone_of(&entry.captions[1])
+    });
+    assert_eq!(tones, [Tone::Ink, Tone::Neutral, Tone::Neutral]);
 }
 
 #[test]

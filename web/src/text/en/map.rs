@@ -53,6 +53,8 @@ words! {
         many_rows: "many rows";
         no_revisions: "no new revision";
         sent_to(client: u64): "to c{client}";
+        reading(client: u64): "c{client} reads again";
+        asks_no_one: "asks no one";
         on_its_way: "sent, not yet received";
         next(client: u64, revision: i64): "c{client}: next {revision}";
         next_of(client: u64, key: &str, revision: i64): "c{client}: {key}, next {revision}";
@@ -68,7 +70,7 @@ words! {
         leases: "Leases";
         in_all(n: usize): "{n} in all";
         expired: "expired";
-        left_of(left: i64, ttl: i64): "{left} of {ttl} s";
+        left_of(left: i64, ttl: i64): "{left} of {ttl} s left";
         seconds(left: i64): "{left} s";
         ttl(ttl: i64): "TTL {ttl} s";
         no_keys: "no keys";

@@ -29,23 +29,37 @@ pub struct Cells<'a> {
     pub cell: &'a dyn Fn(usize) -> Cell,
 }
 
+/// A cell's place in a row, or that of a fold which leads to it.
+struct Place {
+    at: usize,
+    folded: usize,
+    width: i32,
+}
+
 impl Cells<'_> {
     /// Returns how much of a room the row takes.
     pub fn width(&self, room: i32) -> i32 {
-        self.places(room).iter().map(|(_, _, width)| width).sum()
+        self.places(room).iter().map(|place| place.width).sum()
     }
 
-    /// Returns for each place its cell, how many cells it folds, and its width.
-    fn places(&self, room: i32) -> Vec<(usize, usize, i32)> {
-        let is_whole = self.count as i32 * self.pitch <= room;
-        let folds = i32::from(self.at > 0) + i32::from(self.at + 1 < self.count);
-        let room = if is_whole { room } else { room - folds * FOLD };
-        let shown = ((room / self.pitch).max(1) as usize).min(self.count);
+    /// Returns the row with as many cells as fit. If not even one does, that gets narrower.
+    fn places(&self, room: i32) -> Vec<Place> {
+        let width = |places: &[Place]| places.iter().map(|place| place.width).sum::<i32>();
+        let most = ((room / self.pitch) as usize).min(self.count);
+        let mut forms = (1..=most).rev().map(|shown| self.showing(shown, self.pitch));
+        let one = self.count.min(1);
+        forms
+            .find(|places| width(places) <= room)
+            .unwrap_or_else(|| self.showing(one, room - width(&self.showing(one, 0))))
+    }
+
+    fn showing(&self, shown: usize, pitch: i32) -> Vec<Place> {
         let first = self.at.saturating_sub(shown / 2).min(self.count - shown);
         let end = first + shown;
-        let before = (first > 0).then(|| (first - 1, first, FOLD));
-        let after = (end < self.count).then(|| (end, self.count - end, FOLD));
-        let own = (first..end).map(|at| (at, 0, self.pitch.min(room)));
+        let before = (first > 0).then(|| Place { at: first - 1, folded: first, width: FOLD });
+        let after =
+            (end < self.count).then(|| Place { at: end, folded: self.count - end, width: FOLD });
+        let own = (first..end).map(|at| Place { at, folded: 0, width: pitch });
         before.into_iter().chain(own).chain(after).collect()
     }
 }
@@ -64,7 +78,7 @@ impl Sheet {
     pub fn row(&mut self, line: Rect, cells: &Cells) -> Rect {
         let mut left = line.left;
         let mut found = Rect { right: left, ..line };
-        for (at, folded, width) in cells.places(line.width()) {
+        for Place { at, folded, width } in cells.places(line.width()) {
             let rect = Rect { left, right: left + width - 3, ..line };
             self.put(rect, (cells.cell)(at), folded, cells.keeps_start);
             if folded == 0 && at == cells.at {

@@ -141,8 +141,12 @@ impl Geometry {
         let circle = Geometry::new(width, wish.half).circle;
         let is_wide = width >= 780;
         let lane = circle.then(if is_wide { NARROW_LANE + 12 } else { NARROW_LANE });
-        let names = if wish.has_long_keys && width >= 600 { 2 * KEYS } else { KEYS }
-            + if is_wide { 16 } else { 0 };
+        let names = match width {
+            ..600 => KEYS,
+            _ if wish.has_long_keys => 2 * KEYS + 12,
+            600..780 => KEYS + 8,
+            780.. => KEYS + 16,
+        };
         let end = width - MARGIN;
         let value = is_wide.then_some(Span { left: end - VALUE, right: end });
         let end = value.map_or(end, |value| value.left);

@@ -231,6 +231,7 @@ impl Drawing<'_> {
             .script
             .as_ref()
             .is_some_and(|it| matches!(it.step.kind, Kind::IndexKnown | Kind::CaughtUp));
+        let is_past_flag = self.rows.script.as_ref().is_some_and(|it| it.has_passed(Kind::Lookup));
         let passed = self.rows.focus.index.filter(|_| is_at_flag);
         let status: String = match &request.progress {
             Progress::Sent(_) => return,
@@ -242,6 +243,7 @@ impl Drawing<'_> {
             Progress::Waiting(_) if let Some(revision) = request.reads_at => {
                 text.at_revision(revision)
             }
+            Progress::Waiting(Wait::Step(Answer::Found { .. })) if is_past_flag => return,
             Progress::Waiting(Wait::Other | Wait::Step(_)) => self.words.map.waiting.into(),
             Progress::Returning(_, answer) | Progress::Ended(answer) => match answer {
                 Answer::Found { is_old: true, .. } if request.is_serializable => {

@@ -210,6 +210,8 @@ impl Drawing<'_> {
         let fits = |caption: &&str| left + Font::Word.width(caption) <= x - 8;
         let (caption, at, anchor) = match both.into_iter().chain([text.applied]).find(fits) {
             Some(caption) => (caption, x - 8, Anchor::End),
+            // to the right of the mark, the word would stand below entries that aren't applied
+            None if applied < log.last => return,
             None => (text.applied, x + 8, Anchor::Start),
         };
         let id = What::AppliedCaption.of(member);

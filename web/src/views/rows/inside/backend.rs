@@ -52,8 +52,16 @@ impl Map<'_> {
         let is_reached = self
             .script
             .is_none_or(|it| it.has_reached(Zone::Batch) || it.has_reached(Zone::Database));
-        let is_followed =
-            !piece.is_folded && is_reached && self.all.followed_revision() == Some(piece.to);
+        let is_read_elsewhere = self
+            .all
+            .rows
+            .request
+            .as_ref()
+            .is_some_and(|it| it.read.is_some() && it.member != self.inside.member);
+        let is_followed = !piece.is_folded
+            && !is_read_elsewhere
+            && is_reached
+            && self.all.followed_revision() == Some(piece.to);
         let style = match tile.count {
             Some(0) => Style::Hollow,
             _ if zone == Zone::Batch => Style::Dashed,

@@ -58,7 +58,7 @@ impl Map<'_> {
             Tone::Hue,
         );
         let bar =
-            Rect::between(line.left + 58, time.rect.left.min(line.right - 84) - 2, line.y(), 8);
+            Rect::between(line.left + 58, time.rect.left.min(line.right - 108) - 2, line.y(), 8);
         scene.add(time.hue(hue).beat(Beat::Store));
         if let Some(tenths) = lease.left.filter(|_| bar.width() >= 24) {
             self.gauge(scene, Gauge::Lease(lease.id), bar, tenths as u64, lease.ttl as u64 * 10);

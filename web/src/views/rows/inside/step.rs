@@ -98,6 +98,11 @@ impl Map<'_> {
     fn errand(&self, scene: &Scene, script: &Script) -> Option<Thing> {
         let leader = self.all.stack.band(self.stop(scene, Stop::Leader)?.id.member?)?;
         let request = self.all.rows.request.as_ref()?;
+        if script.step.kind == Kind::Trusted {
+            let id = Inner::Errand(script.done).of(self.inside.member);
+            let pill = self.all.pill(scene, id, leader, self.words.map.asks_no_one, Font::Word)?;
+            return Some(pill.hue(Hue::Alarm).beat(Beat::Send));
+        }
         let (text, source) = match (script.step.kind, &request.progress) {
             (Kind::ReadIndex, _) => ("ReadIndex?".into(), Stop::Request),
             (Kind::PassedOn, _) => (request.label.top.clone(), Stop::Request),
@@ -139,7 +144,7 @@ impl Map<'_> {
         };
         let (probe, source) = match script.step.kind {
             Kind::Applied if script.focus.changes > 1 => {
-                (pill(format!("{revision} ×{}", script.focus.changes)), Stop::Entry)
+                (pill(format!("{revision}.0–{}", script.focus.changes - 1)), Stop::Entry)
             }
             Kind::Applied if revision < 100 => (pill(format!("rev {revision}")), Stop::Entry),
             Kind::Applied => (pill(revision.to_string()), Stop::Entry),

@@ -52,7 +52,17 @@ impl Map<'_> {
             // its place doesn't depend on its words, so they're swapped and never slide
             summary.rect.right = line.left;
             summary.captions[0].x = 0;
-            scene.add(summary.changes(Beat::Answer));
+            // it changes with the things that it's about
+            let beat = match zone {
+                Zone::Requests => Beat::Request,
+                Zone::Wal | Zone::Snapshot => Beat::Send,
+                Zone::Log if self.is_at(Kind::Replayed) => Beat::Room,
+                Zone::Log => Beat::Commit,
+                Zone::Keys | Zone::Batch | Zone::Leases => Beat::Apply,
+                Zone::Watchers if self.is_at(Kind::Resumes) => Beat::Room,
+                Zone::Watchers | Zone::Database | Zone::Pages => Beat::Notify,
+            };
+            scene.add(summary.changes(beat));
         }
     }
 
@@ -143,8 +153,7 @@ impl Map<'_> {
         };
         // these steps decide something, and change nothing that could be drawn
         let step = self.script.map(|script| &script.step);
-        let decision = step
-            .filter(|step| matches!(step.kind, Kind::Compared | Kind::SnapshotDue | Kind::Trusted));
+        let decision = step.filter(|step| matches!(step.kind, Kind::Compared | Kind::SnapshotDue));
         if let Some(step) = decision.filter(|step| staging(step.kind).subjects[0] == zone) {
             facts.insert(0, self.words.title(step).replace('`', ""));
         }
@@ -159,6 +168,8 @@ impl Map<'_> {
             facts.extend((stream.buffered > 0).then(|| text.buffer(stream.buffered, QUEUE_MAX)));
             if stream.is_paused {
                 facts.push(text.not_reading(stream.client));
+            } else if self.is_at(Kind::Resumes) {
+                facts.insert(0, text.reading(stream.client));
             } else if stream.events.iter().any(|event| !event.has_arrived) {
                 facts.push(text.on_its_way.into());
             } else if self.is_at(Kind::Received) {

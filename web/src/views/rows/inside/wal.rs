@@ -131,7 +131,15 @@ impl Map<'_> {
                 )),
                 [] => {}
                 [segment] => self.file(scene, wal, *segment, rect),
-                _ => scene.add(fitted(frame(Style::Plain), &text.files(within.len()), Font::Word)),
+                [first, .., last] => {
+                    let style = if last.seq < wal.locked { Style::Dashed } else { Style::Plain };
+                    let id = Inner::Segment(first.seq).of(self.inside.member);
+                    scene.add(fitted(
+                        Thing { id, ..frame(style) },
+                        &text.files(within.len()),
+                        Font::Word,
+                    ));
+                }
             }
         }
         Some(())
@@ -157,7 +165,7 @@ impl Map<'_> {
             Tone::Ink,
         );
         let before = Inner::Segment(segment.seq.saturating_sub(1)).of(self.inside.member);
-        scene.add(frame.origin(Origin::Copy(before)).beat(Beat::Append));
+        scene.add(frame.origin(Origin::Copy(before)).beat(Beat::Append).changes(Beat::Store));
 
         let mut room = Rect::between(
             rect.left + 4,

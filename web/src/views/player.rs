@@ -297,7 +297,11 @@ fn label(thing: &Thing) -> Option<String> {
     let (Control::Button(label) | Control::Handle(label)) = &thing.control else { return None };
     let texts: Vec<&str> = thing.captions.iter().map(|caption| caption.text.as_str()).collect();
     let visible = texts.join(" ");
-    Some(if label.contains(&visible) { label.clone() } else { format!("{visible}: {label}") })
+    // only whole words count: "n2" doesn't say "2"
+    let has_it = visible.is_empty()
+        || format!(" {} ", label.replace([',', '，', ':', '：'], " "))
+            .contains(&format!(" {visible} "));
+    Some(if has_it { label.clone() } else { format!("{visible}: {label}") })
 }
 
 fn caption(Caption { text, x, y, anchor, font, .. }: &Caption, tone: Tone) -> Html {

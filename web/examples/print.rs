@@ -59,11 +59,10 @@ fn all(folder: &Path) -> Result<usize, String> {
         fs::copy(template, place.join("template.md")).map_err(|error| error.to_string())?;
         count += lessons.len() + 2;
     }
-    let styles: Result<Vec<String>, String> =
-        ["tokens", "base", "levels/stage", "levels/scene", "lanes", "print"]
-            .into_iter()
-            .map(|name| text(&format!("static/styles/{name}.css")))
-            .collect();
+    let styles: Result<Vec<String>, String> = ["tokens", "base", "levels/scene", "lanes", "print"]
+        .into_iter()
+        .map(|name| text(&format!("static/styles/{name}.css")))
+        .collect();
     fs::write(folder.join("lessons.css"), styles?.concat()).map_err(|error| error.to_string())?;
     Ok(count)
 }

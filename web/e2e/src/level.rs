@@ -48,7 +48,7 @@ pub async fn up(browser: &Browser) -> Answer {
 /// Opens a member's map, by a click on it in the cluster.
 pub async fn member(browser: &Browser, id: u64) -> Answer {
     up(browser).await?;
-    tap(browser, &format!(".stage .member[data-member=n{id}] .halo")).await?;
+    tap(browser, &format!(".stage [data-member=n{id}] .member")).await?;
     browser.until("!!document.querySelector('.at-member [data-open]')").await
 }
 

@@ -275,4 +275,4 @@ const CROWD: &str = "cluster 9 --latency=1400ms..1600ms --election-ticks=100";
 
 /// The number of messages in flight, both those that are drawn and those that are only counted.
 const PACKETS: &str = "document.querySelectorAll('.packet').length
-    + [...document.querySelectorAll('.pile')].reduce((sum, it) => sum + +it.firstChild.data, 0)";
+    + [...document.querySelectorAll('[data-thing^=Pile] text')].reduce((sum, it) => sum + +it.firstChild.data, 0)";

@@ -30,13 +30,13 @@ use web::{
     text::Words,
     views::{
         closeup::Source,
-        cluster::{StageProps, geometry::Layout, picture},
+        cluster::{geometry::Layout, ring},
         lanes::svg,
-        player::{Player, PlayerProps},
+        player::still,
         rows::{self, geometry::Geometry},
     },
 };
-use yew::prelude::*;
+use yew::{html::ChildrenProps, prelude::*};
 
 /// The size of the cluster's picture, and the width of the message diagram, in pixels.
 const STAGE: (u32, u32) = (560, 400);
@@ -182,10 +182,9 @@ fn transcript(words: Words, timeline: &mut Timeline, lines: &[String]) -> String
 
 /// Draws the cluster map as the page does.
 fn stage(words: Words, timeline: &Timeline) -> String {
-    let frame = Rc::new(cluster::frame(timeline));
+    let frame = cluster::frame(timeline);
     let layout = Layout::new(Room::new(STAGE.0, STAGE.1), &frame.seats(), frame.clients.len());
-    let props = StageProps::figure(words, frame, Rc::new(layout));
-    format!("<figure class=\"stage\">{}</figure>", drawn::<Picture>(props))
+    figure(ring::Drawing::new(words, &frame, &layout).scene(), words.stage.title)
 }
 
 /// Draws the rows or the close-up, if the step shows one.
@@ -200,7 +199,7 @@ fn close_up(words: Words, timeline: &Timeline, step: &Step) -> String {
     };
     let source = Source { words, timeline, machine, choice: &Choice::default() };
     let sheet = source.draw(part, CLOSE_UP, &mut WalIndex::default());
-    figure(sheet.canvas.scene, sheet.answer)
+    figure(sheet.canvas.scene, &sheet.answer)
 }
 
 fn side_by_side(words: Words, timeline: &Timeline) -> String {
@@ -214,26 +213,21 @@ fn side_by_side(words: Words, timeline: &Timeline) -> String {
         capacity: geometry.capacity(),
     };
     let read = Rows::read(&source, &mut Disks::default());
-    let mut scene = rows::scene(words, &read, geometry, ROWS.1, None);
+    let scene = rows::scene(words, &read, geometry, ROWS.1, None);
+    figure(scene, &rows::summary(words, read.agreement))
+}
+
+fn figure(mut scene: web::scene::Scene, name: &str) -> String {
     scene.freeze();
-    figure(scene, rows::summary(words, read.agreement))
-}
-
-fn figure(scene: web::scene::Scene, name: String) -> String {
-    let scene = Rc::new(scene);
-    format!("<figure>{}</figure>", drawn::<Player>(yew::props!(PlayerProps { scene, name })))
-}
-
-/// Renders a component of the page.
-fn drawn<C: BaseComponent>(props: C::Properties) -> String {
+    let props = ChildrenProps { children: still(&scene, name) };
     let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
-    let renderer = yew::LocalServerRenderer::<C>::with_props(props).hydratable(false);
+    let renderer = yew::LocalServerRenderer::<Figure>::with_props(props).hydratable(false);
     tokio::task::LocalSet::new().block_on(&runtime, renderer.render())
 }
 
 #[component]
-fn Picture(props: &StageProps) -> Html {
-    picture(props)
+fn Figure(props: &ChildrenProps) -> Html {
+    html! { <figure>{ props.children.clone() }</figure> }
 }
 
 /// Draws the messages since a moment, but at most as many as a reader can tell apart.

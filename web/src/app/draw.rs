@@ -9,22 +9,18 @@ use crate::{
             self,
             frame::Frame,
             headline::{Claim, Recalled, headline},
-            path,
         },
     },
     state::{
         State,
-        lab::{Selection, news::News},
+        lab::news::News,
         look::{Dialog, Room, Why, level::Level},
     },
     text::Words,
     views::{
-        cluster::{
-            geometry::Layout,
-            packets::{Clock, Packets},
-        },
+        cluster::geometry::Layout,
         lanes::{Lanes, Scene},
-        page::{self, Places, view::View},
+        page::{self, view::View},
     },
 };
 use engine::sim::MomentId;
@@ -40,11 +36,9 @@ pub(super) struct Drawn {
     /// The frame of the cluster's picture. It stands still while that's hidden, so nothing is drawn.
     ring: Rc<Frame>,
     layout: Rc<Layout>,
-    packets: Packets,
     /// The run beside yours.
     twin: Option<Rc<TwinView>>,
     twin_layout: Rc<Layout>,
-    twin_packets: Packets,
     /// The space-time diagram, or `None` while it's hidden.
     scene: Option<Rc<Scene>>,
     /// What the headline has looked up in the recording with this ID.
@@ -92,36 +86,6 @@ impl Drawn {
             (&state.lab.marks(), &self.recalled),
             excused(state),
         )
-    }
-
-    /// Starts the animations of the packets, which Yew doesn't draw.
-    pub(super) fn move_packets(&mut self, State { guide, lab, look, .. }: &State, places: &Places) {
-        if look.level != Level::Cluster {
-            self.twin_packets = Packets::default();
-            return;
-        }
-        let Some(layer) = places.layer.cast::<web_sys::Element>() else {
-            self.packets = Packets::default(); // the stage is a table, so there are no packets to move
-            return;
-        };
-        let rate = if lab.playback.playing { lab.playback.rate() } else { 0.0 };
-        // packets that arrive within a few frames aren't worth an animation
-        let still = rate > 1.0 || dom::media("(prefers-reduced-motion: reduce)");
-        let clock = Clock { now: self.frame.now, room: dom::clock_ms(), rate, still };
-        self.packets.show(&layer, &self.frame, &self.layout, clock);
-        let path = guide.followed().and_then(|began| path::path(lab.timeline(), Some(began)));
-        self.packets.follow(&path.map_or(Vec::new(), |path| path.packets(lab.timeline())));
-        self.packets.select(if let Selection::Packet(id) = lab.selection {
-            Some(id)
-        } else {
-            None
-        });
-        match self.twin.as_ref().zip(places.twin_layer.cast::<web_sys::Element>()) {
-            Some((twin, layer)) => {
-                self.twin_packets.show(&layer, &twin.frame, &self.twin_layout, clock)
-            }
-            None => self.twin_packets = Packets::default(),
-        }
     }
 }
 

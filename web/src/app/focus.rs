@@ -49,7 +49,7 @@ impl FocusMove {
             }
             Level::Cluster => {
                 let member = self.member.filter(|_| uses_keys)?;
-                return Some(format!(".middle .member[data-member={member}] .halo"));
+                return Some(format!(".middle [data-member={member}] .member"));
             }
             Level::Member | Level::Rows if uses_keys && plot.is_some() && plot != self.plot => {
                 ".story .forward"

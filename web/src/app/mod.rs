@@ -1,6 +1,5 @@
 //! The application: the one component with state. It hands each [`Msg`] to the [`State`], does what needs a browser, and draws.
-//! Between two moments it does nothing: packets move by themselves (see [`crate::views::cluster::packets`]), and a timer wakes it when
-//! the next event is due.
+//! Between two moments it does nothing: the player moves the messages, and a timer wakes it when the next event is due.
 
 mod draw;
 mod effects;
@@ -155,7 +154,6 @@ impl Component for App {
         if let Some(selector) = self.focus.take() {
             dom::focus(&selector);
         }
-        self.drawn.move_packets(&self.state.borrow(), &self.places);
     }
 
     fn view(&self, _ctx: &Context<App>) -> Html {

@@ -22,13 +22,9 @@ pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// Creates an SVG element with attributes.
-pub fn svg(name: &str, attributes: &[(&str, &str)]) -> Option<Element> {
-    let element = document().create_element_ns(Some("http://www.w3.org/2000/svg"), name).ok()?;
-    for (name, value) in attributes {
-        element.set_attribute(name, value).ok()?;
-    }
-    Some(element)
+/// Creates an SVG element.
+pub fn svg(name: &'static str) -> Element {
+    document().create_element_ns(Some("http://www.w3.org/2000/svg"), name).expect("a valid name")
 }
 
 /// Creates a JavaScript object with these fields.

@@ -72,6 +72,34 @@ pub struct Point {
     pub y: i32,
 }
 
+/// The way of a message.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Way {
+    Route(Route),
+    /// Straight from each of these points to the next. There are at least two.
+    Through(Vec<Point>),
+}
+
+impl Way {
+    /// Returns x and y at a part of the way, from 0 to 1.
+    pub fn at(&self, part: f64) -> (f64, f64) {
+        match self {
+            Way::Route(route) => route.at(part),
+            Way::Through(points) => {
+                let along = part * (points.len() - 1) as f64;
+                let piece = (along as usize).min(points.len() - 2);
+                let mix = |from: i32, to: i32| {
+                    f64::from(from) + f64::from(to - from) * (along - piece as f64)
+                };
+                (
+                    mix(points[piece].x, points[piece + 1].x),
+                    mix(points[piece].y, points[piece + 1].y),
+                )
+            }
+        }
+    }
+}
+
 /// The way along which something travels: a cubic Bézier curve.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Route {

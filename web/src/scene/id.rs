@@ -7,7 +7,7 @@ use crate::present::{
 use engine::{
     base::{Bytes, Index, MachineId, Term},
     etcd::{lease::LeaseId, mvcc::watcher::WatcherId},
-    sim::{MomentId, PacketId},
+    sim::{ClientId, MomentId, PacketId, Peer},
 };
 use std::fmt::{self, Display};
 
@@ -25,6 +25,8 @@ impl Display for Id {
         }
         if let What::Inner(inner) = &self.what {
             write!(f, "{inner:?}")
+        } else if let What::Ring(part) = &self.what {
+            write!(f, "{part:?}")
         } else {
             write!(f, "{:?}", self.what)
         }
@@ -106,6 +108,8 @@ pub enum What {
     Value(Bytes),
     Revision,
 
+    /// Something that only the ring has.
+    Ring(Ring),
     /// Something that only an opened row has.
     Inner(Inner),
     /// Something in a close-up, and which one it is of those with that name.
@@ -152,6 +156,56 @@ pub enum What {
     Cuts,
     /// The number of rows that an opened one leaves no room for.
     MoreRows,
+}
+
+/// The things of the ring.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Ring {
+    /// The mark around what's selected.
+    Halo,
+    /// The whole of an election timer, or the leader's second outline.
+    Rim,
+    /// A member's value of your key.
+    Held,
+    Alarm,
+    /// An index at which a member has no entry.
+    Hole(Index),
+
+    /// A link as a control, its line, and the mark of its cut.
+    Link(Peer, Peer),
+    Wire(Peer, Peer),
+    Tear(Peer, Peer),
+    /// The connection of a snapshot.
+    Pipeline(Peer, Peer),
+    /// The number of messages that aren't drawn.
+    Pile(Peer, Peer),
+    Loss(Peer, Peer),
+
+    /// A client's card, its text, and its line to a member.
+    Card(ClientId),
+    CardText(ClientId),
+    Endpoint(ClientId),
+}
+
+impl Ring {
+    pub fn of(self, member: MachineId) -> Id {
+        What::Ring(self).of(member)
+    }
+
+    pub fn shared(self) -> Id {
+        What::Ring(self).shared()
+    }
+
+    fn layer(self) -> Layer {
+        use Ring::*;
+        match self {
+            Halo | Rim | Link(..) | Wire(..) | Tear(..) | Pipeline(..) | Endpoint(_) | Loss(..) => {
+                Layer::Lines
+            }
+            Hole(_) | Card(_) => Layer::Things,
+            Held | Alarm | CardText(_) | Pile(..) => Layer::Badges,
+        }
+    }
 }
 
 /// The things of an opened row.
@@ -291,6 +345,7 @@ impl What {
         use What::*;
         match self {
             Inner(inner) => inner.layer(),
+            Ring(part) => part.layer(),
             Detail { layer, .. } => *layer,
             Sheet(_) => Layer::Ground,
             Divider

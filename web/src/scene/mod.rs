@@ -9,8 +9,8 @@ mod transition;
 
 use crate::text::measure::text_width;
 use engine::base::Time;
-pub use geometry::{Point, Rect, Route};
-pub use id::{Axis, Gauge, Id, Inner, Layer, What};
+pub use geometry::{Point, Rect, Route, Way};
+pub use id::{Axis, Gauge, Id, Inner, Layer, Ring, What};
 pub use shape::Shape;
 use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};
@@ -29,7 +29,7 @@ impl Scene {
         self.things.push(thing);
     }
 
-    /// Stops the time. A message that would stand on a text becomes a small mark beside it.
+    /// Stops the time. A message that would stand on a text becomes a small mark beside it, and a sign loses its own text.
     pub fn freeze(&mut self) {
         let is_resting = |thing: &&Thing| thing.flight().is_none();
         let texts = self.things.iter().filter(is_resting).flat_map(Thing::text_places);
@@ -37,7 +37,18 @@ impl Scene {
         for thing in
             self.things.iter_mut().filter(|it| it.flight().is_some() && !it.captions.is_empty())
         {
-            if taken.iter().any(|text| text.meets(thing.rect)) {
+            let is_taken = |place: Rect| taken.iter().any(|text| text.meets(place));
+            if matches!(thing.shape, Shape::Sign(_)) {
+                let is_outside = |place: Rect| {
+                    place.left < 0
+                        || place.top < 0
+                        || place.right > self.width
+                        || place.bottom > self.height
+                };
+                if thing.text_places().any(|place| is_taken(place.grown(1)) || is_outside(place)) {
+                    thing.captions.clear();
+                }
+            } else if is_taken(thing.rect) {
                 thing.rect = Rect::around(thing.rect.right, thing.rect.y(), 8, 12);
                 thing.style = Style::Solid;
                 thing.captions.clear();
@@ -60,6 +71,12 @@ pub struct Thing {
     pub style: Style,
     pub hue: Hue,
     pub captions: Vec<Caption>,
+    /// The size of their type, in pixels.
+    pub type_size: i32,
+    /// What the browser shows when the pointer rests on it.
+    pub hint: String,
+    /// The words by which a lesson's terms find it, with spaces between them.
+    pub keywords: String,
     /// When it appears within a step, and when it changes if it's already there.
     pub beat: Beat,
     pub change: Beat,
@@ -77,6 +94,9 @@ impl Thing {
             style,
             hue: Hue::Ink,
             captions: Vec::new(),
+            type_size: LINE,
+            hint: String::new(),
+            keywords: String::new(),
             beat: Beat::Room,
             change: Beat::Room,
             origin: Origin::InPlace,
@@ -97,6 +117,15 @@ impl Thing {
     /// Returns a line along a route. It lies in the scene's own coordinates, so it's redrawn and never moved.
     pub fn curve(id: Id, route: Route, style: Style) -> Thing {
         Thing::new(id, Rect::default(), Shape::Curve(route), style)
+    }
+
+    /// Returns any outline in the scene's own coordinates.
+    pub fn path(id: Id, path: String, style: Style) -> Thing {
+        Thing::new(id, Rect::default(), Shape::Path(path), style)
+    }
+
+    pub fn keywords(self, keywords: &str) -> Thing {
+        Thing { keywords: keywords.into(), ..self }
     }
 
     /// Adds a centred line of text, `y` pixels below the middle.
@@ -134,13 +163,14 @@ impl Thing {
 
     /// Sends the thing on a flight, and puts it where it is at the time `now`.
     pub fn flying(self, flight: Flight, now: Time) -> Thing {
-        let at = flight.route.point(flight.part(now.us() as f64));
-        let rect = Rect::around(at.x, at.y, self.rect.width(), self.rect.height());
+        let (x, y) = flight.way.at(flight.part(now.us() as f64));
+        let rect =
+            Rect::around(x.round() as i32, y.round() as i32, self.rect.width(), self.rect.height());
         Thing { rect, origin: Origin::Flight(flight), ..self }
     }
 
-    pub fn flight(&self) -> Option<Flight> {
-        if let Origin::Flight(flight) = self.origin { Some(flight) } else { None }
+    pub fn flight(&self) -> Option<&Flight> {
+        if let Origin::Flight(flight) = &self.origin { Some(flight) } else { None }
     }
 
     /// Returns true if the two differ at most in their place, their size and the way in which they move.
@@ -163,9 +193,9 @@ impl Thing {
     /// Returns the room that each caption needs at most.
     pub fn text_places(&self) -> impl Iterator<Item = Rect> {
         self.captions.iter().map(|caption| {
-            let width = caption.font.width(&caption.text);
+            let width = caption.font.width(&caption.text) * self.type_size / LINE;
             let left = caption.anchor.left(self.rect.x() + caption.x, width);
-            Rect::between(left, left + width, self.rect.y() + caption.y, LINE)
+            Rect::between(left, left + width, self.rect.y() + caption.y, self.type_size)
         })
     }
 }
@@ -229,16 +259,16 @@ pub enum Origin {
 }
 
 /// The way of a message, in the engine's time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Flight {
-    pub route: Route,
+    pub way: Way,
     pub sent: Time,
     pub due: Time,
 }
 
 impl Flight {
     /// Returns how much of the way lies behind the message, from 0 to 1.
-    pub fn part(self, now_us: f64) -> f64 {
+    pub fn part(&self, now_us: f64) -> f64 {
         let whole = self.due.since(self.sent).us().max(1) as f64;
         ((now_us - self.sent.us() as f64) / whole).clamp(0.0, 1.0)
     }
@@ -273,6 +303,16 @@ pub enum Control {
     Button(String),
     /// A button that is also chosen by dragging over it.
     Handle(String),
+}
+
+impl Control {
+    /// Returns its name, if it's a button.
+    pub fn name(&self) -> Option<&str> {
+        match self {
+            Control::Button(name) | Control::Handle(name) => Some(name),
+            Control::None | Control::Pointer => None,
+        }
+    }
 }
 
 /// The height of a line of text.

@@ -3,7 +3,7 @@
 use super::Route;
 use std::f64::consts::TAU;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Shape {
     None,
     /// A box, and the radius of its corners.
@@ -26,8 +26,14 @@ pub enum Shape {
         part: u64,
         whole: u64,
     },
+    /// The same, with a dash for each step.
+    Dashes {
+        part: u64,
+        whole: u64,
+    },
     /// A path of a fixed size.
     Sign(&'static str),
+    Path(String),
     Curve(Route),
     /// A curve with a head at its end.
     Arrow(Route),
@@ -35,10 +41,10 @@ pub enum Shape {
 
 impl Shape {
     /// Returns the `d` attribute for this size.
-    pub fn outline(self, width: f64, height: f64) -> String {
+    pub fn outline(&self, width: f64, height: f64) -> String {
         let x = hundredths(width / 2.0);
         let y = hundredths(height / 2.0);
-        match self {
+        match *self {
             Shape::None => String::new(),
             Shape::Box(radius) => rounded(x, y, radius.into()),
             Shape::Round => rounded(x, y, f64::MAX),
@@ -61,6 +67,8 @@ impl Shape {
             }
             Shape::Arrow(route) => Shape::Curve(route).outline(width, height) + &arrowhead(route),
             Shape::Sign(path) => path.into(),
+            Shape::Path(ref path) => path.clone(),
+            Shape::Dashes { part, whole } => dashes(x, part, whole),
             Shape::Curve(Route { from, controls: [one, two], to }) => format!(
                 "M{} {}C{} {} {} {} {} {}",
                 from.x, from.y, one.x, one.y, two.x, two.y, to.x, to.y
@@ -97,6 +105,19 @@ fn capsule(x: f64, y: f64, is_start_open: bool, is_end_open: bool) -> String {
         (false, true) => format!("M{right} {y}H{left}{start}H{right}"),
         (false, false) => format!("M{right} {y}H{left}{start}H{right}{end}"),
     }
+}
+
+fn dashes(radius: f64, part: u64, whole: u64) -> String {
+    // more dashes couldn't be told apart
+    let count = whole.clamp(2, 60);
+    let point = |step: f64| {
+        let angle = TAU * step / count as f64;
+        format!("{:.1} {:.1}", radius * angle.sin(), -radius * angle.cos())
+    };
+    let dash = |step: u64| {
+        format!("M{}A{radius} {radius} 0 0 1 {}", point(step as f64), point(step as f64 + 0.8))
+    };
+    (0..part.min(whole) * count / whole.max(1)).map(dash).collect()
 }
 
 fn arrowhead(route: Route) -> String {

@@ -17,6 +17,9 @@ pub enum Style {
     /// A light fill: committed, and nothing special.
     Tinted,
     Outlined,
+    /// A strong outline.
+    Bold,
+
     /// Not safe yet, or not new any more.
     Dashed,
     Dotted,
@@ -26,6 +29,13 @@ pub enum Style {
     Hollow,
     Line,
     Faint,
+    /// Lines from the lightest to the strongest, and a broken one.
+    Wire,
+    Thin,
+    Heavy,
+    Broken,
+    /// The unseen margin in which a line can be clicked.
+    Reach,
 }
 
 impl Style {
@@ -46,6 +56,12 @@ impl Style {
             Style::Hollow => "is-hollow",
             Style::Line => "is-line",
             Style::Faint => "is-faint",
+            Style::Bold => "is-bold",
+            Style::Wire => "is-wire",
+            Style::Thin => "is-thin",
+            Style::Heavy => "is-heavy",
+            Style::Broken => "is-broken",
+            Style::Reach => "is-reach",
         }
     }
 }

@@ -166,7 +166,7 @@ impl Actor {
     fn rest(&self, clock: Clock) -> Pose {
         let pose = Pose::of(self.thing.rect);
         let flight = self.thing.flight().zip(clock.virtual_us);
-        flight.map_or(pose, |(flight, now)| pose.at(flight.route.at(flight.part(now))))
+        flight.map_or(pose, |(flight, now)| pose.at(flight.way.at(flight.part(now))))
     }
 
     /// Returns when it stops changing, by the real clock. A flight doesn't count, because that follows the engine's time.
@@ -217,12 +217,13 @@ impl Actor {
         let gone = from.unseen();
         let mut actor = Actor::resting(Rc::new(Thing {
             control: Control::None,
+            keywords: String::new(),
             ..(**self.look(clock)).clone()
         }));
         let (to, beat) = match taker(next.things.iter(), &self.thing.id) {
             // a message never had a place, and only ends its way
             _ if let Some(flight) = self.thing.flight() => {
-                (gone.at(flight.route.at(1.0)), self.thing.beat)
+                (gone.at(flight.way.at(1.0)), self.thing.beat)
             }
             None => (gone, Beat::Room),
             Some((fold, Exit::Folded)) => {
@@ -277,7 +278,11 @@ impl Transition {
             });
         }
         if pace != Pace::Snap {
-            actors.extend(old.values().map(|actor| actor.leaving(next, pace, clock)));
+            // while the clock runs, a message has come to the end of its way by itself
+            let has_landed =
+                |actor: &Actor| clock.virtual_us.is_some() && actor.thing.flight().is_some();
+            let gone = old.values().filter(|actor| !has_landed(actor));
+            actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
         let mut transition = Transition { actors };
         transition.schedule(pace, clock.real_ms, next.width);
@@ -298,6 +303,13 @@ impl Transition {
     /// Returns when the last thing comes to rest.
     pub fn end_ms(&self) -> f64 {
         self.actors.iter().map(Actor::end_ms).fold(0.0, f64::max)
+    }
+
+    /// Returns true if a later frame will differ from this one.
+    pub fn is_moving(&self, clock: Clock) -> bool {
+        let flies =
+            clock.virtual_us.is_some() && self.actors.iter().any(|it| it.thing.flight().is_some());
+        flies || clock.real_ms < self.end_ms() || self.next_swap_ms().is_finite()
     }
 
     /// Returns when a thing next changes its look or is gone. Until then, only poses change.
@@ -322,7 +334,7 @@ impl Transition {
             }
             _ if pace == Pace::Unroll => fade,
             (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(thing),
-            (Origin::Flight(flight), _) => Movement { from: to.at(flight.route.at(0.0)), ..fade },
+            (Origin::Flight(flight), _) => Movement { from: to.at(flight.way.at(0.0)), ..fade },
             // it isn't new, only unfolded
             (_, Some((fold, Exit::Folded))) => {
                 Movement::new(Pose { y: to.y, ..Pose::of(fold.rect).unseen() }, to, Beat::Room)

@@ -3,8 +3,12 @@
 use crate::{
     browser::dom,
     present::rows::is_flood,
-    scene::{Pace, Scene},
-    state::{State, look::Sight},
+    scene::{Pace, Rect, Scene, Thing, What},
+    state::{
+        State,
+        lab::Lab,
+        look::{Sight, level::Level},
+    },
     views::player::Timing,
 };
 use engine::sim::MomentId;
@@ -16,6 +20,8 @@ pub struct Pacer {
     shown: Option<(Playing, Place)>,
     /// The last scene of the level before this one.
     pub previous: Option<Rc<Scene>>,
+    /// When the ring took the place of another level, or that of the ring, by the real clock.
+    rolled_ms: Option<f64>,
 }
 
 /// What a player needs.
@@ -25,6 +31,28 @@ pub struct Playing {
     pub pace: Pace,
     pub timing: Timing,
     pub can_move: bool,
+}
+
+impl Playing {
+    /// Returns a scene that moves while a lab's clock runs, and else snaps.
+    pub fn new(mut scene: Scene, lab: &Lab) -> Playing {
+        let is_playing = lab.playback.playing;
+        // beyond real time, a message would arrive within one frame
+        let is_too_fast = is_playing && (lab.playback.rate() > 1.0 || is_flood(lab.timeline()));
+        let can_move = !is_too_fast && !dom::media("(prefers-reduced-motion: reduce)");
+        let is_live = is_playing && can_move;
+        if !is_live {
+            scene.freeze();
+        }
+        let rate = if is_live { lab.playback.rate() } else { 0.0 };
+        let timing = Timing { now: lab.timeline().now(), real_ms: dom::clock_ms(), rate };
+        Playing {
+            scene: Rc::new(scene),
+            pace: if is_live { Pace::Live } else { Pace::Snap },
+            timing,
+            can_move,
+        }
+    }
 }
 
 /// What a scene was drawn for.
@@ -64,28 +92,28 @@ impl Place {
 
 impl Pacer {
     /// Takes the next scene. One that hasn't changed keeps its pace, so that a step plays to its end.
-    pub fn show(&mut self, mut scene: Scene, State { lab, look, guide, .. }: &State) -> Playing {
+    pub fn show(&mut self, scene: Scene, State { lab, look, guide, .. }: &State) -> Playing {
         let place = Place {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),
             done: guide.following().map(|following| following.done),
             is_playing: lab.playback.playing,
-            size: look.stage.size(),
+            // the ring has its own room, which it keeps while it's hidden
+            size: if look.level == Level::Cluster {
+                (scene.width as u32, scene.height as u32)
+            } else {
+                look.stage.size()
+            },
             sight: look.sight(),
         };
-        let rate = if place.is_playing { lab.playback.rate() } else { 0.0 };
-        // beyond real time, a message would arrive within one frame
-        let is_too_fast = rate > 1.0 || place.is_playing && is_flood(lab.timeline());
-        let can_move = !is_too_fast && !dom::media("(prefers-reduced-motion: reduce)");
-        if !place.is_playing || !can_move {
-            scene.freeze();
-        }
-        let rate = if can_move { rate } else { 0.0 };
-        let timing = Timing { now: lab.timeline().now(), real_ms: dom::clock_ms(), rate };
-        let mut playing = Playing { scene: Rc::new(scene), pace: Pace::Snap, timing, can_move };
+        let mut playing = Playing::new(scene, lab);
+        let Playing { timing, can_move, .. } = playing;
         if let Some((old, before)) = self.shown.take() {
             if before.sight.level != place.sight.level {
                 self.previous = Some(old.scene.clone());
+                self.rolled_ms = [before.sight.level, look.level]
+                    .contains(&Level::Cluster)
+                    .then_some(timing.real_ms);
             }
             if old.scene == playing.scene {
                 playing = Playing { timing, can_move, ..old };
@@ -96,4 +124,31 @@ impl Pacer {
         self.shown = Some((playing.clone(), place));
         playing
     }
+
+    /// Returns the circles from which the ring rolls up or unrolls, where they were on the screen. Both pictures end at the stage's
+    /// right edge, and the old one began `down` pixels lower.
+    pub fn circles(&self, down: i32) -> Option<Rc<Scene>> {
+        let (playing, _) = self.shown.as_ref()?;
+        let is_recent = playing.timing.real_ms - self.rolled_ms? < SETTLING_MS;
+        let old = self.previous.as_ref().filter(|_| is_recent && playing.can_move)?;
+        let circles =
+            old.things.iter().filter(|thing| thing.id.what == What::Member).map(|thing| {
+                let x =
+                    (thing.rect.x() + playing.scene.width - old.width).max(thing.rect.width() / 2);
+                Thing {
+                    rect: Rect::around(
+                        x,
+                        thing.rect.y() + down,
+                        thing.rect.width(),
+                        thing.rect.height(),
+                    ),
+                    ..thing.clone()
+                }
+            });
+        let things: Vec<Thing> = circles.collect();
+        (!things.is_empty()).then(|| Rc::new(Scene { things, ..Scene::default() }))
+    }
 }
+
+/// How long it may take until the stage has been measured again.
+const SETTLING_MS: f64 = 500.0;

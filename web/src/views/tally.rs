@@ -1,7 +1,11 @@
-//! A tally: one socket for each member that is needed, alike for writes, votes and reads.
+//! What a request waits for, alike on the ring and in the rows. A tally has one socket for each member that is needed, for
+//! writes, votes and reads. A flag is the read index.
 
 use crate::{
-    present::cluster::tally::{Tally, Topic},
+    present::{
+        cluster::tally::{Tally, Topic},
+        rows::request::{Flag, Progress, Request, Wait},
+    },
     scene::{Beat, Font, Hue, Origin, Rect, Scene, Shape, Style, Thing, Tone, What},
     text::Words,
 };
@@ -66,5 +70,32 @@ pub fn hue(tally: &Tally, term: u64) -> Hue {
     match tally.topic {
         Topic::Votes | Topic::PreVotes => Hue::Term(term),
         Topic::OnDisk | Topic::Confirmed | Topic::StillLeader => Hue::You,
+    }
+}
+
+/// Returns a flag's cloth, around the origin. It's hollow until a majority has confirmed the leader.
+pub fn flag(words: Words, flag: Flag) -> Thing {
+    let cloth = |label: String, style, tone| {
+        let rect = Rect::around(0, 0, Font::BoldWord.width(&label) + 11, 20);
+        Thing::new(What::Flag.shared(), rect, Shape::Box(2), style)
+            .caption(0, &label, Font::BoldWord, tone)
+            .hue(Hue::You)
+    };
+    if flag.is_confirmed {
+        cloth(words.rows.read_index(flag.index), Style::Solid, Tone::Inverse)
+    } else {
+        cloth(words.rows.read_index_open(flag.index), Style::Outlined, Tone::Hue)
+    }
+}
+
+/// Says what a request waits for, if no tally shows that.
+pub fn wait(words: Words, request: &Request) -> Option<String> {
+    let Progress::Waiting(wait) = &request.progress else { return None };
+    match wait {
+        Wait::Connection => Some(words.rows.connecting.into()),
+        _ if request.is_serializable => Some(words.rows.serializable.into()),
+        Wait::Leader => Some(words.rows.waits_for_leader.into()),
+        Wait::Apply(index) => Some(words.rows.waits_to_apply(*index)),
+        Wait::Step(_) | Wait::Other => None,
     }
 }

@@ -7,8 +7,8 @@ use e2e::{
 };
 
 /// What the members show, from n1 on. A dashed value is in brackets.
-const SHOWN: &str = "[...document.querySelectorAll('.stage .member')].map(member => {
-    const chip = member.querySelector('.held-value'), revision = member.querySelector('.revision, .rev')?.textContent;
+const SHOWN: &str = "[...document.querySelectorAll('.stage [data-member]')].map(member => {
+    const chip = member.querySelector('[data-thing$=Held]'), revision = member.querySelector('[data-thing$=Revision]')?.textContent;
     const dashed = chip && getComputedStyle(chip.firstChild).strokeDasharray !== 'none';
     return [dashed ? `(${chip.textContent})` : chip?.textContent, revision].filter(Boolean).join(', ');
 }).join(' | ')";
@@ -31,7 +31,7 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
     run_all(&browser, &["put color red --endpoints=n2", "run 1s"]).await?;
     let sides = "(color blue), revision 2 | color red, revision 3 | color red, revision 3";
     browser.until(&format!("{SHOWN} === '{sides}'")).await?;
-    let spoken = "document.querySelector('[data-member=n1] .halo').getAttribute('aria-label')";
+    let spoken = "document.querySelector('[data-member=n1] .member').getAttribute('aria-label')";
     browser.until(&format!("{spoken}.endsWith('color is blue, an older value')")).await?;
     browser.until("document.querySelector('.see-inside').innerText === 'See it inside n2'").await?;
     browser.viewport(Viewport::PHONE).await?;
@@ -41,10 +41,10 @@ async fn a_partition_leaves_one_side_with_the_older_value() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_message_of_a_read_has_a_star() -> Answer {
+async fn every_message_of_a_read_is_blue() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "run 1s").await?;
-    assert_eq!(browser.eval("!document.querySelector('.packet .star')").await?, true);
+    assert_eq!(browser.eval("!document.querySelector('.packet.hue-you')").await?, true);
     browser.eval("window.before = window.lab.state().moment").await?;
     let follower = browser.eval("window.lab.state().members.find(m => m.role === 'follower').id");
     run(&browser, &format!("get color --endpoints=n{}", follower.await?)).await?;
@@ -54,15 +54,11 @@ async fn every_message_of_a_read_has_a_star() -> Answer {
             const isDrawn = () => document.querySelector('.scrubber input').value == moment;
             for (let frames = 0; frames < 600 && !isDrawn(); frames++) await new Promise(requestAnimationFrame);
             await new Promise(requestAnimationFrame);
-            for (const packet of document.querySelectorAll('.packet[title]')) {
-                const filled = !!packet.querySelector('.filled');
-                if (packet.querySelector('.star')) seen.add(packet.title);
-                if (packet.title.includes('ReadIndex')) seen.add(packet.title + (filled ? ' ★' : ' ☆'));
-            }
+            for (const title of document.querySelectorAll('.packet.hue-you[class*=Msg] title')) seen.add(title.textContent);
         }
         return [...seen].join(', ');
     })()";
-    let all = "MsgReadIndex ☆, MsgHeartbeat, MsgHeartbeatResp, MsgReadIndexResp ★";
+    let all = "MsgReadIndex, MsgHeartbeat, MsgHeartbeatResp, MsgReadIndexResp";
     assert_eq!(browser.eval(seen).await?, all);
     browser.assert_quiet().await
 }

@@ -117,7 +117,7 @@ async fn the_links_of_earlier_releases_open() -> Answer {
 async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
     let (_site, browser) = led(3, 40).await?;
     let start = browser.eval("window.lab.state().moment").await?;
-    enter(&browser, "[data-member=n2] .halo").await?;
+    enter(&browser, "[data-member=n2] .member").await?;
     for (part, name) in PARTS.iter().zip(PART_NAMES) {
         is_at(&browser, "member", "n2").await?;
         enter(&browser, &format!("[data-open] [data-part={part}]")).await?;
@@ -131,7 +131,7 @@ async fn the_keyboard_reaches_every_level_and_comes_back() -> Answer {
         browser.press("Escape").await?;
     }
     browser.press("Escape").await?;
-    browser.until("document.activeElement.matches('.at-cluster [data-member=n2] .halo')").await?;
+    browser.until("document.activeElement.matches('.at-cluster [data-member=n2] .member')").await?;
     for (at, tool) in TOOL_MENU.map(|halves| halves[0]).iter().enumerate() {
         enter(&browser, "summary[title=Tools]").await?;
         browser.until("document.activeElement.matches('.menu[open] li button')").await?;

@@ -20,7 +20,7 @@ async fn press(browser: &Browser, selector: &str) -> Answer {
 
 /// Starts a story from the cluster with three clicks at most: a member, the story's group, and the story.
 async fn begin(browser: &Browser, story: &str) -> Answer {
-    press(browser, ".middle .member[data-member=n2] .halo").await?;
+    press(browser, ".middle [data-member=n2] .member").await?;
     let group = format!("details:has([data-story={story}])");
     browser.until(&format!("!!document.querySelector('{group}')")).await?;
     if browser.eval(&format!("document.querySelector('{group}').open")).await? == false {
@@ -53,7 +53,7 @@ const NUMBERS: &str = "(() => {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn every_story_starts_within_four_clicks_and_its_map_has_the_engines_numbers() -> Answer {
     let (_site, browser) = led(5, 7).await?;
-    press(&browser, ".middle .member[data-member=n2] .halo").await?;
+    press(&browser, ".middle [data-member=n2] .member").await?;
     browser.until("document.querySelectorAll('.stories details').length === 7").await?;
     let all = browser
         .eval("[...document.querySelectorAll('[data-story]')].map(it => it.dataset.story)")

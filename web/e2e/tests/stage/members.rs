@@ -31,7 +31,7 @@ async fn id(browser: &Browser, machine: u64) -> Answer<String> {
 async fn action(browser: &Browser, member: u64, command: &str) -> Answer {
     // a member that hasn't started has nothing inside, so the cluster offers its actions
     if command.starts_with("start") {
-        click(browser, &format!(".member [role=button][aria-label^='n{member},']")).await?;
+        click(browser, &format!(".member[aria-label^='n{member},']")).await?;
         click(browser, &format!(".actions button[title='{command}']")).await?;
     } else {
         act(browser, member, command).await?;

@@ -128,10 +128,9 @@ async fn without_motion_packets_stand_and_the_table_lists_them() -> Answer {
     run(&browser, "cut n1 n2").await?;
     browser.eval("window.lab.play()").await?;
     browser.until("document.querySelectorAll('.packet').length > 0").await?;
-    let moving = "document.getAnimations().filter(a => a.effect.target.matches('.packet')).length";
-    browser.until(&format!("{moving} === 0")).await?;
-    browser.until("document.querySelectorAll('.packet').length > 0").await?;
-    assert_eq!(browser.eval(moving).await?, 0);
+    // an animated packet would be between two pixels
+    let standing = "[...document.querySelectorAll('.packet')].every(it => !/\\.[1-9]/.test(it.getAttribute('transform')))";
+    assert_eq!(browser.eval(standing).await?, true);
     browser.eval("window.lab.pause()").await?;
     choose(&browser, "The cluster as a table").await?;
     browser.until("!!document.querySelector('.as-table table')").await?;
@@ -173,7 +172,7 @@ async fn barriers(browser: &Browser, state: &str) -> Answer {
 /// Returns the names of boxes that overlap, and buttons that are invisible.
 const OVERLAPS: &str = "(() => {
     const box = element => element.getBoundingClientRect();
-    const cards = [...document.querySelectorAll('.client rect')];
+    const cards = [...document.querySelectorAll('.client')];
     const buttons = [...document.querySelectorAll('.actions button')].filter(b => b.checkVisibility());
     const place = b => box(b.closest('.stage'));
     const out = buttons.filter(b => box(b).right > place(b).right || box(b).bottom > place(b).bottom + 1);
@@ -218,8 +217,12 @@ async fn no_button_lies_over_a_client_and_a_cut_answer_can_be_read() -> Answer {
     browser.shots("four-clients").await?;
     // the error doesn't fit on a phone, but its full text is in the title
     browser.viewport(Viewport::PHONE).await?;
-    browser.until("document.querySelector('.client .what')?.textContent.length < 15").await?;
-    let told = "[...document.querySelectorAll('.client rect')].map(card => \
+    browser
+        .until(
+            "document.querySelector('[data-thing^=CardText] text + text')?.textContent.length < 15",
+        )
+        .await?;
+    let told = "[...document.querySelectorAll('.client')].map(card => \
         [card.getAttribute('aria-label'), card.querySelector('title')?.textContent])";
     let told = browser.eval(told).await?;
     for card in told.as_array().expect("the cards") {
@@ -228,7 +231,7 @@ async fn no_button_lies_over_a_client_and_a_cut_answer_can_be_read() -> Answer {
     }
     // the actions for the selected client appear beside the same buttons
     browser.viewport(Viewport::DESKTOP).await?;
-    click(&browser, ".client rect").await?;
+    click(&browser, ".client").await?;
     browser.until("!!document.querySelector('.actions')").await?;
     let laid = laid_out(&browser).await?;
     assert_eq!(laid["found"], json!([]));
@@ -257,7 +260,7 @@ async fn the_page_says_which_etcd_it_is_and_what_tcp_would_do() -> Answer {
     browser.until("document.querySelector('.actions .what')?.innerText.includes('TCP')").await?;
     browser.shots("cut-one-way").await?;
     why(&browser).await?;
-    click(&browser, ".packet[data-packet]").await?;
+    click(&browser, ".packet").await?;
     click(&browser, ".actions button[title^='drop']").await?;
     browser
         .until("document.querySelector('.inspector').innerText.includes('TCP would send it again')")

@@ -19,9 +19,9 @@ const SEEN: &str = "(() => {
         const { data, parentElement } = texts.currentNode;
         if (!data.trim() || !seen(parentElement) || parentElement.closest('script, style')) continue;
         words.push(...data.trim().split(/\\s+/));
-        if (!parentElement.matches('.member .name')) sizes.add(getComputedStyle(parentElement).fontSize);
+        if (!parentElement.matches('.member text')) sizes.add(getComputedStyle(parentElement).fontSize);
     }
-    const ring = [...document.querySelectorAll('.stage .member .body')].map(e => e.getBoundingClientRect())
+    const ring = [...document.querySelectorAll('.stage .member path')].map(e => e.getBoundingClientRect())
         .map(box => [box.left + box.width / 2, box.top + box.height / 2]);
     const area = Math.abs(ring.reduce((sum, [x, y], at) => {
         const [nextX, nextY] = ring[(at + 1) % ring.length];
@@ -58,7 +58,7 @@ async fn the_first_screen_is_calm() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_phone_shows_headline_cluster_and_prompt_at_once() -> Answer {
     let (_site, browser) = opened(Viewport::PHONE).await?;
-    let seen = "[...document.querySelectorAll('.say .where, .say h1, .say .more, .stage .member .halo, .prompt')]
+    let seen = "[...document.querySelectorAll('.say .where, .say h1, .say .more, .stage .member, .prompt')]
         .map(e => [e.className.baseVal ?? e.className, e.getBoundingClientRect()])
         .filter(([, box]) => !box.width || box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight)
         .map(([name]) => name)";

@@ -96,6 +96,8 @@ async fn a_step_that_is_marked_in_red_fails_and_the_record_says_so() -> Answer {
         .await?;
     click(&browser, "End the rehearsal").await?;
     click(&browser, "Bring it back").await?;
-    browser.until("document.querySelector('.stage .badge').textContent.startsWith('3.')").await?;
+    browser
+        .until("document.querySelector('.stage [data-thing$=Term]').textContent.startsWith('3.')")
+        .await?;
     browser.assert_quiet().await
 }

@@ -18,15 +18,15 @@ const TROUBLE: &str = "(() => {
     if (parseFloat(getComputedStyle(it).fontSize) < 12) found.push(`${owner}: ${it.textContent} is small`);
     things.push({owner, name: it.textContent, left, top, right, bottom});
   };
-  for (const member of document.querySelectorAll('.stage .member')) {
-    const owner = member.querySelector('.name')?.textContent;
-    const body = member.querySelector('.body').getBoundingClientRect();
+  for (const member of document.querySelectorAll('.stage [data-member]')) {
+    const owner = member.querySelector('.member text')?.textContent;
+    const body = member.querySelector('.member path').getBoundingClientRect();
     const [x, y, r] = [body.left + body.width / 2, body.top + body.height / 2, body.width / 2];
     things.push({owner, name: 'circle', x, y, r, left: x - r, right: x + r, top: y - r, bottom: y + r});
-    if (!member.matches('.crashed') && !member.querySelector('.term')) found.push(`${owner} has no term`);
-    for (const part of ['name', 'role']) {
-      const it = member.querySelector('.' + part);
-      if (!it && part === 'name') found.push(`${owner} has no name`);
+    if (!member.querySelector('.crashed, [data-thing$=Term]')) found.push(`${owner} has no term`);
+    for (const part of ['Member', 'Role']) {
+      const it = member.querySelector(`[data-thing$=${part}] text`);
+      if (!it && part === 'Member') found.push(`${owner} has no name`);
       if (!it) continue;
       const box = it.getBoundingClientRect();
       const off = Math.abs(box.top + box.height / 2 - y);
@@ -35,9 +35,9 @@ const TROUBLE: &str = "(() => {
     member.querySelectorAll('text').forEach(it => text(owner, it));
   }
   document.querySelectorAll('.stage .client').forEach((client, at) => {
-    const {left, top, right, bottom} = client.querySelector('rect').getBoundingClientRect();
+    const {left, top, right, bottom} = client.getBoundingClientRect();
     things.push({owner: 'c' + at, name: 'card', left, top, right, bottom});
-    client.querySelectorAll('text').forEach(it => text('c' + at, it));
+    document.querySelectorAll('[data-thing^=CardText]')[at].querySelectorAll('text').forEach(it => text('c' + at, it));
   });
   const apart = (a, b) => {
     if (a.r && b.r) return Math.hypot(a.x - b.x, a.y - b.y) >= a.r + b.r;
@@ -73,7 +73,7 @@ async fn nothing_overlaps_in_any_window_size() -> Answer {
                 browser
                     .until(
                         "(() => { const stage = document.querySelector('.canvas');
-                           const picture = document.querySelector('.picture');
+                           const picture = document.querySelector('.canvas .scene');
                            return document.documentElement.scrollWidth <= innerWidth && stage.clientHeight >= 299
                              && +picture.getAttribute('width') === stage.clientWidth
                              && +picture.getAttribute('height') === stage.clientHeight; })()",
@@ -147,10 +147,10 @@ async fn a_command_adds_its_lines_and_leaves_the_others() -> Answer {
 async fn ten_thousand_packets_are_drawn_as_a_few_and_a_count() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "hold n1 n2; hold n1 n3; hold n2 n3; run 10m").await?;
-    browser.until("!!document.querySelector('.stage .pile')").await?;
+    browser.until("!!document.querySelector('.stage [data-thing^=Pile] text')").await?;
     let drawn = browser.eval("document.querySelectorAll('.packet').length").await?;
     assert!(drawn.as_u64().is_some_and(|drawn| drawn <= 6 * 4), "{drawn}");
-    let more = "[...document.querySelectorAll('.pile')].map(it => +it.firstChild.data).reduce((a, b) => a + b)";
+    let more = "[...document.querySelectorAll('[data-thing^=Pile] text')].map(it => +it.firstChild.data).reduce((a, b) => a + b)";
     let more = browser.eval(more).await?;
     assert!(more.as_u64().is_some_and(|more| more > 1_000), "{more}");
     choose(&browser, "The cluster as a table").await?;
@@ -266,7 +266,7 @@ async fn notices_do_not_shift_the_cluster_on_the_screen() -> Answer {
         assert_eq!(browser.eval(places).await?, before, "a link is selected, {viewport:?}");
         browser.eval(&click(".actions .icon")).await?;
         run(&browser, "partition n1 n2 | n3 n4 n5").await?;
-        browser.until("document.querySelectorAll('.sheet').length === 2").await?;
+        browser.until("document.querySelectorAll('[data-thing^=Sheet]').length === 2").await?;
         assert_eq!(browser.eval(places).await?, before, "the network is split, {viewport:?}");
         run(&browser, "heal").await?;
     }

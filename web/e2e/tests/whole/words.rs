@@ -181,8 +181,7 @@ impl Plain<'_> {
         self.browser.eval(open).await?;
         self.look(&format!("{state}, a member")).await?;
         up(self.browser).await?;
-        for chosen in [".member.awaited .halo", ".client rect", ".link.cut", ".packet[data-packet]"]
-        {
+        for chosen in [".member.awaited", ".client", ".link.cut", ".packet"] {
             self.press(chosen).await?;
             self.look(&format!("{state}, {chosen}")).await?;
         }

@@ -2,6 +2,7 @@
 //! drawn only from a [`Frame`].
 
 use super::{message::Class, tally::Tally};
+use crate::present::rows::request::Request;
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{raft, server::AlarmType},
@@ -37,7 +38,9 @@ pub struct Frame {
     pub alarms: Vec<(AlarmType, Name)>,
     /// The moment of your newest request, and the member that took it.
     pub request: Option<(MomentId, MachineId)>,
-    /// What candidates are counting, and the leader of a request that is still open.
+    /// The followed request, until it has ended.
+    pub open: Option<Request>,
+    /// What candidates are counting, and the leader of that request.
     pub tallies: Vec<Tally>,
 }
 

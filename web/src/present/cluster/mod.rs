@@ -40,6 +40,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         view.alarm =
             alarms.iter().find(|(_, name)| name.id == view.member).map(|(alarm, _)| *alarm);
     }
+    let open = open_request(timeline);
     Frame {
         moment: timeline.cursor(),
         head: timeline.head(),
@@ -47,7 +48,11 @@ pub fn frame(timeline: &Timeline) -> Frame {
         members,
         alarms,
         request: members::newest_request(timeline),
-        tallies: tallies(timeline),
+        tallies: world
+            .machines()
+            .filter_map(|it| tally_at(timeline, it.id, open.as_ref()))
+            .collect(),
+        open,
         next: world.next_machine(),
         links: links(world, network),
         packets,
@@ -64,12 +69,11 @@ pub fn frame(timeline: &Timeline) -> Frame {
     }
 }
 
-fn tallies(timeline: &Timeline) -> Vec<tally::Tally> {
+fn open_request(timeline: &Timeline) -> Option<Request> {
     let world = timeline.world();
     let is_asked = world.clients().any(|client| !client.requests.is_empty());
     let request = is_asked.then(|| Request::followed(timeline, None)).flatten();
-    let request = request.filter(|request| !request.has_ended());
-    world.machines().filter_map(|it| tally_at(timeline, it.id, request.as_ref())).collect()
+    request.filter(|request| !request.has_ended())
 }
 
 /// Returns the first packets of each direction between two ends, and how many more there are in

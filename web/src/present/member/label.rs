@@ -34,6 +34,14 @@ pub enum Purpose {
 }
 
 impl Label {
+    /// Returns both lines as one.
+    pub fn line(&self) -> String {
+        let between = if self.purpose == Purpose::Put { '=' } else { ' ' };
+        format!("{}{between}{}", self.top, self.bottom.as_deref().unwrap_or_default())
+            .trim_end()
+            .into()
+    }
+
     pub fn new(top: &str, bottom: impl ToString) -> Label {
         Label { top: top.into(), bottom: Some(bottom.to_string()), purpose: Purpose::Request }
     }

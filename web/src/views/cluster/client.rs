@@ -1,114 +1,106 @@
 //! A client: a card that shows what the client waits for or which answer it got last, and a wire to its endpoint. You are client
 //! 1. If the prompt is next to the stage, it replaces your card.
 
-use super::{
-    geometry::Layout,
-    member::{click, press},
-};
+use super::ring::Drawing;
 use crate::{
     present::cluster::frame::{Answer, ClientView},
-    state::{lab::Selection, msg::Msg},
+    scene::{
+        Anchor, Caption, Control, Font, Hue, Rect, Ring, Scene, Shape, Style, Thing, Tone, What,
+    },
+    state::lab::Selection,
     text::{Words, measure::text_width, size},
 };
 use engine::sim::Peer;
-use std::rc::Rc;
-use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct ClientProps {
-    pub words: Words,
-    pub view: ClientView,
-    pub layout: Rc<Layout>,
-    pub selected: bool,
-    pub on: Callback<Msg>,
+impl Drawing<'_> {
+    pub(super) fn client(&self, scene: &mut Scene, view: &ClientView) {
+        let me = Peer::Client(view.id);
+        // a client is connected to no member until it has sent a request
+        let has_request = view.waits.is_some() || view.last.is_some();
+        let wire = self
+            .layout
+            .way(me, Peer::Member(view.endpoint))
+            .filter(|_| has_request)
+            .map(|way| way.path());
+        if self.layout.has_prompt(view.id) {
+            scene.things.extend(
+                wire.map(|path| {
+                    Thing::path(What::Thread.shared(), path, Style::Line).hue(Hue::You)
+                }),
+            );
+            return;
+        }
+        let Some(at) = self.layout.place(me) else { return };
+        let style = if view.waits.is_some() { Style::Broken } else { Style::Thin };
+        scene.things.extend(
+            wire.map(|path| {
+                Thing::path(Ring::Endpoint(view.id).shared(), path, style).hue(Hue::Grey)
+            }),
+        );
+        let rect = at.rect(2.0 * self.layout.card.0, 2.0 * self.layout.card.1);
+        let state = state(self.words, view);
+        let name = format!("{}: {state}", self.words.stage.client(view.id));
+        let card = Thing { hint: name.clone(), ..self.card(view, rect) };
+        scene.add(card.keywords("client").control(Control::Button(name)));
+        scene.add(self.card_text(view, rect, &state));
+    }
+
+    /// The outline shows the client's state, because the smallest cards have no room to say it.
+    fn card(&self, view: &ClientView, rect: Rect) -> Thing {
+        let card = |style| Thing::new(Ring::Card(view.id).shared(), rect, Shape::Box(8), style);
+        if self.selection == Selection::Client(view.id) {
+            card(Style::Bold).hue(Hue::You)
+        } else if view.paused {
+            card(Style::Dashed).hue(Hue::Grey)
+        } else if view.waits.is_some() {
+            card(Style::Outlined)
+        } else if is_refused(view) {
+            card(Style::Dashed).hue(Hue::Alarm)
+        } else {
+            card(Style::Plain)
+        }
+    }
+
+    fn card_text(&self, view: &ClientView, rect: Rect, state: &str) -> Thing {
+        let text = Thing::new(Ring::CardText(view.id).shared(), rect, Shape::None, Style::Plain)
+            .hue(Hue::Alarm);
+        if rect.width() < 80 {
+            return text.caption(0, &Peer::Client(view.id).to_string(), Font::Name, Tone::Ink);
+        }
+        let lines = fitted(state, rect.width() - 20);
+        // text that is too long is a command or an ID, which isn't translated
+        let is_cut = lines.concat().replace(' ', "") != state.replace(' ', "");
+        let font = if is_cut { Font::Number } else { Font::Word };
+        let tone = if is_refused(view) { Tone::Hue } else { Tone::Muted };
+        let heights = if lines.len() > 1 { &[-14, 0, 14][..] } else { &[-8, 9] };
+        let line = |text, y, font, tone| Caption {
+            text,
+            x: 12 - rect.width() / 2,
+            y,
+            anchor: Anchor::Start,
+            font,
+            tone,
+        };
+        let mut captions =
+            vec![line(self.words.stage.client(view.id), heights[0], Font::BoldWord, Tone::Ink)];
+        captions.extend(
+            lines.into_iter().zip(&heights[1..]).map(|(text, y)| line(text, *y, font, tone)),
+        );
+        Thing { captions, ..text }
+    }
 }
 
-#[component]
-pub fn Client(props: &ClientProps) -> Html {
-    let ClientProps { words, view, layout, selected, on } = props;
-    let (me, member) = (Peer::Client(view.id), Peer::Member(view.endpoint));
-    // a client is connected to no member until it has sent a request
-    let has_request = view.waits.is_some() || view.last.is_some();
-    let wire = layout.way(me, member).filter(|_| has_request).map(|way| way.path());
-    if layout.has_prompt(view.id) {
-        let class = classes!("thread", view.waits.is_some().then_some("waits"));
-        return html! { <path {class} d={wire} /> };
-    }
-    let Some(at) = layout.place(me) else { return Html::default() };
-    let (half_width, half_height) = layout.card;
-    let name = words.stage.client(view.id);
-    let (line, mood) = match (&view.waits, &view.last) {
-        _ if view.paused => (words.stage.paused.to_string(), "paused"),
-        (Some(request), _) => (words.stage.asks(request), "waits"),
-        (None, Some(Answer::Refused(error))) => (error.clone(), "refused"),
-        (None, Some(answer)) => (answer_text(*words, answer), "good"),
-        (None, None) => (words.stage.asks_any.to_string(), "idle"),
-    };
-    let select = Msg::Select(Selection::Client(view.id));
-    // the smallest cards have no room for a line of text
-    if half_width < 40.0 {
-        return least(props, &named(&name, &line), mood, wire);
-    }
-    let lines = fitted(&line, half_width as i32 * 2 - 20);
-    let is_cut = lines.concat().replace(' ', "") != line.replace(' ', "");
-    let named = named(&name, &line);
-    // vertical positions relative to the card's middle: the name, then the lines
-    let places = if lines.len() > 1 { [-9.5, 4.0, 17.5] } else { [-4.0, 13.0, 0.0] };
-    let y = |place: f64| (half_height + place).to_string();
-    // text that is too long is a command or an ID, which isn't translated
-    let translate = is_cut.then_some("no");
-    let what = lines.into_iter().zip(&places[1..]).map(|(line, place)| {
-        html! { <text class="what" x="12" y={y(*place)} {translate}>{ line }</text> }
-    });
-    html! {
-        <g class={classes!("client", mood, selected.then_some("selected"))}
-            onclick={click(on, &select)}>
-            if let Some(d) = wire {
-                <path class="endpoint" {d} />
-            }
-            <g transform={format!("translate({:.1} {:.1})", at.x - half_width, at.y - half_height)}>
-                <rect width={(half_width * 2.0).to_string()}
-                    height={(half_height * 2.0).to_string()} rx="10" role="button" tabindex="0"
-                    aria-label={named.clone()} aria-pressed={selected.to_string()}
-                    onkeydown={press(on, &select)}>
-                    if is_cut { <title>{ named }</title> }
-                </rect>
-                <g aria-hidden="true">
-                    <text class="who" x="12" y={y(places[0])}>{ &name }</text>
-                    { for what }
-                </g>
-            </g>
-        </g>
-    }
+fn is_refused(view: &ClientView) -> bool {
+    !view.paused && view.waits.is_none() && matches!(view.last, Some(Answer::Refused(_)))
 }
 
-fn named(name: &str, line: &str) -> String {
-    format!("{name}: {line}")
-}
-
-/// Draws a client as a small box with its name from the terminal. The outline shows its state.
-fn least(props: &ClientProps, named: &str, mood: &'static str, wire: Option<String>) -> Html {
-    let ClientProps { view, layout, selected, on, .. } = props;
-    let me = Peer::Client(view.id);
-    let Some(at) = layout.place(me) else { return Html::default() };
-    let (half_width, half_height) = layout.card;
-    let select = Msg::Select(Selection::Client(view.id));
-    html! {
-        <g class={classes!("client", "least", mood, selected.then_some("selected"))}
-            onclick={click(on, &select)}>
-            if let Some(d) = wire {
-                <path class="endpoint" {d} />
-            }
-            <g transform={format!("translate({:.1} {:.1})", at.x, at.y)}>
-                <rect x={(-half_width).to_string()} y={(-half_height).to_string()}
-                    width={(half_width * 2.0).to_string()} height={(half_height * 2.0).to_string()}
-                    rx="7" role="button" tabindex="0" aria-label={named.to_string()}
-                    aria-pressed={selected.to_string()} onkeydown={press(on, &select)}>
-                    <title>{ named.to_string() }</title>
-                </rect>
-                <text class="who" y="4.5" aria-hidden="true" translate="no">{ me.to_string() }</text>
-            </g>
-        </g>
+/// Says what a client waits for, or which answer it got last.
+fn state(words: Words, view: &ClientView) -> String {
+    match (&view.waits, &view.last) {
+        _ if view.paused => words.stage.paused.into(),
+        (Some(request), _) => words.stage.asks(request),
+        (None, Some(answer)) => answer_text(words, answer),
+        (None, None) => words.stage.asks_any.into(),
     }
 }
 

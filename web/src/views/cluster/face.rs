@@ -3,90 +3,130 @@
 
 use super::{
     client::shorten,
-    member::{MemberProps, label},
+    geometry::Point,
+    member::{body, label, spoken},
+    ring::Drawing,
     seating::Detail,
 };
 use crate::{
-    present::cluster::frame::{Held, Role},
+    present::cluster::frame::{Held, MemberView, Role},
+    scene::{
+        Anchor, Caption, Control, Font, Hue, Id, Ring, Scene, Shape, Style, Thing, Tone, What,
+    },
     ui::icon::CROWN,
 };
-use yew::prelude::*;
 
 /// The height of a line of text.
 const LINE: f64 = 15.0;
 
-/// Draws the inside of a circle. `radius` is its own, which is larger for the leader.
-pub(super) fn face(props: &MemberProps, radius: f64) -> Html {
-    let MemberProps { words, view, detail, narrow, .. } = props;
-    let held = view.held.as_ref();
-    let crowned = view.role == Role::Leader && radius >= 34.0;
-    let word = label(*words, view).map(str::to_string);
-    let word = word.filter(|_| !(crowned && *detail != Detail::Full));
-    let size = (props.radius * 0.36).max(14.0);
-    let crown = if crowned { size * 0.55 } else { 0.0 };
-    let tall = held.map_or(0.0, |_| (props.radius * 0.44).clamp(20.0, 32.0));
-    let air = if props.radius >= 56.0 { 3.0 } else { 0.0 };
-    let head = crown + size + tall + air * 2.0;
-    // the name is narrow, so everything stands a little above the middle
-    let top = |lines: usize| -(head + LINE * lines as f64) / 2.0 - lines as f64;
-    let mut lines: Vec<(&str, String)> = Vec::new();
-    let fits = |text: &str, before: usize| {
-        let base = top(before + 1) + head + LINE * (before + 1) as f64 - 3.0;
-        let half = cells(text) as f64 * 3.1;
-        half * half + base * base < radius * radius
-    };
-    lines.extend(word.filter(|word| held.is_none() || fits(word, 0)).map(|word| ("role", word)));
-    if let Some(revision) = view.revision.filter(|_| !(*narrow && held.is_some())) {
-        let both =
-            [("revision", words.stage.revision(revision)), ("rev", format!("rev {revision}"))];
-        lines.extend(both.into_iter().find(|(_, text)| fits(text, lines.len())));
+impl Drawing<'_> {
+    /// Draws a circle and its inside. `radius` is its own, which is larger for the leader.
+    pub(super) fn face(&self, scene: &mut Scene, view: &MemberView, middle: Point, radius: f64) {
+        let usual = self.layout.radius;
+        let held = view.held.as_ref();
+        let is_crowned = view.role == Role::Leader && radius >= 34.0;
+        let word =
+            label(self.words, view).filter(|_| !is_crowned || self.layout.detail == Detail::Full);
+        let size = (usual * 0.36).max(14.0);
+        let crown = if is_crowned { (size * 0.55).max(10.0) } else { 0.0 };
+        let chip = held.map_or(0.0, |_| (usual * 0.44).clamp(20.0, 32.0));
+        let air = if usual >= 56.0 { 3.0 } else { 0.0 };
+        let head = crown + size + chip + air * 2.0;
+        // the name is narrow, so everything stands a little above the middle
+        let top = |lines: usize| -(head + LINE * lines as f64) / 2.0 - lines as f64;
+        let fits = |text: &str, before: usize| {
+            let base = top(before + 1) + head + LINE * (before + 1) as f64 - 3.0;
+            let half = cells(text) as f64 * 3.1;
+            half * half + base * base < radius * radius
+        };
+        let word = word.filter(|word| held.is_none() || fits(word, 0));
+        let mut lines = Vec::from_iter(word.map(|word| (What::Role, Font::Word, word.to_string())));
+        if let Some(revision) =
+            view.revision.filter(|_| !(self.layout.is_narrow() && held.is_some()))
+        {
+            let both = [
+                (What::Revision, Font::Word, self.words.stage.revision(revision)),
+                (What::Revision, Font::Number, format!("rev {revision}")),
+            ];
+            lines.extend(both.into_iter().find(|(.., text)| fits(text, lines.len())));
+        }
+        let top = top(lines.len());
+        let side = radius * if view.learner { 1.84 } else { 2.0 };
+        let circle = body(view, middle.square(side), (top + crown + size / 2.0).round() as i32);
+        let is_filled = circle.style == Style::Solid;
+        scene.add(
+            Thing { type_size: size as i32, ..circle }
+                .control(Control::Button(spoken(self.words, view))),
+        );
+        if is_crowned {
+            let rect = middle.moved(0.0, top + crown - 8.0).rect(18.0, 12.0);
+            let style = if is_filled { Style::Sheet } else { Style::Solid };
+            scene.add(
+                Thing::new(What::Crown.of(view.id), rect, Shape::Sign(CROWN), style)
+                    .hue(Hue::Term(view.term)),
+            );
+        }
+        if let Some(held) = held {
+            scene.add(self.chip(
+                Ring::Held.of(view.id),
+                held,
+                middle.moved(0.0, top + head - air - chip / 2.0),
+                chip - 2.0,
+            ));
+        }
+        for (n, (what, font, text)) in lines.into_iter().enumerate() {
+            // in a small circle, a long role interrupts the outline
+            let tone = if is_filled {
+                Tone::Inverse
+            } else if what == What::Role {
+                Tone::Neutral
+            } else {
+                Tone::Muted
+            };
+            let at = middle.moved(0.0, top + head + LINE * (n + 1) as f64 - 6.0);
+            scene.add(Thing::text(what.of(view.id), at.pixel(), Anchor::Middle, &text, font, tone));
+        }
     }
-    let top = top(lines.len());
-    let lines = lines.into_iter().enumerate().map(|(n, (class, text))| {
-        let y = format!("{:.1}", top + head + LINE * (n + 1) as f64 - 2.0);
-        html! { <text {class} {y} translate={(class == "rev").then_some("no")}>{ text }</text> }
-    });
-    html! {
-        <>
-            if crowned {
-                <path class="crown" d={CROWN}
-                    transform={format!("translate(0 {:.1}) scale({:.2})", top + crown * 0.3, size / 22.0)} />
-            }
-            <text class="name" y={format!("{:.1}", top + crown + size * 0.8)}
-                style={format!("font-size: {size:.1}px")}>
-                { view.id.to_string() }
-            </text>
-            { for held.map(|held| chip(props, held, top + head - air - tall / 2.0, tall - 2.0)) }
-            { for lines }
-        </>
-    }
-}
 
-/// Your key and this member's value of it: solid for the newest value, dashed for an older one or for none.
-fn chip(props: &MemberProps, held: &Held, middle: f64, tall: f64) -> Html {
-    // in a small circle it reaches a little over the rim
-    let width = (props.radius * 1.7).max((props.radius * 2.0 + 2.0).min(86.0));
-    let size = match props.radius as u32 {
-        0..56 => 12,
-        56..78 => 13,
-        _ => 15,
-    };
-    let most = ((width - 8.0) / (f64::from(size) * 0.61)) as usize;
-    let (key, value) = shortened(held, most, props.narrow);
-    html! {
-        <g class={classes!("held-value", (!held.newest).then_some("older"))}
-            transform={format!("translate(0 {middle:.1})")}>
-            <rect x={(-width / 2.0).to_string()} y={(-tall / 2.0).to_string()}
-                width={width.to_string()} height={tall.to_string()} rx="7" />
-            <text y="0.35em" style={format!("font-size: {size}px")}>
-                <tspan translate="no">{ key }</tspan>
-                if let Some(value) = value {
-                    <tspan class="is" translate="no">{ value }</tspan>
-                } else {
-                    <tspan class="none">{ props.words.stage.no_value }</tspan>
-                }
-            </text>
-        </g>
+    /// Your key and this member's value of it: solid for the newest value, dashed for an older one or for none.
+    fn chip(&self, id: Id, held: &Held, middle: Point, height: f64) -> Thing {
+        let radius = self.layout.radius;
+        // in a small circle it reaches a little over the rim
+        let width = (radius * 1.7).max((radius * 2.0 + 2.0).min(86.0));
+        let type_size = match radius as u32 {
+            0..56 => 12,
+            56..78 => 13,
+            _ => 15,
+        };
+        let letter = f64::from(type_size) * 0.61;
+        let (key, value) =
+            shortened(held, ((width - 8.0) / letter) as usize, self.layout.is_narrow());
+        let font = if value.is_some() { Font::BoldData } else { Font::Word };
+        let value = value.unwrap_or_else(|| self.words.stage.no_value.into());
+        let style = if held.newest { Style::Solid } else { Style::Dashed };
+        let tone = if held.newest { Tone::Inverse } else { Tone::Ink };
+        let chip =
+            Thing { type_size, ..Thing::new(id, middle.rect(width, height), Shape::Box(7), style) };
+        if key.is_empty() {
+            return chip.caption(0, &value, font, tone);
+        }
+        // the widths are those of type of 12 pixels
+        let x = (Font::Data.width(&key) - font.width(&value)) * type_size / 12 / 2;
+        let key = Caption {
+            text: key,
+            x: x - letter as i32,
+            y: 0,
+            anchor: Anchor::End,
+            font: Font::Data,
+            tone,
+        };
+        Thing {
+            captions: vec![
+                key,
+                Caption { text: value, x, y: 0, anchor: Anchor::Start, font, tone },
+            ],
+            ..chip
+        }
     }
 }
 

@@ -4,7 +4,11 @@ use super::{
     seating::{Area, Detail, Seating},
     thread,
 };
-use crate::{present::cluster::frame::Seat, state::look::Room};
+use crate::{
+    present::cluster::frame::Seat,
+    scene::{self, Rect},
+    state::look::Room,
+};
 use engine::{
     base::MachineId,
     lab::script::TERMINAL,
@@ -28,6 +32,24 @@ impl Point {
     pub fn beside(self, other: Point, pixels: f64) -> Point {
         let part = pixels / self.distance(other).max(1.0);
         Point { x: self.x - (other.y - self.y) * part, y: self.y + (other.x - self.x) * part }
+    }
+
+    pub fn pixel(self) -> scene::Point {
+        scene::Point { x: self.x.round() as i32, y: self.y.round() as i32 }
+    }
+
+    pub fn moved(self, right: f64, down: f64) -> Point {
+        Point { x: self.x + right, y: self.y + down }
+    }
+
+    /// Returns the rectangle around the point. Its sides are even, so that its middle is a whole pixel.
+    pub fn rect(self, width: f64, height: f64) -> Rect {
+        let scene::Point { x, y } = self.pixel();
+        Rect::around(x, y, width as i32 / 2 * 2, height as i32 / 2 * 2)
+    }
+
+    pub fn square(self, side: f64) -> Rect {
+        self.rect(side, side)
     }
 
     pub fn distance(self, other: Point) -> f64 {

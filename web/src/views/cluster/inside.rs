@@ -2,7 +2,6 @@
 
 use super::{
     geometry::{Layout, Point},
-    member::click,
     seating::Area,
     thread::spread,
 };
@@ -31,9 +30,14 @@ pub fn SeeInside(props: &InsideProps) -> Html {
     let (width, height) = (half.0 as i32 * 2, half.1 as i32 * 2);
     let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
     let label = words.stage.see_inside(*member);
+    let moment = *moment;
+    let onclick = on.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        Msg::Follow(moment)
+    });
     html! {
         <button class={classes!("see-inside", (half == SIZES[0].0).then_some("large"))} {style}
-            title={label.clone()} onclick={click(on, &Msg::Follow(*moment))}>
+            title={label.clone()} {onclick}>
             <svg viewBox="0 0 34 30" aria-hidden="true">
                 <path d="M4 1h11v2H4zM1 6h32v23H1zM1 22h32" />
                 <path class="yours" d="M5 10h9v3H5zM20 15h9v3h-9z" />

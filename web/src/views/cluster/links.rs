@@ -1,137 +1,171 @@
 //! What connects the members: wires, and the sheets under groups that can't reach each other.
 
 use super::{
-    geometry::{Layout, LinkLine, Point},
-    member::{click, press},
+    geometry::{LinkLine, Point},
+    ring::Drawing,
 };
 use crate::{
-    present::cluster::frame::{GroupView, LinkView},
-    state::{lab::Selection, msg::Msg},
-    text::Words,
+    present::cluster::{
+        frame::{GroupView, LinkView},
+        message::Class,
+    },
+    scene::{Control, Hue, Ring, Route, Scene, Shape, Style, Thing, What},
+    state::lab::Selection,
 };
-use engine::{base::MachineId, sim::Peer};
-use std::rc::Rc;
-use yew::prelude::*;
+use engine::sim::Peer;
+use std::{cmp::Reverse, collections::BTreeSet};
 
-#[derive(Properties, PartialEq)]
-pub struct LinksProps {
-    pub words: Words,
-    pub links: Vec<LinkView>,
-    pub groups: Vec<GroupView>,
-    /// Wires that touch the leader are stronger.
-    pub leader: Option<MachineId>,
-    /// The ends of each snapshot's connection.
-    pub pipelines: Vec<(Peer, Peer)>,
-    pub layout: Rc<Layout>,
-    pub selected: Selection,
-    pub on: Callback<Msg>,
-}
+/// The part of a cut wire that is left at each end.
+pub(super) const TORN: f64 = 0.43;
 
-#[component]
-pub fn Links(props: &LinksProps) -> Html {
-    let mut groups: Vec<&GroupView> = props.groups.iter().collect();
-    // small sheets lie on top of large ones
-    groups.sort_by_key(|group| std::cmp::Reverse(group.members.len()));
-    let groups = groups.into_iter().map(|group| sheet(group, &props.layout));
-    html! {
-        <g class="links">
-            { for groups }
-            { for props.links.iter().map(|link| wire(props, link)) }
-            { for props.pipelines.iter().map(|ends| pipeline(props, *ends)) }
-        </g>
-    }
-}
-
-fn wire(props: &LinksProps, link: &LinkView) -> Html {
-    let Some((a, b)) = props.layout.place(link.a).zip(props.layout.place(link.b)) else {
-        return Html::default();
-    };
-    let cut = link.cut_ab || link.cut_ba;
-    let both_ways = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)];
-    let selected = both_ways.contains(&props.selected);
-    let leads = |peer| props.leader.is_some_and(|leader| peer == Peer::Member(leader));
-    let class = classes!(
-        "link",
-        cut.then_some("cut"),
-        link.held.then_some("held"),
-        (leads(link.a) || leads(link.b)).then_some("leads"),
-        selected.then_some("selected")
-    );
-    let (from, to) = (link.a.to_string(), link.b.to_string());
-    let stage = &props.words.stage;
-    // a healthy link is reached through the table, so it isn't a button
-    let label = match (cut, link.held) {
-        (true, _) => Some(stage.link_is_cut(&from, &to)),
-        (false, true) => Some(stage.link_is_held(&from, &to)),
-        (false, false) => None,
-    };
-    let is_button = label.is_some();
-    let select = Msg::Select(Selection::Link(link.a, link.b));
-    let whole = LinkLine::straight(a, b).path();
-    html! {
-        <g key={format!("{from}{to}")} {class} role={is_button.then_some("button")}
-            tabindex={is_button.then_some("0")} aria-label={label}
-            onclick={click(&props.on, &select)} onkeydown={press(&props.on, &select)}>
-            <path class="reach" d={whole.clone()} />
-            if link.cut_ab && link.cut_ba {
-                { torn(a, b) }
-            } else {
-                <path class="wire" d={whole} />
+impl Drawing<'_> {
+    pub(super) fn links(&self, scene: &mut Scene) {
+        let mut groups: Vec<&GroupView> = self.frame.groups.iter().collect();
+        // small sheets lie on top of large ones
+        groups.sort_by_key(|group| Reverse(group.members.len()));
+        for (at, group) in groups.into_iter().enumerate() {
+            let middles =
+                group.members.iter().filter_map(|id| self.layout.place(Peer::Member(*id)));
+            let style = if group.quorum { Style::Sheet } else { Style::Stranded };
+            scene.add(Thing::path(
+                What::Sheet(at).shared(),
+                sheet(middles.collect(), self.layout.disc + 14.0),
+                style,
+            ));
+        }
+        for link in &self.frame.links {
+            if let Some((a, b)) = self.layout.place(link.a).zip(self.layout.place(link.b)) {
+                scene.add(self.link(link, a, b));
+                scene.add(self.wire(link, a, b));
+                scene.things.extend(tear(link, a, b));
             }
-            if link.cut_ab != link.cut_ba { { one_way(link, a, b) } }
-        </g>
+        }
+        // snapshots have a connection of their own, so they don't delay other messages
+        let snapshots = self.frame.packets.iter().filter(|packet| packet.class == Class::Snapshot);
+        for (from, to) in snapshots.map(|packet| (packet.from, packet.to)).collect::<BTreeSet<_>>()
+        {
+            let Some(line) = self.layout.way_apart(from, to) else { continue };
+            let pipeline =
+                Thing::path(Ring::Pipeline(from, to).shared(), line.path(), Style::Dotted);
+            scene.add(
+                Thing { hint: self.words.stage.pipeline.into(), ..pipeline }
+                    .control(Control::Pointer),
+            );
+        }
+    }
+
+    /// Returns the link as a control. A healthy one is reached through the table, so it isn't a button.
+    fn link(&self, link: &LinkView, a: Point, b: Point) -> Thing {
+        let thing = Thing::path(
+            Ring::Link(link.a, link.b).shared(),
+            LinkLine::straight(a, b).path(),
+            Style::Reach,
+        );
+        let [from, to] = [link.a, link.b].map(|peer| peer.to_string());
+        if link.cut_ab || link.cut_ba {
+            thing
+                .keywords("link cut")
+                .control(Control::Button(self.words.stage.link_is_cut(&from, &to)))
+        } else if link.held {
+            thing
+                .keywords("link")
+                .control(Control::Button(self.words.stage.link_is_held(&from, &to)))
+        } else {
+            thing.keywords("link").control(Control::Pointer)
+        }
+    }
+
+    /// Returns the link's line. The leader's are stronger, and those that your open request has taken are blue.
+    fn wire(&self, link: &LinkView, a: Point, b: Point) -> Thing {
+        let touches = |member| [link.a, link.b].contains(&Peer::Member(member));
+        let is_trail = self
+            .frame
+            .open
+            .iter()
+            .flat_map(|request| &request.trails)
+            .any(|(from, to)| from != to && touches(*from) && touches(*to));
+        let is_selected = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)]
+            .contains(&self.selection);
+        let style = if is_selected {
+            Style::Heavy
+        } else if link.held {
+            Style::Broken
+        } else if is_trail {
+            Style::Line
+        } else if link.cut_ab
+            || link.cut_ba
+            || self.frame.leader().is_some_and(|leader| touches(leader.id))
+        {
+            Style::Faint
+        } else {
+            Style::Wire
+        };
+        let stub = |from: Point, to| LinkLine::straight(from, from.towards(to, TORN)).path();
+        let path = if link.cut_ab && link.cut_ba {
+            stub(a, b) + &stub(b, a)
+        } else {
+            LinkLine::straight(a, b).path()
+        };
+        Thing::path(Ring::Wire(link.a, link.b).shared(), path, style)
+            .hue(if is_selected || is_trail { Hue::You } else { Hue::Ink })
     }
 }
 
-/// A wire with a gap in the middle.
-fn torn(a: Point, b: Point) -> Html {
-    let (left, right) = (a.towards(b, 0.43), b.towards(a, 0.43));
-    let d = [LinkLine::straight(a, left).path(), LinkLine::straight(b, right).path()].join(" ");
-    let end = |at: Point| {
-        html! { <circle class="torn" cx={format!("{:.1}", at.x)} cy={format!("{:.1}", at.y)} r="2.5" /> }
+/// Returns the mark of a cut: the two loose ends, or an arrow that ends at a cross if only one direction is cut.
+fn tear(link: &LinkView, a: Point, b: Point) -> Option<Thing> {
+    let id = Ring::Tear(link.a, link.b).shared();
+    if link.cut_ab && link.cut_ba {
+        let dot =
+            |Point { x, y }| format!("M{x:.1} {y:.1}m-2.5 0a2.5 2.5 0 0 1 5 0a2.5 2.5 0 0 1 -5 0");
+        let ends = dot(a.towards(b, TORN)) + &dot(b.towards(a, TORN));
+        return Some(Thing::path(id, ends, Style::Solid).hue(Hue::Grey));
+    }
+    let (from, to) = link.cut_ab.then_some((a, b)).or(link.cut_ba.then_some((b, a)))?;
+    let cross = from.towards(to, 0.54);
+    let before = |pixels: f64| cross.towards(from, pixels / cross.distance(from).max(1.0)).pixel();
+    let arrow = Shape::Arrow(Route::straight(before(38.0), before(13.0))).outline(0.0, 0.0);
+    let path = format!("{arrow}M{:.1} {:.1}m-6 -6l12 12m0 -12l-12 12", cross.x, cross.y);
+    Some(Thing::path(id, path, Style::Line).hue(Hue::Alarm))
+}
+
+/// Returns the outline of a band that is stretched around circles.
+fn sheet(mut middles: Vec<Point>, radius: f64) -> String {
+    if let [lone] = middles[..] {
+        middles.push(Point { x: lone.x + 1.0, ..lone });
+    }
+    // clockwise, every other middle is to the right of a side, or on it
+    let is_side = |(a, b): &(Point, Point)| {
+        a != b
+            && middles.iter().all(|other| {
+                let right = (b.x - a.x) * (other.y - a.y) - (b.y - a.y) * (other.x - a.x);
+                right > 1e-6
+                    || right > -1e-6 && other.distance(*a).max(other.distance(*b)) <= a.distance(*b)
+            })
     };
-    html! {
-        <>
-            <path class="wire" {d} />
-            { end(left) }{ end(right) }
-        </>
-    }
+    let pairs = middles.iter().flat_map(|a| middles.iter().map(|b| (*a, *b)));
+    let mut sides: Vec<(Point, Point)> = pairs.filter(is_side).collect();
+    let heading = |(a, b): &(Point, Point)| (b.y - a.y).atan2(b.x - a.x);
+    sides.sort_by(|one, other| heading(one).total_cmp(&heading(other)));
+    let Some(end) = sides.last().map(|(a, b)| b.beside(*a, radius)) else { return String::new() };
+    sides.iter().fold(format!("M{:.2} {:.2}", end.x, end.y), |path, (a, b)| {
+        let from = a.beside(*b, -radius);
+        let to = b.beside(*a, radius);
+        format!(
+            "{path}A{radius} {radius} 0 0 1 {:.2} {:.2}L{:.2} {:.2}",
+            from.x, from.y, to.x, to.y
+        )
+    })
 }
 
-/// An arrow that ends at a cross, on the way to the member that receives nothing.
-fn one_way(link: &LinkView, a: Point, b: Point) -> Html {
-    let (from, to) = if link.cut_ab { (a, b) } else { (b, a) };
-    let (Point { x, y }, length) = (from.towards(to, 0.54), from.distance(to).max(1.0));
-    let (across, down) = ((to.x - from.x) / length, (to.y - from.y) / length);
-    html! {
-        <g class="scissors" transform={format!("matrix({across:.3} {down:.3} {:.3} {across:.3} {x:.1} {y:.1})", -down)}>
-            <circle r="9" />
-            <path d="M-4 -4 L4 4 M4 -4 L-4 4 M-38 0 H-13 M-20 -6 L-13 0 L-20 6" />
-        </g>
-    }
-}
+#[cfg(test)]
+mod tests {
+    use super::{Point, sheet};
 
-/// Snapshots have a connection of their own, so they don't delay other messages.
-fn pipeline(props: &LinksProps, (from, to): (Peer, Peer)) -> Html {
-    let Some(way) = props.layout.way_apart(from, to) else { return Html::default() };
-    let key = format!("snapshot{from}{to}");
-    html! {
-        <path {key} class="pipeline" d={way.path()}><title>{ props.words.stage.pipeline }</title></path>
+    #[test]
+    fn a_sheet_is_stretched_around_its_outer_members() {
+        let middles = [0.0, 100.0, 50.0].map(|x| Point { x, y: 20.0 });
+        let capsule =
+            "M0.00 30.00A10 10 0 0 1 0.00 10.00L100.00 10.00A10 10 0 0 1 100.00 30.00L0.00 30.00";
+        assert_eq!(sheet(middles.to_vec(), 10.0), capsule);
     }
-}
-
-/// The sheet under members that can reach each other: white if they can write, shaded if they can't.
-fn sheet(group: &GroupView, layout: &Layout) -> Html {
-    let mut points: Vec<Point> =
-        group.members.iter().filter_map(|id| layout.place(Peer::Member(*id))).collect();
-    let Some(first) = points.first().copied() else { return Html::default() };
-    if points.len() == 1 {
-        points.push(Point { x: first.x + 0.1, y: first.y });
-    }
-    let corners = points.iter().map(|at| format!("{:.1} {:.1}", at.x, at.y));
-    let d = format!("M{}Z", corners.collect::<Vec<_>>().join(" L"));
-    let key = group.members.first().copied().unwrap_or_default().to_string();
-    let class = if group.quorum { "sheet lit" } else { "sheet shade" };
-    let width = (layout.disc * 2.0 + 28.0).to_string();
-    html! { <path {key} {class} {d} stroke-width={width} /> }
 }

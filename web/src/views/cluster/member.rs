@@ -1,92 +1,116 @@
 //! One member of the picture. The leader is a filled circle with a crown, a follower an outline. The colour and the number
 //! on the rim are its term, the dashes around it its election timer, the squares below it the end of its log.
 
-use super::{face::face, geometry::Point, seating::Detail};
+use super::{geometry::Point, ring::Drawing, seating::Detail};
 use crate::{
-    present::cluster::frame::{EntryState, EntryView, Held, MemberView, Role, Standing},
-    scene::term_class,
-    state::{lab::Selection, msg::Msg},
+    present::cluster::frame::{EntryState, Held, MemberView, Role, Standing},
+    scene::{Anchor, Control, Font, Hue, Rect, Ring, Scene, Shape, Style, Thing, Tone, What},
+    state::lab::Selection,
     text::Words,
 };
-use engine::etcd::server::AlarmType;
-use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct MemberProps {
-    pub words: Words,
-    pub view: MemberView,
-    pub at: Point,
-    pub radius: f64,
-    /// The radius of everything around the circle.
-    pub disc: f64,
-    pub detail: Detail,
-    /// The stage is as narrow as a phone's, so only the value is shown, without key and revision.
-    pub narrow: bool,
-    /// How many committed entries this member doesn't have.
-    pub behind: u64,
-    pub selected: bool,
-    pub on: Callback<Msg>,
-}
+impl Drawing<'_> {
+    pub(super) fn member(&self, scene: &mut Scene, view: &MemberView, at: Point) {
+        let disc = self.layout.disc;
+        let around = at.square(2.0 * disc);
+        if self.selection == Selection::Member(view.id) {
+            scene.add(
+                Thing::new(Ring::Halo.of(view.id), around, Shape::Round, Style::Line).hue(Hue::You),
+            );
+        }
+        if let Some((part, whole @ 1..)) = view.timer {
+            let dashes = |id, part, style| {
+                Thing::new(id, around.grown(-3), Shape::Dashes { part, whole }, style)
+            };
+            scene.add(
+                dashes(Ring::Rim.of(view.id), whole, Style::Thin).hue(Hue::Grey).keywords("timer"),
+            );
+            scene.add(dashes(What::Timer.of(view.id), part, Style::Heavy));
+        } else if view.role == Role::Leader {
+            scene.add(
+                Thing::new(Ring::Rim.of(view.id), around, Shape::Round, Style::Thin)
+                    .hue(Hue::Term(view.term)),
+            );
+        }
+        // the leader is larger, up to where the timers of the others are
+        let is_larger = view.role == Role::Leader && self.layout.detail != Detail::Least;
+        let radius = if is_larger { disc - 5.0 } else { self.layout.radius };
+        self.face(scene, view, at, radius);
+        if let Some(alarm) = view.alarm {
+            let tag = Thing::new(
+                Ring::Alarm.of(view.id),
+                at.moved(0.0, radius + 1.0).rect(72.0, 18.0),
+                Shape::Round,
+                Style::Solid,
+            );
+            scene.add(tag.hue(Hue::Alarm).caption(0, alarm.name(), Font::Name, Tone::Inverse));
+        }
+        if view.role != Role::Crashed {
+            scene.add(badge(view, at, radius, self.layout.detail));
+            self.strip(scene, view, at.moved(0.0, disc + 11.0));
+        }
+    }
 
-#[component]
-pub fn Member(props: &MemberProps) -> Html {
-    let MemberProps { words, view, at, radius, disc, detail, selected, .. } = props;
-    let select = Msg::Select(Selection::Member(view.id));
-    let class = classes!(
-        "member",
-        role_class(view.role),
-        standing_class(view.standing),
-        view.learner.then_some("learner"),
-        view.paused.then_some("paused"),
-        term_class(view.term),
-        selected.then_some("selected")
-    );
-    let leads = view.role == Role::Leader;
-    // the leader is larger, up to where the timers of the others are
-    let own = if leads && *detail != Detail::Least { disc - 5.0 } else { *radius };
-    html! {
-        <g {class} data-member={view.id.to_string()}
-            transform={format!("translate({:.1} {:.1})", at.x, at.y)}
-            onclick={click(&props.on, &select)}>
-            <circle class="halo" r={disc.to_string()} role="button" tabindex="0"
-                aria-label={spoken(*words, view)} aria-pressed={selected.to_string()}
-                onkeydown={press(&props.on, &select)} />
-            // the name of the button says the same
-            <g aria-hidden="true">
-                if leads { <circle class="rim" r={disc.to_string()} /> }
-                { timer(view.timer, disc - 3.0) }
-                { body(view.learner, own) }
-                { face(props, own) }
-                if view.role != Role::Crashed { { badge(view, own, *detail) } }
-                { for view.alarm.map(|alarm| alarm_tag(alarm, own)) }
-                { strip(view, *detail, disc + 5.0) }
-                if props.behind > 0 && *detail != Detail::Least {
-                    <text class="behind" y={(disc + 33.0).to_string()}>
-                        { words.stage.behind(props.behind) }
-                    </text>
-                }
-            </g>
-        </g>
+    /// The newest entries. All strips show the same indexes, so a member that lags has a hole.
+    fn strip(&self, scene: &mut Scene, view: &MemberView, middle: Point) {
+        let count = view.window_end.min(match self.layout.detail {
+            Detail::Full => 8,
+            Detail::Short => 6,
+            Detail::Least => return,
+        });
+        let entry = |index: u64| view.log.iter().find(|entry| entry.index == index);
+        for (at, index) in (view.window_end + 1 - count..=view.window_end).enumerate() {
+            let mut rect =
+                middle.moved((at as f64 + 0.5 - count as f64 / 2.0) * PITCH, 0.0).square(12.0);
+            rect.right -= 1;
+            let Some(held) = entry(index) else {
+                let style = if index > view.last { Style::Hollow } else { Style::Folded };
+                scene.add(Thing::new(Ring::Hole(index).of(view.id), rect, Shape::Box(3), style));
+                continue;
+            };
+            if entry(index - 1).is_some_and(|before| before.term != held.term) {
+                rect.left += GAP;
+            }
+            let id = What::Entry { index, term: held.term }.of(view.id);
+            scene.add(
+                Thing::new(id, rect, Shape::Box(3), entry_style(held.state))
+                    .hue(Hue::Term(held.term)),
+            );
+        }
+        let lacks = self.frame.leader().map_or(0, |leader| leader.commit.saturating_sub(view.last));
+        if lacks >= LACKS_SHOWN {
+            let at = middle.moved(0.0, 18.0).pixel();
+            scene.add(Thing::text(
+                What::Missing.of(view.id),
+                at,
+                Anchor::Middle,
+                &self.words.stage.behind(lacks),
+                Font::Word,
+                Tone::Muted,
+            ));
+        }
     }
 }
 
-/// A voter is round, a learner is square.
-fn body(learner: bool, radius: f64) -> Html {
-    if !learner {
-        return html! { <circle class="body" r={radius.to_string()} /> };
-    }
-    let (at, side) = ((-radius * 0.92).to_string(), (radius * 1.84).to_string());
-    html! {
-        <rect class="body" x={at.clone()} y={at} width={side.clone()} height={side} rx="12" />
-    }
-}
-
-fn standing_class(standing: Standing) -> Option<&'static str> {
-    match standing {
-        Standing::Member => None,
-        Standing::Awaited => Some("awaited"),
-        Standing::Removed => Some("removed"),
-    }
+/// Returns a member's circle, with its name `name_y` pixels below the middle. A learner is square.
+pub fn body(view: &MemberView, rect: Rect, name_y: i32) -> Thing {
+    let style = match view.role {
+        _ if view.standing == Standing::Awaited => Style::Dotted,
+        _ if view.paused => Style::Dashed,
+        Role::Leader => Style::Solid,
+        Role::Follower if rect.width() >= 56 => Style::Bold,
+        Role::Follower => Style::Outlined,
+        Role::PreCandidate | Role::Candidate => Style::Dotted,
+        Role::Crashed => Style::Dashed,
+    };
+    let shape = if view.learner { Shape::Box((rect.width() / 8).max(6)) } else { Shape::Round };
+    let is_out = view.role == Role::Crashed || view.standing == Standing::Removed;
+    let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
+    let learner = if view.learner { " learner" } else { "" };
+    Thing::new(What::Member.of(view.id), rect, shape, style)
+        .hue(if is_out { Hue::Grey } else { Hue::Term(view.term) })
+        .caption(name_y, &view.id.to_string(), Font::Name, tone)
+        .keywords(&format!("member {}{learner}", keyword(view)))
 }
 
 /// The state of a member in a word or two: its standing if that's unusual, else its role.
@@ -140,29 +164,9 @@ pub(super) fn stored(words: Words, view: &MemberView) -> String {
     format!("{revision}, {holds}")
 }
 
-/// Sends a message on a click.
-pub(super) fn click(on: &Callback<Msg>, msg: &Msg) -> Callback<MouseEvent> {
-    let (on, msg) = (on.clone(), msg.clone());
-    Callback::from(move |event: MouseEvent| {
-        event.stop_propagation();
-        on.emit(msg.clone());
-    })
-}
-
-/// Sends a message on Enter and Space.
-pub(super) fn press(on: &Callback<Msg>, msg: &Msg) -> Callback<KeyboardEvent> {
-    let (on, msg) = (on.clone(), msg.clone());
-    Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            on.emit(msg.clone());
-        }
-    })
-}
-
-fn role_class(role: Role) -> &'static str {
-    match role {
+fn keyword(view: &MemberView) -> &'static str {
+    match view.role {
+        _ if view.standing == Standing::Awaited => "awaited",
         Role::Follower => "follower",
         Role::PreCandidate => "pre-candidate",
         Role::Candidate => "candidate",
@@ -172,90 +176,42 @@ fn role_class(role: Role) -> &'static str {
 }
 
 /// The term, on the upper right of the rim. During an upgrade it's the release.
-fn badge(view: &MemberView, radius: f64, detail: Detail) -> Html {
+fn badge(view: &MemberView, middle: Point, radius: f64, detail: Detail) -> Thing {
     let term = view.release.map_or(view.term.to_string(), String::from);
-    let (at, size) = (radius * 0.71, if detail == Detail::Least { 9.0 } else { 11.0 });
+    let size = if detail == Detail::Least { 9.0 } else { 11.0 };
     // more than two digits need more room
     let half = size + term.len().saturating_sub(2) as f64 * 3.5;
     // a wide badge would cover the name of a small member
     let above = if detail == Detail::Least { radius } else { radius + size / 2.0 };
-    let (x, y) = if half > size.max(radius / 2.0) { (0.0, above) } else { (at, at) };
-    html! {
-        <g class="badge" transform={format!("translate({x:.1} -{y:.1})")}>
-            <rect x={(-half).to_string()} y={(-size).to_string()} width={(half * 2.0).to_string()}
-                height={(size * 2.0).to_string()} rx={size.to_string()} />
-            <text class="term" y="4.3">{ term }</text>
-        </g>
+    let at = if half > size.max(radius / 2.0) {
+        middle.moved(0.0, -above)
+    } else {
+        middle.moved(radius * 0.71, radius * -0.71)
+    };
+    let badge = |style, tone| {
+        Thing::new(What::Term.of(view.id), at.rect(2.0 * half, 2.0 * size), Shape::Round, style)
+            .hue(Hue::Term(view.term))
+            .caption(0, &term, Font::Name, tone)
+            .control(Control::Pointer)
+    };
+    if view.role == Role::Leader || view.term <= 1 {
+        badge(Style::Bold, Tone::Ink)
+    } else {
+        badge(Style::Solid, Tone::Inverse)
     }
 }
 
-/// The name of an alarm, at the bottom of the rim.
-fn alarm_tag(alarm: AlarmType, radius: f64) -> Html {
-    html! {
-        <g class="alarm" transform={format!("translate(0 {:.1})", radius + 2.0)}>
-            <rect x="-36" y="-10" width="72" height="18" rx="9" />
-            <text y="3.3" translate="no">{ alarm.name() }</text>
-        </g>
+pub(super) fn entry_style(state: EntryState) -> Style {
+    match state {
+        EntryState::Volatile => Style::Dashed,
+        EntryState::Durable => Style::Outlined,
+        EntryState::Committed => Style::Solid,
     }
 }
 
-/// The election timer counts ticks, so its ring has a dash for each.
-fn timer(timer: Option<(u64, u64)>, radius: f64) -> Html {
-    let Some((elapsed, timeout)) = timer.filter(|(_, timeout)| *timeout > 0) else {
-        return Html::default();
-    };
-    let elapsed = elapsed.min(timeout);
-    let dash = |ticks: u64| {
-        let mut dashes = "0.8 0.2 ".repeat(ticks as usize);
-        dashes.push_str(&format!("0 {timeout}"));
-        dashes
-    };
-    let r = radius.to_string();
-    html! {
-        <g class="timer" transform="rotate(-90)">
-            <circle class="track" r={r.clone()} pathLength={timeout.to_string()}
-                stroke-dasharray={dash(timeout)} />
-            if elapsed > 0 {
-                <circle class="passed" {r} pathLength={timeout.to_string()}
-                    stroke-dasharray={dash(elapsed)} />
-            }
-        </g>
-    }
-}
-
-/// The newest entries. All strips show the same indexes, so a member that lags has a hole.
-fn strip(view: &MemberView, detail: Detail, top: f64) -> Html {
-    let most = match detail {
-        Detail::Full => 8,
-        Detail::Short => 6,
-        Detail::Least => 0,
-    };
-    let count = view.window_end.min(most);
-    if count == 0 || view.role == Role::Crashed {
-        return Html::default();
-    }
-    let entry = |index: u64| view.log.iter().find(|entry| entry.index == index);
-    let cells = (0..count).map(|at| {
-        let index = view.window_end - count + 1 + at;
-        let is_new_term = entry(index).zip(entry(index - 1)).is_some_and(|(it, before)| it.term != before.term);
-        let gap = if is_new_term { GAP } else { 0.0 };
-        let x = (at as f64 - count as f64 / 2.0) * PITCH + 1.0 + gap;
-        let class = entry(index).map_or(classes!(if index > view.last { "hole" } else { "cut" }), entry_class);
-        html! { <rect key={index} {class} x={x.to_string()} width={(PITCH - 2.0 - gap).to_string()} height="11" rx="2.5" /> }
-    });
-    html! { <g class="strip" transform={format!("translate(0 {top:.1})")}>{ for cells }</g> }
-}
-
-fn entry_class(entry: &EntryView) -> Classes {
-    let state = match entry.state {
-        EntryState::Volatile => "volatile",
-        EntryState::Durable => "durable",
-        EntryState::Committed => "committed",
-    };
-    classes!("entry", term_class(entry.term), state)
-}
-
+/// Fewer missing entries than this aren't worth a word, because a few are always on their way.
+const LACKS_SHOWN: u64 = 5;
 /// The distance between two entries.
 const PITCH: f64 = 13.0;
 /// A wider gap where the term changes, because colour alone isn't enough.
-const GAP: f64 = 4.0;
+const GAP: i32 = 4;

@@ -1,20 +1,32 @@
 //! What each kind of message looks like: paths in a square of 24 pixels around the origin.
 
-use crate::present::cluster::message::Class;
+use crate::{
+    present::cluster::message::Class,
+    scene::{Id, Rect, Shape, Style, Thing},
+};
 
 /// A path, and whether it is filled with the colour of its term or only outlined.
 pub struct Sign {
-    pub path: &'static str,
-    pub filled: bool,
-    /// A small [`STAR`] lies on it, because the message belongs to a read.
-    pub starred: bool,
+    path: &'static str,
+    filled: bool,
+}
+
+impl Sign {
+    pub fn thing(self, id: Id, rect: Rect) -> Thing {
+        Thing::new(
+            id,
+            rect,
+            Shape::Sign(self.path),
+            if self.filled { Style::Solid } else { Style::Outlined },
+        )
+    }
 }
 
 /// Returns the symbol of a message. A `marked` answer refuses, and a `marked` heartbeat carries a read's context.
 pub fn sign(class: Class, marked: bool) -> Sign {
-    let starred = marked && matches!(class, Class::Heartbeat | Class::HeartbeatAnswer);
     let (path, filled) = match class {
-        _ if starred => ("M-9 0A9 9 0 1 1 9 0A9 9 0 1 1 -9 0Z", class == Class::Heartbeat),
+        Class::Heartbeat if marked => (STAR_IN_CIRCLE, true),
+        Class::HeartbeatAnswer if marked => (STAR_IN_CIRCLE, false),
         Class::AppendAnswer if marked => ("M-6 -6H6V6H-6Z M-6 6L6 -6", false),
         Class::VoteAnswer | Class::PreVoteAnswer if marked => ("M0 8L-8 -6H8Z M-5 4L5 -4", false),
         Class::Reply if marked => (CROSS, false),
@@ -35,14 +47,7 @@ pub fn sign(class: Class, marked: bool) -> Sign {
         Class::Reply => (PILL, false),
         Class::Refusal => (CROSS, false),
     };
-    Sign { path, filled, starred }
-}
-
-/// Returns the drawing for a ✓ or ✗ at the beginning of a text next to a message, in a square of 12 pixels, and the rest of the
-/// text.
-pub fn mark(text: &str) -> Option<(&'static str, &str)> {
-    let yes = text.strip_prefix('✓').map(|rest| ("M2 6.5L5 9.5L10 2.5", rest));
-    yes.or_else(|| text.strip_prefix('✗').map(|rest| ("M2.5 2.5L9.5 9.5M9.5 2.5L2.5 9.5", rest)))
+    Sign { path, filled }
 }
 
 const SQUARE: &str =
@@ -50,7 +55,10 @@ const SQUARE: &str =
 const CIRCLE: &str = "M-6 0A6 6 0 1 1 6 0A6 6 0 1 1 -6 0Z";
 const UP: &str = "M0 -8L8 6H-8Z";
 const DOWN: &str = "M0 8L-8 -6H8Z";
-pub const STAR: &str =
+const STAR: &str =
     "M0 -11L2.8 -3.8L10.5 -3.4L4.5 1.5L6.5 8.9L0 4.7L-6.5 8.9L-4.5 1.5L-10.5 -3.4L-2.8 -3.8Z";
+/// The two run in opposite directions, so the star is a hole.
+const STAR_IN_CIRCLE: &str = "M-10 0A10 10 0 1 0 10 0A10 10 0 1 0 -10 0Z\
+    M0 -7.9L2 -2.7L7.6 -2.4L3.2 1.1L4.7 6.4L0 3.4L-4.7 6.4L-3.2 1.1L-7.6 -2.4L-2 -2.7Z";
 const PILL: &str = "M-5 -5H5A5 5 0 0 1 5 5H-5A5 5 0 0 1 -5 -5Z";
 const CROSS: &str = "M-5 -5L5 5M5 -5L-5 5";

@@ -1,7 +1,19 @@
 //! The dialog that explains every symbol of the picture.
 
-use super::shape::{STAR, mark, sign as message_sign};
-use crate::{present::cluster::message::Class, text::Words, ui::icon::CROWN};
+use super::{
+    member::{body, entry_style},
+    shape::sign,
+};
+use crate::{
+    present::cluster::{
+        frame::{EntryState, MemberView, Role},
+        message::Class,
+    },
+    scene::{Hue, Rect, Shape, Style, Thing, What},
+    text::Words,
+    ui::icon::CROWN,
+    views::player::symbol,
+};
 use engine::etcd::raft::message::MessageType;
 use yew::prelude::*;
 
@@ -30,22 +42,17 @@ pub fn signs(words: Words) -> Html {
     let text = &words.signs;
     let messages = MESSAGES.iter().map(|(class, kind)| {
         let (paper, meaning) = text.message(*class);
-        let hue = if is_clients(*class) { "no-term" } else { "of-ink" };
+        let hue = if is_clients(*class) { Hue::You } else { Hue::Grey };
         let name = kind.map(|kind| html! { <b translate="no">{ kind.to_string() }{ " " }</b> });
         html! {
             <li>{ picture(*class, false, hue) }<span>{ name }<em>{ paper }</em>{ ": " }{ meaning }</span></li>
         }
     });
     let beside = text.beside.iter().map(|(sign, means)| {
-        let each = sign.split(' ').map(|sign| match mark(sign) {
-            Some((d, rest)) => html! {
-                <><svg class="mark" viewBox="0 0 12 12" aria-hidden="true"><path {d} /></svg>{ rest }{ " " }</>
-            },
-            None => html! { <>{ sign }{ " " }</> },
-        });
         let reads = [Class::Heartbeat, Class::HeartbeatAnswer].into_iter();
-        let reads = reads.filter(|_| sign.starts_with("ctx")).map(|it| picture(it, true, "of-ink"));
-        html! { <li><code translate="no">{ for each }</code><span>{ for reads }{ *means }</span></li> }
+        let reads =
+            reads.filter(|_| sign.starts_with("ctx")).map(|it| picture(it, true, Hue::Grey));
+        html! { <li><code translate="no">{ *sign }</code><span>{ for reads }{ *means }</span></li> }
     });
     html! {
         <div class="signs">
@@ -62,14 +69,8 @@ pub fn signs(words: Words) -> Html {
 }
 
 /// The symbol of a message as a small picture.
-pub fn picture(message: Class, marked: bool, class: &'static str) -> Html {
-    let sign = message_sign(message, marked);
-    html! {
-        <svg viewBox="-12 -12 24 24" width="18" height="18" aria-hidden="true" {class}>
-            <path class={classes!("sign", sign.filled.then_some("filled"))} d={sign.path} />
-            if sign.starred { <path class="star" d={STAR} /> }
-        </svg>
-    }
+pub fn picture(message: Class, marked: bool, hue: Hue) -> Html {
+    symbol(&[sign(message, marked).thing(What::Note.shared(), Rect::default()).hue(hue)], 20)
 }
 
 /// Returns the symbol of a message by its name in the protocol, for texts that mention the message.
@@ -77,7 +78,7 @@ pub fn message(name: &str) -> Option<Html> {
     let is_it = |(_, kind): &&(Class, Option<MessageType>)| {
         kind.is_some_and(|kind| kind.to_string() == name)
     };
-    MESSAGES.iter().find(is_it).map(|(class, _)| picture(*class, false, "of-ink"))
+    MESSAGES.iter().find(is_it).map(|(class, _)| picture(*class, false, Hue::Grey))
 }
 
 fn is_clients(class: Class) -> bool {
@@ -85,90 +86,55 @@ fn is_clients(class: Class) -> bool {
 }
 
 /// A small version of a drawing from the stage, and its meaning.
-fn sign(drawing: Html, means: &'static str) -> Html {
-    html! {
-        <li>
-            <svg viewBox="-18 -18 36 36" width="34" height="34" aria-hidden="true">{ drawing }</svg>
-            <span>{ means }</span>
-        </li>
-    }
+fn item(things: &[Thing], means: &'static str) -> Html {
+    html! { <li>{ symbol(things, 34) }<span>{ means }</span></li> }
+}
+
+fn centred(width: i32, height: i32, shape: Shape, style: Style) -> Thing {
+    Thing::new(What::Note.shared(), Rect::around(0, 0, width, height), shape, style)
+}
+
+/// Returns an election timer of which a third has passed.
+pub(super) fn timer(size: i32, whole: u64) -> [Thing; 2] {
+    let dashes = |part, style| centred(size, size, Shape::Dashes { part, whole }, style);
+    [dashes(whole, Style::Thin).hue(Hue::Grey), dashes(whole / 3, Style::Heavy)]
+}
+
+pub(super) fn entry(x: i32, term: u64, state: EntryState) -> Thing {
+    Thing::new(What::Note.shared(), Rect::around(x, 0, 10, 12), Shape::Box(3), entry_style(state))
+        .hue(Hue::Term(term))
 }
 
 fn members(words: Words) -> Vec<Html> {
     let text = &words.signs;
-    let member = |role: &'static str, inside: Html| {
-        html! { <g class={classes!("member", "t2", role)}>{ inside }</g> }
+    let member = |role, learner| {
+        let view = MemberView { role, learner, term: 2, ..MemberView::default() };
+        Thing { captions: Vec::new(), ..body(&view, Rect::around(0, 0, 28, 28), 0) }
     };
-    let body = || html! { <circle class="body" r="12" /> };
-    let chip = |older: Option<&'static str>| {
-        html! { <g class={classes!("held-value", older)}><rect x="-16" y="-8" width="32" height="16" rx="6" /></g> }
-    };
+    let crown = centred(18, 12, Shape::Sign(CROWN), Style::Sheet);
     vec![
-        sign(
-            member(
-                "leader",
-                html! {
-                    <>
-                        <circle class="rim" r="16.5" />{ body() }
-                        <path class="crown" d={CROWN} transform="scale(0.7)" />
-                    </>
-                },
-            ),
-            text.leader,
-        ),
-        sign(member("follower", body()), text.follower),
-        sign(member("pre-candidate", body()), text.pre_candidate),
-        sign(member("candidate", body()), text.candidate),
-        sign(
-            member(
-                "follower learner",
-                html! { <rect class="body" x="-11" y="-11" width="22" height="22" rx="4" /> },
-            ),
-            text.learner,
-        ),
-        sign(member("crashed", body()), text.crashed),
-        sign(member("follower", chip(None)), text.value),
-        sign(member("follower", chip(Some("older"))), text.older_value),
-        sign(
-            html! {
-                <g class="timer" transform="rotate(-90)">
-                    <circle class="track" r="13" pathLength="12" stroke-dasharray="0.8 0.2" />
-                    <circle class="passed" r="13" pathLength="12"
-                        stroke-dasharray="0.8 0.2 0.8 0.2 0.8 0.2 0.8 0.2 0.8 0.2 0 12" />
-                </g>
-            },
-            text.timer,
-        ),
+        item(&[member(Role::Leader, false), crown], text.leader),
+        item(&[member(Role::Follower, false)], text.follower),
+        item(&[member(Role::PreCandidate, false)], text.pre_candidate),
+        item(&[member(Role::Candidate, false)], text.candidate),
+        item(&[member(Role::Follower, true)], text.learner),
+        item(&[member(Role::Crashed, false)], text.crashed),
+        item(&[centred(32, 16, Shape::Box(6), Style::Solid)], text.value),
+        item(&[centred(32, 16, Shape::Box(6), Style::Dashed)], text.older_value),
+        item(&timer(26, 12), text.timer),
     ]
 }
 
 fn around(words: Words) -> Vec<Html> {
+    use EntryState::{Committed, Durable, Volatile};
     let text = &words.signs;
-    let entry = |x: &'static str, class: &'static str| {
-        html! { <rect class={classes!("entry", class)} {x} y="-6" width="9" height="12" rx="2.5" /> }
-    };
-    let link = |class: &'static str| {
-        html! { <g class={classes!("link", class)}><path class="wire" d="M-16 8L16 -8" /></g> }
-    };
+    let line = |path, style| centred(32, 16, Shape::Sign(path), style);
     vec![
-        sign(
-            html! {
-                <>
-                    { entry("-16", "t2 committed") }{ entry("-4.5", "t2 durable") }{ entry("7", "t2 volatile") }
-                </>
-            },
-            text.log,
-        ),
-        sign(
-            html! { <>{ entry("-14", "t1 committed") }{ entry("2", "t2 committed") }</> },
-            text.term,
-        ),
-        sign(
-            html! { <g class="scissors"><circle r="9" /><path d="M-4 -4L4 4M4 -4L-4 4" /></g> },
-            text.lost,
-        ),
-        sign(link("cut"), text.cut),
-        sign(link("held"), text.held),
-        sign(html! { <path class="pipeline" d="M-16 8L16 -8" /> }, text.snapshot),
+        item(&[entry(-12, 2, Committed), entry(0, 2, Durable), entry(12, 2, Volatile)], text.log),
+        item(&[entry(-8, 1, Committed), entry(8, 2, Committed)], text.term),
+        item(&[centred(18, 18, Shape::Lost, Style::Outlined)], text.lost),
+        item(&[line("M-16 8L-4 2M4 -2L16 -8", Style::Faint)], text.cut),
+        item(&[line("M-16 8L16 -8", Style::Broken)], text.held),
+        item(&[line("M-16 8L16 -8", Style::Dotted)], text.snapshot),
     ]
 }

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role},
-    scene::term_class,
+    scene::{Hue, term_class},
     state::{lab::Selection, msg::Msg},
     text::{Words, span},
     ui::{
@@ -114,7 +114,7 @@ fn member_row(words: Words, frame: &Frame, view: &MemberView, on: &Callback<Msg>
 }
 
 fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Msg>) -> Html {
-    let class = packet.term.map_or("no-term", term_class);
+    let hue = packet.term.map_or(Hue::You, Hue::Term);
     let term = packet.term.map_or("–".to_string(), |term| term.to_string());
     let left = match packet.held {
         true => words.stage.held_state.to_string(),
@@ -123,7 +123,7 @@ fn packet_row(words: Words, frame: &Frame, packet: &PacketView, on: &Callback<Ms
     html! {
         <tr>
             <th scope="row" translate="no">
-                { picture(packet.class, packet.refuses || packet.reads, class) }
+                { picture(packet.class, packet.refuses || packet.reads, hue) }
                 { &packet.name }
                 if !packet.name.ends_with(&packet.brief) { { " " }{ &packet.brief } }
             </th>

@@ -10,18 +10,14 @@ use crate::{
     state::{
         lab::{Lab, Selection},
         look::Room,
-        msg::Msg,
     },
     text::Words,
-    views::cluster::{
-        StageProps,
-        geometry::Layout,
-        packets::{Clock, Packets},
-        picture,
+    views::{
+        cluster::{geometry::Layout, ring},
+        pace::Playing,
     },
 };
 use engine::{
-    base::Time,
     lab::{
         lesson::{Demo as Script, Lesson, play},
         script::{Command, LinkAction},
@@ -34,10 +30,8 @@ use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
 
-/// A figure next to a text should cost little. Events at nearly the same time share one picture, and a picture in which only the
-/// timers have changed can wait.
+/// A figure next to a text should cost little. Events at nearly the same time share one picture.
 const REST_MS: f64 = 100.0;
-const TIMERS_MS: f64 = 700.0;
 /// The size of a figure in CSS pixels.
 const SIZE: (u32, u32) = (340, 210);
 
@@ -61,18 +55,14 @@ pub enum Happened {
 pub struct Demo {
     figure: Option<Figure>,
     place: NodeRef,
-    layer: NodeRef,
     timer: Option<Timeout>,
     watch: Option<VisibilityObserver>,
 }
 
 struct Figure {
     lab: Lab,
-    frame: Rc<Frame>,
-    layout: Rc<Layout>,
-    /// When the last picture was drawn, in real milliseconds.
-    drawn: f64,
-    packets: Packets,
+    frame: Frame,
+    layout: Layout,
 }
 
 impl Component for Demo {
@@ -102,7 +92,8 @@ impl Component for Demo {
         let link = ctx.link().clone();
         let again = move || link.send_message(Happened::Wake);
         self.timer = next.map(|ms| Timeout::new(ms.max(REST_MS) as u32, again));
-        figure.redraw()
+        figure.redraw();
+        true
     }
 
     fn rendered(&mut self, ctx: &Context<Demo>, first: bool) {
@@ -110,27 +101,16 @@ impl Component for Demo {
             self.watch =
                 VisibilityObserver::new(&self.place, ctx.link().callback(Happened::Visible));
         }
-        let Some(layer) = self.layer.cast::<web_sys::Element>() else { return };
-        let Some(Figure { lab, frame, layout, packets, .. }) = &mut self.figure else { return };
-        let rate = if lab.playback.playing { lab.playback.rate() } else { 0.0 };
-        let still = dom::media("(prefers-reduced-motion: reduce)");
-        let clock = Clock { now: frame.now, room: dom::clock_ms(), rate, still };
-        packets.show(&layer, frame, layout, clock);
     }
 
     fn view(&self, ctx: &Context<Demo>) -> Html {
-        let link = ctx.link().clone();
-        let on = Callback::from(move |msg| {
-            if let Msg::Select(what) = msg {
-                link.send_message(Happened::Clicked(what));
-            }
-        });
-        let stage = self.figure.as_ref().map(|Figure { frame, layout, .. }| {
-            let figure = StageProps::figure(ctx.props().words, frame.clone(), layout.clone());
-            StageProps { layer: self.layer.clone(), on, ..figure }
+        let words = ctx.props().words;
+        let picture = self.figure.as_ref().map(|Figure { lab, frame, layout }| {
+            let playing = Playing::new(ring::Drawing::new(words, frame, layout).scene(), lab);
+            ring::picture(words, playing, None, &ctx.link().callback(Happened::Clicked))
         });
         html! {
-            <div class="stage demo" ref={self.place.clone()}>{ stage.as_ref().map(picture) }</div>
+            <div class="stage demo" ref={self.place.clone()}>{ picture }</div>
         }
     }
 }
@@ -138,24 +118,16 @@ impl Component for Demo {
 impl Figure {
     fn new(props: &DemoProps) -> Figure {
         let lab = Lab::paused(play::demo(&props.lesson, &props.script));
-        let frame = Rc::new(cluster::frame(lab.timeline()));
-        let layout = Rc::new(laid_out(&frame));
-        Figure { lab, frame, layout, drawn: f64::NEG_INFINITY, packets: Packets::default() }
+        let frame = cluster::frame(lab.timeline());
+        Figure { lab, layout: laid_out(&frame), frame }
     }
 
-    /// Takes the current picture if it differs from the last one. Returns true if it does.
-    fn redraw(&mut self) -> bool {
+    fn redraw(&mut self) {
         let frame = cluster::frame(self.lab.timeline());
-        let now = dom::clock_ms();
-        let is_new = untimed(&self.frame) != untimed(&frame) || now - self.drawn > TIMERS_MS;
-        if is_new {
-            self.drawn = now;
-            if self.frame.seats() != frame.seats() {
-                self.layout = Rc::new(laid_out(&frame));
-            }
-            self.frame = Rc::new(frame);
+        if self.frame.seats() != frame.seats() {
+            self.layout = laid_out(&frame);
         }
-        is_new
+        self.frame = frame;
     }
 
     fn touch(&mut self, what: Selection) {
@@ -177,13 +149,6 @@ impl Figure {
         };
         self.lab.run(command);
     }
-}
-
-/// Returns a frame without its times and timers, to compare what else is visible.
-fn untimed(frame: &Frame) -> Frame {
-    let mut frame = Frame { moment: 0, head: 0, now: Time(0), ..frame.clone() };
-    frame.members.iter_mut().for_each(|member| member.timer = None);
-    frame
 }
 
 /// The layout of a figure. Clients are left out because there is no room for them.

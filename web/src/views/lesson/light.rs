@@ -31,12 +31,12 @@ fn selector(name: &str) -> Option<String> {
         "member" | "cluster" | "quorum" => ".member".into(),
         "client" => ".client".into(),
         "partition" => ".link.cut".into(),
-        "election-timeout" => ".member .timer".into(),
+        "election-timeout" => ".timer".into(),
         name if name.starts_with("Msg") => {
-            format!(".packet[title=\"{name}\"], .packet[title^=\"{name} \"]")
+            format!(".packet.{name}")
         }
         name if engine::etcd::etcdctl::parse::value::node(name).is_ok() => {
-            format!(".member[data-member=\"{name}\"]")
+            format!("[data-thing=\"{name}/Member\"]")
         }
         name => format!("[data-part={}]", MapPart::about(name)?.name),
     })
@@ -49,7 +49,7 @@ mod tests {
     #[test]
     fn only_plain_names_are_searched_for() {
         assert_eq!(selector("leader").as_deref(), Some(".member.leader"));
-        assert_eq!(selector("n3").as_deref(), Some(".member[data-member=\"n3\"]"));
+        assert_eq!(selector("n3").as_deref(), Some("[data-thing=\"n3/Member\"]"));
         assert_eq!(selector("wal").as_deref(), Some("[data-part=wal]"));
         assert!(selector("a\"], body").is_none() && selector("seed").is_none());
     }

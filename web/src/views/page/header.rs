@@ -101,7 +101,7 @@ fn languages(words: Words, on: &Callback<Msg>) -> Html {
 }
 
 /// The elements of a saved picture: the stage and the messages above it.
-const PICTURE: &str = ".at-cluster .middle :is(.picture, .packets .packet svg), .rows-view .scene";
+const PICTURE: &str = ".at-cluster .middle .scene, .rows-view .scene";
 
 /// Moves the focus to the prompt. The address must not change, because its fragment may be a whole run.
 fn to_prompt(event: MouseEvent) -> Msg {

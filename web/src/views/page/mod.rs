@@ -36,13 +36,11 @@ use crate::{
 use engine::sim::check::Property;
 use yew::prelude::*;
 
-/// The elements that the application reads sizes from and puts packets into.
+/// The elements that the application reads sizes from.
 #[derive(Clone, Default, PartialEq)]
 pub struct Places {
     pub stage: NodeRef,
     pub canvas: NodeRef,
-    pub layer: NodeRef,
-    pub twin_layer: NodeRef,
 }
 
 /// Draws the page around the terminal, the lanes and the parts of the open level.
@@ -78,9 +76,9 @@ pub fn draw(
             <main>
                 { column(view, [headline, terminal, below, why], on) }
                 <div class="middle" ref={places.stage.clone()}>
-                    { stage(view, places, on) }
+                    { stage(view, places, &picture, on) }
                     // `for` would change the number of children, and Yew would rebuild the stage whose size is watched
-                    if let Some(twin) = twin { { twin::beside(words, twin, &places.twin_layer, on) } }
+                    if let Some(twin) = twin { { twin::beside(words, twin, &view.state.lab, on) } }
                     if let Some(versions) = rehearsed.filter(|_| at_cluster) { { ladder(words, versions, on) } }
                     if !at_cluster { { picture } }
                 </div>
@@ -137,13 +135,14 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
 
 /// The picture of the cluster. At other levels and during a rehearsal it's hidden, but stays in the page, because its size is
 /// being watched.
-fn stage(view: &View, places: &Places, on: &Callback<Msg>) -> Html {
+fn stage(view: &View, places: &Places, picture: &Html, on: &Callback<Msg>) -> Html {
+    let picture = if view.look.level == Level::Cluster { picture.clone() } else { Html::default() };
     let tour = view.state.guide.tour();
     html! {
         <Stage words={view.words} frame={view.drawn.clone()} layout={view.layout.clone()}
                selection={view.selection} as_table={view.look.as_table}
                notes={view.fresh && view.twin.is_none() && tour.is_none() && view.state.guide.reading().is_none()}
-               canvas={places.canvas.clone()} layer={places.layer.clone()} {on} />
+               canvas={places.canvas.clone()} {picture} {on} />
     }
 }
 

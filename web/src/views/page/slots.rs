@@ -3,6 +3,8 @@
 use super::view::View;
 use crate::{
     present::{
+        cluster::path::path,
+        member::Disks,
         suggest,
         tools::{
             inspect::{Header, Read},
@@ -22,6 +24,7 @@ use crate::{
     text::Words,
     views::{
         closeup,
+        cluster::ring,
         pace::Pacer,
         rows, story,
         terminal::{Completion, Terminals},
@@ -61,7 +64,7 @@ pub struct Slots {
     /// The lab's `record_id` when that was read.
     record_id: Cell<u32>,
 
-    rows: RefCell<rows::RowsCache>,
+    disks: RefCell<Disks>,
     pacer: RefCell<Pacer>,
 }
 
@@ -75,7 +78,7 @@ impl Slots {
             read: RefCell::default(),
             record_id: Cell::default(),
 
-            rows: RefCell::default(),
+            disks: RefCell::default(),
             pacer: RefCell::default(),
         }
     }
@@ -117,20 +120,28 @@ impl Slots {
         if look.level.tab().is_some() || look.why.is_some() || look.shows_tools {
             parts = self.panels(view).unwrap_or_default();
         }
-        if let Level::Part(part) = look.level {
-            self.close_up(part, view, &mut parts);
-        }
-        if let Level::Rows | Level::Member = look.level {
-            self.rows(view, &mut parts);
-        } else {
-            let ring =
-                (look.level == Level::Cluster).then(|| (view.layout.clone(), view.frame.clone()));
-            self.rows.borrow_mut().leave(ring);
-        }
-        if let Level::Cluster | Level::Tool(_) = look.level {
-            self.pacer.take();
+        match look.level {
+            Level::Cluster if !look.as_table => parts.stage = self.ring(view),
+            Level::Rows | Level::Member => self.rows(view, &mut parts),
+            Level::Part(part) => self.close_up(part, view, &mut parts),
+            Level::Cluster | Level::Tool(_) => drop(self.pacer.take()),
         }
         parts
+    }
+
+    fn ring(&self, view: &View) -> Html {
+        let timeline = view.state.lab.timeline();
+        let mut drawing = ring::Drawing::new(view.words, &view.frame, &view.layout);
+        drawing.selection = view.selection;
+        let followed = view
+            .state
+            .guide
+            .followed()
+            .and_then(|began| Some(path(timeline, Some(began))?.packets(timeline)));
+        drawing.followed = followed.as_deref().unwrap_or(drawing.followed);
+        let mut pacer = self.pacer.borrow_mut();
+        let playing = pacer.show(drawing.scene(), view.state);
+        ring::picture(view.words, playing, pacer.circles(rows::HEAD), &self.on.reform(Msg::Select))
     }
 
     /// The rows, with the open story or else the menu of theirs.
@@ -140,7 +151,7 @@ impl Slots {
             words,
             state,
             &view.frame,
-            &mut self.rows.borrow_mut(),
+            &mut self.disks.borrow_mut(),
             &mut self.pacer.borrow_mut(),
             &self.on,
         );

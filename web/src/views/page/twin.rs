@@ -3,11 +3,12 @@
 use crate::{
     explain,
     present::branches::TwinView,
-    state::msg::Msg,
+    state::{lab::Lab, msg::Msg},
     text::{Span, Words},
     ui::{icon, send},
     views::{
-        cluster::{StageProps, geometry::Layout, picture},
+        cluster::{geometry::Layout, ring},
+        pace::Playing,
         timeline::name,
     },
 };
@@ -24,14 +25,12 @@ use yew::prelude::*;
 pub(super) fn beside(
     words: Words,
     (twin, layout): &(Rc<TwinView>, Rc<Layout>),
-    layer: &NodeRef,
+    lab: &Lab,
     on: &Callback<Msg>,
 ) -> Html {
     let text = &words.what_if;
-    let stage = StageProps {
-        layer: layer.clone(),
-        ..StageProps::figure(words, twin.frame.clone(), layout.clone())
-    };
+    let playing = Playing::new(ring::Drawing::new(words, &twin.frame, layout).scene(), lab);
+    let picture = ring::picture(words, playing, None, &Callback::noop());
     let able = twin.frame.groups.is_empty() && twin.frame.leader().is_some();
     let end = send(on, Msg::Run(Command::WhatIf(WhatIf::Compare(None))));
     let caption = |side: usize| {
@@ -45,7 +44,7 @@ pub(super) fn beside(
                 { caption(1) }
                 { icon::button(text.end_comparison, icon::cross(), end) }
             </p>
-            <div class="stage twin" inert=true><div class={classes!("canvas", able.then_some("able"))}>{ picture(&stage) }</div></div>
+            <div class="stage twin" inert=true><div class={classes!("canvas", able.then_some("able"))}>{ picture }</div></div>
             <div class="difference">
                 if let Some(first) = &twin.difference {
                     { difference(words, first, on) }

@@ -11,6 +11,7 @@ use crate::{
         Tone, What,
     },
     text::measure::{span, tail},
+    views::tally,
 };
 use engine::base::Index;
 
@@ -119,16 +120,9 @@ impl Drawing<'_> {
         let flag = self.rows.request.as_ref()?.flag?;
         let column = self.rows.indexes.iter().position(|it| it.to == flag.index as i64)?;
         let x = ruler.column(column).right;
-        let text = &self.words.rows;
-        let (label, style, tone) = if flag.is_confirmed {
-            (text.read_index(flag.index), Style::Solid, Tone::Inverse)
-        } else {
-            (text.read_index_open(flag.index), Style::Outlined, Tone::Hue)
-        };
-        let rect = Rect::between(x - Font::BoldWord.width(&label) - 10, x + 1, TITLES, 20);
-        let cloth = Thing::new(What::Flag.shared(), rect, Shape::Box(2), style);
-        let cloth = cloth.caption(0, &label, Font::BoldWord, tone).hue(Hue::You);
-        scene.add(cloth.beat(Beat::Append).changes(Beat::Commit));
+        let cloth = tally::flag(self.words, flag);
+        let rect = Rect::between(x + 1 - cloth.rect.width(), x + 1, TITLES, cloth.rect.height());
+        scene.add(Thing { rect, ..cloth }.beat(Beat::Append).changes(Beat::Commit));
         let bottom = self.rail(self.stack.band(flag.member)?);
         let pole = Rect { left: x - 1, top: rect.bottom, right: x + 1, bottom };
         let pole = Thing::new(What::Pole.shared(), pole, Shape::Box(0), Style::Solid);

@@ -16,7 +16,7 @@ use crate::{
     },
     scene::{
         Anchor, Beat, Control, Flight, Font, Hue, Id, Origin, Point, Rect, Route, Scene, Shape,
-        Style, Thing, Tone, What,
+        Style, Thing, Tone, Way, What,
     },
     text::measure::head,
     views::{cluster::member::label, rows::log::lines, tally},
@@ -172,7 +172,8 @@ impl Drawing<'_> {
             Beat::Room
         }));
         let route = way(Point { x: place.x(), y: place.y() });
-        let flight = |route, trip: &Trip| Flight { route, sent: trip.sent, due: trip.due };
+        let flight =
+            |route, trip: &Trip| Flight { way: Way::Route(route), sent: trip.sent, due: trip.due };
         let id = What::Request(request.began).shared();
         let asking = |style| {
             let chip = Thing::new(id.clone(), place, Shape::Box(8), style).hue(Hue::You);
@@ -235,16 +236,13 @@ impl Drawing<'_> {
         let passed = self.rows.focus.index.filter(|_| is_at_flag);
         let status: String = match &request.progress {
             Progress::Sent(_) => return,
-            Progress::Waiting(Wait::Connection) => text.connecting.into(),
-            Progress::Waiting(_) if request.is_serializable => text.serializable.into(),
-            Progress::Waiting(Wait::Leader) => text.waits_for_leader.into(),
-            Progress::Waiting(Wait::Apply(index)) => text.waits_to_apply(*index),
+            Progress::Waiting(_) if let Some(wait) = tally::wait(self.words, request) => wait,
             Progress::Waiting(Wait::Step(_)) if let Some(index) = passed => text.is_applied(index),
             Progress::Waiting(_) if let Some(revision) = request.reads_at => {
                 text.at_revision(revision)
             }
             Progress::Waiting(Wait::Step(Answer::Found { .. })) if is_past_flag => return,
-            Progress::Waiting(Wait::Other | Wait::Step(_)) => self.words.map.waiting.into(),
+            Progress::Waiting(_) => self.words.map.waiting.into(),
             Progress::Returning(_, answer) | Progress::Ended(answer) => match answer {
                 Answer::Found { is_old: true, .. } if request.is_serializable => {
                     text.old_serializable.into()

@@ -260,10 +260,9 @@ pub(super) fn lines(thing: Thing, label: &Label, tone: Tone) -> Thing {
             tone,
         );
     }
-    let whole =
-        if is_put { format!("{}={bottom}", label.top) } else { format!("{} {bottom}", label.top) };
+    let whole = label.line();
     if Font::Data.width(&whole) <= room {
-        thing.caption(0, whole.trim_end(), Font::Data, tone)
+        thing.caption(0, &whole, Font::Data, tone)
     } else if is_put {
         thing.caption(0, &head(bottom, room), Font::BoldData, tone)
     } else {

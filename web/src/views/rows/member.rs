@@ -6,11 +6,9 @@ use crate::{
         cluster::frame::{MemberView, Role},
         rows::Row,
     },
-    scene::{
-        Anchor, Beat, Control, Font, Hue, Point, Rect, Scene, Shape, Style, Thing, Tone, What,
-    },
+    scene::{Anchor, Beat, Control, Font, Point, Rect, Scene, Shape, Style, Thing, Tone, What},
     ui::icon::CROWN,
-    views::cluster::member::{label, spoken},
+    views::cluster::member::{body, label, spoken},
 };
 
 impl Drawing<'_> {
@@ -24,7 +22,8 @@ impl Drawing<'_> {
             let count = text.count(tally.yes.len(), tally.needed);
             name = text.with_tally(&name, text.topic(tally.topic), &count);
         }
-        let body = body(view, circle).control(Control::Button(name));
+        let name_y = if is_crowned(view, circle) { 7 } else { 0 };
+        let body = body(view, circle, name_y).control(Control::Button(name));
         let hue = body.hue;
         scene.add(body.changes(Beat::Win));
         if is_crowned(view, circle) {
@@ -47,7 +46,10 @@ impl Drawing<'_> {
         }
         if let Some((part @ 1.., whole)) = view.timer {
             let arc = Shape::Arc { part, whole };
-            scene.add(Thing::new(What::Timer.of(view.id), circle.grown(3), arc, Style::Line));
+            scene.add(
+                Thing::new(What::Timer.of(view.id), circle.grown(3), arc, Style::Line)
+                    .keywords("timer"),
+            );
         }
         if view.role != Role::Crashed {
             let term = view.term.to_string();
@@ -83,28 +85,6 @@ impl Drawing<'_> {
         let fits = |word: &&str| Font::Word.width(word) <= self.geometry.circle.width();
         label(self.words, view).filter(|_| band.height >= WORD_HEIGHT).filter(fits)
     }
-}
-
-/// Returns a member's circle with its name. A learner is square.
-pub(super) fn body(view: &MemberView, rect: Rect) -> Thing {
-    let style = match view.role {
-        _ if view.paused => Style::Dashed,
-        Role::Leader => Style::Solid,
-        Role::Follower => Style::Outlined,
-        Role::PreCandidate | Role::Candidate => Style::Dotted,
-        Role::Crashed => Style::Dashed,
-    };
-    let shape = if view.learner { Shape::Box(6) } else { Shape::Round };
-    let hue = if view.role == Role::Crashed { Hue::Grey } else { Hue::Term(view.term) };
-    let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
-    let y = if is_crowned(view, rect) { 7 } else { 0 };
-    let name = view.id.to_string();
-    Thing::new(What::Member.of(view.id), rect, shape, style).hue(hue).caption(
-        y,
-        &name,
-        Font::Name,
-        tone,
-    )
 }
 
 fn is_crowned(view: &MemberView, circle: Rect) -> bool {

@@ -5,7 +5,6 @@
 //! `view` puts the scene on the page.
 
 mod axes;
-mod cache;
 pub mod geometry;
 mod inside;
 mod lane;
@@ -25,13 +24,12 @@ use crate::{
     scene::{Point, Scene},
     text::Words,
 };
-pub use cache::RowsCache;
 use geometry::Geometry;
 use inside::Floor;
 pub use inside::wish;
 use stack::{Band, Stack};
 pub use table::tables;
-pub use view::stage;
+pub use view::{HEAD, stage};
 
 /// What a scene is laid out from.
 struct Drawing<'a> {

@@ -17,7 +17,7 @@ use crate::{
     },
     scene::{
         Anchor, Beat, Control, Flight, Font, Hue, Id, Origin, Point, Rect, Route, Scene, Shape,
-        Style, Thing, Tone, What,
+        Style, Thing, Tone, Way, What,
     },
     views::cluster::shape::sign,
 };
@@ -165,7 +165,7 @@ impl Drawing<'_> {
     fn message(&self, scene: &mut Scene, message: &Message) -> Option<()> {
         let packet = &message.packet;
         let (from, to) = self.bands(message.from, message.to)?;
-        let flight = |route| Flight { route, sent: packet.sent, due: packet.due };
+        let flight = |route| Flight { way: Way::Route(route), sent: packet.sent, due: packet.due };
         // a step holds the clock as the message leaves, so it shows the message just short of its goal
         let is_ahead = self.rows.script.is_some() && !packet.held;
         let mut is_drawn = false;
@@ -286,9 +286,7 @@ fn mark(message: &Message, at: Point) -> Thing {
     if is_routine && !packet.refuses {
         return Thing::new(id, square(8), Shape::Round, Style::Tinted).hue(hue);
     }
-    let sign = sign(packet.class, packet.refuses);
-    let style = if sign.filled { Style::Solid } else { Style::Outlined };
-    Thing::new(id, square(18), Shape::Sign(sign.path), style).hue(hue)
+    sign(packet.class, packet.refuses).thing(id, square(18)).hue(hue)
 }
 
 /// More cut links than this would be a tangle.

@@ -1,13 +1,10 @@
 //! Puts the rows on the page: the line of controls, the player with the right pace, and the entry that you've chosen.
 
-use super::{
-    cache::RowsCache, geometry::Geometry, scene, stack::Stack, store::room_for_keys, summary,
-    tables, wish,
-};
+use super::{geometry::Geometry, scene, stack::Stack, store::room_for_keys, summary, tables, wish};
 use crate::{
     present::{
         cluster::{frame::Frame, members::foremost},
-        member::label,
+        member::{Disks, label},
         rows::{Opened, Rows, Source, log::Chosen},
     },
     scene::{Axis, Id, Inner, Point, What},
@@ -40,7 +37,7 @@ pub fn stage(
     words: Words,
     state: &State,
     frame: &Frame,
-    cache: &mut RowsCache,
+    disks: &mut Disks,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
@@ -64,10 +61,9 @@ pub fn stage(
         opened,
         capacity: geometry.capacity(),
     };
-    let rows = Rows::read(&source, cache.disks.of_record(lab.record_id));
+    let rows = Rows::read(&source, disks.of_record(lab.record_id));
     let body = if *is_table {
-        cache.leave(None);
-        let tables = tables(words, &rows, timeline, &mut cache.disks);
+        let tables = tables(words, &rows, timeline, disks);
         html! {
             <div class="details" role="region" aria-label={words.rows.name} tabindex="0">
                 { for tables.iter().map(|table| closeup::detail(table, words.rows.name)) }
@@ -77,7 +73,7 @@ pub fn stage(
         let prompt =
             look.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - head });
         let playing = pacer.show(scene(words, &rows, geometry, height, prompt), state);
-        drawn(words, look, &rows, playing, head, cache, on)
+        drawn(words, look, &rows, playing, head, pacer, on)
     };
     html! {
         <section class="rows-view" aria-label={words.rows.name} data-open={opened.map(|it| it.member.to_string())}>
@@ -114,21 +110,21 @@ fn drawn(
     words: Words,
     look: &Look,
     rows: &Rows,
-    Playing { scene, pace, timing, can_move }: Playing,
+    Playing { scene, pace, timing, .. }: Playing,
     head: i32,
-    cache: &mut RowsCache,
+    pacer: &Pacer,
     on: &Callback<Msg>,
 ) -> Html {
     let height = look.stage.height as i32 - MARGIN - head;
     let width = scene.width;
     let open = rows.inside.as_ref().map(|inside| inside.member);
-    let opening = cache.opening(look.stage, head, timing.real_ms).filter(|_| can_move);
+    let opening = pacer.circles(-head);
     let name = open.map_or_else(|| summary(words, rows.agreement), |member| words.map.name(member));
     let choose = choose(rows, &look.options, on);
     html! {
         <div class={classes!("drawn", (scene.height > height).then_some("scrolls"))}>
             // the column narrows as the rows open, so the player for the new size unrolls the ring
-            <Player key={width} {scene} {name} {pace} {opening} {timing} {choose} />
+            <Player key={width} {scene} {name} {pace} {opening} {timing} {choose} member_attribute="data-row" />
         </div>
     }
 }
@@ -255,7 +251,7 @@ fn card(words: Words, rows: &Rows, at: i64, options: &Options, on: &Callback<Msg
 }
 
 /// The height of the line above the picture, and the room beside it, as in `static/styles/levels/rows.css`.
-const HEAD: i32 = 40;
+pub const HEAD: i32 = 40;
 const MARGIN: i32 = 8;
 /// On a lower stage, an opened row needs the room of that line.
 const LOW: u32 = 520;

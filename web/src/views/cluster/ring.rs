@@ -1,0 +1,71 @@
+//! The ring as a scene, and what a click on its things selects.
+
+use super::geometry::Layout;
+use crate::{
+    present::cluster::frame::Frame,
+    scene::{Id, Ring, Scene, What},
+    state::lab::Selection,
+    text::Words,
+    views::{pace::Playing, player::Player},
+};
+use engine::sim::{PacketId, Peer};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What the ring is drawn from.
+pub struct Drawing<'a> {
+    pub words: Words,
+    pub frame: &'a Frame,
+    pub layout: &'a Layout,
+    pub selection: Selection,
+    /// The messages that are blue.
+    pub followed: &'a [PacketId],
+}
+
+impl<'a> Drawing<'a> {
+    pub fn new(words: Words, frame: &'a Frame, layout: &'a Layout) -> Drawing<'a> {
+        let followed = frame.open.as_ref().map_or(&[][..], |request| &request.packets);
+        Drawing { words, frame, layout, selection: Selection::Nothing, followed }
+    }
+
+    pub fn scene(&self) -> Scene {
+        let mut scene = Scene {
+            width: self.layout.width as i32,
+            height: self.layout.height as i32,
+            things: Vec::new(),
+        };
+        self.links(&mut scene);
+        for client in &self.frame.clients {
+            self.client(&mut scene, client);
+        }
+        for member in &self.frame.members {
+            if let Some(at) = self.layout.place(Peer::Member(member.id)) {
+                self.member(&mut scene, member, at);
+            }
+        }
+        self.cards(&mut scene);
+        self.packets(&mut scene);
+        scene
+    }
+}
+
+/// The ring in its player.
+pub fn picture(
+    words: Words,
+    playing: Playing,
+    opening: Option<Rc<Scene>>,
+    select: &Callback<Selection>,
+) -> Html {
+    let Playing { scene, pace, timing, .. } = playing;
+    html! { <Player {scene} name={words.stage.title} {pace} {timing} {opening} choose={select.reform(selection)} /> }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "only these things are controls")]
+fn selection(Id { member, what }: Id) -> Selection {
+    match what {
+        What::Ring(Ring::Link(a, b) | Ring::Pipeline(a, b)) => Selection::Link(a, b),
+        What::Ring(Ring::Card(client)) => Selection::Client(client),
+        What::Message(packet) => Selection::Packet(packet),
+        _ => member.map_or(Selection::Nothing, Selection::Member),
+    }
+}

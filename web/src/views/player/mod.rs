@@ -1,0 +1,173 @@
+//! Shows a [`Scene`] as SVG, and plays the way to the next one.
+//!
+//! Yew draws the frame, and the player writes the things into it. Yew lets the browser paint in the middle of its work, which would
+//! show new things beside old ones that haven't moved yet. If nothing moves, the player asks for no frame.
+
+mod nodes;
+mod tags;
+
+use crate::{
+    browser::dom::{self, NextFrame},
+    scene::{Clock, Control, Id, Pace, Scene, Thing, Transition},
+};
+use engine::base::Time;
+use nodes::Nodes;
+use std::{cell::RefCell, rc::Rc};
+pub use tags::{still, symbol};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How the engine's time goes on from when the scene was read.
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
+pub struct Timing {
+    pub now: Time,
+    pub real_ms: f64,
+    /// Virtual milliseconds in a real one. At 0, messages stand still.
+    pub rate: f64,
+}
+
+impl Timing {
+    fn clock(self, real_ms: f64) -> Clock {
+        let passed_us = (real_ms - self.real_ms) * self.rate * 1000.0;
+        Clock { real_ms, virtual_us: (self.rate > 0.0).then_some(self.now.us() as f64 + passed_us) }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PlayerProps {
+    pub scene: Rc<Scene>,
+    /// What screen readers call the picture.
+    pub name: AttrValue,
+    /// How the player gets from the scene before to this one.
+    #[prop_or(Pace::Snap)]
+    pub pace: Pace,
+    /// The scene that a new player starts from.
+    #[prop_or_default]
+    pub opening: Option<Rc<Scene>>,
+    #[prop_or_default]
+    pub timing: Timing,
+    /// How much the scene is enlarged.
+    #[prop_or(100)]
+    pub percent: i32,
+    /// The attribute that names the member on the group of its things.
+    #[prop_or("data-member")]
+    pub member_attribute: &'static str,
+    /// A click on a thing also has its default prevented, so that the ground around the picture can tell.
+    #[prop_or_default]
+    pub choose: Callback<Id>,
+}
+
+#[derive(Default)]
+pub struct Player {
+    transition: Transition,
+    svg: NodeRef,
+    /// The listeners share them, because they have to answer at once.
+    nodes: Rc<RefCell<Option<Nodes>>>,
+    frame: Option<NextFrame>,
+}
+
+pub enum PlayerMsg {
+    Frame,
+    Chosen(Id),
+}
+
+impl Component for Player {
+    type Message = PlayerMsg;
+    type Properties = PlayerProps;
+
+    fn create(_ctx: &Context<Player>) -> Player {
+        Player::default()
+    }
+
+    fn changed(&mut self, ctx: &Context<Player>, old: &PlayerProps) -> bool {
+        let PlayerProps { scene, pace, timing, name, percent, .. } = ctx.props();
+        let clock = timing.clock(dom::clock_ms());
+        let next = (*scene != old.scene).then(|| self.transition.towards(scene, *pace, clock));
+        self.play(ctx, next, clock);
+        let is_resized = scene.width != old.scene.width
+            || scene.height != old.scene.height
+            || *percent != old.percent;
+        is_resized || *name != old.name || *pace != old.pace
+    }
+
+    fn update(&mut self, ctx: &Context<Player>, msg: PlayerMsg) -> bool {
+        match msg {
+            PlayerMsg::Chosen(id) => ctx.props().choose.emit(id),
+            PlayerMsg::Frame => {
+                self.frame = None;
+                let clock = ctx.props().timing.clock(dom::clock_ms());
+                let is_due = clock.real_ms >= self.transition.next_swap_ms();
+                self.play(ctx, is_due.then(|| self.transition.at(clock.real_ms)), clock);
+            }
+        }
+        false
+    }
+
+    fn rendered(&mut self, ctx: &Context<Player>, first: bool) {
+        let PlayerProps { scene, opening, timing, member_attribute, .. } = ctx.props();
+        let Some(svg) = self.svg.cast().filter(|_| first) else { return };
+        self.nodes.replace(Some(Nodes::new(svg, member_attribute)));
+        let clock = timing.clock(dom::clock_ms());
+        let transition = match opening {
+            Some(opening) => Transition::at_rest(opening).towards(scene, Pace::Unroll, clock),
+            None => Transition::at_rest(scene),
+        };
+        self.play(ctx, Some(transition), clock);
+    }
+
+    fn view(&self, ctx: &Context<Player>) -> Html {
+        let PlayerProps { scene, name, pace, percent, .. } = ctx.props();
+        let Scene { width, height, .. } = **scene;
+        let onclick = self.listener(ctx, |_: &MouseEvent, thing| thing.control != Control::None);
+        let onkeydown = self.listener(ctx, |event: &KeyboardEvent, _| {
+            matches!(event.key().as_str(), "Enter" | " ")
+        });
+        let onpointerover = self.listener(ctx, |event: &PointerEvent, thing| {
+            event.buttons() == 1 && matches!(thing.control, Control::Handle(_))
+        });
+        html! {
+            <svg ref={self.svg.clone()} class={classes!("scene", (*pace == Pace::Step).then_some("eases"))} role="group"
+                aria-label={name.clone()} width={(width * percent / 100).to_string()} height={(height * percent / 100).to_string()}
+                viewBox={format!("0 0 {width} {height}")} {onclick} {onkeydown} {onpointerover} onpointerdown={release} />
+        }
+    }
+}
+
+impl Player {
+    /// Draws one frame, of a new transition if there is one, and asks for the next frame if that will differ.
+    fn play(&mut self, ctx: &Context<Player>, next: Option<Transition>, clock: Clock) {
+        let Some(nodes) = &mut *self.nodes.borrow_mut() else { return };
+        if let Some(next) = next {
+            self.transition = next;
+            nodes.cast(&self.transition.actors, clock);
+        }
+        nodes.pose(&self.transition.actors, clock);
+        if self.frame.is_none() && self.transition.is_moving(clock) {
+            let link = ctx.link().clone();
+            self.frame = NextFrame::new(move || link.send_message(PlayerMsg::Frame));
+        }
+    }
+
+    /// Returns a listener that chooses the thing at which an event happens, if `chooses` agrees.
+    fn listener<E: AsRef<Event> + 'static>(
+        &self,
+        ctx: &Context<Player>,
+        chooses: fn(&E, &Thing) -> bool,
+    ) -> Callback<E> {
+        let nodes = self.nodes.clone();
+        ctx.link().batch_callback(move |event: E| {
+            let nodes = nodes.borrow();
+            let thing = nodes
+                .as_ref()?
+                .thing_at(&event.target_dyn_into()?)
+                .filter(|thing| chooses(&event, thing))?;
+            event.as_ref().prevent_default();
+            Some(PlayerMsg::Chosen(thing.id.clone()))
+        })
+    }
+}
+
+/// A finger is bound to the place that it touched first, and would never be over another one.
+fn release(event: PointerEvent) {
+    _ = event.target_unchecked_into::<Element>().release_pointer_capture(event.pointer_id());
+}

@@ -1,0 +1,172 @@
+//! A thing as SVG tags. The player puts them into the page, and a picture that never moves hands them to Yew.
+
+use crate::{
+    scene::{Anchor, Caption, Control, Id, Inner, Layer, Pose, Scene, Shape, Thing, What},
+    state::look::level::MapPart,
+};
+use engine::base::MachineId;
+use yew::{prelude::*, virtual_dom::VTag};
+
+/// An element without children.
+#[derive(PartialEq)]
+pub(super) struct Tag {
+    pub name: &'static str,
+    pub attributes: Vec<(&'static str, String)>,
+    pub text: String,
+}
+
+impl Tag {
+    pub fn new(name: &'static str) -> Tag {
+        Tag { name, attributes: Vec::new(), text: String::new() }
+    }
+
+    fn with(mut self, name: &'static str, value: impl ToString) -> Tag {
+        self.attributes.push((name, value.to_string()));
+        self
+    }
+
+    fn with_if(self, is_wanted: bool, name: &'static str, value: &str) -> Tag {
+        if is_wanted { self.with(name, value) } else { self }
+    }
+
+    fn html(self) -> Html {
+        let mut tag = VTag::new(self.name);
+        for (name, value) in self.attributes {
+            tag.add_attribute(name, value);
+        }
+        tag.add_child(self.text.into());
+        tag.into()
+    }
+}
+
+/// The groups of a picture, from the bottom up. A member's things stay together, so a screen reader reads them together.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Shelf {
+    Below,
+    Member(MachineId),
+    Above,
+}
+
+/// Returns what things are sorted by.
+pub(super) fn depth(id: &Id) -> (Shelf, Layer) {
+    let layer = id.what.layer();
+    let shelf = match id.member {
+        _ if layer == Layer::Ground => Shelf::Below,
+        Some(member) => Shelf::Member(member),
+        None if layer == Layer::Lines => Shelf::Below,
+        None => Shelf::Above,
+    };
+    (shelf, layer)
+}
+
+/// Returns the group that holds a thing, without its pose.
+pub(super) fn group(thing: &Thing) -> Tag {
+    let control = if thing.control == Control::None { "" } else { "control" };
+    let class = [thing.hue.class(), control, &thing.keywords].join(" ");
+    let is_tally = matches!(thing.id.what, What::Tally(_));
+    let mut tag = Tag::new("g").with("class", class).with("font-size", thing.type_size).with_if(
+        is_tally,
+        "data-tally",
+        "",
+    );
+    tag.attributes.extend(part(&thing.id.what).map(|name| ("data-part", name.into())));
+    let Some(label) = label(thing) else { return tag.with("aria-hidden", true) };
+    tag.with("role", "button")
+        .with("tabindex", 0)
+        .with("aria-label", label)
+        .with("data-verbatim", "aria-label")
+}
+
+/// Returns what's in a thing's group. Its outline comes first.
+pub(super) fn contents(thing: &Thing, pose: Pose) -> Vec<Tag> {
+    let mut tags = Vec::from_iter(outline(thing, pose));
+    // a sign is too small to be hit
+    if thing.control != Control::None && matches!(thing.shape, Shape::Sign(_)) {
+        tags.push(Tag::new("circle").with("r", pose.width / 2.0).with("fill", "none"));
+    }
+    for (at, text) in thing.captions.iter().enumerate() {
+        let mut tag = caption(thing, text);
+        // a button's lines are separate words, as in its name
+        if at > 0 && thing.control.name().is_some() {
+            tag.text.insert(0, ' ');
+        }
+        tags.push(tag);
+    }
+    if !thing.hint.is_empty() {
+        tags.push(Tag { text: thing.hint.clone(), ..Tag::new("title") });
+    }
+    tags
+}
+
+pub(super) fn outline(thing: &Thing, pose: Pose) -> Option<Tag> {
+    let path = || thing.shape.outline(pose.width, pose.height);
+    (thing.shape != Shape::None)
+        .then(|| Tag::new("path").with("class", thing.style.class()).with("d", path()))
+}
+
+pub(super) fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
+    let turn = if tilt == 0.0 { String::new() } else { format!(" rotate({tilt:.0})") };
+    format!("translate({x:.1} {y:.1}){turn}")
+}
+
+/// Draws a scene that neither moves nor can be clicked, such as a figure on paper.
+pub fn still(scene: &Scene, name: &str) -> Html {
+    let Scene { width, height, .. } = scene;
+    let mut things: Vec<&Thing> = scene.things.iter().collect();
+    things.sort_by_key(|thing| depth(&thing.id));
+    html! {
+        <svg class="scene" role="img" aria-label={name.to_string()} width={width.to_string()} height={height.to_string()}
+            viewBox={format!("0 0 {width} {height}")}>{ for things.into_iter().map(resting) }</svg>
+    }
+}
+
+/// Draws things that lie around the origin as a symbol beside a text.
+pub fn symbol(things: &[Thing], size: i32) -> Html {
+    let corner = -size / 2;
+    html! {
+        <svg class="symbol" aria-hidden="true" width={size.to_string()} height={size.to_string()}
+            viewBox={format!("{corner} {corner} {size} {size}")}>{ for things.iter().map(resting) }</svg>
+    }
+}
+
+fn resting(thing: &Thing) -> Html {
+    let pose = Pose::of(thing.rect);
+    html! {
+        <g class={thing.hue.class()} font-size={thing.type_size.to_string()} transform={transform(pose)}>
+            { for contents(thing, pose).into_iter().map(Tag::html) }
+        </g>
+    }
+}
+
+/// Returns the name by which a lesson's term finds a part of a member.
+fn part(what: &What) -> Option<&'static str> {
+    let What::Inner(Inner::Zone(zone)) = what else { return None };
+    MapPart::opening(zone.level()).map(|part| part.name)
+}
+
+/// Returns a button's name. It contains the visible text, because that's what someone with voice control says.
+fn label(thing: &Thing) -> Option<String> {
+    let name = thing.control.name()?;
+    let texts: Vec<&str> = thing.captions.iter().map(|caption| caption.text.as_str()).collect();
+    let visible = texts.join(" ");
+    // only whole words count: "n2" doesn't say "2"
+    let has_it = visible.is_empty()
+        || format!(" {} ", name.replace([',', '，', ':', '：'], " "))
+            .contains(&format!(" {visible} "));
+    Some(if has_it { name.into() } else { format!("{visible}: {name}") })
+}
+
+fn caption(thing: &Thing, caption: &Caption) -> Tag {
+    let anchor = match caption.anchor {
+        Anchor::Start => "start",
+        Anchor::Middle => "middle",
+        Anchor::End => "end",
+    };
+    let baseline = caption.y + thing.type_size / 3;
+    Tag { text: caption.text.clone(), ..Tag::new("text") }
+        .with("class", [caption.font.class(), thing.tone_of(caption).class()].join(" "))
+        .with("x", caption.x)
+        .with("y", baseline)
+        .with("text-anchor", anchor)
+        .with_if(caption.font.is_verbatim(), "translate", "no")
+}

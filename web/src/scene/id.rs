@@ -226,6 +226,7 @@ pub enum Inner {
     Probe,
     /// The message that a step is about, by the number of the step.
     Errand(usize),
+    Mark(Mark),
 
     Record {
         index: Index,
@@ -265,6 +266,19 @@ pub enum Inner {
 
     Track(Gauge),
     Level(Gauge),
+}
+
+/// What a story points out.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Mark {
+    /// What a step finds or decides.
+    Decision,
+    /// The revision that a read asks for.
+    Asked,
+    /// The event that a victim keeps.
+    Kept,
+    /// The client behind a buffer.
+    Reader,
 }
 
 /// What a bar measures.
@@ -308,6 +322,7 @@ impl Inner {
             | Event(_)
             | Contents(_)
             | TimeLeft(_)
+            | Mark(_)
             | Track(_) => Layer::Things,
             Probe | Errand(_) | Level(_) => Layer::Badges,
         }
@@ -353,6 +368,7 @@ impl What {
             | Committed
             | Compacted
             | Thread
+            | Pole
             | Trail { .. }
             | Cut { .. }
             | Message(_) => Layer::Lines,
@@ -386,7 +402,7 @@ impl What {
             | Socket(..)
             | MoreRows
             | Cuts => Layer::Things,
-            Crown | Term | Yes(..) | Pole => Layer::Badges,
+            Crown | Term | Yes(..) => Layer::Badges,
             Lost { .. } | CutMark { .. } | Arrowhead { .. } => Layer::Losses,
         }
     }

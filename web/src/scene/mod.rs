@@ -10,7 +10,7 @@ mod transition;
 use crate::text::measure::text_width;
 use engine::base::Time;
 pub use geometry::{Point, Rect, Route, Way};
-pub use id::{Axis, Gauge, Id, Inner, Layer, Ring, What};
+pub use id::{Axis, Gauge, Id, Inner, Layer, Mark, Ring, What};
 pub use shape::Shape;
 use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};

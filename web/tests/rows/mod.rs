@@ -2,6 +2,7 @@
 
 mod motion;
 mod opened;
+mod ring;
 mod truth;
 
 use crate::closeups::printed;
@@ -219,6 +220,7 @@ fn two_thousand_moments_of_random_runs_are_whole_and_true() {
         };
         let mut lab = Lab::paused(Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
         lab.run_to_end("run until leader");
+        let mut layout = Default::default();
         for _ in 0..28 {
             lab.run_to_end(&random_fault_or_line(&mut rng, members));
             for most_ms in [80, 900] {
@@ -237,6 +239,7 @@ fn two_thousand_moments_of_random_runs_are_whole_and_true() {
                 let (rows, scene) = viewer.look(lab.timeline());
                 let wrong =
                     faults(&scene).into_iter().chain(truth::lies(lab.timeline(), &rows, &scene));
+                let wrong = wrong.chain(ring::lies(lab.timeline(), &mut layout));
                 let place =
                     format!("seed {seed}, moment {}, {:?}", lab.timeline().cursor(), viewer.room);
                 found.extend(wrong.take(1).map(|fault| format!("{fault} ({place})")));

@@ -202,10 +202,10 @@ stagings! {
     Swept: Database, , Backend, Database Batch, RowsCompacted, CompactRows;
     Pages: Pages, , , , CompactionFinished, FreePages;
 
-    Filling: Wal, , , , Cut, Synced;
+    Filling: Wal, Entry>Record, , , Cut, Synced;
     Cut: Wal, Entry>Record, , Log Wal, Cut, Cut;
     NextSegment: Wal, , , Segments, Cut, Cut;
-    SnapshotDue: Log, , , , SnapshotTriggered, SnapshotDue;
+    SnapshotDue: Log Snapshot, , , , SnapshotTriggered, SnapshotDue;
     Flushed: Database, , Backend, Batch Database, BatchCommitted, Batch;
     SnapshotSaved: Snapshot, , , , SnapshotTaken, SnapshotSaved;
     Released: Wal, , , Locks, SnapshotTaken, Release;

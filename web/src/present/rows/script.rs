@@ -84,11 +84,20 @@ impl Script {
             )
     }
 
-    /// Returns the tally of an entry that no client has asked for, at the step that commits it.
+    /// Returns the tally of an entry that no client has asked for, from when it's sent until it's committed.
     pub(super) fn tally(&self, world: &World) -> Option<Tally> {
-        let yes: Vec<_> = self.step.acks.iter().map(|member| world.member_at(*member)).collect();
-        let is_own = self.focus.request.is_none() && self.step.kind == Kind::Committed;
-        Tally::new(world, self.member, Topic::of_write(world), &yes).filter(|_| is_own)
+        let yes: Vec<_> = if self.step.kind == Kind::Committed {
+            self.step.acks.iter().map(|member| world.member_at(*member)).collect()
+        } else if matches!(self.step.kind, Kind::Ready | Kind::Synced) {
+            let leader = world.machine(self.member)?.server.as_ref().filter(|it| it.is_leader())?;
+            let index = self.focus.index?;
+            let progress = leader.raft().raft.tracker.progress.iter();
+            progress.filter(|(_, it)| it.matched >= index).map(|(id, _)| *id).collect()
+        } else {
+            return None;
+        };
+        Tally::new(world, self.member, Topic::of_write(world), &yes)
+            .filter(|_| self.focus.request.is_none())
     }
 
     /// Returns false if the index in focus only says where a log ends.

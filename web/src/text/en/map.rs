@@ -46,7 +46,11 @@ words! {
         files(n: usize): { 1 => "{n} file", _ => "{n} files" };
         bookmark(index: u64): "bookmark at {index}, no keys";
         free: "free";
-        filling: "filling";
+        filled(percent: u64): "{percent}% full";
+        due(index: u64): "due at entry {index}";
+        wanted(index: u64): "needs {index}: cut at the leader";
+        kept_event: "kept event";
+        file_size(size: &str): "the file stays {size}";
         full: "full";
         needed: "needed";
         rows(n: usize): { 1 => "{n} row", _ => "{n} rows" };

@@ -86,16 +86,21 @@ impl Drawing<'_> {
             .any(|(from, to)| from != to && touches(*from) && touches(*to));
         let is_selected = [Selection::Link(link.a, link.b), Selection::Link(link.b, link.a)]
             .contains(&self.selection);
+        let is_cut = link.cut_ab || link.cut_ba;
+        let hue = if is_selected || is_trail {
+            Hue::You
+        } else if is_cut {
+            Hue::Grey
+        } else {
+            Hue::Ink
+        };
         let style = if is_selected {
             Style::Heavy
         } else if link.held {
             Style::Broken
         } else if is_trail {
             Style::Line
-        } else if link.cut_ab
-            || link.cut_ba
-            || self.frame.leader().is_some_and(|leader| touches(leader.id))
-        {
+        } else if is_cut || self.frame.leader().is_some_and(|leader| touches(leader.id)) {
             Style::Faint
         } else {
             Style::Wire
@@ -106,8 +111,7 @@ impl Drawing<'_> {
         } else {
             LinkLine::straight(a, b).path()
         };
-        Thing::path(Ring::Wire(link.a, link.b).shared(), path, style)
-            .hue(if is_selected || is_trail { Hue::You } else { Hue::Ink })
+        Thing::path(Ring::Wire(link.a, link.b).shared(), path, style).hue(hue)
     }
 }
 

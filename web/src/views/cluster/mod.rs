@@ -50,6 +50,13 @@ pub fn Stage(props: &StageProps) -> Html {
     let able = frame.groups.is_empty() && frame.leader().is_some();
     // the actions for a selection could cover the button
     let request = frame.request.filter(|_| *selection == Selection::Nothing);
+    // a lone member has no one to stand beside, so its row starts open
+    let unroll = if let [lone] = &frame.members[..] {
+        let id = lone.id;
+        on.reform(move |_| Msg::Select(Selection::Member(id)))
+    } else {
+        on.clone()
+    };
     let deselect = on.filter_reform(|event: MouseEvent| {
         (!event.default_prevented()).then_some(Msg::Select(Selection::Nothing))
     });
@@ -67,7 +74,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     }
                 }
             </div>
-            if frame.request.is_some() && !as_table { { switch(*words, Level::Cluster, on) } }
+            if frame.request.is_some() && !as_table { { switch(*words, Level::Cluster, &unroll) } }
             { offer(*words, frame, *selection, on) }
         </section>
     }

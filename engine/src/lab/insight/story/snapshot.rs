@@ -103,7 +103,10 @@ fn segments_go(builder: &mut Builder<'_>, taken: MomentId) -> Option<()> {
     if oldest_now > oldest {
         builder.story.focus.segment = Some(oldest);
         let title = text!("A segment is deleted");
-        let headline = text!("The oldest released segment is deleted.");
+        let headline = match oldest_now - oldest {
+            1 => text!("The oldest released segment is deleted."),
+            count => text!("The {} oldest released segments are deleted.", count),
+        };
         let text = text!(
             "That only happens while there are more than five. etcd checks every 30 s; here it's done with the snapshot."
         );

@@ -27,6 +27,8 @@ pub struct Backend {
     /// As in etcd's `dbSizeInUse`, the pages that the last commit replaced are still in use.
     pub used_pages: u64,
     pub free_pages: u64,
+    /// The size of the file.
+    pub bytes: u64,
 }
 
 /// The rows of one revision, or of a fold.
@@ -71,6 +73,7 @@ impl Reader<'_> {
             leases_in_batch: granted.max(0) as usize,
             leases_in_file: leases.saturating_add_signed(-granted),
             index,
+            bytes: size,
             used_pages: in_use / page,
             free_pages: (size - in_use) / page,
         })

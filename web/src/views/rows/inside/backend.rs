@@ -6,7 +6,7 @@ use crate::{
         member::{Label, staging::Zone},
         rows::inside::backend::{Backend, Tile},
     },
-    scene::{Beat, Font, Gauge, Inner, Origin, Rect, Scene, Shape, Style, Thing, Tone},
+    scene::{Beat, Font, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Thing, Tone},
     text::measure::{count, head},
     views::rows::{
         log::{fitted, lines},
@@ -131,7 +131,12 @@ impl Map<'_> {
             scene.add(if page < backend.used_pages {
                 thing(Style::Plain)
             } else {
-                fitted(thing(Style::Hollow), self.words.map.free, Font::Word)
+                let free = if self.is_at(Kind::Pages) {
+                    thing(Style::Dashed).hue(Hue::You)
+                } else {
+                    thing(Style::Hollow)
+                };
+                fitted(free, self.words.map.free, Font::Word).changes(Beat::Notify)
             });
         }
     }

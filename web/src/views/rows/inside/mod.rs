@@ -5,6 +5,7 @@
 mod backend;
 mod floor;
 mod leases;
+mod marks;
 mod step;
 mod titles;
 mod wal;
@@ -50,6 +51,7 @@ impl Drawing<'_> {
         map.backend(scene);
         map.watchers(scene);
         map.leases(scene);
+        map.marks(scene);
         map.titles(scene);
         map.step(scene)
     }

@@ -52,6 +52,12 @@ impl Map<'_> {
             (Stop::Leader, _) => (right(from), margin, left(to)),
             (_, Stop::Errand) => (left(from), margin, left(to)),
             (Stop::LeaderEntry, _) => (right(from), to.right + 24, right(to)),
+            // newer entries stand to its right, so the way leaves at the top
+            (Stop::Entry, Stop::Change) => {
+                let [from, to] = [from, to].map(|rect| Point { x: rect.x(), y: rect.top });
+                let y = from.y.min(to.y) - 40;
+                return Route { from, controls: [Point { y, ..from }, Point { y, ..to }], to };
+            }
             _ => return Route::joining(from, to),
         };
         Route { from, controls: [Point { x, ..from }, Point { x, ..to }], to }
@@ -71,7 +77,8 @@ impl Map<'_> {
             _ if thing.id.member != Some(member) => false,
             (Stop::Entry | Stop::LeaderEntry, What::Entry { index, .. })
             | (Stop::Record, What::Inner(Inner::Record { index, .. })) => {
-                focus.index.is_none_or(|it| it == *index)
+                // while a segment fills, the entry that the story is about doesn't exist yet
+                self.is_at(Kind::Filling) || focus.index.is_none_or(|it| it == *index)
             }
             (Stop::Found, What::Inner(Inner::Row(_))) => self.has_passed(Kind::Fetch),
             (Stop::Key, What::Key(key)) => focus.keys.first() == Some(key),

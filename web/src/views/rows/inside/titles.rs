@@ -8,8 +8,8 @@ use crate::{
         rows::{Blank, request::Progress},
     },
     scene::{
-        Anchor, Beat, Control, Font, Hue, Inner, Point, Rect, Scene, Shape, Style, Thing, Tone,
-        What,
+        Anchor, Beat, Control, Font, Hue, Inner, Mark, Point, Rect, Scene, Shape, Style, Thing,
+        Tone, What,
     },
     state::look::level::Level,
 };
@@ -98,7 +98,7 @@ impl Map<'_> {
                 Rect::between(line.right - Font::Word.width(name) - 6, line.right, line.y(), 16);
             line.right = rect.left - 2;
             let (style, tone) =
-                if is_now { (Style::Tinted, Tone::Ink) } else { (Style::Clear, Tone::Muted) };
+                if is_now { (Style::Tinted, Tone::Ink) } else { (Style::Sheet, Tone::Muted) };
             let label = self.thing(Inner::Module(module), rect, Shape::Round, style);
             scene.add(label.hue(Hue::You).caption(0, name, Font::Word, tone));
         }
@@ -151,8 +151,9 @@ impl Map<'_> {
             Zone::Database => vec![text.up_to(backend?.index)],
             Zone::Pages => vec![text.pages_used(backend?.used_pages, backend?.free_pages)],
         };
-        // these steps decide something, and change nothing that could be drawn
-        let step = self.script.map(|script| &script.step);
+        // a decision that has found no place in its part
+        let is_marked = scene.find(&Inner::Mark(Mark::Decision).of(inside.member)).is_some();
+        let step = self.script.map(|script| &script.step).filter(|_| !is_marked);
         let decision = step.filter(|step| matches!(step.kind, Kind::Compared | Kind::SnapshotDue));
         if let Some(step) = decision.filter(|step| staging(step.kind).subjects[0] == zone) {
             facts.insert(0, self.words.title(step).replace('`', ""));

@@ -85,7 +85,9 @@ impl Map<'_> {
         let record = self.thing(Inner::Record { index, term }, rect, Shape::Box(3), style);
         let source = What::Entry { index, term }.of(self.inside.member);
         // a leader sends and writes at once, but a follower has to get the entry first
-        let beat = if self.row.member.lead.machine == Some(self.inside.member) {
+        let beat = if self.is_at(Kind::Filling) {
+            Beat::Request
+        } else if self.row.member.lead.machine == Some(self.inside.member) {
             Beat::Send
         } else {
             Beat::Replace
@@ -149,12 +151,13 @@ impl Map<'_> {
     fn file(&self, scene: &mut Scene, wal: &Wal, segment: Segment, rect: Rect) {
         let text = &self.words.map;
         let next = wal.segments.iter().find(|it| it.seq > segment.seq);
+        let filling = text.filled((segment.bytes * 100 / wal.segment_bytes.max(1)).min(100));
         let (style, state) = match next {
             _ if !self.inside.is_running => (Style::Plain, ""),
             _ if segment.seq < wal.locked => (Style::Dashed, text.released),
             Some(_) => (Style::Plain, text.needed),
             None if self.is_at(Kind::Cut) => (Style::Outlined, text.full),
-            None => (Style::Outlined, text.filling),
+            None => (Style::Outlined, filling.as_str()),
         };
         let edge = rect.height() / 2 - if rect.height() > 70 { 12 } else { 8 };
         let frame = self.thing(Inner::Segment(segment.seq), rect, Shape::Box(6), style);

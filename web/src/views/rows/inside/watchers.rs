@@ -7,7 +7,8 @@ use crate::{
         rows::inside::watchers::{Cursor, Stream},
     },
     scene::{
-        Beat, Font, Gauge, Hue, Inner, Origin, Point, Rect, Route, Scene, Shape, Style, Tone, What,
+        Beat, Font, Gauge, Hue, Inner, Mark, Origin, Point, Rect, Route, Scene, Shape, Style, Tone,
+        What,
     },
     text::measure::{head, tail},
     views::rows::geometry::Ruler,
@@ -147,16 +148,43 @@ impl Map<'_> {
                     .beat(Beat::Notify),
             );
         }
-        if let Some(column) =
-            self.all.geometry.value.filter(|_| stream.buffered > 0 || stream.is_paused)
-        {
-            self.gauge(
-                scene,
-                Gauge::Buffer,
-                column.inset(6).rect(line.y(), 10),
-                stream.buffered as u64,
-                QUEUE_MAX as u64,
-            );
+        if stream.buffered > 0 || stream.is_paused {
+            self.buffer(scene, stream, line);
+        }
+    }
+
+    /// Draws how full the buffer is, and behind it the client that does or doesn't read, if the events leave room for that.
+    fn buffer(&self, scene: &mut Scene, stream: &Stream, line: Rect) {
+        let text = &self.words.map;
+        let events = scene
+            .things
+            .iter()
+            .filter(|it| matches!(it.id.what, What::Inner(Inner::Event(_) | Inner::Recipient)));
+        let left = events.map(|event| event.rect.right).fold(line.x() - 30, i32::max) + 6;
+        let words = if stream.is_paused {
+            text.not_reading(stream.client)
+        } else {
+            text.reading(stream.client)
+        };
+        let end = Point { x: line.right, y: line.y() };
+        let reader = self.mark(
+            scene,
+            Mark::Reader,
+            &words,
+            Style::Solid,
+            Rect { left: left + 40, ..line },
+            end,
+        );
+        let bar = match reader.filter(|_| stream.is_paused || self.has_passed(Kind::Resumes)) {
+            Some(reader) => {
+                let bar = Rect::between(left, reader.rect.left - 4, line.y(), 14);
+                scene.add(reader.hue(if stream.is_paused { Hue::Alarm } else { Hue::You }));
+                Some(bar)
+            }
+            None => self.all.geometry.value.map(|column| column.inset(6).rect(line.y(), 10)),
+        };
+        if let Some(bar) = bar {
+            self.gauge(scene, Gauge::Buffer, bar, stream.buffered as u64, QUEUE_MAX as u64);
         }
     }
 }

@@ -1,0 +1,95 @@
+//! The ring as a scene: it agrees with the engine, and a read is one blue thing there too.
+
+use super::{after, count, shows};
+use engine::sim::{Peer, timeline::Timeline};
+use std::collections::BTreeSet;
+use web::{
+    present::cluster::frame,
+    scene::{Clock, Hue, Pose, Ring, Scene, Style, Thing, Transition, What},
+    state::look::Room,
+    text::Words,
+    views::cluster::{
+        geometry::{Layout, Point},
+        ring::Drawing,
+    },
+};
+
+fn ring(timeline: &Timeline, layout: &mut Layout) -> Scene {
+    let frame = frame(timeline);
+    let room = Room::new(780, 600);
+    if !layout.is_for(room, &frame.seats(), 1) {
+        *layout = Layout::new(room, &frame.seats(), 1);
+    }
+    Drawing::new(Words::EN, &frame, layout).scene()
+}
+
+/// Returns a sentence for each thing that is there twice, or that the engine contradicts.
+pub(super) fn lies(timeline: &Timeline, layout: &mut Layout) -> Vec<String> {
+    let scene = ring(timeline, layout);
+    let mut ids = BTreeSet::new();
+    let wrong = scene
+        .things
+        .iter()
+        .filter(|it| !ids.insert(&it.id) || is_true(timeline, layout, it) == Some(false));
+    wrong.map(|thing| format!("{} is wrong on the ring", thing.id)).collect()
+}
+
+fn is_true(timeline: &Timeline, layout: &Layout, thing: &Thing) -> Option<bool> {
+    let world = timeline.world();
+    if let What::Message(id) = thing.id.what {
+        let packet = world.packets().find(|it| {
+            it.id == id && matches!([it.from, it.to], [Peer::Member(_), Peer::Member(_)])
+        })?;
+        let (x, y) = thing.flight()?.way.at(1.0);
+        let end = Point { x, y };
+        let arrives =
+            end.distance(layout.place(packet.to)?) < end.distance(layout.place(packet.from)?);
+        return Some(arrives != world.network().is_cut(packet.from, packet.to));
+    }
+    let server = world.machine(thing.id.member?)?.server.as_ref()?;
+    let log = &server.raft().raft.raft_log;
+    if let What::Entry { index, term } = thing.id.what {
+        return Some(
+            log.term_or_zero(index) == term
+                && (thing.style != Style::Solid || index <= log.committed),
+        );
+    }
+    (thing.id.what == What::Revision)
+        .then(|| thing.captions[0].text.ends_with(&format!(" {}", server.store().revision())))
+}
+
+#[test]
+fn a_read_in_the_minority_shows_its_flag_its_tally_and_its_lost_heartbeats() {
+    let lines = "put pet cat; run 300ms; partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 150ms";
+    let scene = ring(after(5, lines).timeline(), &mut Layout::default());
+    shows(&scene, None, &["get pet", "waiting", "read index 13?"]);
+    shows(&scene, Some(1), &["still leader?", "2 of 3"]);
+    assert_eq!(
+        count(&scene, |it| it.hue == Hue::You && matches!(it.id.what, What::Ring(Ring::Loss(..)))),
+        3
+    );
+    assert_eq!(
+        count(&scene, |it| it.hue == Hue::You && matches!(it.id.what, What::Ring(Ring::Wire(..)))),
+        1
+    );
+}
+
+#[test]
+fn between_two_scenes_a_message_follows_the_engines_time() {
+    let mut lab = after(3, "request c1 put pet cat --endpoints=n1; run 1ms");
+    let layout = &mut Layout::default();
+    let transition = Transition::at_rest(&ring(lab.timeline(), layout));
+    lab.run_to_end("run 4ms");
+    let clock = Clock { real_ms: 0.0, virtual_us: Some(lab.timeline().now().us() as f64) };
+    let request = transition
+        .actors
+        .iter()
+        .find(|it| it.thing.hue == Hue::You && it.thing.flight().is_some())
+        .expect("a request");
+    let later =
+        ring(lab.timeline(), layout).find(&request.thing.id).expect("still on its way").rect;
+    assert_ne!(later, request.thing.rect);
+    let pose = request.pose(clock);
+    assert_eq!(Pose { x: pose.x.round(), y: pose.y.round(), ..pose }, Pose::of(later));
+    assert!(transition.is_moving(clock) && !transition.is_moving(Clock::default()));
+}

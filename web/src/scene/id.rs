@@ -76,6 +76,8 @@ pub enum What {
         from: Index,
     },
     Missing,
+    /// The first index at which the logs differ.
+    Conflict,
     Committed,
     Applied,
     AppliedCaption,
@@ -369,6 +371,7 @@ impl What {
             | Compacted
             | Thread
             | Pole
+            | Conflict
             | Trail { .. }
             | Cut { .. }
             | Message(_) => Layer::Lines,

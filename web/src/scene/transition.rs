@@ -2,7 +2,8 @@
 //! that says why. Everything here is a function of two scenes and a clock.
 
 use super::{
-    Beat, Control, Exit, Hue, Id, Layer, Origin, Rect, Route, Scene, Style, Thing, Tone, What,
+    Beat, Control, Exit, Hue, Id, Layer, Origin, Rect, Route, Scene, Shape, Style, Thing, Tone,
+    What,
 };
 use std::{collections::BTreeMap, rc::Rc};
 
@@ -196,7 +197,8 @@ impl Actor {
             Some(Movement::new(from, to, thing.beat))
         } else if what.is_traveller() && self.thing.style != thing.style {
             Some(Movement::new(from, to, thing.change))
-        } else if what.is_marker() && from.x != to.x {
+        } else if what.is_marker() && from.x < to.x {
+            // to the left, it only follows its column
             let lift = (from.y != to.y).then_some(Cue::open(Beat::Room));
             Some(Movement { lift, ..Movement::new(from, to, thing.change) })
         } else {
@@ -349,7 +351,16 @@ impl Transition {
                 let is_ground = thing.id.what.layer() == Layer::Ground;
                 let found = next.find(source).filter(|_| !is_ground);
                 let found = found.or_else(|| shown().find(|it| it.id == *source));
-                found.map_or(fade, |source| Movement { from: Pose::of(source.rect), ..fade })
+                found.map_or(fade, |source| {
+                    let source = Pose::of(source.rect);
+                    // a dot as large as its source would be a blot
+                    let from = if thing.shape == Shape::Round {
+                        to.at((source.x, source.y))
+                    } else {
+                        source
+                    };
+                    Movement { from, ..fade }
+                })
             }
             (Origin::InPlace, _) => fade,
         };

@@ -180,6 +180,7 @@ fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
     let falls = first_ms(&transition, entry(2), |pose| pose.tilt > 0.0);
     assert!(0.0 < lands && lands <= falls && falls < transition.end_ms(), "{lands} and {falls}");
     assert_eq!(entry(2).thing.hue, Hue::Alarm);
+    assert!(actor(&transition, &What::Conflict.shared()).is_some_and(|frame| frame.is_leaving));
 }
 
 /// Returns the way to a step of the partition, counted from 1, and the member that ends as the leader.

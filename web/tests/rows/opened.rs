@@ -430,3 +430,47 @@ fn an_opened_row_is_whole_and_true_at_2000_moments_of_random_runs() {
     assert_none(found);
     assert!(live >= 2000 && steps >= 1000, "{live} moments and {steps} steps");
 }
+
+#[test]
+fn what_a_step_decides_is_drawn_in_its_part() {
+    for (idea, kind, zone, text) in [
+        (Idea::Purge, Kind::SnapshotDue, Zone::Snapshot, "due at entry 61"),
+        (Idea::Victim, Kind::Victim, Zone::Watchers, "kept event"),
+        (Idea::Victim, Kind::Resumes, Zone::Watchers, "c2 reads again"),
+        (Idea::Transfer, Kind::Needed, Zone::Log, "needs 10: cut at the leader"),
+    ] {
+        let (member, steps) = play(idea);
+        let (_, scene) = steps.iter().find(|step| step.0 == kind).expect("the step");
+        assert!(
+            texts(scene, member, zone).contains(&text),
+            "{text} in {:?}",
+            texts(scene, member, zone)
+        );
+    }
+}
+
+#[test]
+fn a_purge_says_how_many_segments_it_deletes() {
+    let Made { story, .. } = make(&after(5, ""), Idea::Purge, N1).expect("it plays");
+    let step = story.steps.iter().find(|step| step.kind == Kind::Purged).expect("the step");
+    assert_eq!(step.headline.to_string(), "The 2 oldest released segments are deleted.");
+}
+
+#[test]
+fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
+    let (member, steps) = play(Idea::Segment);
+    let transition =
+        Transition::at_rest(&steps[0].1).towards(&steps[1].1, Pace::Step, Clock::default());
+    let x = |what: What, real_ms| {
+        let actor = transition
+            .actors
+            .iter()
+            .find(|it| it.thing.id == what.clone().of(member))
+            .expect("it's drawn");
+        actor.pose(Clock { real_ms, virtual_us: None }).x
+    };
+    let entry = |ms| x(What::Entry { index: 19, term: 2 }, ms);
+    assert!(entry(800.0) < entry(0.0), "the columns shift");
+    let gaps = [0.0, 400.0, 800.0].map(|ms| x(What::Applied, ms) - entry(ms));
+    assert!(gaps.iter().all(|gap| (gap - gaps[0]).abs() < 2.0), "{gaps:?}");
+}

@@ -39,6 +39,7 @@ impl Drawing<'_> {
                 scene.add(title);
             }
             self.numbers(scene, Axis::Index, ruler, &self.rows.indexes);
+            scene.things.extend(self.conflict(ruler));
         }
         if let Some(ruler) = self.geometry.store {
             let stores = self.rows.rows.iter().flat_map(|row| &row.store);
@@ -113,6 +114,24 @@ impl Drawing<'_> {
                 if is_marked { Tone::Inverse } else { Tone::Ink },
             ));
         }
+    }
+
+    /// Returns a frame around the first index at which two logs have different entries.
+    fn conflict(&self, ruler: Ruler) -> Option<Thing> {
+        let index = self.rows.agreement.conflict().filter(|_| self.floor.is_none())?;
+        let column =
+            ruler.column(self.rows.indexes.iter().position(|it| it.is(Some(index as i64)))?);
+        let rect = Rect {
+            left: column.left,
+            top: NUMBERS - 14,
+            right: column.right,
+            bottom: self.stack.sheets.last()?.bottom,
+        };
+        Some(
+            Thing::new(What::Conflict.shared(), rect, Shape::Box(6), Style::Faint)
+                .hue(Hue::Alarm)
+                .beat(Beat::Replace),
+        )
     }
 
     /// Draws the flag, with its pole down to the member that has the read index. Returns the flag's place.

@@ -88,7 +88,7 @@ impl Drawing<'_> {
 }
 
 fn is_crowned(view: &MemberView, circle: Rect) -> bool {
-    view.role == Role::Leader && !view.paused && circle.width() >= 40
+    view.role == Role::Leader && !view.paused && circle.width() >= 36
 }
 
 /// The least height of a row with a word below its circle.

@@ -52,6 +52,15 @@ impl Map<'_> {
             (Stop::Leader, _) => (right(from), margin, left(to)),
             (_, Stop::Errand) => (left(from), margin, left(to)),
             (Stop::LeaderEntry, _) => (right(from), to.right + 24, right(to)),
+            // a value goes straight to the answer, so its way stays clear of the log
+            (Stop::Found, _) => {
+                let corner = Point { x: from.right + 30, y: to.bottom - 8 };
+                return Route {
+                    from: right(from),
+                    controls: [corner; 2],
+                    to: Point { x: to.right, ..corner },
+                };
+            }
             // newer entries stand to its right, so the way leaves at the top
             (Stop::Entry, Stop::Change) => {
                 let [from, to] = [from, to].map(|rect| Point { x: rect.x(), y: rect.top });

@@ -58,6 +58,7 @@ impl Map<'_> {
                 Zone::Wal | Zone::Snapshot => Beat::Send,
                 Zone::Log if self.is_at(Kind::Replayed) => Beat::Room,
                 Zone::Log => Beat::Commit,
+                Zone::Batch if self.is_at(Kind::Batch) => Beat::Notify,
                 Zone::Keys | Zone::Batch | Zone::Leases => Beat::Apply,
                 Zone::Watchers if self.is_at(Kind::Resumes) => Beat::Room,
                 Zone::Watchers | Zone::Database | Zone::Pages => Beat::Notify,

@@ -38,6 +38,8 @@ async fn figures_of_the_page() -> Answer {
 async fn figures_of_the_rows() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.prefers(Scheme::Light, false).await?;
+    // a browser that has just started is busy with its own work
+    tokio::time::sleep(SETTLED).await;
     rows(&browser, &site, "rows", open_rows).await?;
     rows(&browser, &site, "member", open_leader).await
 }

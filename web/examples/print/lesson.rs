@@ -11,7 +11,6 @@ use engine::{
     },
     sim::{MomentId, timeline::Timeline},
 };
-use std::rc::Rc;
 use web::{
     present::{
         self,

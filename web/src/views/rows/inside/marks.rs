@@ -26,14 +26,9 @@ impl Map<'_> {
             let room = self.floor.room(zone)?;
             self.mark(scene, mark, words, style, room, Point { x: room.left, y: room.y() })
         };
-        let own = |is_it: &dyn Fn(&What) -> bool| {
-            scene
-                .things
-                .iter()
-                .find(|it| it.id.member == Some(self.inside.member) && is_it(&it.id.what))
-        };
-        let entry = own(
-            &|what| matches!(what, What::Entry { index, .. } if Some(*index) == script.focus.index),
+        let entry = self.own(
+            scene,
+            |what| matches!(what, What::Entry { index, .. } if Some(*index) == script.focus.index),
         );
         let from_entry = entry.map_or(Origin::InPlace, |entry| Origin::Copy(entry.id.clone()));
         match script.step.kind {
@@ -63,35 +58,10 @@ impl Map<'_> {
                 Some(mark.hue(Hue::Alarm).beat(Beat::Request))
             }
             Kind::Victim | Kind::Resumes => {
-                let watcher = own(&|what| matches!(what, What::Inner(Inner::Watcher(_))))?.rect;
-                let lane = Rect {
-                    left: watcher.right,
-                    right: self.floor.room(Zone::Watchers)?.right,
-                    ..watcher
-                };
-                Some(
-                    self.mark(
-                        scene,
-                        Mark::Kept,
-                        text.kept_event,
-                        Style::Dashed,
-                        lane,
-                        watcher.middle(),
-                    )?
-                    .beat(Beat::Answer),
-                )
+                self.kept_event(scene, |it| matches!(it, What::Inner(Inner::Watcher(_))))
             }
             Kind::Retried => {
-                let room = self.floor.room(Zone::Watchers)?;
-                let line = own(&|what| matches!(what, What::Inner(Inner::Event(_))))?.rect;
-                self.mark(
-                    scene,
-                    Mark::Kept,
-                    text.kept_event,
-                    Style::Dashed,
-                    Rect { right: room.right, ..line },
-                    line.middle(),
-                )
+                self.kept_event(scene, |it| matches!(it, What::Inner(Inner::Event(_))))
             }
             Kind::Pages => {
                 let bytes = size(self.inside.backend.as_ref().ok()?.bytes);
@@ -100,6 +70,24 @@ impl Map<'_> {
             }
             _ => None,
         }
+    }
+
+    /// Returns the event that a victim has kept, beside its watcher or beside the events that were sent.
+    fn kept_event(&self, scene: &Scene, is_neighbour: fn(&What) -> bool) -> Option<Thing> {
+        let neighbour = self.own(scene, is_neighbour)?.rect;
+        let line = Rect { right: self.floor.room(Zone::Watchers)?.right, ..neighbour };
+        let words = self.words.map.kept_event;
+        Some(
+            self.mark(scene, Mark::Kept, words, Style::Dashed, line, neighbour.middle())?
+                .beat(Beat::Answer),
+        )
+    }
+
+    fn own<'s>(&self, scene: &'s Scene, is_it: impl Fn(&What) -> bool) -> Option<&'s Thing> {
+        scene
+            .things
+            .iter()
+            .find(|it| it.id.member == Some(self.inside.member) && is_it(&it.id.what))
     }
 
     /// Draws the line up to which a read of the past looks, and greys what came later.

@@ -101,6 +101,8 @@ struct Movement {
     cue: Cue,
     /// It first follows its row up or down, and only moves along it in its own beat.
     lift: Option<Cue>,
+    /// How far below its row it ends.
+    fall: f64,
 }
 
 /// A beat, and its time once all beats of the transition are known.
@@ -128,7 +130,15 @@ impl Cue {
 
 impl Movement {
     fn new(from: Pose, to: Pose, beat: Beat) -> Movement {
-        Movement { from, to, route: None, is_entering: false, cue: Cue::open(beat), lift: None }
+        Movement {
+            from,
+            to,
+            route: None,
+            is_entering: false,
+            cue: Cue::open(beat),
+            lift: None,
+            fall: 0.0,
+        }
     }
 
     fn travels(&self) -> bool {
@@ -148,13 +158,13 @@ impl Actor {
     }
 
     pub fn pose(&self, clock: Clock) -> Pose {
-        let Some(Movement { from, to, route, is_entering, cue, lift }) = self.movement else {
+        let Some(Movement { from, to, route, is_entering, cue, lift, fall }) = self.movement else {
             return self.rest(clock);
         };
         if clock.real_ms >= cue.end_ms {
             return if self.is_leaving { to } else { self.rest(clock) };
         }
-        let lifted = Pose { y: to.y, height: to.height, ..from };
+        let lifted = Pose { y: to.y - fall, height: to.height, ..from };
         let from = lift.map_or(from, |lift| from.towards(lifted, lift.part(clock.real_ms)));
         if clock.real_ms < cue.start_ms {
             return if is_entering { from.unseen() } else { from };
@@ -232,13 +242,21 @@ impl Actor {
                 (Pose { y: from.y, ..Pose::of(fold.rect).unseen() }, Beat::Room)
             }
             Some((_, Exit::Compacted)) => (Pose { width: 0.0, height: 0.0, ..gone }, Beat::Apply),
-            Some((_, Exit::Replaced)) => {
+            Some((replacement, Exit::Replaced)) => {
                 let mut red =
                     Thing { hue: Hue::Alarm, style: Style::Outlined, ..(*actor.thing).clone() };
                 red.captions.iter_mut().for_each(|caption| caption.tone = Tone::Hue);
                 let earlier = std::mem::replace(&mut actor.thing, Rc::new(red));
                 actor.earlier = Some((earlier, Cue::open(Beat::Replace)));
-                (Pose { y: from.y + FALL, tilt: TILT, ..gone }, Beat::Replace)
+                let y = Pose::of(replacement.rect).y;
+                let falling =
+                    Movement::new(from, Pose { y: y + FALL, tilt: TILT, ..gone }, Beat::Replace);
+                let lift = (from.y != y).then_some(Cue::open(Beat::Room));
+                return Actor {
+                    is_leaving: true,
+                    movement: Some(Movement { lift, fall: FALL, ..falling }),
+                    ..actor
+                };
             }
         };
         Actor { is_leaving: true, movement: Some(Movement::new(from, to, beat)), ..actor }

@@ -474,3 +474,19 @@ fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
     let gaps = [0.0, 400.0, 800.0].map(|ms| x(What::Applied, ms) - entry(ms));
     assert!(gaps.iter().all(|gap| (gap - gaps[0]).abs() < 2.0), "{gaps:?}");
 }
+
+#[test]
+fn a_replaced_entry_moves_with_its_row_before_it_falls() {
+    let (member, steps) = play(Idea::Lost);
+    let at = steps.iter().position(|step| step.0 == Kind::Dropped).expect("the step");
+    let transition =
+        Transition::at_rest(&steps[at - 1].1).towards(&steps[at].1, Pace::Step, Clock::default());
+    let mut entries = transition.actors.iter().filter(|it| {
+        it.thing.id.member == Some(member) && matches!(it.thing.id.what, What::Entry { .. })
+    });
+    let row = Pose::of(entries.next().expect("the replacement").thing.rect).y;
+    let replaced = entries.find(|it| it.is_leaving).expect("the old entry");
+    let y = |real_ms| replaced.pose(Clock { real_ms, virtual_us: None }).y;
+    assert_ne!(y(0.0), row, "the row moves");
+    assert_eq!(y(800.0), row);
+}

@@ -34,18 +34,21 @@ impl Scene {
         let is_resting = |thing: &&Thing| thing.flight().is_none();
         let texts = self.things.iter().filter(is_resting).flat_map(Thing::text_places);
         let mut taken: Vec<Rect> = texts.collect();
+        let above = self.things.iter().filter(|thing| thing.id.what.layer() > Layer::Lines);
+        let above: Vec<Rect> = above.map(|thing| thing.rect).collect();
         for thing in
             self.things.iter_mut().filter(|it| it.flight().is_some() && !it.captions.is_empty())
         {
             let is_taken = |place: Rect| taken.iter().any(|text| text.meets(place));
             if matches!(thing.shape, Shape::Sign(_)) {
-                let is_outside = |place: Rect| {
-                    place.left < 0
+                let is_hidden = |place: Rect| {
+                    above.iter().any(|thing| thing.meets(place))
+                        || place.left < 0
                         || place.top < 0
                         || place.right > self.width
                         || place.bottom > self.height
                 };
-                if thing.text_places().any(|place| is_taken(place.grown(1)) || is_outside(place)) {
+                if thing.text_places().any(|place| is_taken(place.grown(1)) || is_hidden(place)) {
                     thing.captions.clear();
                 }
             } else if is_taken(thing.rect) {

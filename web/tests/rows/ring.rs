@@ -5,7 +5,7 @@ use engine::sim::{Peer, timeline::Timeline};
 use std::collections::BTreeSet;
 use web::{
     present::cluster::frame,
-    scene::{Clock, Hue, Pose, Ring, Scene, Style, Thing, Transition, What},
+    scene::{Clock, Hue, Pose, Ring, Scene, Shape, Style, Thing, Transition, What},
     state::look::Room,
     text::Words,
     views::cluster::{
@@ -64,6 +64,13 @@ fn a_read_in_the_minority_shows_its_flag_its_tally_and_its_lost_heartbeats() {
     let scene = ring(after(5, lines).timeline(), &mut Layout::default());
     shows(&scene, None, &["get pet", "waiting", "read index 13?"]);
     shows(&scene, Some(1), &["still leader?", "2 of 3"]);
+    let cards =
+        scene.things.iter().filter(|it| matches!(it.id.what, What::Request(_) | What::Flag));
+    let is_covered = |cross: &Thing| cards.clone().any(|card| card.rect.meets(cross.rect));
+    assert_eq!(
+        count(&scene, |it| it.hue == Hue::You && it.shape == Shape::Lost && is_covered(it)),
+        0
+    );
     assert_eq!(
         count(&scene, |it| it.hue == Hue::You && matches!(it.id.what, What::Ring(Ring::Loss(..)))),
         3

@@ -18,16 +18,16 @@ use std::f64::consts::PI;
 impl Drawing<'_> {
     pub(super) fn cards(&self, scene: &mut Scene) {
         let mut taken: Vec<Area> = Vec::new();
-        let mut take = |member: MachineId, width: i32, height: i32| {
+        let take = |taken: &mut Vec<Area>, member: MachineId, width: i32, height: i32| {
             let half = (f64::from(width) / 2.0 + 2.0, f64::from(height) / 2.0 + 2.0);
-            let area = place(self.layout, self.layout.place(Peer::Member(member))?, half, &taken)?;
+            let area = place(self.layout, self.layout.place(Peer::Member(member))?, half, taken)?;
             taken.push(area);
             Some(area.middle.rect(width.into(), height.into()))
         };
         for tally in &self.frame.tallies {
             let rect = [tally::HEIGHT, 32]
                 .into_iter()
-                .find_map(|height| take(tally.member, tally::WIDTH, height));
+                .find_map(|height| take(&mut taken, tally.member, tally::WIDTH, height));
             if let Some((view, rect)) = self.frame.member(tally.member).zip(rect) {
                 tally::draw(scene, self.words, tally, tally::hue(tally, view.term), rect);
             }
@@ -35,16 +35,22 @@ impl Drawing<'_> {
         let is_waiting =
             |it: &&Request| it.has_arrived && matches!(it.progress, Progress::Waiting(_));
         let Some(request) = self.frame.open.as_ref().filter(is_waiting) else { return };
+        // the crosses say why it waits, so they stay in sight
+        let ends = request
+            .lost
+            .iter()
+            .filter_map(|lost| self.dead_end(Peer::Member(lost.from), Peer::Member(lost.to)));
+        taken.extend(ends.map(|line| Area { middle: line.to, half: (10.0, 10.0) }));
         if let Some(flag) = request.flag {
             let cloth = tally::flag(self.words, flag);
-            let rect = take(flag.member, cloth.rect.width(), cloth.rect.height());
+            let rect = take(&mut taken, flag.member, cloth.rect.width(), cloth.rect.height());
             scene.things.extend(rect.map(|rect| Thing { rect, ..cloth }));
         }
         let text = head(&request.label.line(), tally::WIDTH);
         let status =
             tally::wait(self.words, request).unwrap_or_else(|| self.words.map.waiting.into());
         let width = Font::Data.width(&text).max(Font::Word.width(&status)) + 10;
-        if let Some(rect) = take(request.member, width, 36) {
+        if let Some(rect) = take(&mut taken, request.member, width, 36) {
             let chip = self.waiting(request, rect).caption(-7, &text, Font::Data, Tone::Hue);
             scene.add(chip.caption(8, &status, Font::Word, Tone::Ink));
         }

@@ -77,7 +77,7 @@ impl Drawing<'_> {
     }
 
     /// Returns the way up to the tear, if nothing passes in this direction.
-    fn dead_end(&self, from: Peer, to: Peer) -> Option<LinkLine> {
+    pub(super) fn dead_end(&self, from: Peer, to: Peer) -> Option<LinkLine> {
         self.frame
             .link(from, to)
             .filter(|link| if link.a == from { link.cut_ab } else { link.cut_ba })?;

@@ -100,3 +100,26 @@ fn between_two_scenes_a_message_follows_the_engines_time() {
     assert_eq!(Pose { x: pose.x.round(), y: pose.y.round(), ..pose }, Pose::of(later));
     assert!(transition.is_moving(clock) && !transition.is_moving(Clock::default()));
 }
+
+#[test]
+fn every_message_of_a_read_has_a_star() {
+    let mut lab = after(3, "request c1 get pet --endpoints=n2");
+    let layout = &mut Layout::default();
+    let mut seen = BTreeSet::new();
+    for _ in 0..100 {
+        for thing in ring(lab.timeline(), layout).things {
+            // only a star has ten corners
+            if matches!(thing.shape, Shape::Sign(path) if path.matches('L').count() == 9) {
+                seen.insert(format!("{} {:?}", thing.hint, thing.style));
+            }
+        }
+        lab.forward();
+    }
+    let all = [
+        "MsgHeartbeat Solid",
+        "MsgHeartbeatResp Outlined",
+        "MsgReadIndex Outlined",
+        "MsgReadIndexResp Solid",
+    ];
+    assert_eq!(Vec::from_iter(seen), all);
+}

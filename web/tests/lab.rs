@@ -264,7 +264,7 @@ fn running_to_an_answer_restores_the_playback_state() {
         if playing {
             lab.play();
         }
-        lab.run_to_answer(owed[0].block);
+        lab.rush(web::state::lab::playback::Goal::Answer(owed[0].block));
         let mut room = 0.0;
         while lab.owed().len() == 2 && lab.wake(room, || false).is_some() {
             room += 16.0;

@@ -25,10 +25,43 @@
     target?.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
     return `click ${target?.outerHTML.slice(0, 120)}`;
   };
+  const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  const point = (type, at, target = window) => {
+    const { x, y, width, height } = at.getBoundingClientRect();
+    target.dispatchEvent(new PointerEvent(type, { clientX: x + width / 2, clientY: y + height / 2, isPrimary: true, bubbles: true }));
+  };
+  const endings = {
+    dropped: () => {},
+    escaped: () => press(document.body, 'Escape'),
+    cancelled: () => point('pointercancel', document.body),
+    vanished: () => window.lab.run(one(['cluster 1', 'cluster 3', 'seek 0'])),
+  };
+  // how many drags have ended in each way
+  window.drags = {};
+  const drag = async (scene) => {
+    const held = one([scene, ...scene.querySelectorAll('.movable, .member')]);
+    point('pointerdown', held, held);
+    for (let moves = 0; moves < 2; moves++) {
+      point('pointermove', one([scene, ...scene.querySelectorAll('.member, [data-thing^=Number]')]));
+      await frame();
+    }
+    const isDragging = () => document.querySelector('[data-thing="Grip(Ghost)"]');
+    const count = (name) => window.drags[name] ?? 0;
+    const [ending] = Object.keys(endings).sort((a, b) => count(a) - count(b));
+    if (isDragging()) window.drags[ending] = count(ending) + 1;
+    endings[ending]();
+    await frame();
+    point('pointerup', scene);
+    if (isDragging()) throw new Error(`a drag is stuck after it was ${ending}`);
+    return `drag ${held.dataset.thing}, ${ending}`;
+  };
   return async (levels) => {
+    const scene = document.querySelector('.middle .scene:has(.grip)');
     const [what, prompt] = [below(10), document.querySelector('.prompt input')];
     let did = one(commands());
-    if (what < 2) {
+    if (scene && below(4) === 0) {
+      did = await drag(scene);
+    } else if (what < 2) {
       window.lab.run(did);
     } else if (what < 4 && prompt) {
       prompt.value = did;
@@ -42,7 +75,7 @@
     } else {
       did = click(what < 8 ? 'button' : 'main :is(button, [role=button], [tabindex]):not(.menu *)');
     }
-    await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    await frame();
     return did;
   };
 }

@@ -16,7 +16,7 @@ pub async fn arrive(viewport: Viewport, fragment: &str) -> Answer<(Site, Browser
 }
 
 /// Returns an expression for the first visible element that matches a selector and has this text in it.
-fn find(selector: &str, text: &str) -> String {
+pub(crate) fn find(selector: &str, text: &str) -> String {
     format!(
         "[...document.querySelectorAll({})].find(it => it.checkVisibility() && it.textContent.includes({}))",
         Value::from(selector),

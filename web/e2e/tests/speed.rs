@@ -94,6 +94,53 @@ async fn changed_frames(browser: &Browser) -> Answer<Vec<f64>> {
     Ok(serde_json::from_value(browser.eval(&film).await?)?)
 }
 
+/// Measures drags while the clock runs. The pointer goes to and fro once a second, and a frame counts if the thing has followed it.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_drags() -> Answer {
+    let (_site, browser) = e2e::lab::led(5, 7).await?;
+    browser.prefers(Scheme::Light, false).await?;
+    run(&browser, "put pet cat; put toy dog; del pet; put pet owl; put pet fox; run 1s").await?;
+    browser.eval("window.lab.play()").await?;
+    for (name, address, things) in [
+        ("ring", "", ["Grip(Plug)", "n1/Member", "n3/Member"]),
+        ("member", "view=rows", ["n1/Member", "n2/Member", "n5/Member"]),
+        (
+            "compaction",
+            "view=rows",
+            ["Grip(Revision(Compact))", "Number(Revision, 2)", "Number(Revision, 6)"],
+        ),
+    ] {
+        browser.eval(&format!("location.hash = '{address}'")).await?;
+        tokio::time::sleep(SETTLED).await;
+        let frames =
+            browser.eval(&format!("({DRAG})({}, {})", json!(things), SPAN.as_millis())).await?;
+        println!(
+            "drag_{name}_frames: {:.1} /s",
+            frames.as_f64().unwrap_or_default() / SPAN.as_secs_f64()
+        );
+    }
+    Ok(())
+}
+
+const DRAG: &str = "async (things, span) => {
+    const find = id => document.querySelector(`[data-thing='${id}']`);
+    const [held, from, to] = things.map(id => find(id).getBoundingClientRect());
+    const point = (type, x, y) => find(things[0])
+        .dispatchEvent(new PointerEvent(type, { clientX: x + 10, clientY: y + 10, isPrimary: true, bubbles: true }));
+    point('pointerdown', held.x, held.y);
+    let frames = 0, last;
+    for (let now = performance.now(), end = now + span; now < end; now = await new Promise(requestAnimationFrame)) {
+        const part = Math.abs(now % 1000 - 500) / 500;
+        point('pointermove', from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part);
+        const place = find('Grip(Ghost)')?.getAttribute('transform');
+        if (place !== last) frames++;
+        last = place;
+    }
+    point('pointercancel', 0, 0);
+    return frames;
+}";
+
 /// Opens a cluster of one with 100,000 keys.
 async fn fill(browser: &Browser, site: &Site) -> Answer {
     lead(browser, site, 1, 7).await?;

@@ -207,12 +207,13 @@ fn side_by_side(words: Words, timeline: &Timeline) -> String {
         timeline,
         frame: &cluster::frame(timeline),
         choice: &Choice::default(),
+        revision: None,
         followed: None,
         opened: None,
         capacity: geometry.capacity(),
     };
     let read = Rows::read(&source, &mut Disks::default());
-    let scene = rows::scene(words, &read, geometry, ROWS.1, None);
+    let scene = rows::scene(words, &read, geometry, ROWS.1, None, None);
     figure(scene, &rows::summary(words, read.agreement))
 }
 

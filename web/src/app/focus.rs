@@ -2,7 +2,12 @@
 
 use crate::{
     browser::dom,
-    state::{State, guide::Plot, look::level::Level, msg::Msg},
+    state::{
+        State,
+        guide::Plot,
+        look::level::Level,
+        msg::{HandMsg, Msg},
+    },
 };
 use engine::base::MachineId;
 
@@ -27,6 +32,7 @@ impl FocusMove {
                 | Msg::Why(_)
                 | Msg::Because(_)
                 | Msg::Explain(_)
+                | Msg::Hand(HandMsg::Story { .. } | HandMsg::Point(_))
         );
         (navigates && dom::find("#terminal input:focus").is_none()).then(|| FocusMove {
             level: state.look.level,
@@ -43,6 +49,7 @@ impl FocusMove {
         // a button only gets the focus from the keyboard, because after a click Space must still play and pause
         let uses_keys = dom::find(":focus-visible").is_some();
         let selector = match state.look.level {
+            _ if uses_keys && state.look.pointed.is_some() => ".pointed",
             _ if has_why && !self.had_why => ".why-place .panel-body",
             level if level == self.level && plot == self.plot => {
                 (self.had_why && !has_why).then_some(".say, .lesson-text")?

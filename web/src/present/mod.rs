@@ -7,6 +7,7 @@ pub mod cluster;
 pub mod entry;
 pub mod lanes;
 pub mod member;
+pub mod play;
 pub mod rows;
 pub mod suggest;
 pub mod tools;

@@ -1,11 +1,7 @@
-//! What to try next: one command for the prompt, and two alternatives.
+//! The two alternatives to the prompt's command: one for a machine, and one for the network.
 
 use super::cluster::frame::Frame;
-use engine::{
-    base::MachineId,
-    lab::script::{Command, syntax::token::pieces},
-    sim::Action,
-};
+use engine::{base::MachineId, lab::script::Command, sim::Action};
 
 /// What an alternative does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -14,32 +10,6 @@ pub enum Try {
     Restart(MachineId),
     Partition,
     Heal,
-}
-
-/// Returns the command for the empty prompt: a write, and after a write, a read of the same key.
-/// `commands` were run so far.
-pub fn command(commands: &[&str]) -> String {
-    let is_known = |line: &&&str| line.starts_with("put ") || line.starts_with("get ");
-    let last = commands.iter().rev().find(is_known);
-    let written = last.and_then(|last| key(last.strip_prefix("put ")?));
-    match written {
-        Some(key) => format!("get {key}"),
-        None => "put pet cat".to_string(),
-    }
-}
-
-/// Returns the key among the arguments of a `put`, as it was typed.
-fn key(arguments: &str) -> Option<&str> {
-    let tokens = pieces(arguments).into_iter().next()?.ok()?.tokens;
-    let mut words = tokens.into_iter().map(|token| &arguments[token.span]);
-    loop {
-        match words.next()? {
-            // a flag's value may be the next word
-            flag if flag.starts_with('-') && !flag.contains('=') => return None,
-            flag if flag.starts_with('-') => {}
-            key => return Some(key),
-        }
-    }
 }
 
 /// Returns what could be broken next, or repaired if it's broken.
@@ -77,21 +47,12 @@ pub fn partition(leader: MachineId, members: &[MachineId], learners: &[MachineId
 
 #[cfg(test)]
 mod tests {
-    use super::{Command, command, partition};
+    use super::{Command, partition};
     use engine::base::MachineId;
 
     fn parted(leader: u64, members: &[u64], learners: &[u64]) -> Command {
         let ids = |of: &[u64]| of.iter().map(|id| MachineId(*id)).collect::<Vec<_>>();
         partition(MachineId(leader), &ids(members), &ids(learners))
-    }
-
-    #[test]
-    fn a_write_is_followed_by_a_read_of_its_key() {
-        assert_eq!(command(&[]), "put pet cat");
-        assert_eq!(command(&["put size 7 --endpoints=n2", "heal"]), "get size");
-        assert_eq!(command(&["put \"two words\" x"]), "get \"two words\"");
-        assert_eq!(command(&["put --endpoints=n2 a\\ b x"]), "get a\\ b");
-        assert_eq!(command(&["put size 7", "get size"]), "put pet cat");
     }
 
     #[test]

@@ -58,6 +58,10 @@ impl Rect {
         }
     }
 
+    pub fn has(self, point: Point) -> bool {
+        (self.left..self.right).contains(&point.x) && (self.top..self.bottom).contains(&point.y)
+    }
+
     pub fn meets(self, other: Rect) -> bool {
         self.left < other.right
             && other.left < self.right
@@ -70,6 +74,13 @@ impl Rect {
 pub struct Point {
     pub x: i32,
     pub y: i32,
+}
+
+impl Point {
+    /// Returns the distance across plus the distance down.
+    pub fn steps_to(self, other: Point) -> i32 {
+        (self.x - other.x).abs() + (self.y - other.y).abs()
+    }
 }
 
 /// The way of a message.

@@ -1,8 +1,11 @@
 //! Identities. A thing with the same one in two scenes is the same thing, and moves from its old place to its new one.
 
-use crate::present::{
-    cluster::tally::Topic,
-    member::staging::{Module, Zone},
+use crate::{
+    present::{
+        cluster::tally::Topic,
+        member::staging::{Module, Zone},
+    },
+    state::lab::composer::Verb,
 };
 use engine::{
     base::{Bytes, Index, MachineId, Term},
@@ -110,6 +113,8 @@ pub enum What {
     Value(Bytes),
     Revision,
 
+    /// Something that is only there while you can play.
+    Grip(Grip),
     /// Something that only the ring has.
     Ring(Ring),
     /// Something that only an opened row has.
@@ -158,6 +163,62 @@ pub enum What {
     Cuts,
     /// The number of rows that an opened one leaves no room for.
     MoreRows,
+}
+
+/// The handles, and what they lead to.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Grip {
+    Plug,
+    PlugNote,
+    Socket,
+    /// The thread to the plug.
+    Cord,
+    Power,
+    /// The place at which the network is cut or reconnected.
+    Seam(usize),
+    /// Adds a member.
+    Newcomer,
+    /// Fills an empty part.
+    Offer(Verb),
+    /// A handle for the revisions, the line of the one in use, and the words beside the others.
+    Revision(Verb),
+    Line,
+    Hint,
+    /// A capsule as an example, and what it's called.
+    Sample,
+    SampleNote,
+    /// An earlier answer, by the moment of its request.
+    Reply(MomentId),
+    /// A watcher and a key's lease in a closed row.
+    Watcher(WatcherId),
+    Clock(LeaseId, Bytes),
+    /// The outline of a copy or a target.
+    Halo(usize),
+    /// What is being dragged, and its command.
+    Ghost,
+    Code,
+}
+
+impl Grip {
+    pub fn of(self, member: MachineId) -> Id {
+        What::Grip(self).of(member)
+    }
+
+    pub fn shared(self) -> Id {
+        What::Grip(self).shared()
+    }
+
+    fn layer(&self) -> Layer {
+        use Grip::*;
+        match self {
+            Cord | Line => Layer::Lines,
+            Offer(_) | Revision(_) | Hint | PlugNote | Sample | SampleNote | Reply(_)
+            | Watcher(_) => Layer::Things,
+            Plug | Socket | Power | Seam(_) | Newcomer | Clock(..) | Halo(_) | Ghost | Code => {
+                Layer::Handles
+            }
+        }
+    }
 }
 
 /// The things of the ring.
@@ -346,6 +407,7 @@ pub enum Layer {
     /// What is pinned to a thing.
     Badges,
     Losses,
+    Handles,
 }
 
 impl What {
@@ -363,6 +425,7 @@ impl What {
         match self {
             Inner(inner) => inner.layer(),
             Ring(part) => part.layer(),
+            Grip(grip) => grip.layer(),
             Detail { layer, .. } => *layer,
             Sheet(_) => Layer::Ground,
             Divider

@@ -2,6 +2,7 @@
 //! `views::player` shows it.
 
 mod geometry;
+mod gesture;
 mod id;
 mod shape;
 mod style;
@@ -10,7 +11,8 @@ mod transition;
 use crate::text::measure::text_width;
 use engine::base::Time;
 pub use geometry::{Point, Rect, Route, Way};
-pub use id::{Axis, Gauge, Id, Inner, Layer, Mark, Ring, What};
+pub use gesture::{Drag, Gestures, Handle, Target};
+pub use id::{Axis, Gauge, Grip, Id, Inner, Layer, Mark, Ring, What};
 pub use shape::Shape;
 use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};

@@ -1,5 +1,5 @@
-//! The visitor's commands, and the run that each one goes to. A story's copy only answers questions, so nothing that the visitor
-//! does is thrown away with it.
+//! The visitor's commands, and the run that each one goes to. Except on a detour, a story's copy only answers
+//! questions.
 
 use super::{
     State,
@@ -14,13 +14,21 @@ use super::{
         panes::Pane,
     },
 };
-use engine::lab::script::{self, Command, run::Output};
+use engine::{
+    lab::script::{self, Command, run::Output},
+    sim::Action,
+};
 
 impl State {
     /// Runs a command that was clicked.
     pub(super) fn run(&mut self, command: Command) {
         self.prepare_for_command();
+        let cuts = command.actions().iter().any(|it| {
+            matches!(it, Action::Partition { .. } | Action::Isolate { .. } | Action::Cut { .. })
+        });
         self.act_and_show(|lab| lab.run(command));
+        // that leaves time to write at the old leader
+        self.lab.playback.is_slowed |= cuts && !self.lab.is_live() && self.guide.tour().is_none();
     }
 
     /// Runs what was typed.
@@ -32,7 +40,8 @@ impl State {
             self.hold().type_line(terminal, line);
         } else {
             self.prepare_for_command();
-            let directed = self.to_open_member(terminal, line);
+            let directed = self.to_endpoint(terminal, line);
+            self.compose_next(line);
             self.act_and_show(|lab| lab.type_line(terminal, directed.as_deref().unwrap_or(line)));
             // the tour and a lesson's text stop the clock, which mustn't keep an answer from you
             if self.guide.tour().is_some()
@@ -91,11 +100,14 @@ impl State {
     }
 
     fn prepare_for_command(&mut self) {
-        self.without_story();
-        // the clock of an exercise starts with the reader's first action
-        if let Guide::Lesson { reading, .. } = &mut self.guide
-            && std::mem::take(&mut reading.answers.waits)
-        {
+        self.without_story().leave_replay();
+        let mut starts_clock = std::mem::take(&mut self.lab.playback.resumes);
+        if let Guide::Lesson { reading, .. } = &mut self.guide {
+            // the clock of an exercise starts with the reader's first action
+            starts_clock |= std::mem::take(&mut reading.answers.waits);
+            reading.begin_detour();
+        }
+        if starts_clock {
             self.lab.play();
         }
     }
@@ -116,11 +128,9 @@ impl State {
         self.lab.commands_in(terminal, text).is_some_and(|commands| !commands.iter().any(changes))
     }
 
-    /// Returns the line that sends a single request to the open member. Lessons and the tour count on the usual endpoints.
-    fn to_open_member(&self, terminal: TerminalId, line: &str) -> Option<String> {
-        let is_inside = matches!(self.look.level, Level::Member | Level::Part(_));
-        let member = self.member().filter(|_| is_inside && !self.guide.has_text())?;
-        self.lab.timeline().world().machine(member).filter(|machine| machine.is_up())?;
+    /// Returns the line that sends a single request to the chosen member.
+    fn to_endpoint(&self, terminal: TerminalId, line: &str) -> Option<String> {
+        let member = self.endpoint()?;
         let commands = self.lab.commands_in(terminal, line)?;
         let [Command::Call { call, .. }] = &commands[..] else { return None };
         let is_plain =

@@ -125,7 +125,9 @@ impl State {
     /// The run began with the visitor's own files, or it's too long.
     pub fn link_with_run(&self) -> Result<String, Noticed> {
         // such a story brings its own run
-        if let story @ Some(StoryStep { plot: Plot::Cluster(_), .. }) = self.place().story {
+        if let story @ Some(StoryStep { plot: Plot::Cluster(_), .. }) = self.place().story
+            && self.guide.detour().is_none()
+        {
             let place = Place { story, ..Place::default() }.to_string();
             return Ok(place.trim_start_matches('&').to_string() + &self.language_part());
         }

@@ -267,6 +267,22 @@ impl State {
         }
     }
 
+    /// Ends a detour. The bet and its result are as they were.
+    pub(super) fn return_to_step(&mut self) {
+        let Some(before) = self.guide.reading().map(|reading| reading.answers.clone()) else {
+            return;
+        };
+        self.start_step_again();
+        if let Some(choice) = before.bet {
+            self.answer(&LessonMsg::Bet(choice));
+        }
+        if before.came.is_some() {
+            // the second one skips to the end
+            self.answer(&LessonMsg::See);
+            self.answer(&LessonMsg::See);
+        }
+    }
+
     /// Marks the lesson as read, and goes on to the next one or leaves.
     fn finish_lesson(&mut self, goes_on: bool) {
         let Some(reading) = self.guide.reading() else { return };

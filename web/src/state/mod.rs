@@ -13,6 +13,7 @@ pub mod look;
 pub mod msg;
 
 mod command;
+mod hand;
 mod handover;
 mod history;
 mod lesson;
@@ -88,7 +89,7 @@ impl State {
 
     /// Returns true if the stage moves on by itself. A story goes from step to step, and for everyone else virtual time passes.
     pub fn is_playing(&self) -> bool {
-        match self.guide.telling() {
+        match self.guide.telling().filter(|telling| telling.detour.is_none()) {
             Some(telling) => telling.due_ms.is_some(),
             None => self.lab.playback.playing,
         }
@@ -110,6 +111,7 @@ impl State {
         self.runs.put_away(std::mem::take(&mut self.lab.replaced));
         match &mut self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => {}
+            Guide::Story(telling) if telling.detour.is_some() => {}
             Guide::Story(telling) => _ = telling.following.keep_up(&self.lab),
             Guide::Tour { tour, .. } => tour.keep_up(&mut self.lab, &mut self.look),
             Guide::Lesson { reading, .. } => reading.keep_up(&mut self.lab, &mut self.look),

@@ -6,12 +6,14 @@ use crate::state::{
     kept::device::Entry,
     lab::{
         Selection,
+        composer::Composer,
         playback::PauseWhen,
         scrollback::{Block, Found, TerminalId},
+        wait::Wait,
     },
     look::{
         Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options,
-        panes::Pane,
+        panes::Pane, pointed::Pointed,
     },
 };
 use engine::{
@@ -55,8 +57,9 @@ pub enum Msg {
     // Actions.
     /// End the command of this block of the terminal without its answer.
     Cancel(Block),
-    /// Run a command and echo its text in the terminal. Every click that changes the cluster comes through here.
+    /// Run a command and echo its text in the terminal.
     Run(Command),
+    Hand(HandMsg),
     /// A line typed at the prompt of a terminal.
     Type(TerminalId, String),
     /// The lessons have an answer to the line that begins this block.
@@ -153,6 +156,32 @@ pub enum Msg {
     Begin(usize),
     /// Restore all members from the snapshot that this client saved under this name.
     Restore(ClientId, String),
+}
+
+/// What the visitor does in the picture, or with the buttons around the prompt.
+#[derive(Clone, PartialEq, Debug)]
+pub enum HandMsg {
+    /// Run a command in the cluster that is shown, even if that's a story's.
+    Run(Command),
+    /// Put this request into the prompt.
+    Compose(Composer),
+    /// The same, but a text that was typed stays.
+    Adjust(Composer),
+    /// Send this request at once.
+    Send(Composer),
+    /// Explain a thing, or close the explanation.
+    Point(Option<Pointed>),
+    /// Open the story of the write with this ID.
+    Story {
+        write: Option<u64>,
+        otherwise: Idea,
+    },
+    Skip(Wait),
+    /// Show your last request again, slowly.
+    Replay,
+    Undo,
+    /// End the detour.
+    Return,
 }
 
 /// What to do with the lines that a panel shows for this member.

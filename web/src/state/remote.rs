@@ -4,7 +4,7 @@ use super::{
     State,
     guide::{Guide, Plot, cluster_story::ClusterStory, ideas, reading::Reading},
     look::level::Level,
-    msg::{LessonMsg, Msg, StoryMsg},
+    msg::{HandMsg, LessonMsg, Msg, StoryMsg},
 };
 
 impl State {
@@ -25,6 +25,9 @@ impl State {
             Some(Msg::Story(StoryMsg::BeginInRows(story.filter(|_| walks_menu)?)))
         };
         match &self.guide {
+            _ if self.guide.detour().is_some() && !self.is_embedded => {
+                Some(Msg::Hand(HandMsg::Return))
+            }
             Guide::Lesson { reading, .. } => self.remote_in_lesson(reading, is_forward),
             Guide::Story(_) if can_turn && self.shows_story() => Some(turn),
             Guide::Story(telling) if telling.back.guide.has_text() => {

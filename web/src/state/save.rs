@@ -131,7 +131,9 @@ impl State {
                 .reading()
                 .and_then(|reading| Work::new(&*self.device, reading, lab, playhead)),
             looked_up_from: guide.reading().and_then(|reading| reading.looked_up_from.clone()),
-            in_story: interrupted.map(|_| self.lab.playhead()),
+            in_story: interrupted
+                .filter(|_| self.guide.detour().is_none())
+                .map(|_| self.lab.playhead()),
             details: Details::new(&self.look, own.timeline().has_files()),
         }
     }

@@ -35,7 +35,11 @@ impl State {
 
     /// Opens the story that began at a moment. Like every story, it waits at its first step.
     pub(super) fn follow(&mut self, moment: MomentId) {
-        if self.guide.telling().is_some_and(|telling| !matches!(telling.plot, Plot::Recorded(_))) {
+        if self
+            .guide
+            .telling()
+            .is_some_and(|it| it.detour.is_some() || !matches!(it.plot, Plot::Recorded(_)))
+        {
             // that moment only exists in this story's cluster
             self.hold().seek(moment);
             return self.show(Level::Member);
@@ -77,8 +81,14 @@ impl State {
         following.go(0, &mut self.lab);
         self.look.lead_to(following.sight());
         let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
-        self.guide =
-            Guide::Story(Box::new(Telling { plot, following, stand_in, due_ms: None, back }));
+        self.guide = Guide::Story(Box::new(Telling {
+            plot,
+            following,
+            stand_in,
+            due_ms: None,
+            detour: None,
+            back,
+        }));
         Some(())
     }
 
@@ -92,7 +102,12 @@ impl State {
         let Telling { following, back, .. } = *telling;
         self.guide = back.guide;
         match back.lab {
-            Some(lab) => self.lab = lab,
+            Some(lab) => {
+                // a detour joins the earlier runs, but it hasn't replaced yours
+                let offered = self.runs.offered;
+                self.runs.put_away(std::mem::replace(&mut self.lab, lab).close());
+                self.runs.offered = offered;
+            }
             None => self.lab.return_to(back.playhead),
         }
         self.lab.playback.jump();
@@ -101,9 +116,9 @@ impl State {
         self.show_sight(back.sight.or(inside));
     }
 
-    /// Closes the story but stays at its level and member, and returns the run that it has interrupted.
+    /// Closes the story but stays at its level and member, and returns the run that it has interrupted. A detour goes on.
     pub(super) fn without_story(&mut self) -> &mut Lab {
-        if self.guide.telling().is_some() {
+        if self.guide.telling().is_some_and(|telling| telling.detour.is_none()) {
             let sight = self.look.sight();
             self.close_story();
             self.look.choose(sight);
@@ -122,7 +137,8 @@ impl State {
     /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
     pub(super) fn resume_story(&mut self, now_ms: f64) -> bool {
         let Guide::Story(telling) = &mut self.guide else { return false };
-        telling.due_ms = telling.following.has_more().then_some(now_ms);
+        telling.due_ms =
+            (telling.following.has_more() && telling.detour.is_none()).then_some(now_ms);
         telling.due_ms.is_some()
     }
 

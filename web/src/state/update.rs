@@ -4,7 +4,7 @@ use super::{
     State,
     guide::Guide,
     kept::{self, device::Shelf},
-    lab::{Lab, Selection, scrollback::LineKind},
+    lab::{Lab, Selection, playback::Goal, scrollback::LineKind},
     look::{
         Dialog, Sight, Why,
         level::Level,
@@ -41,7 +41,7 @@ impl State {
             Msg::SeekTime(at) => self.hold().seek_time(at),
             Msg::Speed(speed) => self.lab.set_speed(speed),
             Msg::PauseWhen(when) => self.lab.playback.pause_when = when,
-            Msg::ToAnswer(block) => self.without_story().run_to_answer(block),
+            Msg::ToAnswer(block) => self.without_story().rush(Goal::Answer(block)),
 
             Msg::Tour(msg) => self.change_tour(msg),
             Msg::Lesson(msg) => self.change_lesson(msg),
@@ -52,6 +52,7 @@ impl State {
             Msg::Escape => self.escape(),
 
             Msg::Run(command) => self.run(command),
+            Msg::Hand(msg) => self.use_hand(msg),
             Msg::Type(terminal, line) => self.type_line(terminal, &line),
             Msg::NewCluster(members) => self.new_cluster(members),
             Msg::Cancel(block) => self.act(|lab| lab.cancel(block)),
@@ -88,7 +89,10 @@ impl State {
             Msg::Why(false) => self.look.why = None,
             Msg::Because(_) => self.look.explain(Why::Headline),
             Msg::Tools(is_open) => self.look.shows_tools = is_open,
-            Msg::InspectAt(options) => self.look.options = options,
+            Msg::InspectAt(options) => {
+                self.look.options = options;
+                self.look.pointed = None;
+            }
             Msg::Pane(pane) => self.toggle(pane),
             Msg::Prompt => self.look.panes.uncover(),
             Msg::AsTable => self.look.as_table ^= true,
@@ -136,7 +140,9 @@ impl State {
     /// Puts a level on the stage. No story plays on the ring, so an open one ends there.
     pub(super) fn show(&mut self, level: Level) {
         if level == Level::Cluster {
-            self.close_story();
+            if self.guide.detour().is_none() {
+                self.close_story();
+            }
             return self.look.choose(Sight::default());
         }
         self.hold();
@@ -209,6 +215,11 @@ impl State {
             look.panes.uncover();
         } else if look.level == Level::Cluster && self.lab.selection != Selection::Nothing {
             self.lab.selection = Selection::Nothing;
+        } else if look.pointed.is_some() {
+            look.pointed = None;
+        } else if self.lab.composer.revision(self.lab.timeline().world()).is_some() {
+            self.lab.composer.verb = None;
+            self.lab.composer.revision = None;
         } else if look.why.is_some() {
             look.why = None;
         } else if matches!(look.level, Level::Rows | Level::Member)

@@ -3,6 +3,7 @@
 pub mod closeup;
 pub mod cluster;
 pub mod files;
+pub mod hands;
 pub mod lanes;
 pub mod lesson;
 pub mod pace;

@@ -24,11 +24,14 @@ use crate::{
 };
 use engine::{
     base::{MachineId, Time},
-    etcd::server::Request,
-    lab::insight::{
-        journal::Setting,
-        kubernetes,
-        story::{Kind, Step},
+    etcd::etcdctl::Call,
+    lab::{
+        insight::{
+            journal::Setting,
+            kubernetes,
+            story::{Kind, Step},
+        },
+        script::syntax::print,
     },
     sim::World,
 };
@@ -270,35 +273,10 @@ fn why(words: Words, lab: &Lab, open: &Following, step: &Step, on: &Callback<Msg
     }
 }
 
-/// Returns what to try next in an opened member: a key's whole life, one command after the other.
-/// During the story of one of your requests, it's that request. A story of the menu doesn't change it, because the prompt is for your run.
-pub fn suggestion(state: &State) -> String {
-    let of_menu = state.guide.telling().filter(|it| !matches!(it.plot, Plot::Recorded(_)));
-    let lab = of_menu.and_then(|it| it.back.lab.as_ref()).unwrap_or(&state.lab);
-    let followed = state
-        .guide
-        .following()
-        .filter(|_| of_menu.is_none())
-        .and_then(|open| open.story.focus.request.clone());
-    if let Some(request) = followed.filter(|it| !it.is_stream() && kubernetes::readable(it) == *it)
-    {
-        return engine::lab::script::syntax::print::call(&engine::etcd::etcdctl::Call::new(
-            request,
-        ));
-    }
-    let (timeline, key) = (lab.timeline(), ideas::key(lab.timeline()));
-    let stores =
-        timeline.world().machines().filter_map(|machine| Some(machine.server.as_ref()?.store()));
-    let store = stores.max_by_key(|store| store.revision());
-    let revision = store.map_or(1, |store| store.revision());
-    let found = store.and_then(|store| store.key_index(key.as_bytes())?.get(revision));
-    let last = timeline.acts().iter().rev().find_map(|act| act.action.request());
-    match (last, found) {
-        (Some(Request::Put(_)), Some(found)) if found.version > 1 => {
-            format!("get {key} --rev={}", found.created.main)
-        }
-        (Some(Request::Put(_)), _) => format!("get {key}"),
-        (Some(Request::Range(_)), Some(found)) if found.version > 1 => format!("del {key}"),
-        _ => format!("put {key} {}", ideas::value(timeline.acts().len() as i64)),
-    }
+/// Returns the command of the request whose story is open. A story of the menu has none, because the prompt is for your run.
+pub fn command(state: &State) -> Option<String> {
+    let is_of_menu = state.guide.telling().is_some_and(|it| !matches!(it.plot, Plot::Recorded(_)));
+    let request = state.guide.following().filter(|_| !is_of_menu)?.story.focus.request.clone()?;
+    let is_plain = !request.is_stream() && kubernetes::readable(&request) == request;
+    is_plain.then(|| print::call(&Call::new(request)))
 }

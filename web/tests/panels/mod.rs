@@ -101,6 +101,7 @@ fn the_terminal_tells_commands_clicks_answers_and_mistakes_apart() {
     };
     let props = TerminalsProps {
         draft: String::new(),
+        fills: 0,
         suggestion: "put color blue".into(),
         words: Words::EN,
         open: vec![FIRST],

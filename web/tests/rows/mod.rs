@@ -83,12 +83,14 @@ impl Viewer {
             timeline,
             frame: &frame(timeline),
             choice: &self.choice,
+            revision: None,
             followed: self.followed,
             opened,
             capacity: geometry.capacity(),
         };
         let rows = Rows::read(&source, &mut Disks::default());
-        let scene = scene(self.words, &rows, geometry, self.room.1, Some(Point { x: 0, y: 200 }));
+        let scene =
+            scene(self.words, &rows, geometry, self.room.1, Some(Point { x: 0, y: 200 }), None);
         (rows, scene)
     }
 }

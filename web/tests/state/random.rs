@@ -11,13 +11,13 @@ use engine::{
 use std::collections::BTreeMap;
 use web::state::{
     guide::{Guide, cluster_story::ClusterStory, ideas::GROUPS, tour::StopState},
-    lab::{Selection, playback::SPEEDS, scrollback::FIRST},
+    lab::{Selection, playback::SPEEDS, scrollback::FIRST, wait::Wait},
     look::{
         Dialog,
         level::{Level, Part, Tool},
         panes::Pane,
     },
-    msg::{LessonMsg, Msg, StoryMsg, TourMsg},
+    msg::{HandMsg, LessonMsg, Msg, StoryMsg, TourMsg},
 };
 
 /// Lessons with bets, tasks, close-ups, and stories of both kinds.
@@ -183,6 +183,9 @@ impl Visitor {
             Msg::Seek(moment),
             Msg::Explain(moment),
             Msg::Speed(speed),
+            Msg::Hand(HandMsg::Replay),
+            Msg::Hand(HandMsg::Undo),
+            Msg::Hand(HandMsg::Skip(Wait::Election)),
         ])
     }
 

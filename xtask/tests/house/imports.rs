@@ -118,6 +118,7 @@ const FLOORS: &[&str] = &[
     "views::player",
     "views::pace",
     "views::tally",
+    "views::hands",
     "views::cluster",
     "views::timeline",
     "views::terminal",

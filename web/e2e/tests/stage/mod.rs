@@ -2,6 +2,7 @@
 
 mod closeups;
 mod cluster;
+mod hands;
 mod holds;
 mod inside;
 mod levels;

@@ -1,4 +1,4 @@
-//! Random clicks and commands on all levels never break the page or freeze its clock. The seed fixes the choices; how far the cluster's clock gets
+//! Random clicks, drags and commands on all levels never break the page or freeze its clock. The seed fixes the choices; how far the cluster's clock gets
 //! between two of them depends on the machine. `cargo xtask monkey` runs this for longer.
 
 use e2e::{
@@ -41,7 +41,11 @@ async fn random_use_never_breaks_the_page() -> Answer {
         .await?;
     let (start, mut done, mut seen) = (Instant::now(), Vec::new(), BTreeSet::new());
     // a slow machine takes longer, and doesn't test less
-    while start.elapsed() < time || done.len() < STEPS_MIN {
+    let has_dragged = async || browser.eval("Object.keys(window.drags).length === 4").await;
+    while start.elapsed() < time
+        || done.len() < STEPS_MIN
+        || done.len() < 5 * STEPS_MIN && has_dragged().await? == false
+    {
         let did = browser.eval(&format!("window.step({levels})")).await;
         done.push(format!("{did:?}"));
         let broken = browser
@@ -57,7 +61,12 @@ async fn random_use_never_breaks_the_page() -> Answer {
             browser.eval("document.querySelector('.page').className.match(/at-\\w+/)[0]").await?;
         seen.insert(level.to_string());
     }
-    println!("monkey: {} steps with seed {seed}", done.len());
+    println!(
+        "monkey: {} steps with seed {seed}, drags: {}",
+        done.len(),
+        browser.eval("window.drags").await?
+    );
+    assert_eq!(has_dragged().await?, true, "a drag has ended in each way");
     assert_eq!(seen.len(), 5, "the ring, the rows, a member, a part and a tool: {seen:?}");
     browser.assert_quiet().await
 }

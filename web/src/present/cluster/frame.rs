@@ -2,7 +2,7 @@
 //! drawn only from a [`Frame`].
 
 use super::{message::Class, tally::Tally};
-use crate::present::rows::request::Request;
+use crate::present::{play::sides::Sides, rows::request::Request};
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{raft, server::AlarmType},
@@ -27,6 +27,8 @@ pub struct Frame {
     pub clients: Vec<ClientView>,
     /// Empty, unless some running members can't reach each other.
     pub groups: Vec<GroupView>,
+    /// The same by the links alone, whether the members run or not.
+    pub sides: Sides,
     /// The ID of the next new machine.
     pub next: MachineId,
     /// The safety rules in force, and how linearizable reads are served.
@@ -47,10 +49,8 @@ pub struct Frame {
 impl Frame {
     /// Returns the machines that are drawn on the stage: all except those that were removed and have stopped.
     pub fn seats(&self) -> Vec<Seat> {
-        let here =
-            |view: &&MemberView| view.standing != Standing::Removed || view.role != Role::Crashed;
         let seat = |view: &MemberView| Seat { id: view.id, learner: view.learner };
-        self.members.iter().filter(here).map(seat).collect()
+        self.members.iter().filter(|view| view.has_seat()).map(seat).collect()
     }
 
     /// Returns the voters of the configuration, or its learners.
@@ -186,6 +186,10 @@ pub struct Held {
 }
 
 impl MemberView {
+    pub fn has_seat(&self) -> bool {
+        self.standing != Standing::Removed || self.role != Role::Crashed
+    }
+
     /// True for a member whose process isn't running. A member that was never started isn't down.
     pub fn is_down(&self) -> bool {
         self.role == Role::Crashed && self.standing == Standing::Member

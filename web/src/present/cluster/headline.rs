@@ -2,7 +2,7 @@
 //! `tests/claims/mod.rs` checks it. Where the page can't be sure, it chooses a sentence that says less.
 
 use super::frame::Frame;
-use crate::state::lab::{marks::Mark, news::News};
+use crate::state::lab::{marks::Mark, news::News, survey::recent_acts};
 use engine::{
     base::{Index, MachineId, NONE, Time},
     etcd::{
@@ -232,8 +232,12 @@ impl Situation<'_> {
             return Headline::Alarm(*alarm);
         }
         let server = machine.server.as_ref();
-        let news = self.waiting().or_else(|| self.answered(server?));
-        let news = news.or_else(|| self.news(machine.id)).or_else(|| self.split(server));
+        let event = self.news(machine.id);
+        // a client keeps waiting for a write that was dropped
+        let loss =
+            event.clone().filter(|it| matches!(it, Headline::Dropped { yours: Some(_), .. }));
+        let news = loss.or_else(|| self.waiting()).or_else(|| self.answered(server?));
+        let news = news.or(event).or_else(|| self.split(server));
         news.unwrap_or_else(|| {
             let mut members = self.voters.clone();
             members.retain(|id| self.frame.member(*id).is_some_and(|view| view.is_down()));
@@ -278,7 +282,7 @@ impl Situation<'_> {
         self.timeline.violations().iter().all(|it| !it.property.rests_on_disks())
     }
 
-    /// Returns the visitor's newest request without an answer. A watch, a lock or a load isn't waited for.
+    /// Returns the visitor's newest request, if it has no answer. A watch, a lock or a load isn't waited for.
     fn waiting(&self) -> Option<Headline> {
         let you = self.world.client(TERMINAL)?;
         let is_single = |waiting: &&Outstanding| {
@@ -289,6 +293,11 @@ impl Situation<'_> {
                 })
         };
         let Outstanding { request, since, .. } = you.requests.values().rfind(is_single)?;
+        let mut later = recent_acts(self.timeline).take_while(|act| act.at > *since);
+        if later.any(|act| act.action.client() == Some(TERMINAL) && act.action.request().is_some())
+        {
+            return None;
+        }
         let has_index = self.frame.reads == ReadMode::ReadIndex && self.frame.rules.read_index;
         let what = match matches!(request, Request::Put(_) | Request::DeleteRange(_)) {
             true => Sent::Write,

@@ -2,7 +2,10 @@
 //! started, and those that were removed.
 
 use super::frame::{EntryState, EntryView, Held, MemberView, Role, Standing};
-use crate::state::guide::following::has_story;
+use crate::state::{
+    guide::following::has_story,
+    lab::survey::{foremost, servers},
+};
 use engine::{
     base::{Index, MachineId, NodeId},
     etcd::server::{EtcdServer, Request, RequestOp, TxnRequest},
@@ -32,16 +35,6 @@ pub(crate) fn all(timeline: &Timeline) -> Vec<MemberView> {
         ..member(world, machine)
     };
     world.machines().map(view).chain(awaited).collect()
-}
-
-/// Returns the members that are running.
-pub(crate) fn servers(world: &World) -> impl Iterator<Item = &EtcdServer> {
-    world.machines().filter_map(|machine| machine.server.as_ref())
-}
-
-/// Returns the running member whose store has come farthest.
-pub(crate) fn foremost(world: &World) -> Option<&EtcdServer> {
-    servers(world).max_by_key(|server| server.store().revision())
 }
 
 /// Returns your requests up to the playhead, newest first.

@@ -8,7 +8,10 @@ pub mod message;
 pub mod path;
 pub mod tally;
 
-use super::rows::{request::Request, tally_at};
+use super::{
+    play::sides::Sides,
+    rows::{request::Request, tally_at},
+};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{
@@ -45,6 +48,7 @@ pub fn frame(timeline: &Timeline) -> Frame {
         moment: timeline.cursor(),
         head: timeline.head(),
         now: timeline.now(),
+        sides: Sides::new(world, members.iter().filter(|view| view.has_seat()).map(|view| view.id)),
         members,
         alarms,
         request: members::newest_request(timeline),

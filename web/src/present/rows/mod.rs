@@ -94,6 +94,8 @@ pub struct Source<'a> {
     pub timeline: &'a Timeline,
     pub frame: &'a Frame,
     pub choice: &'a Choice,
+    /// The revision that has a handle.
+    pub revision: Option<i64>,
     /// The moment at which the request of an open story began.
     pub followed: Option<MomentId>,
     pub opened: Option<Opened<'a>>,
@@ -122,7 +124,7 @@ impl Rows {
         let focus = focus(script.as_ref(), request.as_ref());
         let agreement = log::agreement(&members);
         let indexes = log::axis(&members, choice, &focus, agreement, capacity.indexes);
-        let revisions = store::axis(&members, &focus, capacity.revisions);
+        let revisions = store::axis(&members, source.revision, &focus, capacity.revisions);
         let keys = store::keys(&members, choice, &focus);
         let names = timeline.world().names();
         let is_followed = |entry: &raft::Entry| match (&request, &script) {

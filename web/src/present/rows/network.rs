@@ -1,7 +1,10 @@
 //! Who can reach whom, and the messages between the rows.
 
 use super::{Row, log::Entry, request::Request, script::Script};
-use crate::present::cluster::frame::{Frame, MemberView, PacketView, Role, Standing};
+use crate::present::{
+    cluster::frame::{Frame, MemberView, PacketView, Role, Standing},
+    play::sides::Sides,
+};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft::MessageType,
@@ -110,17 +113,13 @@ fn is_cut(world: &World, from: MachineId, to: MachineId) -> bool {
     world.network().is_cut(Peer::Member(from), Peer::Member(to))
 }
 
+/// A member that hasn't started has no links yet, so it waits at the end of the last sheet.
 fn groups(world: &World, rows: &[Row]) -> Vec<Vec<MachineId>> {
-    let mut groups: Vec<Vec<MachineId>> = Vec::new();
-    for id in rows.iter().map(|row| row.member.id) {
-        let is_joined =
-            |other: &MachineId| !is_cut(world, id, *other) || !is_cut(world, *other, id);
-        let joined = groups.extract_if(.., |group| group.iter().any(is_joined));
-        let mut group: Vec<MachineId> = joined.flatten().chain([id]).collect();
-        group.sort();
-        groups.push(group);
+    let ids = rows.iter().map(|row| row.member.id);
+    let Sides(mut groups) = Sides::new(world, ids.clone());
+    if let Some(last) = groups.last_mut() {
+        last.extend(ids.filter(|id| world.machine(*id).is_none()));
     }
-    groups.sort();
     groups
 }
 

@@ -3,13 +3,16 @@
 use super::{network::Lost, script::Script, store::last_put};
 use crate::{
     present::{
-        cluster::{
-            members::{foremost, servers},
-            tally::{Tally, Topic},
-        },
+        cluster::tally::{Tally, Topic},
         member::{Label, label},
     },
-    state::guide::following::has_story,
+    state::{
+        guide::following::has_story,
+        lab::{
+            composer::key_of,
+            survey::{foremost, recent_acts, servers},
+        },
+    },
 };
 use engine::{
     base::{Bytes, Index, MachineId, NodeId, Time},
@@ -107,6 +110,24 @@ pub enum Answer {
     },
 }
 
+impl Answer {
+    /// Returns as much as the client knows.
+    pub fn new(outcome: &Outcome) -> Answer {
+        match outcome {
+            Ok(Response::Range(range)) => Answer::Found {
+                value: range.kvs.first().map(|kv| label::value(&kv.value)),
+                is_old: false,
+            },
+            Ok(_) => Answer::Ok,
+            Err(error) => {
+                let text = error.to_string();
+                let is_timeout = text.contains("timed out") || text.contains("deadline exceeded");
+                Answer::Failed { is_timeout, fate: None }
+            }
+        }
+    }
+}
+
 /// The read index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Flag {
@@ -123,9 +144,7 @@ impl Request {
         if let Some(path) = began.filter(|it| *it <= timeline.cursor()).and_then(path_at) {
             return Request::read(timeline, &path);
         }
-        let acts = timeline.acts();
-        let past = &acts[..acts.partition_point(|act| act.moment <= timeline.cursor())];
-        let mut requests = past.iter().rev().take(RECENT_ACTS).filter_map(|act| {
+        let mut requests = recent_acts(timeline).filter_map(|act| {
             let (client, _) = timeline.moment(act.moment)?.event.request()?;
             act.action.request().filter(|request| has_story(request))?;
             Some((act.moment, client))
@@ -141,7 +160,7 @@ impl Request {
         let is_done =
             matches!(request.progress, Progress::Ended(Answer::Ok | Answer::Found { .. }));
         let ended = path.steps.last().map_or(path.id, |step| step.moment);
-        (!is_done || past.last()?.moment <= ended).then_some(request)
+        (!is_done || recent_acts(timeline).next()?.moment <= ended).then_some(request)
     }
 
     /// Returns a story's request, as far as it has come at the step that is shown.
@@ -387,23 +406,22 @@ impl Request {
     }
 
     fn answer(&mut self, world: &World, outcome: &Outcome, path: &Path) -> Answer {
-        let found = match outcome {
-            Ok(Response::Range(range)) => range.kvs.first(),
-            Ok(_) => return Answer::Ok,
-            Err(error) => {
-                let text = error.to_string();
-                let is_timeout = text.contains("timed out") || text.contains("deadline exceeded");
-                return Answer::Failed { is_timeout, fate: path.fate.clone() };
-            }
+        let mut answer = Answer::new(outcome);
+        if let Answer::Failed { fate, .. } = &mut answer {
+            fate.clone_from(&path.fate);
+        }
+        let (Ok(Response::Range(range)), Answer::Found { is_old, .. }) = (outcome, &mut answer)
+        else {
+            return answer;
         };
+        let found = range.kvs.first();
         self.read = found.map(|kv| kv.mod_revision);
         self.key = found.map(|kv| kv.key.clone()).or(self.key.take());
         let is_checked = self.flag.is_some_and(|flag| flag.is_confirmed) || self.index.is_some();
         let foremost = foremost(world).map(EtcdServer::store);
         let newest = foremost.zip(self.key.as_ref()).and_then(|(store, key)| last_put(store, key));
-        let is_old =
-            !is_checked && self.reads_at.is_none() && newest.map(|it| it.main) != self.read;
-        Answer::Found { value: found.map(|kv| label::value(&kv.value)), is_old }
+        *is_old = !is_checked && self.reads_at.is_none() && newest.map(|it| it.main) != self.read;
+        answer
     }
 }
 
@@ -423,18 +441,5 @@ fn first_endpoint(timeline: &Timeline, began: MomentId) -> Option<MachineId> {
     call.endpoints.first().copied()
 }
 
-/// Returns the key of a request that is about a single one.
-#[expect(clippy::wildcard_enum_match_arm, reason = "any other request may show the newest keys")]
-fn key_of(request: &server::Request) -> Option<Bytes> {
-    match request {
-        server::Request::Put(put) => Some(put.key.clone()),
-        server::Request::Range(range) if range.range_end.is_empty() => Some(range.key.clone()),
-        server::Request::DeleteRange(del) if del.range_end.is_empty() => Some(del.key.clone()),
-        _ => None,
-    }
-}
-
-/// How many of the last actions are searched for a request.
-const RECENT_ACTS: usize = 50;
 /// How many moments after an append are searched for lost copies.
 const LOOKED_AHEAD: usize = 500;

@@ -159,12 +159,17 @@ fn foremost<'a>(members: &'a [Contents]) -> Option<&'a Store> {
     present.filter_map(|member| member.at(Facet::Keys).store()).max_by_key(|store| store.revision())
 }
 
-/// Returns the columns: the followed revision, the newest, the compacted one, and then more new ones.
-pub(super) fn axis(members: &[Contents], focus: &Focus, room: usize) -> Vec<Column> {
+/// Returns the columns: the chosen and the followed revision, the newest, the compacted one, and then more new ones.
+pub(super) fn axis(
+    members: &[Contents],
+    chosen: Option<i64>,
+    focus: &Focus,
+    room: usize,
+) -> Vec<Column> {
     let newest = members.iter().map(|member| member.revision(Facet::Revision)).max().unwrap_or(0);
     let compacted = foremost(members).map(Store::compact_revision);
     let wanted: Vec<i64> =
-        [focus.revision, Some(newest), compacted].into_iter().flatten().collect();
+        [chosen, focus.revision, Some(newest), compacted].into_iter().flatten().collect();
     columns(FIRST_CHANGE, newest, &wanted, room)
 }
 

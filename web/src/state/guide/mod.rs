@@ -59,6 +59,8 @@ pub struct Telling {
     pub stand_in: Option<StandIn>,
     /// While the story plays by itself: when its next step is due, in real milliseconds.
     pub due_ms: Option<f64>,
+    /// While the visitor plays with the story's cluster: how many steps had happened.
+    pub detour: Option<usize>,
     pub back: Interrupted,
 }
 
@@ -101,6 +103,11 @@ impl Guide {
         if let Guide::Story(telling) = self { Some(telling) } else { None }
     }
 
+    /// During a detour, returns how many steps of its story had happened.
+    pub fn detour(&self) -> Option<usize> {
+        self.telling().and_then(|it| it.detour).or_else(|| self.reading()?.answers.detour)
+    }
+
     pub fn tour(&self) -> Option<&Tour> {
         if let Guide::Tour { tour, .. } = self { Some(tour) } else { None }
     }
@@ -138,7 +145,7 @@ impl Guide {
     pub fn following(&self) -> Option<&Following> {
         match self {
             Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
-            Guide::Story(telling) => Some(&telling.following),
+            Guide::Story(telling) => telling.detour.is_none().then_some(&telling.following),
             Guide::Lesson { reading, .. } => reading.following.as_ref(),
         }
     }
@@ -146,7 +153,7 @@ impl Guide {
     pub fn following_mut(&mut self) -> Option<&mut Following> {
         match self {
             Guide::Visitor | Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
-            Guide::Story(telling) => Some(&mut telling.following),
+            Guide::Story(telling) => telling.detour.is_none().then_some(&mut telling.following),
             Guide::Lesson { reading, .. } => reading.following.as_mut(),
         }
     }

@@ -73,6 +73,8 @@ pub struct Answers {
     pub reached_at: Option<MomentId>,
     /// The step's story was put back to its start, for a presentation remote.
     pub is_rewound: bool,
+    /// The reader is trying something that the text isn't about, after this many steps of its story.
+    pub detour: Option<usize>,
 }
 
 /// How a bet ends.
@@ -126,6 +128,14 @@ impl Reading {
     /// Returns true for an exercise, and for the last step, which has things to try.
     pub fn needs_prompt(&self) -> bool {
         self.step().goal.is_some() || !self.lesson.apart && self.lesson.is_free(self.step)
+    }
+
+    /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
+    pub fn begin_detour(&mut self) {
+        if !self.needs_prompt() {
+            self.answers.detour.get_or_insert(self.following.as_ref().map_or(0, |it| it.done));
+            self.is_changed = true;
+        }
     }
 
     /// Returns true if `next` continues with the reader's cluster. That's the case after a solved exercise, if `next` has no
@@ -203,6 +213,7 @@ impl Reading {
         let came = predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since));
         let story = step.story(&timeline, true);
         let end = story.as_ref().map_or(timeline.cursor(), |(story, at)| story.steps[*at].moment);
+        self.answers.detour = None;
         self.answers.outcome = Some(Outcome { end, came: came.collect() });
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
         lab.seek(start.min(end));
@@ -258,6 +269,11 @@ impl Reading {
 
     /// With `show: path`, follows the newest request, unless the step names a story.
     fn follow(&mut self, lab: &Lab) {
+        // a story would hide all other traffic
+        if self.answers.detour.is_some() && lab.playback.playing {
+            self.following = None;
+            return;
+        }
         self.following.take_if(|following| !following.keep_up(lab));
         let is_after = self.answers.came.is_some() || self.is_shown();
         let is_named = self.step().story_steps[usize::from(is_after)].is_some();

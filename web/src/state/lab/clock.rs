@@ -4,11 +4,7 @@ use super::{
     Lab,
     playback::{self, Playhead},
 };
-use crate::state::lab::{
-    news::News,
-    playback::PauseWhen,
-    scrollback::{Block, LineKind},
-};
+use crate::state::lab::{news::News, playback::PauseWhen, scrollback::LineKind};
 use engine::{
     base::Time,
     lab::{insight::story::Story, script},
@@ -52,7 +48,8 @@ impl Lab {
         if self.timeline.is_out_of_room() {
             self.stop_full();
         }
-        if self.playback.playing && !late && target < Time(u64::MAX) {
+        if self.playback.playing && !late && (self.timeline.now()..Time(u64::MAX)).contains(&target)
+        {
             self.timeline.advance(target);
         }
         // full speed goes from event to event, so it has nowhere to go once every member is down
@@ -86,35 +83,17 @@ impl Lab {
         self.session.breakpoints.hit(&self.timeline);
         self.playback.playing = true;
         self.playback.paused_by = None;
+        self.playback.resumes = false;
         self.playback.jump();
     }
 
     pub fn pause(&mut self) {
         self.playback.playing = false;
-        (self.playback.rush, self.playback.replay, self.playback.is_live) = (None, None, false);
-        self.playback.jump();
-    }
-
-    /// Runs at full speed until the answer of this block is there, then returns to the previous speed, or pauses if it was
-    /// paused.
-    pub fn run_to_answer(&mut self, block: Block) {
-        let stop = !self.playback.playing;
-        self.play();
-        self.playback.rush = Some((block, stop));
-    }
-
-    /// Ends the rush started by `run_to_answer` if the answer is there.
-    fn end_rush(&mut self) -> bool {
-        let Some((block, stop)) = self.playback.rush else { return false };
-        if self.pending.waiting.iter().any(|under_way| under_way.block == block) {
-            return false;
-        }
         self.playback.rush = None;
+        self.playback.replay = None;
+        self.playback.after_replay = None;
+        self.playback.is_live = false;
         self.playback.jump();
-        if stop {
-            self.pause();
-        }
-        true
     }
 
     /// Replays the recording from the playhead to the moment `end` within `ms` milliseconds and stops there.
@@ -125,11 +104,13 @@ impl Lab {
         self.playback.replay = Some((end, (span / ms).max(SLOWEST)));
     }
 
-    /// Pauses and returns true if the replay has reached its end.
+    /// Ends the replay and returns true if it has reached its end.
     fn end_replay(&mut self) -> bool {
         let is_over = self.playback.replay.is_some_and(|(end, _)| self.timeline.cursor() >= end);
-        if is_over {
-            self.pause();
+        match self.playback.after_replay {
+            _ if !is_over => {}
+            Some(playhead) => self.return_to(playhead),
+            None => self.pause(),
         }
         is_over
     }
@@ -214,7 +195,7 @@ impl Lab {
         }
         self.seek(playhead.moment);
         self.idle_until(Time(playhead.time_us));
-        self.set_speed(playhead.speed);
+        self.playback.speed = playhead.speed.min(playback::SPEEDS.len() - 1);
         if playhead.playing {
             self.play();
         }
@@ -231,6 +212,7 @@ impl Lab {
 
     pub fn set_speed(&mut self, speed: usize) {
         self.playback.speed = speed.min(playback::SPEEDS.len() - 1);
+        self.playback.is_slowed = false;
         self.playback.is_live = false;
         self.playback.jump();
     }

@@ -6,6 +6,7 @@
 //! the command's own text.
 
 mod clock;
+pub mod composer;
 mod live;
 pub mod marks;
 pub mod memory;
@@ -17,9 +18,11 @@ pub mod scrollback;
 pub mod shell;
 mod slices;
 mod start;
+pub mod survey;
 mod terminals;
 pub mod transcript;
 mod typed;
+pub mod wait;
 mod what_if;
 
 use self::shell::Shells;
@@ -52,14 +55,15 @@ use std::{
     rc::Rc,
     sync::atomic::{AtomicU32, Ordering},
 };
-pub use typed::is_help;
 use typed::{NextCommand, Typed, parse};
+pub use typed::{UNDO, is_help};
 
 /// A run, with its playback and its terminals.
 pub struct Lab {
     timeline: Timeline,
     pub playback: Playback,
     pub selection: Selection,
+    pub composer: composer::Composer,
     /// What the terminals show.
     pub scrollback: Scrollback,
     /// The terminals that are open side by side. The first one is always open.
@@ -111,6 +115,7 @@ impl Lab {
             timeline,
             playback: Playback::new(playing),
             selection: Selection::Nothing,
+            composer: composer::Composer::default(),
             scrollback: Scrollback::default(),
             terminals: vec![FIRST],
             news: None,
@@ -155,6 +160,27 @@ impl Lab {
     /// Shows another timeline, paused, such as one from a link or file.
     pub fn put(&mut self, timeline: Timeline) {
         self.replace(timeline, false);
+    }
+
+    /// Makes the playhead the end of the run. A story has recorded its later steps, but on a detour they never happen.
+    pub fn drop_future(&mut self) {
+        // a run that began with files can't be repeated
+        if !self.timeline.in_the_past() || self.timeline.has_files() {
+            return;
+        }
+        let cursor = self.timeline.cursor();
+        let mut past = Timeline::new(self.timeline.scenario().clone());
+        let acts = self.timeline.acts();
+        for moment in 1..=cursor {
+            match acts.binary_search_by_key(&moment, |act| act.moment) {
+                Ok(at) => _ = past.act_at(acts[at].at, acts[at].action.clone()),
+                Err(_) => _ = past.step(),
+            }
+        }
+        let excused = self.excused;
+        self.put(past);
+        self.excused = excused;
+        self.clear_terminals();
     }
 
     /// Shows a new timeline and plays it.
@@ -449,11 +475,16 @@ impl Lab {
         let action = before + 1;
         if self.timeline.acts().binary_search_by_key(&action, |act| act.moment).is_ok() {
             self.scrollback.date(block, action, begun_at(&self.timeline, action).is_some());
+            self.printer().note_idle_partition(command, block);
         }
         if let Command::Export { member, older } = command {
             self.exported = Some((*member, *older));
         }
 
+        let is_split = self.timeline.world().network().cuts().next().is_some();
+        self.playback.is_slowed &= is_split
+            && !typed::is_run(command)
+            && !command.actions().iter().any(|action| action.request().is_some());
         self.watch = self.timeline.watch();
         if matches!(command, Command::SeekMoment(_) | Command::SeekTime(_) | Command::Step(_)) {
             self.pause();

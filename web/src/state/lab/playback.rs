@@ -1,6 +1,6 @@
 //! Maps real time to virtual time: whether virtual time passes, and how fast.
 
-use crate::state::lab::scrollback::Block;
+use crate::state::lab::{scrollback::Block, wait::Wait};
 use engine::{base::Time, sim::MomentId};
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +19,8 @@ pub static SPEEDS: [Speed; 9] = [
 
 /// Twenty times slower: one way through the network takes a third of a second.
 pub const DEFAULT_SPEED: usize = 3;
+/// After a cut by hand: an election timeout then lasts over three minutes.
+const SLOWED: usize = 1;
 /// The index of real time in [`SPEEDS`].
 pub const REAL_TIME: usize = 5;
 
@@ -29,8 +31,13 @@ pub struct Playback {
     /// Index into [`SPEEDS`].
     pub speed: usize,
     pub pause_when: PauseWhen,
-    /// Time passes at full speed until this block of the terminal has its answer. The flag says whether to pause then.
-    pub rush: Option<(Block, bool)>,
+    pub rush: Option<Rush>,
+    /// The network was just cut by hand, so time crawls until the next request.
+    pub is_slowed: bool,
+    /// The visitor didn't stop the clock themselves, so their next action starts it.
+    pub resumes: bool,
+    /// Where the replay of a request returns to.
+    pub after_replay: Option<Playhead>,
     /// The recording is replayed at this rate, up to this moment.
     pub replay: Option<(MomentId, f64)>,
     /// Time keeps up with a live cluster, so everything that's known of it is due.
@@ -39,6 +46,21 @@ pub struct Playback {
     pub paused_by: Option<PauseWhen>,
     /// A point at which both times are known: real milliseconds and virtual time.
     anchor: Option<(f64, Time)>,
+}
+
+/// Time passes at full speed.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Rush {
+    pub goal: Goal,
+    pub since: Time,
+    pub then_pauses: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Goal {
+    /// This block of the terminal has its answer.
+    Answer(Block),
+    EndOf(Wait),
 }
 
 impl Playback {
@@ -59,7 +81,7 @@ impl Playback {
         if let Some((_, rate)) = self.replay {
             return rate;
         }
-        match SPEEDS[self.speed] {
+        match SPEEDS[if self.is_slowed { self.speed.min(SLOWED) } else { self.speed }] {
             Speed::Slower(n) => 1.0 / f64::from(n),
             Speed::Times(n) => f64::from(n),
             Speed::Max => f64::INFINITY,

@@ -22,7 +22,7 @@ use engine::{
             syntax::print,
         },
     },
-    sim::{MomentId, timeline::Timeline},
+    sim::{Action, MomentId, Peer, timeline::Timeline},
     text,
 };
 
@@ -145,6 +145,19 @@ impl Printer<'_> {
         let newest = servers.map(|server| server.store().revision()).max()?;
         let member = world.machine_of(found.header.member_id)?;
         (revision < newest).then_some(News::Stale { member, revision, newest })
+    }
+
+    /// Says so if a command was a partition with all members on one side.
+    pub fn note_idle_partition(&mut self, command: &script::Command, block: Block) {
+        let script::Command::Act(Action::Partition { groups }) = command else { return };
+        let world = self.timeline.world();
+        let is_cut = |from, to| world.network().is_cut(Peer::Member(from), Peer::Member(to));
+        if !groups.iter().flatten().any(|from| world.machines().any(|to| is_cut(*from, to.id))) {
+            let note = text!(
+                "this cuts nothing, because all members are on one side. Put a | between the sides: partition n1 | n2 n3"
+            );
+            self.scrollback.answer(block, LineKind::Error, note, None);
+        }
     }
 
     /// Prints what a line is about to undo, if it's `undo`.

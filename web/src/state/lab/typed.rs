@@ -96,7 +96,7 @@ pub fn is_help(line: &str) -> bool {
     ["help", "?", "？", "help me", "帮助"].contains(&line.trim())
 }
 
-pub(super) const UNDO: &str = "undo";
+pub const UNDO: &str = "undo";
 
 /// Returns true if a command does nothing but let time pass.
 pub(super) fn is_run(command: &Command) -> bool {

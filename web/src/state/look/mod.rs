@@ -5,6 +5,7 @@ pub mod level;
 pub mod notice;
 pub mod options;
 pub mod panes;
+pub mod pointed;
 pub mod window;
 
 use engine::base::MachineId;
@@ -37,6 +38,9 @@ pub struct Look {
     pub has_typed: bool,
     /// The text that was at the prompt when the page was last hidden or closed.
     pub draft: String,
+    /// How often the composer has filled the prompt.
+    pub fills: u32,
+    pub pointed: Option<pointed::Pointed>,
     pub options: Options,
     pub panes: Panes,
     pub as_table: bool,
@@ -84,6 +88,7 @@ impl Look {
             self.overview = sight.level;
         }
         self.is_chosen = true;
+        self.pointed = None;
         self.options.choice = Default::default();
         self.options.tables = false;
         self.options.half = Default::default();

@@ -19,6 +19,7 @@ mod news;
 mod operands;
 mod page;
 mod pages;
+mod play;
 mod print;
 mod programs;
 mod raft;
@@ -59,6 +60,7 @@ crate::groups! {
         closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
         rows: rows::RowsWords,
+        play: play::PlayWords,
         wal: wal::WalWords,
         pages: pages::PagesWords,
         journal: journal::JournalWords,

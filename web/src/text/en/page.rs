@@ -14,7 +14,6 @@ words! {
     pub struct PageWords {
         name: "etcdscope";
         /// While there's no leader: runs the clock until there is one.
-        to_leader: "skip to the next leader";
         to_now: "back to now";
         help_tour: "Take the tour";
         tagline: "an etcd cluster behind glass";
@@ -28,6 +27,11 @@ words! {
         start_member(member: MachineId): "Start {member}";
         faults: "Faults";
         fault_partition: "Cut the network in two";
+        fault_isolate: "Cut off the leader";
+        fault_isolate_follower: "Cut off a follower";
+        fault_one_way: "Cut a link in one direction";
+        fault_crash_follower: "Crash a follower";
+        fault_pause: "Freeze the leader";
         fault_crash: "Crash the leader";
         fault_restart: "Restart what’s down";
         fault_heal: "Reconnect the network";

@@ -17,6 +17,7 @@ mod watchers;
 
 use crate::{
     present::closeup::wal_index::WalIndex,
+    state::lab::composer::{Composer, Verb},
     state::look::{level::Part, options::Choice},
     text::Words,
     views::story::why_down,
@@ -35,6 +36,11 @@ pub struct Source<'a> {
 }
 
 impl Source<'_> {
+    /// Returns the command that fills an empty part.
+    fn offer(&self, verb: Verb) -> String {
+        Composer::default().with_verb(verb).at_member(Some(self.machine.id)).command(self.timeline)
+    }
+
     /// Draws a part in a room of this size. `index` remembers where the WAL's records begin.
     pub fn draw(&self, part: Part, size: (i32, i32), index: &mut WalIndex) -> Sheet {
         let mut sheet = Sheet::new(self.words, size);

@@ -9,14 +9,10 @@ use crate::{
 };
 use engine::{
     base::Time,
-    etcd::{
-        etcdctl::Call,
-        server::{
-            ClusterState, MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, PutRequest,
-            RangeRequest, Request,
-        },
+    etcd::server::{
+        ClusterState, MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, Request,
     },
-    lab::script::{Command, LinkAction, TERMINAL},
+    lab::script::{Command, LinkAction},
     sim::{Action, Peer},
 };
 use yew::prelude::*;
@@ -78,11 +74,6 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
 fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
     let member = view.id;
     let act = |label, action| ActionButton { label, command: Command::Act(action) };
-    // sends the request to this member only, even if it isn't the leader
-    let ask_here = |label, request| {
-        let call = Box::new(Call { endpoints: vec![member], ..Call::new(request) });
-        ActionButton { label, command: Command::Call { client: TERMINAL, call } }
-    };
     let ask = |label, request| ActionButton { label, command: Command::send(request) };
     let stage = &words.stage;
     let up = view.role != Role::Crashed;
@@ -111,11 +102,8 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
             actions.push(ask(stage.lead, Request::MoveLeader(request)));
         }
     }
-    if up && view.standing == Standing::Member {
-        let put = PutRequest { key: "pet".into(), value: "fox".into(), ..PutRequest::default() };
-        let get = RangeRequest { key: "pet".into(), ..RangeRequest::default() };
-        actions.push(ask_here(stage.write_here, Request::Put(put)));
-        actions.push(ask_here(stage.read_here, Request::Range(get)));
+    if let Some(command) = frame.sides.shift(member, 1).filter(|_| frame.sides.0.len() > 1) {
+        actions.push(ActionButton { label: words.play.other_side, command });
     }
     if view.learner {
         let request = MemberPromoteRequest { id: view.member };

@@ -67,7 +67,12 @@ impl Drawing<'_> {
 }
 
 /// Returns a free place that touches a member.
-fn place(layout: &Layout, member: Point, half: (f64, f64), taken: &[Area]) -> Option<Area> {
+pub(super) fn place(
+    layout: &Layout,
+    member: Point,
+    half: (f64, f64),
+    taken: &[Area],
+) -> Option<Area> {
     let inwards = (layout.height / 2.0 - member.y).atan2(layout.width / 2.0 - member.x);
     let turns = (0..TURNS)
         .flat_map(|turn| [turn, -turn])

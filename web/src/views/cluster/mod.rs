@@ -5,6 +5,7 @@ mod cards;
 mod client;
 mod face;
 pub mod geometry;
+mod handles;
 mod inside;
 mod links;
 pub mod member;

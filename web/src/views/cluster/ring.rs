@@ -9,7 +9,7 @@ use crate::{
     views::{pace::Playing, player::Player},
 };
 use engine::sim::{PacketId, Peer};
-use std::rc::Rc;
+
 use yew::prelude::*;
 
 /// What the ring is drawn from.
@@ -49,19 +49,14 @@ impl<'a> Drawing<'a> {
     }
 }
 
-/// The ring in its player.
-pub fn picture(
-    words: Words,
-    playing: Playing,
-    opening: Option<Rc<Scene>>,
-    select: &Callback<Selection>,
-) -> Html {
+/// A ring without handles in its player.
+pub fn picture(words: Words, playing: Playing, select: &Callback<Selection>) -> Html {
     let Playing { scene, pace, timing, .. } = playing;
-    html! { <Player {scene} name={words.stage.title} {pace} {timing} {opening} choose={select.reform(selection)} /> }
+    html! { <Player {scene} name={words.stage.title} {pace} {timing} choose={select.reform(selection)} /> }
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "only these things are controls")]
-fn selection(Id { member, what }: Id) -> Selection {
+pub fn selection(Id { member, what }: Id) -> Selection {
     match what {
         What::Ring(Ring::Link(a, b) | Ring::Pipeline(a, b)) => Selection::Link(a, b),
         What::Ring(Ring::Card(client)) => Selection::Client(client),

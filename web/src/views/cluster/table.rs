@@ -8,7 +8,13 @@ use super::{
 use crate::{
     present::cluster::frame::{Frame, MemberView, PacketView, Role},
     scene::{Hue, term_class},
-    state::{lab::Selection, msg::Msg},
+    state::{
+        lab::{
+            Selection,
+            composer::{Composer, Verb},
+        },
+        msg::{HandMsg, Msg},
+    },
     text::{Words, span},
     ui::{
         send,
@@ -139,5 +145,14 @@ fn actions(words: Words, frame: &Frame, selection: Selection, on: &Callback<Msg>
     let buttons = all.into_iter().map(|ActionButton { label, command }| {
         command_button("action small", label.into(), command, on)
     });
-    html! { <span class="row">{ for buttons }</span> }
+    let member = frame
+        .members
+        .iter()
+        .find(|it| selection == Selection::Member(it.id) && it.revision.is_some());
+    let requests = member.into_iter().flat_map(|view| {
+[(words.stage.write_here, Verb::Put), (words.stage.read_here, Verb::Get)].map(|(label, verb)| {
+let request = Composer::default().with_verb(verb).at_member(Some(view.id));
+html! { <button class="action small" onclick={send(on, Msg::Hand(HandMsg::Send(request)))}>{ label }</button> }
+})});
+    html! { <span class="row">{ for buttons }{ for requests }</span> }
 }

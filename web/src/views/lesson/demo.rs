@@ -107,7 +107,7 @@ impl Component for Demo {
         let words = ctx.props().words;
         let picture = self.figure.as_ref().map(|Figure { lab, frame, layout }| {
             let playing = Playing::new(ring::Drawing::new(words, frame, layout).scene(), lab);
-            ring::picture(words, playing, None, &ctx.link().callback(Happened::Clicked))
+            ring::picture(words, playing, &ctx.link().callback(Happened::Clicked))
         });
         html! {
             <div class="stage demo" ref={self.place.clone()}>{ picture }</div>

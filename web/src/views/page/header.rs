@@ -22,7 +22,7 @@ use crate::{
 use engine::{
     base::{MachineId, Release},
     lab::{insight::rehearsal::Setup, script::Command},
-    sim::{Action, Scenario},
+    sim::{Action, Peer, Scenario},
 };
 use yew::prelude::*;
 
@@ -171,10 +171,26 @@ fn faults(props: &HeaderProps) -> Vec<Item> {
     let HeaderProps { words, members, learners, down, leader, on, .. } = props;
     let page = &words.page;
     let mut items = Vec::new();
-    if let Some(leader) = leader {
-        items.push(command(on, page.fault_partition, partition(*leader, members, learners)));
-        let crash = Action::Crash { member: *leader };
-        items.push(command(on, page.fault_crash, Command::Act(crash)));
+    let act = |label, action| command(on, label, Command::Act(action));
+    // a cut needs no leader
+    let first = leader.or(members.first().copied()).filter(|_| members.len() > 1);
+    items.extend(
+        first.map(|first| command(on, page.fault_partition, partition(first, members, learners))),
+    );
+    if let Some(leader) = *leader {
+        if let Some(&follower) = members.iter().rfind(|id| **id != leader && !down.contains(id)) {
+            items.extend([
+                act(page.fault_isolate, Action::Isolate { member: leader }),
+                act(page.fault_isolate_follower, Action::Isolate { member: follower }),
+                act(
+                    page.fault_one_way,
+                    Action::Cut { from: Peer::Member(leader), to: Peer::Member(follower) },
+                ),
+                act(page.fault_crash_follower, Action::Crash { member: follower }),
+            ]);
+        }
+        items.push(act(page.fault_crash, Action::Crash { member: leader }));
+        items.push(act(page.fault_pause, Action::Pause { member: leader }));
     }
     if let Some(first) = down.first() {
         let restart = Action::Restart { member: *first };

@@ -6,10 +6,13 @@ mod rules;
 pub(crate) mod slots;
 pub mod view;
 
+mod composer;
 mod crumbs;
 mod dialogs;
 mod next;
 mod notices;
+mod nudge;
+mod pointed;
 mod rehearsal;
 mod say;
 mod tour;
@@ -22,7 +25,7 @@ use crate::{
         guide::{following::Following, reading::Reading},
         lab::news::News,
         look::{level::Level, panes},
-        msg::Msg,
+        msg::{HandMsg, Msg},
     },
     ui::{icon, send},
     views::{
@@ -81,12 +84,14 @@ pub fn draw(
                     if let Some(twin) = twin { { twin::beside(words, twin, &view.state.lab, on) } }
                     if let Some(versions) = rehearsed.filter(|_| at_cluster) { { ladder(words, versions, on) } }
                     if !at_cluster { { picture } }
+                    if let Some(it) = view.look.pointed { { pointed::card(view, it, on) } }
                 </div>
                 <div class="lanes-place" id="lanes">{ lanes }</div>
             </main>
             <div>{ for view.branches.as_ref().map(|branches| timeline::tree(words, branches, on)) }</div>
             <Transport {words} playback={view.playback} moment={view.frame.moment} head={view.frame.head}
                 zoom={view.state.guide.following().and_then(Following::moments).filter(|_| !in_lesson)} now={view.frame.now} marks={view.marks.clone()} panes={view.look.panes.clone()}
+                can_undo={nudge::can_undo(view)} can_replay={view.state.lab.last_request().is_some()}
                 width={view.look.width} breakpoints={view.breakpoints.clone()} way_out={view.state.is_embedded.then(embed::way_out)} {on} />
             if view.look.dialog.is_some() { { dialogs::dialog(view, on) } }
             <p class="unseen" role="status" aria-live="polite"
@@ -110,7 +115,15 @@ fn column(view: &View, [headline, terminal, below, why]: [Html; 4], on: &Callbac
                 { say::headline(view, headline, on) }
             }
             { lesson::panel(words, view.state, on) }
-            <div class="terminal-place" id="terminal">{ terminal }</div>
+            <div class="terminal-place" id="terminal">
+                { nudge::detour(view, on) }
+                { terminal }
+                if composer::is_shown(view.state) { { composer::composer(view, on) } }
+                // the hall hides the bar that has this button
+                if look.presenting && nudge::can_undo(view) {
+                    <button class="link undo" onclick={send(on, Msg::Hand(HandMsg::Undo))}>{ words.play.undo }</button>
+                }
+            </div>
             if look.why.is_some() {
                 <div class="below why-place">
                     { icon::button(words.page.close, icon::cross(), send(on, Msg::Why(false))) }
@@ -162,6 +175,8 @@ fn open(view: &View) -> Classes {
         level,
         panes,
         view.look.why.is_some().then_some("why-open"),
+        composer::is_shown(view.state).then_some("composing"),
+        view.state.guide.detour().map(|_| "on-detour"),
         view.look.has_typed.then_some("has-typed")
     )
 }

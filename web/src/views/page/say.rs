@@ -1,25 +1,22 @@
 //! The headline: a sentence about what just happened, one that explains it, and a link to the reason. During the tour, the tour's
 //! text is shown instead.
 
-use super::tour;
+use super::{nudge, tour};
 use crate::{
     present::{
         cluster::headline::{Claim, Headline, Sent},
         entry::short,
     },
     state::{
-        lab::scrollback::FIRST,
         look::level::{Level, Tool},
         msg::Msg,
     },
     text::{Span, Words, names},
     ui::send,
-    views::page::view::View,
+    views::{hands::Presence, page::view::View},
 };
 use yew::prelude::*;
 
-/// Lets time pass until there is a leader. Until then, only timers run.
-const UNTIL_LEADER: &str = "run until leader";
 /// Longer commands are cut to this many characters.
 const COMMAND_MAX: usize = 40;
 
@@ -52,8 +49,14 @@ pub(super) fn headline(view: &View, own: Html, on: &Callback<Msg>) -> Html {
                     <p class="more">{ title }{ " " }{ links }</p>
                 }
             }
+            if has_nudge(view) { { nudge::nudge(view, on) } }
         </section>
     }
+}
+
+fn has_nudge(view: &View) -> bool {
+    let has_picture = view.look.level.is_overview() || view.look.level == Level::Member;
+    has_picture && view.look.why.is_none() && Presence::of(view.state) == Some(Presence::Shown)
 }
 
 /// Returns true if the visitor should know this even while they look at something else.
@@ -70,7 +73,7 @@ fn is_trouble(headline: &Headline) -> bool {
 }
 
 /// The headline in words, and what it means.
-fn sentences(words: Words, claim: &Claim) -> (String, String) {
+pub(super) fn sentences(words: Words, claim: &Claim) -> (String, String) {
     let text = &words.headline;
     let (all, quorum) = (text.number(claim.voters), text.number(claim.majority()));
     let first_all = text.first_number(claim.voters);
@@ -144,11 +147,7 @@ fn sentences(words: Words, claim: &Claim) -> (String, String) {
 fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     let (words, head, headline) = (view.words, view.frame.head, &view.claim.headline);
     let text = &words.headline;
-    let button = |label: &'static str, title: Option<&'static str>, msg: Msg| {
-        let onclick = send(on, msg);
-        let verbatim = title.map(|_| "title");
-        html! { <button class="link" {title} data-verbatim={verbatim} {onclick}>{ label }</button> }
-    };
+    let button = |label: &'static str, msg: Msg| html! { <button class="link" onclick={send(on, msg)}>{ label }</button> };
     let (label, msg) = if let Headline::Past { .. } = headline {
         (text.what_happened, Msg::Why(true))
     } else if let Headline::Alarm(_) = headline {
@@ -156,18 +155,15 @@ fn way_on(view: &View, title: &str, on: &Callback<Msg>) -> Html {
     } else {
         (text.why, Msg::Because(title.into()))
     };
-    let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, None, msg));
+    let why = (!matches!(headline, Headline::Full { .. })).then(|| button(label, msg));
     let skip = if let Headline::Past { .. } = headline {
-        Some(button(words.page.to_now, None, Msg::Seek(head)))
+        Some(button(words.page.to_now, Msg::Seek(head)))
     } else {
-        let is_leaderless =
-            matches!(headline, Headline::AsksForVotes { .. } | Headline::NoLeader { .. });
-        let run = Msg::Type(FIRST, UNTIL_LEADER.into());
-        is_leaderless.then(|| button(words.page.to_leader, Some(UNTIL_LEADER), run))
+        nudge::skip(view, "link", on).filter(|_| !has_nudge(view))
     };
     // after a look at the past, time is paused, so this button starts it again
     let is_stopped = !view.playback.playing
         && !matches!(headline, Headline::Past { .. } | Headline::Full { .. });
-    let go_on = is_stopped.then(|| button(text.go_on, None, Msg::Play));
+    let go_on = is_stopped.then(|| button(text.go_on, Msg::Play));
     html! { <>{ why }{ " " }{ skip }{ " " }{ go_on }</> }
 }

@@ -5,7 +5,6 @@ use crate::{
     present::{
         cluster::path::path,
         member::Disks,
-        suggest,
         tools::{
             inspect::{Header, Read},
             versions::VersionsView,
@@ -25,7 +24,9 @@ use crate::{
     views::{
         closeup,
         cluster::ring,
-        pace::Pacer,
+        hands::Hands,
+        pace::{Pacer, Playing},
+        player::Player,
         rows, story,
         terminal::{Completion, Terminals},
         tools::{Inspector, Panel, Seen, Subject},
@@ -98,17 +99,14 @@ impl Slots {
     }
 
     /// The terminals. An `advised` command replaces the usual suggestion.
-    pub fn terminal(
-        &self,
-        words: Words,
-        State { lab, look, .. }: &State,
-        advised: Option<String>,
-    ) -> Html {
-        let suggestion = advised.unwrap_or_else(|| suggest::command(&lab.scrollback.commands()));
+    pub fn terminal(&self, words: Words, state: &State, advised: Option<String>) -> Html {
+        let State { lab, look, .. } = state;
+        let is_composing = super::composer::is_shown(state);
+        let suggestion = advised.filter(|_| !is_composing).unwrap_or_else(|| state.composed());
         html! {
             <Terminals {words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
-                draft={look.draft.clone()} pending={lab.owed()} complete={self.complete.clone()}
+                draft={look.draft.clone()} fills={look.fills} pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />
         }
     }
@@ -140,8 +138,17 @@ impl Slots {
             .and_then(|began| Some(path(timeline, Some(began))?.packets(timeline)));
         drawing.followed = followed.as_deref().unwrap_or(drawing.followed);
         let mut pacer = self.pacer.borrow_mut();
-        let playing = pacer.show(drawing.scene(), view.state);
-        ring::picture(view.words, playing, pacer.circles(rows::HEAD), &self.on.reform(Msg::Select))
+        let mut scene = drawing.scene();
+        let gestures = Hands::new(view.words, view.state, &view.frame).map(|mut hands| {
+            drawing.handles(&mut scene, &mut hands);
+            hands.gestures
+        });
+        let Playing { scene, pace, timing, .. } = pacer.show(scene, view.state);
+        html! {
+            <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles(rows::HEAD)}
+                choose={self.on.reform(|id| Msg::Select(ring::selection(id)))}
+                gestures={Rc::new(gestures.unwrap_or_default())} on_gesture={self.on.reform(Msg::Hand)} />
+        }
     }
 
     /// The rows, with the open story or else the menu of theirs.
@@ -158,7 +165,7 @@ impl Slots {
         if state.guide.following().is_some() || state.look.level == Level::Member {
             parts.headline = story::headline(words, state);
             parts.column = story::column(words, state, &self.on);
-            parts.command = Some(story::suggestion(state));
+            parts.command = story::command(state);
         } else if let Guide::Visitor = state.guide {
             parts.column = story::cluster_stories(words, &self.on);
         }

@@ -30,7 +30,7 @@ pub(super) fn beside(
 ) -> Html {
     let text = &words.what_if;
     let playing = Playing::new(ring::Drawing::new(words, &twin.frame, layout).scene(), lab);
-    let picture = ring::picture(words, playing, None, &Callback::noop());
+    let picture = ring::picture(words, playing, &Callback::noop());
     let able = twin.frame.groups.is_empty() && twin.frame.leader().is_some();
     let end = send(on, Msg::Run(Command::WhatIf(WhatIf::Compare(None))));
     let caption = |side: usize| {

@@ -3,14 +3,18 @@
 //! Yew draws the frame, and the player writes the things into it. Yew lets the browser paint in the middle of its work, which would
 //! show new things beside old ones that haven't moved yet. If nothing moves, the player asks for no frame.
 
+mod hand;
 mod nodes;
 mod tags;
 
 use crate::{
     browser::dom::{self, NextFrame},
-    scene::{Clock, Control, Id, Pace, Scene, Thing, Transition},
+    scene::{Clock, Control, Gestures, Id, Pace, Scene, Thing, Transition},
+    state::msg::HandMsg,
 };
 use engine::base::Time;
+use gloo_events::EventListener;
+use hand::Hand;
 use nodes::Nodes;
 use std::{cell::RefCell, rc::Rc};
 pub use tags::{still, symbol};
@@ -55,6 +59,10 @@ pub struct PlayerProps {
     /// A click on a thing also has its default prevented, so that the ground around the picture can tell.
     #[prop_or_default]
     pub choose: Callback<Id>,
+    #[prop_or_default]
+    pub gestures: Rc<Gestures>,
+    #[prop_or_default]
+    pub on_gesture: Callback<HandMsg>,
 }
 
 #[derive(Default)]
@@ -64,11 +72,13 @@ pub struct Player {
     /// The listeners share them, because they have to answer at once.
     nodes: Rc<RefCell<Option<Nodes>>>,
     frame: Option<NextFrame>,
+    hand: Option<(Rc<RefCell<Hand>>, Vec<EventListener>)>,
 }
 
 pub enum PlayerMsg {
     Frame,
     Chosen(Id),
+    Gesture(HandMsg),
 }
 
 impl Component for Player {
@@ -84,6 +94,9 @@ impl Component for Player {
         let clock = timing.clock(dom::clock_ms());
         let next = (*scene != old.scene).then(|| self.transition.towards(scene, *pace, clock));
         self.play(ctx, next, clock);
+        if let Some((hand, _)) = &self.hand {
+            hand.borrow_mut().show(scene, &ctx.props().gestures);
+        }
         let is_resized = scene.width != old.scene.width
             || scene.height != old.scene.height
             || *percent != old.percent;
@@ -93,6 +106,7 @@ impl Component for Player {
     fn update(&mut self, ctx: &Context<Player>, msg: PlayerMsg) -> bool {
         match msg {
             PlayerMsg::Chosen(id) => ctx.props().choose.emit(id),
+            PlayerMsg::Gesture(msg) => ctx.props().on_gesture.emit(msg),
             PlayerMsg::Frame => {
                 self.frame = None;
                 let clock = ctx.props().timing.clock(dom::clock_ms());
@@ -105,14 +119,18 @@ impl Component for Player {
 
     fn rendered(&mut self, ctx: &Context<Player>, first: bool) {
         let PlayerProps { scene, opening, timing, member_attribute, .. } = ctx.props();
-        let Some(svg) = self.svg.cast().filter(|_| first) else { return };
-        self.nodes.replace(Some(Nodes::new(svg, member_attribute)));
+        let Some(svg) = self.svg.cast::<Element>().filter(|_| first) else { return };
+        self.nodes.replace(Some(Nodes::new(svg.clone(), member_attribute)));
         let clock = timing.clock(dom::clock_ms());
         let transition = match opening {
             Some(opening) => Transition::at_rest(opening).towards(scene, Pace::Unroll, clock),
             None => Transition::at_rest(scene),
         };
         self.play(ctx, Some(transition), clock);
+        let hand = Rc::new(RefCell::new(Hand::new(svg, self.nodes.clone())));
+        hand.borrow_mut().show(scene, &ctx.props().gestures);
+        let listeners = Hand::listen(&hand, &ctx.link().callback(PlayerMsg::Gesture));
+        self.hand = Some((hand, listeners));
     }
 
     fn view(&self, ctx: &Context<Player>) -> Html {
@@ -160,7 +178,7 @@ impl Player {
             let thing = nodes
                 .as_ref()?
                 .thing_at(&event.target_dyn_into()?)
-                .filter(|thing| chooses(&event, thing))?;
+                .filter(|thing| chooses(&event, thing) && !event.as_ref().default_prevented())?;
             event.as_ref().prevent_default();
             Some(PlayerMsg::Chosen(thing.id.clone()))
         })

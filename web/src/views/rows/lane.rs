@@ -153,10 +153,7 @@ impl Drawing<'_> {
         let circle = self.circle(band);
         let start = self.prompt.filter(|_| request.client == TERMINAL);
         let start = start.unwrap_or(Point { x: 0, y: circle.y() });
-        let way = |to: Point| {
-            let x = (start.x + circle.left) / 2;
-            Route { from: start, controls: [Point { x, ..start }, Point { x, ..to }], to }
-        };
+        let way = |to| thread(start, circle, to);
         let thread = way(Point { x: circle.left, y: circle.y() });
         let is_answered = matches!(request.progress, Progress::Returning(..) | Progress::Ended(_));
         let is_failed = matches!(request.progress, Progress::Ended(Answer::Failed { .. }));
@@ -267,4 +264,10 @@ impl Drawing<'_> {
         let status = Thing::text(id, at, Anchor::Start, &status, Font::Word, Tone::Ink);
         scene.add(status.beat(Beat::Answer));
     }
+}
+
+/// Returns the way from the prompt to a point at a member's circle, or behind it.
+pub(super) fn thread(start: Point, circle: Rect, to: Point) -> Route {
+    let x = (start.x + circle.left) / 2;
+    Route { from: start, controls: [Point { x, ..start }, Point { x, ..to }], to }
 }

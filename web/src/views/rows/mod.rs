@@ -6,11 +6,13 @@
 
 mod axes;
 pub mod geometry;
+mod handles;
 mod inside;
 mod lane;
 mod log;
 mod member;
 mod network;
+mod revisions;
 mod stack;
 mod store;
 mod table;
@@ -23,13 +25,15 @@ use crate::{
     },
     scene::{Point, Scene},
     text::Words,
+    views::hands::{Hands, Presence},
 };
 use geometry::Geometry;
+use handles::TRAY;
 use inside::Floor;
 pub use inside::wish;
 use stack::{Band, Stack};
 pub use table::tables;
-pub use view::{HEAD, stage};
+pub use view::{HEAD, Picture, stage};
 
 /// What a scene is laid out from.
 struct Drawing<'a> {
@@ -41,6 +45,8 @@ struct Drawing<'a> {
     floor: Option<Floor>,
     /// Where your requests come from, if the prompt is beside the picture.
     prompt: Option<Point>,
+    /// The middle of the line in which handles wait, if there is one.
+    tray: Option<i32>,
 }
 
 /// Lays the rows out. If they need more than `height`, the scene is higher.
@@ -50,12 +56,20 @@ pub fn scene(
     geometry: Geometry,
     height: i32,
     prompt: Option<Point>,
+    hands: Option<&mut Hands>,
 ) -> Scene {
-    let stack = Stack::new(rows, geometry.width, height);
+    let whole = Stack::new(rows, geometry.width, height);
+    let wants_tray =
+        hands.as_ref().is_some_and(|it| it.presence == Presence::Shown) && rows.script.is_none();
+    // no row gives way to the tray
+    let fits = |it: &Stack| it.bottom() + TRAY <= height && it.bands.len() == whole.bands.len();
+    let shorter = wants_tray.then(|| Stack::new(rows, geometry.width, height - TRAY)).filter(fits);
+    let tray = shorter.as_ref().map(|stack| stack.bottom() + TRAY / 2 + 2);
+    let stack = shorter.unwrap_or(whole);
     let floor = Floor::new(rows, geometry, &stack);
-    let bottom = stack.sheets.last().map_or(0, |sheet| sheet.bottom);
-    let mut scene = Scene { width: geometry.width, height: height.max(bottom), things: Vec::new() };
-    let drawing = Drawing { words, rows, geometry, stack, floor, prompt };
+    let mut scene =
+        Scene { width: geometry.width, height: height.max(stack.bottom()), things: Vec::new() };
+    let drawing = Drawing { words, rows, geometry, stack, floor, prompt, tray };
     drawing.sheets(&mut scene);
     drawing.axes(&mut scene);
     for band in &drawing.stack.bands {
@@ -73,6 +87,9 @@ pub fn scene(
     }
     drawing.traffic(&mut scene);
     drawing.inside(&mut scene);
+    if let Some(hands) = hands {
+        drawing.handles(&mut scene, hands);
+    }
     scene
 }
 

@@ -69,6 +69,10 @@ impl Stack {
         stack
     }
 
+    pub fn bottom(&self) -> i32 {
+        self.sheets.last().map_or(0, |sheet| sheet.bottom)
+    }
+
     pub fn band(&self, member: MachineId) -> Option<Band> {
         self.bands.iter().copied().find(|band| band.member == member)
     }

@@ -3,34 +3,85 @@
 use super::{geometry::Geometry, scene, stack::Stack, store::room_for_keys, summary, tables, wish};
 use crate::{
     present::{
-        cluster::{frame::Frame, members::foremost},
+        cluster::frame::Frame,
         member::{Disks, label},
+        play::subject,
         rows::{Opened, Rows, Source, log::Chosen},
     },
-    scene::{Axis, Id, Inner, Point, What},
+    scene::{Axis, Gestures, Id, Inner, Point, Scene, What},
     state::{
         State,
-        lab::Selection,
+        guide::ideas::Idea,
+        lab::{Selection, survey::foremost},
         look::{
-            Look,
             level::Level,
             options::{Choice, Half, Options},
         },
-        msg::Msg,
+        msg::{HandMsg, Msg},
     },
     text::{Words, measure::middle, names},
     ui::{icon, save::Save, send},
     views::{
         closeup,
         cluster::switch,
+        hands::Hands,
         pace::{Pacer, Playing},
         player::Player,
         tools::content,
     },
 };
 use engine::base::Bytes;
+use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
+
+/// The rows as the stage shows them.
+pub struct Picture {
+    pub rows: Rows,
+    pub scene: Scene,
+    pub gestures: Gestures,
+    geometry: Geometry,
+    /// The heights of the line above the scene, and of the room below that.
+    head: i32,
+    height: i32,
+}
+
+impl Picture {
+    pub fn new(words: Words, state: &State, frame: &Frame, disks: &mut Disks) -> Picture {
+        let State { lab, look, guide, .. } = state;
+        let timeline = lab.timeline();
+        let opened = opened(state);
+        let geometry = geometry(state, opened);
+        let is_low = opened.is_some() && look.stage.height < LOW;
+        let has_head = !is_low || !geometry.has_both_halves() || look.options.tables;
+        let head = if has_head { HEAD } else { 0 };
+        let height = look.stage.height as i32 - MARGIN - head;
+        let choice = &Choice {
+            key: look.options.choice.key.clone().or(lab.composer.key.clone()),
+
+            ..look.options.choice
+        };
+        let source = Source {
+            timeline,
+            frame,
+            choice,
+            revision: lab.composer.revision(timeline.world()),
+            followed: guide.followed(),
+            opened,
+            capacity: geometry.capacity(),
+        };
+        let rows = Rows::read(&source, disks.of_record(lab.record_id));
+        let prompt =
+            look.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - head });
+        let mut hands = Hands::new(words, state, frame);
+        let scene = scene(words, &rows, geometry, height, prompt, hands.as_mut());
+        let mut gestures = hands.map(|hands| hands.gestures).unwrap_or_default();
+        if let [Chosen { index, term, .. }] = rows.chosen[..] {
+            gestures.chosen = Some(subject::of_entry(timeline, index, term));
+        }
+        Picture { rows, scene, gestures, geometry, head, height }
+    }
+}
 
 /// The rows, in the room that the stage has.
 pub fn stage(
@@ -41,50 +92,43 @@ pub fn stage(
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
-    let State { lab, look, guide, .. } = state;
+    let State { lab, look, .. } = state;
     let Options { choice, tables: is_table, .. } = &look.options;
     if look.stage.width == 0 {
         return Html::default();
     }
-    let timeline = lab.timeline();
-    let opened = opened(state);
-    let geometry = geometry(state, opened);
-    let is_low = opened.is_some() && look.stage.height < LOW;
-    let has_head = !is_low || !geometry.has_both_halves() || *is_table;
-    let head = if has_head { HEAD } else { 0 };
-    let height = look.stage.height as i32 - MARGIN - head;
-    let source = Source {
-        timeline,
-        frame,
-        choice,
-        followed: guide.followed(),
-        opened,
-        capacity: geometry.capacity(),
-    };
-    let rows = Rows::read(&source, disks.of_record(lab.record_id));
+    let Picture { rows, scene, gestures, geometry, head, height } =
+        Picture::new(words, state, frame, disks);
+    let open = rows.inside.as_ref().map(|inside| inside.member);
     let body = if *is_table {
-        let tables = tables(words, &rows, timeline, disks);
+        let tables = tables(words, &rows, lab.timeline(), disks);
         html! {
             <div class="details" role="region" aria-label={words.rows.name} tabindex="0">
                 { for tables.iter().map(|table| closeup::detail(table, words.rows.name)) }
             </div>
         }
     } else {
-        let prompt =
-            look.stage.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y: y - head });
-        let playing = pacer.show(scene(words, &rows, geometry, height, prompt), state);
-        drawn(words, look, &rows, playing, head, pacer, on)
+        let Playing { scene, pace, timing, .. } = pacer.show(scene, state);
+        let name =
+            open.map_or_else(|| summary(words, rows.agreement), |member| words.map.name(member));
+        html! {
+            <div class={classes!("drawn", (scene.height > height).then_some("scrolls"))}>
+                // the column narrows as the rows open, so the player for the new size unrolls the ring
+                <Player key={geometry.width} {scene} {name} {pace} opening={pacer.circles(-head)} {timing} member_attribute="data-row"
+                    choose={choose(&rows, &look.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Hand)} />
+            </div>
+        }
     };
     html! {
-        <section class="rows-view" aria-label={words.rows.name} data-open={opened.map(|it| it.member.to_string())}>
-            <header hidden={!has_head}>
+        <section class="rows-view" aria-label={words.rows.name} data-open={open.map(|member| member.to_string())}>
+            <header hidden={head == 0}>
                 { switch(words, look.level, on) }
                 <h2>{ summary(words, rows.agreement) }</h2>
                 if !is_table { { pickers(words, state, &rows, geometry, height, on) } }
                 { forms(words, &look.options, on) }
             </header>
             { body }
-            if let Some(at) = choice.at.filter(|_| !is_table) { { card(words, &rows, at, &look.options, on) } }
+            if let Some(at) = choice.at.filter(|_| !is_table) { { card(words, &rows, at, state, on) } }
         </section>
     }
 }
@@ -103,30 +147,6 @@ fn geometry(State { lab, look, guide, .. }: &State, opened: Option<Opened>) -> G
     // without a story, a lesson is about keys and revisions, because closed rows show the logs better
     let is_about_store = guide.reading().is_some_and(|reading| !reading.shows("path"));
     Geometry::opened(width, wish(lab.timeline().world(), opened, half, is_about_store))
-}
-
-/// The picture, in a player that gets there at the right pace.
-fn drawn(
-    words: Words,
-    look: &Look,
-    rows: &Rows,
-    Playing { scene, pace, timing, .. }: Playing,
-    head: i32,
-    pacer: &Pacer,
-    on: &Callback<Msg>,
-) -> Html {
-    let height = look.stage.height as i32 - MARGIN - head;
-    let width = scene.width;
-    let open = rows.inside.as_ref().map(|inside| inside.member);
-    let opening = pacer.circles(-head);
-    let name = open.map_or_else(|| summary(words, rows.agreement), |member| words.map.name(member));
-    let choose = choose(rows, &look.options, on);
-    html! {
-        <div class={classes!("drawn", (scene.height > height).then_some("scrolls"))}>
-            // the column narrows as the rows open, so the player for the new size unrolls the ring
-            <Player key={width} {scene} {name} {pace} {opening} {timing} {choose} member_attribute="data-row" />
-        </div>
-    }
 }
 
 /// Returns what a click on a thing does.
@@ -219,7 +239,9 @@ fn forms(words: Words, options: &Options, on: &Callback<Msg>) -> Html {
 }
 
 /// The whole of each entry at the chosen index, and a field for any other index.
-fn card(words: Words, rows: &Rows, at: i64, options: &Options, on: &Callback<Msg>) -> Html {
+fn card(words: Words, rows: &Rows, at: i64, state: &State, on: &Callback<Msg>) -> Html {
+    let options = &state.look.options;
+    let timeline = state.lab.timeline();
     let last = rows.indexes.last().map_or(1, |column| column.to);
     let typed = options.clone();
     let show = on.clone();
@@ -229,12 +251,15 @@ fn card(words: Words, rows: &Rows, at: i64, options: &Options, on: &Callback<Msg
             show.emit(at_index(&typed, Some(index.clamp(1, last))));
         }
     };
-    let entries = rows.chosen.iter().map(|Chosen { term, members, content, revision, .. }| {
+    let entries = rows.chosen.iter().map(|Chosen { index, term, members, content, revision }| {
+let write = subject::write(timeline.world(), subject::of_entry(timeline, *index, *term));
+let story = send(on, Msg::Hand(HandMsg::Story { write, otherwise: Idea::Put }));
         html! {
             <li>
                 <span>{ words.rows.held_by(*term, &names(words, members)) }</span>{ " " }
                 <code translate="no">{ content::entry(words, content) }</code>{ " " }
-                <span>{ content::purpose(words, content, *revision) }</span>
+                <span>{ content::purpose(words, content, *revision) }</span>{ " " }
+                if write.is_some() { <button class="link" onclick={story}>{ words.play.story }</button> }
             </li>
         }
     });

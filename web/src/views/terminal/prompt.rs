@@ -28,11 +28,13 @@ pub(super) struct PromptProps {
     pub suggestion: Option<String>,
     /// The text to begin with.
     pub draft: Option<String>,
+    pub fills: u32,
 }
 
 #[component]
 pub(super) fn Prompt(props: &PromptProps) -> Html {
     let edit = use_state(|| Edit::typed(props.draft.clone().unwrap_or_default()));
+    use_filling(&edit, props);
     // visitors open another terminal to type in it
     let field = use_element(props.terminal != FIRST, |field, is_another| {
         if *is_another {
@@ -88,9 +90,38 @@ pub(super) fn Prompt(props: &PromptProps) -> Html {
                 aria-activedescendant={active} {placeholder} data-verbatim="placeholder"
                 autocapitalize="off" autocomplete="off" autocorrect="off" spellcheck="false"
                 value={edit.text.clone()} {oninput} {onkeydown} {onpaste} />
+            { wrapped(&edit, props).unwrap_or_default() }
             { run(&edit, props) }
         </div>
     }
+}
+
+/// Makes the suggestion the prompt's text when the composer asks for that. If the suggestion changes before it's edited, it's a
+/// placeholder again.
+#[hook]
+fn use_filling(edit: &UseStateHandle<Edit>, props: &PromptProps) {
+    let seen = use_mut_ref(|| props.fills);
+    let filled = use_mut_ref(|| None);
+    let edit = edit.clone();
+    use_effect_with((props.fills, props.suggestion.clone()), move |(fills, suggestion)| {
+        if let Some(line) = suggestion.clone().filter(|_| seen.replace(*fills) != *fills) {
+            edit.set(Edit::typed(&line));
+            filled.replace(Some(line));
+        } else if filled.take().is_some_and(|line| line == edit.text) {
+            edit.set(Edit::default());
+        }
+    });
+}
+
+/// A suggestion with flags is too long for the field, so this covers it while it doesn't have the focus.
+fn wrapped(edit: &Edit, props: &PromptProps) -> Option<Html> {
+    let line =
+        props.suggestion.as_ref().filter(|line| edit.text.is_empty() || edit.text == **line)?;
+    let (command, flags) = line.split_at(line.find(" --")?);
+    let flags = flags.split_whitespace().map(|flag| html! { <i>{ flag }</i> });
+    Some(
+        html! { <span class="wrapped" aria-hidden="true" translate="no"><span>{ command }</span>{ for flags }</span> },
+    )
 }
 
 /// The button that runs what was typed, or else the suggestion.
@@ -155,6 +186,9 @@ fn on_key(edit: &UseStateHandle<Edit>, props: &PromptProps) -> Callback<Keyboard
             }
             "Enter" if suggestion.is_some() => {
                 on.emit(Msg::Type(terminal, suggestion.clone().unwrap_or_default()));
+            }
+            "ArrowRight" if next.text.is_empty() => {
+                next = Edit::typed(suggestion.clone().unwrap_or_default())
             }
             "ArrowUp" => next.older(&back.commands()),
             "ArrowDown" => next.newer(&back.commands()),

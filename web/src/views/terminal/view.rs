@@ -27,6 +27,8 @@ pub struct TerminalsProps {
     pub suggestion: String,
     /// The text that the first prompt begins with.
     pub draft: String,
+    /// Whenever this changes, the suggestion becomes that prompt's text.
+    pub fills: u32,
     /// The answers being waited for.
     #[prop_or_default]
     pub pending: Vec<Owed>,
@@ -126,7 +128,7 @@ fn Terminal(TerminalProps { number, all: props }: &TerminalProps) -> Html {
             </div>
             <Prompt back={props.back.clone()} {words} terminal={number}
                 suggestion={(number == FIRST).then(|| props.suggestion.clone())}
-                draft={(number == FIRST).then(|| props.draft.clone())}
+                draft={(number == FIRST).then(|| props.draft.clone())} fills={props.fills}
                 newest={pending.last().map(|owed| owed.block)}
                 complete={props.complete.clone()} on={props.on.clone()} />
         </section>

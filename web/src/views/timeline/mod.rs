@@ -13,7 +13,7 @@ use crate::{
             playback::{PauseWhen, Playback, SPEEDS, Speed},
         },
         look::panes::{self, Pane, Panes, Width},
-        msg::Msg,
+        msg::{HandMsg, Msg},
     },
     text::{Span, Words, span},
     ui::{
@@ -44,6 +44,8 @@ pub struct TransportProps {
     pub marks: Rc<Vec<Mark>>,
     pub panes: Panes,
     pub width: Width,
+    pub can_undo: bool,
+    pub can_replay: bool,
     /// The clause of each breakpoint.
     pub breakpoints: Vec<String>,
     /// In a frame of another page: the link that opens this page in its own window.
@@ -78,6 +80,13 @@ pub fn Transport(props: &TransportProps) -> Html {
             if let Some(way_out) = props.way_out.clone() {
                 <a class="way-out" href={way_out} target="_blank" rel="noopener">{ icon::logo() }<span>{ time.way_out }</span></a>
             } else {
+                <span class={classes!("again", (!props.can_undo).then_some("unused"))}>
+                    <button class="quiet undo" aria-label={words.play.undo} onclick={emit(Msg::Hand(HandMsg::Undo))}>
+                        { icon::undo() }<span class="word">{ words.play.undo }</span>
+                    </button>
+                    <button class="quiet replay" title={words.play.replay_hint} disabled={!props.can_replay}
+                        onclick={emit(Msg::Hand(HandMsg::Replay))}>{ icon::again() }{ words.play.replay }</button>
+                </span>
                 { speeds(props) }
                 <div class="switches" role="group" aria-label={words.page.pane_list}>{ for switches(props) }</div>
             }
@@ -133,7 +142,12 @@ fn speeds(props: &TransportProps) -> Html {
         let off = Msg::Run(Command::WhatIf(WhatIf::BreakpointOff(Some(at))));
         Item { hint: clause.clone(), ..item(time.breakpoint(at + 1), true, off) }
     });
+    // a narrow bar has no room for its button
+    let is_listed = props.can_undo && props.can_replay && props.width == Width::Narrow;
+    let replay =
+        is_listed.then(|| item(words.play.replay_hint.into(), false, Msg::Hand(HandMsg::Replay)));
     let groups = vec![
+        Group::new(replay.into_iter().collect()),
         Group { title: Some(time.speed), items: speeds.collect() },
         Group {
             title: Some(time.pause_when),
@@ -141,7 +155,7 @@ fn speeds(props: &TransportProps) -> Html {
         },
     ];
     html! {
-        <div class="speeds">
+        <div class={classes!("speeds", props.playback.is_slowed.then_some("slowed"))}>
             <Menu label={name(&props.playback.actual())} icon={icon::clock()} right={true} {groups} />
         </div>
     }

@@ -46,6 +46,22 @@ pub struct Cursor {
     pub is_followed: bool,
 }
 
+impl Cursor {
+    pub fn new(server: &EtcdServer, id: WatcherId) -> Option<Cursor> {
+        let all = server.watches().watchable();
+        let watcher = all.watcher(id)?;
+        // a synced watcher's own number only moves with an event
+        let least = if all.synced().contains(id) { server.store().revision() + 1 } else { 0 };
+        let key = match &watcher.watched {
+            Watched::Key(key) => label::key(key),
+            Watched::Range(from, _) => label::key(from) + "*",
+        };
+        let client = client_of(server, watcher)?;
+        let next = watcher.min_revision.max(least);
+        Some(Cursor { id, client, key, next, is_followed: false })
+    }
+}
+
 /// What goes to one client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stream {
@@ -73,18 +89,8 @@ impl Reader<'_> {
         let followed =
             self.focus.watcher.and_then(|it| server.watches().newest_of(Peer::Client(it)));
         let followed = followed.map(|(id, _)| id);
-        let cursor = |id: WatcherId| {
-            let watcher = all.watcher(id)?;
-            // a synced watcher's own number only moves with an event
-            let least = if all.synced().contains(id) { server.store().revision() + 1 } else { 0 };
-            let key = match &watcher.watched {
-                Watched::Key(key) => label::key(key),
-                Watched::Range(from, _) => label::key(from) + "*",
-            };
-            let client = client_of(server, watcher)?;
-            let next = watcher.min_revision.max(least);
-            Some(Cursor { id, client, key, next, is_followed: Some(id) == followed })
-        };
+        let cursor =
+            |id| Some(Cursor { is_followed: Some(id) == followed, ..Cursor::new(server, id)? });
         let group = |count, first: Option<WatcherId>, ids: &mut dyn Iterator<Item = WatcherId>| {
             let ids = first.into_iter().chain(ids.filter(|id| Some(*id) != first));
             Group { count, cursors: ids.take(CURSORS).filter_map(cursor).collect() }
@@ -106,15 +112,11 @@ impl Reader<'_> {
         let state = member.world.client(client)?;
         let watches = state.requests.values().flat_map(|request| request.stream.watches());
         let heard = watches.filter_map(|watch| watch.heard).max().unwrap_or(0);
-        let is_watched = |key: &Bytes| match &watcher.watched {
-            Watched::Key(watched) => key == watched,
-            Watched::Range(from, to) => key >= from && to.is_behind(key),
-        };
         let sent = pieces(self.revisions, &[heard], watcher.min_revision - 1);
         let events = sent.into_iter().filter_map(|piece| {
             let rows =
                 rows(server.store(), piece.from.max(watcher.first_revision.0), piece.to, SEARCHED);
-            let row = rows.into_iter().find(|row| is_watched(&row.kv.key))?;
+            let row = rows.into_iter().find(|row| is_watched(watcher, &row.kv.key))?;
             let value = Label::of_row(&row).bottom;
             Some(Event { piece, key: row.kv.key, value, has_arrived: piece.to <= heard })
         });
@@ -122,6 +124,13 @@ impl Reader<'_> {
             self.member.at(Facet::Buffer).server()?.watches().watchable().stream(watcher.stream);
         let buffered = buffer.map_or(0, |stream| stream.queue.len());
         Some(Stream { client, is_paused: state.is_paused(), buffered, events: events.collect() })
+    }
+}
+
+pub fn is_watched(watcher: &Watcher, key: &Bytes) -> bool {
+    match &watcher.watched {
+        Watched::Key(watched) => key == watched,
+        Watched::Range(from, to) => key >= from && to.is_behind(key),
     }
 }
 

@@ -53,15 +53,6 @@ impl Map<'_> {
         Some(())
     }
 
-    /// Returns where a revision begins on the axis. Within a fold, that's its middle.
-    fn before(&self, ruler: Ruler, revision: i64) -> i32 {
-        let columns = &self.all.rows.revisions;
-        match columns.iter().position(|column| revision <= column.to) {
-            Some(at) if revision > columns[at].from => ruler.column(at).x(),
-            at => ruler.column(at.unwrap_or(columns.len())).left,
-        }
-    }
-
     /// Draws a watcher as a flag on a stem before its next revision, unless other watchers have taken both sides of that.
     fn cursor(
         &self,
@@ -72,7 +63,7 @@ impl Map<'_> {
         taken: &mut Vec<Rect>,
     ) -> Option<()> {
         let text = &self.words.map;
-        let x = self.before(self.all.geometry.store?, cursor.next).min(lane.right);
+        let x = self.all.before(self.all.geometry.store?, cursor.next).min(lane.right);
         let names = [
             text.next_of(cursor.client, &tail(&cursor.key, 58), cursor.next),
             text.next(cursor.client, cursor.next),
@@ -110,7 +101,7 @@ impl Map<'_> {
     fn cancelled(&self, scene: &mut Scene, lane: Rect, ruler: Ruler) -> Option<Rect> {
         let focus = &self.all.rows.focus;
         let name = self.words.map.cancelled(focus.watcher?);
-        let rect = flag(lane, self.before(ruler, focus.revision?), Font::Word.width(&name) + 6);
+        let rect = flag(lane, self.all.before(ruler, focus.revision?), Font::Word.width(&name) + 6);
         let pill =
             self.thing(Inner::Cancelled, rect, Shape::Box(6), Style::Outlined).hue(Hue::Alarm);
         scene.add(pill.caption(0, &name, Font::Word, Tone::Hue).beat(Beat::Answer));

@@ -1,0 +1,269 @@
+//! Playing without typing. `window.lab` only looks at what each gesture has done.
+
+use e2e::{
+    Browser, Viewport,
+    browser::Answer,
+    hand::{Hand, thing},
+    lab::{READY, led, run},
+    sight::{HALL, LEAST, SETTLED},
+    visitor::arrive,
+};
+use serde_json::json;
+use std::time::Duration;
+
+const ACTIONS: &str =
+    "(window.lab.text().match(/^@.*/gm) ?? []).map(it => it.split(' ').slice(2).join(' '))";
+const PLUG: &str = "Grip(Plug)";
+
+struct Visitor {
+    browser: Browser,
+    hand: Hand,
+    /// The clicks and drags so far.
+    gestures: usize,
+}
+
+impl Visitor {
+    async fn tap(&mut self, selector: &str, text: &str) -> Answer {
+        self.gestures += 1;
+        self.browser.tap(self.hand, selector, text).await
+    }
+
+    async fn choose(&mut self, text: &str) -> Answer {
+        self.tap(".composer button", text).await
+    }
+
+    /// Drags a thing to another, or moves it there with these keys.
+    async fn drag(&mut self, from: &str, to: &str, keys: &[&str]) -> Answer {
+        self.gestures += 1;
+        if self.hand != Hand::Keys {
+            return self.browser.drag(self.hand, from, to).await;
+        }
+        self.browser.tab_to(&thing(from), "").await?;
+        for key in keys {
+            self.browser.press(key).await?;
+            self.browser.eval(SETTLED).await?;
+        }
+        Ok(())
+    }
+
+    async fn plug_into(&mut self, member: &str) -> Answer {
+        self.drag(PLUG, &format!("{member}/Member"), &[]).await?;
+        let is_in =
+            format!("document.querySelector(\"{}\").ariaLabel.includes('{member}')", thing(PLUG));
+        for _ in 0..5 {
+            if self.hand == Hand::Keys && self.browser.eval(&is_in).await? == false {
+                self.drag(PLUG, PLUG, &["ArrowDown"]).await?;
+            }
+        }
+        self.browser.until(&is_in).await
+    }
+
+    /// Presses Run, and waits for the engine to record a command that begins like this.
+    async fn send(&mut self, command: &str) -> Answer {
+        self.tap(".prompt .run", "").await?;
+        has_run(&self.browser, command).await
+    }
+
+    async fn has_revisions(&self, revisions: &str) -> Answer {
+        let are_so =
+            format!("window.lab.state().members.map(it => it.revision).join('') === '{revisions}'");
+        self.browser.until_within(&are_so, Duration::from_secs(90)).await
+    }
+
+    /// Waits for an answer in the terminal, and for its last word in the picture.
+    async fn gets(&self, printed: &str) -> Answer {
+        self.browser.sees(".terminal .output", printed).await?;
+        let word = printed.lines().last().unwrap_or_default();
+        self.browser.sees("[data-thing^=Request], [data-thing*=Reply]", word).await
+    }
+
+    async fn write_two_keys_and_recreate_one(&mut self) -> Answer {
+        self.browser.sees("[data-member=n3] .member.leader", "").await?;
+        assert_eq!(self.browser.eval("!document.querySelector('.composer, .grip')").await?, true);
+        self.send("put pet cat").await?;
+        self.has_revisions("22222").await?;
+        self.tap(".views button", "Side by side").await?;
+        self.choose("new key").await?;
+        self.send("put toy dog").await?;
+        self.has_revisions("33333").await?;
+        self.choose("delete").await?;
+        self.send("del toy").await?;
+        self.has_revisions("44444").await?;
+        self.choose("put").await?;
+        self.send("put toy owl").await?;
+        self.has_revisions("55555").await
+    }
+
+    async fn write_and_read_on_both_sides(&mut self) -> Answer {
+        self.tap(&thing("Grip(Seam(3))"), "").await?;
+        has_run(&self.browser, "partition n1 n2 n3 | n4 n5").await?;
+        self.drag("n1/Member", "n5/Member", &["ArrowDown"]).await?;
+        has_run(&self.browser, "partition n1 n4 n5 | n2 n3").await?;
+        self.browser.sees(".nudge", "Slow motion").await?;
+        self.plug_into("n3").await?;
+        self.send("put toy fox --endpoints=n3").await?;
+        self.tap(".skip-wait", "election").await?;
+        self.browser
+            .until("[0, 3, 4].every(at => [1, 4, 5].includes(window.lab.state().members[at].lead))")
+            .await?;
+        self.plug_into("n4").await?;
+        self.send("put toy hen --endpoints=n4").await?;
+        self.has_revisions("65566").await?;
+        self.browser.sees("[data-row=n3] [data-thing*=Reply]", "put").await?;
+        self.choose("get").await?;
+        self.send("get toy --endpoints=n4").await?;
+        self.gets("toy\nhen").await?;
+        self.choose("serializable").await?;
+        self.send("get toy --consistency=s --endpoints=n4").await?;
+        self.gets("toy\nhen").await?;
+        self.plug_into("n2").await?;
+        self.send("get toy --consistency=s --endpoints=n2").await?;
+        self.gets("toy\nowl").await?;
+        self.choose("serializable").await?;
+        self.send("get toy --endpoints=n2").await?;
+        self.browser.sees(".say h1", "Your read has no answer").await?;
+        self.tap(".skip-wait", "timeout").await?;
+        self.browser
+            .sees("[data-thing^=Request], [data-row=n2] [data-thing*=Reply]", "timeout")
+            .await?;
+        self.tap(&thing("Grip(Seam(3))"), "Reconnect").await?;
+        has_run(&self.browser, "heal").await?;
+        self.has_revisions("66666").await
+    }
+
+    async fn watch_lease_and_compact(&mut self) -> Answer {
+        if self.hand == Hand::Finger {
+            self.tap(".halves button", "Store").await?;
+        }
+        self.drag("Grip(Revision(Watch))", "Number(Revision, 5)", &["ArrowLeft"; 2]).await?;
+        self.send("c2: watch toy --rev=5").await?;
+        self.browser
+            .until("window.lab.run('jobs').text.endsWith('PUT\\ntoy\\nowl\\nPUT\\ntoy\\nhen')")
+            .await?;
+        self.browser.sees("[data-row=n2] [data-thing*=Watcher]", "c2").await?;
+        self.choose("lease").await?;
+        self.send("lease grant 30").await?;
+        self.browser.sees(".prompt input[placeholder*='--lease']", "").await?;
+        self.choose("new key").await?;
+        self.send("put pal eel --lease=").await?;
+        self.has_revisions("77777").await?;
+        self.browser.sees("[data-row=n5] [data-thing*=Clock]", "").await?;
+        self.drag("Grip(Revision(Compact))", "Number(Revision, 6)", &["ArrowLeft"; 2]).await?;
+        self.browser.sees(".composer", "3 changes: toy=dog, del toy, toy=owl").await?;
+        self.send("compaction 6").await?;
+        self.browser.sees(".terminal .output", "compacted revision 6").await
+    }
+}
+
+async fn has_run(browser: &Browser, command: &str) -> Answer {
+    browser.until(&format!("!!{ACTIONS}.at(-1)?.startsWith('{command}')")).await
+}
+
+/// Does the basic experiment, and opens its link in another browser.
+async fn free_play(hand: Hand, viewport: Viewport) -> Answer {
+    let (_site, browser) = arrive(viewport, "").await?;
+    let mut visitor = Visitor { browser, hand, gestures: 0 };
+    visitor.write_two_keys_and_recreate_one().await?;
+    visitor.write_and_read_on_both_sides().await?;
+    visitor.watch_lease_and_compact().await?;
+    println!("free play, {hand:?}: {} gestures", visitor.gestures);
+    assert!(hand == Hand::Keys || visitor.gestures <= 40);
+    visitor.tap(".transport .play", "").await?;
+    visitor.tap(".share", "").await?;
+    let browser = visitor.browser;
+    browser.until("location.hash.length > 100").await?;
+    assert_eq!(browser.eval(&format!("{ACTIONS}.length")).await?, 17);
+    browser.assert_no_barriers("after free play").await?;
+    browser.assert_quiet().await?;
+
+    let other = Browser::start().await?;
+    other.open(browser.driver.current_url().await?.as_str()).await?;
+    other
+        .until(&format!(
+            "{READY} && window.lab.digest() === {}",
+            browser.eval("window.lab.digest()").await?
+        ))
+        .await?;
+    run(&other, "run 1s").await?;
+    let reads = other
+        .eval("[5, 6].map(at => window.lab.run(`get toy --rev=${at}`).text.split('\\n').at(-1))")
+        .await?;
+    assert_eq!(
+        reads,
+        json!(["Error: etcdserver: mvcc: required revision has been compacted", "hen"])
+    );
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn free_play_by_mouse() -> Answer {
+    free_play(Hand::Mouse, Viewport::DESKTOP).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn free_play_by_keyboard() -> Answer {
+    free_play(Hand::Keys, Viewport::DESKTOP).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn free_play_by_touch() -> Answer {
+    free_play(Hand::Finger, Viewport::PHONE).await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    run(&browser, "put pet cat; put pet dog; partition n1 n2 | n3 n4 n5").await?;
+    browser.press("s").await?;
+    let place = async |id: &str| browser.resting_place(&thing(id), "").await;
+    let way = [place("Grip(Revision(Compact))").await?, place("Number(Revision, 3)").await?];
+    browser.hold(Hand::Mouse, &way).await?;
+    browser.sees(".composer .preview", "pet=cat").await?;
+    assert_eq!(
+        browser.eval("document.querySelector('.prompt input').value").await?,
+        "compaction 3"
+    );
+    browser.press("Escape").await?;
+    browser.let_go(Hand::Mouse, way[1]).await?;
+    browser.sees(".at-rows .prompt input[placeholder='get pet']:placeholder-shown", "").await?;
+
+    let way = [place("n1/Member").await?, place("n4/Member").await?];
+    browser.hold(Hand::Mouse, &way).await?;
+    browser.sees(&thing("Grip(Code)"), "partition n1 n3 n4 n5 | n2").await?;
+    run(&browser, "heal").await?;
+    browser.until(&format!("!document.querySelector(\"{}\")", thing("Grip(Code)"))).await?;
+    browser.let_go(Hand::Mouse, way[1]).await?;
+    browser.tap(Hand::Mouse, &thing("Number(Revision, 2)"), "").await?;
+    browser.sees(".at-rows .pointed", "made revision 2: put pet cat").await?;
+    browser.sees(&thing("Grip(Halo(11))"), "").await?;
+    has_run(&browser, "heal").await?;
+    browser.assert_quiet().await?;
+    assert_eq!(browser.faults(LEAST).await?, [""; 0]);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_line_across_the_ring_in_the_hall_is_a_detour() -> Answer {
+    let (_site, browser) = arrive(HALL.0, "#lesson=01-three-machines.1&hall").await?;
+    browser.sees(".lesson h2", "").await?;
+    let [_, top] = browser.resting_place(&thing("n1/Member"), "").await?;
+    let [_, lower] = browser.resting_place(&thing("n2/Member"), "").await?;
+    let before = browser.eval("window.lab.digest()").await?;
+    let way = [1880, 100].map(|x| [x, (top + lower) / 2]);
+    browser.hold(Hand::Mouse, &way).await?;
+    browser.let_go(Hand::Mouse, way[1]).await?;
+    has_run(&browser, "partition").await?;
+    for control in [".detour button", ".prompt .run", ".composer button", ".undo"] {
+        browser.assert_in_sight(control, "").await?;
+    }
+    browser.press("PageDown").await?;
+    browser
+        .until(&format!("!document.querySelector('.detour') && window.lab.digest() === {before}"))
+        .await?;
+    browser.assert_quiet().await
+}

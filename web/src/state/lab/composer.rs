@@ -1,0 +1,199 @@
+//! A request that is put together without typing, and its command of etcdctl.
+
+use super::survey::{foremost, new_client, recent_acts, servers};
+use engine::{
+    base::{Bytes, MachineId},
+    etcd::{
+        lease::LeaseId,
+        server::{RangeRequest, Request},
+    },
+    lab::script::{TERMINAL, syntax::print},
+    sim::{World, timeline::Timeline},
+};
+
+/// What the visitor has chosen. Whatever is left open follows from their last requests.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Composer {
+    pub verb: Option<Verb>,
+    pub key: Option<Bytes>,
+    /// The value that a lesson's task asks for.
+    pub value: Option<Bytes>,
+    /// Where the plug is. Without it, etcdctl takes the first member that answers.
+    pub member: Option<MachineId>,
+    pub is_serializable: bool,
+    /// The revision that a get reads, a watch starts at, or a compaction keeps.
+    pub revision: Option<i64>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Verb {
+    Put,
+    Get,
+    Delete,
+    Watch,
+    /// Grants a lease, and then puts a key with it.
+    Lease,
+    Compact,
+}
+
+impl Verb {
+    pub const ALL: [Verb; 6] =
+        [Verb::Put, Verb::Get, Verb::Delete, Verb::Watch, Verb::Lease, Verb::Compact];
+}
+
+impl Composer {
+    /// Returns another kind of request, for the same key and member.
+    pub fn with_verb(&self, verb: Verb) -> Composer {
+        Composer { verb: Some(verb), revision: None, value: None, ..self.clone() }
+    }
+
+    pub fn at_revision(&self, verb: Verb, revision: i64) -> Composer {
+        Composer { revision: Some(revision), ..self.with_verb(verb) }
+    }
+
+    pub fn at_member(&self, member: Option<MachineId>) -> Composer {
+        Composer { member, ..self.clone() }
+    }
+
+    /// Returns the chosen verb. Without one, a read follows a write.
+    pub fn verb(&self, timeline: &Timeline) -> Verb {
+        let last = requests(timeline).find(|request| key_of(request).is_some());
+        self.verb.unwrap_or(if let Some(Request::Put(_)) = last { Verb::Get } else { Verb::Put })
+    }
+
+    pub fn key(&self, timeline: &Timeline) -> Bytes {
+        self.key.clone().or_else(|| used_keys(timeline).next()).unwrap_or(KEYS[0].into())
+    }
+
+    /// Returns the chosen revision. A compaction always has one.
+    pub fn revision(&self, world: &World) -> Option<i64> {
+        let newest = foremost(world).map_or(1, |server| server.store().revision());
+        self.revision
+            .or((self.verb == Some(Verb::Compact)).then_some(newest))
+            .map(|it| it.min(newest))
+    }
+
+    /// Returns the line for the prompt.
+    pub fn command(&self, timeline: &Timeline) -> String {
+        let world = timeline.world();
+        let key = word(&self.key(timeline));
+        let revision = self.revision(world);
+        let past = revision.map(|revision| format!(" --rev={revision}")).unwrap_or_default();
+        let put = || {
+            format!("put {key} {}", self.value.as_ref().map_or_else(|| fresh_value(timeline), word))
+        };
+        let line = match self.verb(timeline) {
+            Verb::Put => put(),
+            Verb::Get if self.is_serializable => format!("get {key}{past} --consistency=s"),
+            Verb::Get => format!("get {key}{past}"),
+            Verb::Delete => format!("del {key}"),
+            Verb::Watch => format!("c{}: watch {key}{past}", new_client(world)),
+            Verb::Lease => match unused_lease(world) {
+                Some(lease) => format!("{} --lease={lease:x}", put()),
+                None => format!("lease grant {TTL}"),
+            },
+            Verb::Compact => format!("compaction {}", revision.unwrap_or_default()),
+        };
+        line + &self.member.map(|member| format!(" --endpoints={member}")).unwrap_or_default()
+    }
+
+    /// Returns the keys to choose from. They're sorted, so that using one doesn't move it.
+    pub fn keys(&self, timeline: &Timeline) -> Vec<Bytes> {
+        let mut keys = vec![self.key(timeline)];
+        for key in used_keys(timeline) {
+            if !keys.contains(&key) {
+                keys.push(key);
+            }
+            if keys.len() == KEYS_OFFERED {
+                break;
+            }
+        }
+        keys.sort_by_key(|key| {
+            (KEYS.iter().position(|name| name.as_bytes() == &**key), key.clone())
+        });
+        keys
+    }
+
+    /// Returns a key that is neither in the store nor on offer.
+    pub fn new_key(&self, timeline: &Timeline) -> Bytes {
+        let offered = self.keys(timeline);
+        let store = foremost(timeline.world()).map(|server| server.store());
+        let is_new = |key: &Bytes| {
+            !offered.contains(key) && store.is_none_or(|it| it.key_index(key).is_none())
+        };
+        (0..usize::MAX)
+            .map(|at| numbered(&KEYS, at).as_str().into())
+            .find(is_new)
+            .expect("a store is finite")
+    }
+}
+
+/// Returns a lease that has no key yet.
+pub fn unused_lease(world: &World) -> Option<LeaseId> {
+    // a grant makes no revision, so the foremost store may not know of it
+    let server = servers(world).max_by_key(|server| server.applied())?;
+    server.lessor().leases().into_iter().find(|lease| lease.keys.is_empty()).map(|lease| lease.id)
+}
+
+/// Returns the key of a request that is about a single one.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other request may be about any key")]
+pub fn key_of(request: &Request) -> Option<Bytes> {
+    match request {
+        Request::Put(put) => Some(put.key.clone()),
+        Request::Range(range) if range.range_end.is_empty() => Some(range.key.clone()),
+        Request::DeleteRange(del) if del.range_end.is_empty() => Some(del.key.clone()),
+        _ => None,
+    }
+}
+
+/// Returns your last requests, the newest first.
+fn requests(timeline: &Timeline) -> impl Iterator<Item = &Request> {
+    let yours = recent_acts(timeline).filter(|act| act.action.client() == Some(TERMINAL));
+    yours.filter_map(|act| act.action.request())
+}
+
+/// Returns the keys that you've used last, and then the store's first ones. etcdctl would take a key with a dash for a flag.
+fn used_keys(timeline: &Timeline) -> impl Iterator<Item = Bytes> {
+    let stored =
+        foremost(timeline.world()).into_iter().flat_map(|server| server.store().key_indices());
+    let stored = stored.take(KEYS_OFFERED).map(|(key, _)| key.clone());
+    let keys = requests(timeline).filter_map(key_of).chain(stored);
+    keys.filter(|key| (1..=KEY_MAX).contains(&key.len()) && !key.starts_with(b"-"))
+}
+
+/// Returns a key or a value as it has to be typed.
+fn word(key: &Bytes) -> String {
+    let get = print::request(&Request::Range(RangeRequest {
+        key: key.clone(),
+        ..RangeRequest::default()
+    }));
+    get.strip_prefix("get ").unwrap_or(&get).into()
+}
+
+/// Returns a value that none of your last puts had, so that you can tell which of them has won.
+fn fresh_value(timeline: &Timeline) -> String {
+    let is_fresh = |value: &String| {
+        !requests(timeline)
+            .any(|it| matches!(it, Request::Put(put) if *put.value == *value.as_bytes()))
+    };
+    (0..usize::MAX)
+        .map(|at| numbered(&VALUES, at))
+        .find(is_fresh)
+        .expect("there are only a few last puts")
+}
+
+/// Goes through the names, and then through them again with a number.
+fn numbered(names: &[&str], at: usize) -> String {
+    match at / names.len() {
+        0 => names[at].into(),
+        round => format!("{}{}", names[at % names.len()], round + 1),
+    }
+}
+
+const KEYS: [&str; 5] = ["pet", "toy", "pal", "logo", "icon"];
+const VALUES: [&str; 12] =
+    ["cat", "dog", "owl", "fox", "hen", "eel", "pig", "bee", "yak", "ant", "elk", "emu"];
+const KEYS_OFFERED: usize = 6;
+const KEY_MAX: usize = 200;
+/// In seconds. Even in real time, that's enough to attach a key.
+const TTL: i64 = 30;

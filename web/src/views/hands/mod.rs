@@ -1,0 +1,266 @@
+//! The handles that the ring and the rows share. Each is a thing in the scene, and an entry in its [`Gestures`] that says what it does.
+
+mod subjects;
+
+use crate::{
+    present::{
+        cluster::frame::{Frame, MemberView, Role, Standing},
+        member::label::Purpose,
+        play::reply::Reply,
+        rows::request::Answer,
+    },
+    scene::{
+        Control, Font, Gestures, Grip, Handle, Hue, Id, Point, Rect, Scene, Shape, Style, Target,
+        Thing, Tone, What,
+    },
+    state::{State, guide::Guide, lab::composer::Composer, look::level::Level, msg::HandMsg},
+    text::{Words, measure::head},
+};
+use engine::{
+    base::MachineId,
+    etcd::server::{MemberRemoveRequest, Request},
+    lab::script::Command,
+    sim::{Action, Scenario, timeline::Timeline},
+};
+
+/// How much of the handles can be seen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Presence {
+    /// The first screen stays calm. Its members can still be dragged and cut apart.
+    Unseen,
+    /// A text explains the picture, so they take no room, and only appear with the pointer or the focus.
+    Shy,
+    Shown,
+}
+
+impl Presence {
+    /// Returns `None` where the picture isn't for playing.
+    pub fn of(State { guide, lab, look, is_embedded, .. }: &State) -> Option<Presence> {
+        match guide {
+            _ if *is_embedded || lab.session.twin.is_some() => None,
+            _ if guide.detour().is_some() => Some(Presence::Shown),
+            Guide::Tour { .. } | Guide::Rehearsal { .. } => None,
+            Guide::Lesson { reading, .. } if reading.needs_prompt() => Some(Presence::Shown),
+            Guide::Lesson { .. } | Guide::Story(_) => Some(Presence::Shy),
+            Guide::Visitor if look.level == Level::Cluster && !lab.has_actions() => {
+                Some(Presence::Unseen)
+            }
+            Guide::Visitor => Some(Presence::Shown),
+        }
+    }
+}
+
+/// Adds handles to a scene, and collects what they do.
+pub struct Hands<'a> {
+    pub words: Words,
+    pub timeline: &'a Timeline,
+    pub frame: &'a Frame,
+    pub composer: &'a Composer,
+    /// The member that your requests go to, if that's decided.
+    pub endpoint: Option<MachineId>,
+    pub presence: Presence,
+    pub gestures: Gestures,
+}
+
+/// The place at which the plug meets a member, and the area in which it can be dropped for that.
+pub struct Socket {
+    pub member: MachineId,
+    pub at: Point,
+    pub area: Rect,
+    /// There's room to draw it while it's empty.
+    pub is_drawn: bool,
+}
+
+impl<'a> Hands<'a> {
+    pub fn new(words: Words, state: &'a State, frame: &'a Frame) -> Option<Hands<'a>> {
+        let composer = &state.lab.composer;
+        let chosen = state.look.pointed.map(|pointed| pointed.subject);
+        Some(Hands {
+            words,
+            timeline: state.lab.timeline(),
+            frame,
+            composer,
+            endpoint: state.endpoint(),
+            presence: Presence::of(state)?,
+            gestures: Gestures { chosen, composer: composer.clone(), ..Gestures::default() },
+        })
+    }
+
+    /// Adds a handle as a button with this name.
+    pub fn add(&mut self, scene: &mut Scene, thing: Thing, name: &str, handle: Handle) {
+        let shy = if self.presence == Presence::Shy { " shy" } else { "" };
+        let movable = if handle.targets.is_empty() { "" } else { " movable" };
+        let control = if thing.control == Control::None {
+            Control::Button(name.into())
+        } else {
+            Control::Pointer
+        };
+        self.gestures.handles.insert(thing.id.clone(), handle);
+        scene.add(
+            Thing { hint: name.into(), control, ..thing }.keywords(&format!("grip{shy}{movable}")),
+        );
+    }
+
+    pub fn button(&mut self, scene: &mut Scene, thing: Thing, name: &str, msg: HandMsg) {
+        self.add(scene, thing, name, Handle { tap: Some(msg), ..Handle::default() });
+    }
+
+    /// Adds the plug, and a socket at each other member. Until a member is chosen, it lies at `rest`.
+    pub fn plug(&mut self, scene: &mut Scene, mut sockets: Vec<Socket>, rest: Point) {
+        let words = self.words;
+        sockets.retain(|socket| self.frame.sides.side_of(socket.member).is_some());
+        let at = sockets.iter().position(|socket| Some(socket.member) == self.endpoint);
+        let composer = self.composer;
+        let plug_in =
+            |at: usize| HandMsg::Adjust(composer.at_member(sockets.get(at).map(|it| it.member)));
+        for (other, socket) in
+            sockets.iter().enumerate().filter(|(other, it)| Some(*other) != at && it.is_drawn)
+        {
+            let empty = sign(Grip::Socket.of(socket.member), socket.at, 26, SOCKET)
+                .control(Control::Pointer);
+            self.button(scene, empty, &words.play.ask_member(socket.member), plug_in(other));
+        }
+        let targets = sockets.iter().enumerate().map(|(at, socket)| Target {
+            rect: socket.area,
+            msg: Some(plug_in(at)),
+            code: format!("--endpoints={}", socket.member),
+            ..Target::default()
+        });
+        let count = sockets.len().max(1);
+        let next = at.map_or(0, |at| at + 1);
+        let handle = Handle {
+            // after the last member, it's pulled out
+            tap: Some(plug_in(next)),
+            keys: vec![
+                ("ArrowUp", plug_in((at.unwrap_or(0) + count - 1) % count)),
+                ("ArrowDown", plug_in(next % count)),
+            ],
+            targets: targets.collect(),
+        };
+        let name =
+            self.endpoint.map_or(words.play.loose_plug.into(), |member| words.play.plug(member));
+        let place = at.map_or(rest, |at| sockets[at].at);
+        let plug = Thing { style: Style::Solid, ..sign(Grip::Plug.shared(), place, 28, PLUG) };
+        self.add(scene, plug.hue(Hue::You), &name, handle);
+    }
+
+    pub fn power_switch(&mut self, scene: &mut Scene, view: &MemberView, at: Point) {
+        let member = view.id;
+        let action = match view.standing {
+            Standing::Removed => return,
+            Standing::Awaited => Action::Start { member },
+            Standing::Member if view.paused => Action::Resume { member },
+            Standing::Member if view.role == Role::Crashed => Action::Restart { member },
+            Standing::Member => Action::Crash { member },
+        };
+        let is_on = action == Action::Crash { member };
+        let name = if is_on {
+            self.words.play.switch_off(member)
+        } else {
+            self.words.play.switch_on(member)
+        };
+        let switch = sign(Grip::Power.of(member), at, 24, POWER).hue(if is_on {
+            Hue::Grey
+        } else {
+            Hue::Ink
+        });
+        self.button(scene, switch, &name, HandMsg::Run(Command::Act(action)));
+    }
+
+    /// Adds the button for one more member, unless the last one still has to be started.
+    pub fn newcomer(&mut self, scene: &mut Scene, button: Thing) {
+        let has_room = (self.frame.seats().len() as u64) < Scenario::MEMBERS_MAX;
+        if has_room && self.timeline.world().awaited().is_none() {
+            let command = Command::add_member(self.frame.next, false);
+            self.button(scene, button, self.words.page.add_member, HandMsg::Run(command));
+        }
+    }
+
+    /// Lets a member be dragged: into the `bin`, to the `places` of the others, or `away` from all of them.
+    pub fn movable(
+        &mut self,
+        view: &MemberView,
+        bin: Rect,
+        places: &[(MachineId, Rect)],
+        away: Target,
+    ) {
+        let sides = &self.frame.sides;
+        if sides.side_of(view.id).is_none() || self.frame.seats().len() < 2 {
+            return;
+        }
+        let remove = Command::send(Request::MemberRemove(MemberRemoveRequest { id: view.member }));
+        let mut targets =
+            vec![Target { name: self.words.stage.remove, ..Target::running(bin, Some(remove)) }];
+        targets.extend(
+            places
+                .iter()
+                .map(|(other, rect)| Target::running(*rect, sides.take(&[view.id], *other))),
+        );
+        // a labelled target lies above the picture
+        let order = if away.name.is_empty() { targets.len() } else { 0 };
+        targets.insert(
+            order,
+            Target { name: away.name, ..Target::running(away.rect, sides.cut(&[view.id])) },
+        );
+        let keys = [("ArrowUp", -1), ("ArrowDown", 1)].into_iter();
+        let keys =
+            keys.filter_map(|(key, by)| Some((key, HandMsg::Run(sides.shift(view.id, by)?))));
+        self.gestures
+            .handles
+            .insert(What::Member.of(view.id), Handle { tap: None, keys: keys.collect(), targets });
+    }
+
+    /// Returns an earlier answer as a chip around the origin. If `room` is short, the request is left out.
+    pub fn reply(&self, reply: &Reply, room: i32) -> Thing {
+        let text = &self.words.rows;
+        let (result, style, hue) = match &reply.answer {
+            None => (self.words.map.waiting, Style::Dashed, Hue::Grey),
+            Some(Answer::Ok) => ("OK", Style::Tinted, Hue::You),
+            Some(Answer::Found { value, .. }) => {
+                (value.as_deref().unwrap_or(text.no_key), Style::Tinted, Hue::You)
+            }
+            Some(Answer::Failed { is_timeout: true, .. }) => {
+                (text.timed_out, Style::Tinted, Hue::Alarm)
+            }
+            Some(Answer::Failed { .. }) => (text.failed, Style::Tinted, Hue::Alarm),
+        };
+        let line = reply.label.line();
+        let is_put = reply.label.purpose == Purpose::Put;
+        let long = match reply.reads_at {
+            Some(revision) => format!("{line} --rev={revision}"),
+            None if reply.is_serializable => format!("{} {line}", text.serializable),
+            None if is_put => format!("put {line}"),
+            None => line,
+        };
+        let short = if is_put { "put" } else { &reply.label.top };
+        let requests =
+            [long.as_str(), if reply.is_serializable { text.serializable } else { short }, short];
+        let forms = requests.map(|request| format!("{request}: {result}"));
+        let form = forms.into_iter().find(|form| Font::Number.width(form) + 4 <= room);
+        let form = form.unwrap_or_else(|| head(result, room - 12));
+        let rect = Rect::around(0, 0, (Font::Number.width(&form) + 8).min(room), 16);
+        let chip =
+            Thing::new(Grip::Reply(reply.began).of(reply.member), rect, Shape::Box(6), style);
+        chip.hue(hue).caption(0, &form, Font::Number, Tone::Ink)
+    }
+}
+
+/// Returns a grey symbol that can be hit within a circle of this size.
+pub fn sign(id: Id, at: Point, size: i32, path: &'static str) -> Thing {
+    Thing::new(id, Rect::around(at.x, at.y, size, size), Shape::Sign(path), Style::Outlined)
+        .hue(Hue::Grey)
+}
+
+/// Returns a grey button with a text.
+pub fn pill(id: Id, at: Point, text: &str) -> Thing {
+    let rect = Rect::around(at.x, at.y, Font::Word.width(text) + 12, 24);
+    Thing::new(id, rect, Shape::Round, Style::Plain).caption(0, text, Font::Word, Tone::Ink)
+}
+
+const PLUG: &str = "M-10 0a10 10 0 0 1 20 0a10 10 0 0 1 -20 0ZM-6 0a2 2 0 0 0 4 0a2 2 0 0 0 -4 0ZM2 0a2 2 0 0 0 4 0a2 2 0 0 0 -4 0Z";
+const SOCKET: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM-3 -.5h1v1h-1ZM2 -.5h1v1h-1Z";
+const POWER: &str = "M-3.5 -4.5a6 6 0 1 0 7 0M0 -7.5v7";
+pub const SCISSORS: &str = "M-3 -4a3 3 0 1 0 0 .1L9 5M-3 4a3 3 0 1 1 0 -.1L9 -5";
+pub const JOIN: &str = "M-13 0a13 13 0 0 1 26 0a13 13 0 0 1 -26 0ZM-10 0h8m-4 -4l4 4l-4 4l4 -4M10 0h-8m4 -4l-4 4l4 4l-4 -4";
+pub const PLUS: &str = "M-11 0a11 11 0 0 1 22 0a11 11 0 0 1 -22 0ZM-5 0h10M0 -5v10";
+pub const CLOCK: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM0 -4v4M0 0l3 2";

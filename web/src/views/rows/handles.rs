@@ -1,0 +1,241 @@
+//! Where the rows have their handles for members and faults, the answers that stay in the lanes, and the offers of empty parts.
+
+use super::{
+    Drawing,
+    geometry::{NUMBERS, TITLES},
+    stack::Band,
+};
+use crate::{
+    present::{member::staging::Zone, play::reply::replies, rows::request::Request},
+    scene::{
+        Anchor, Font, Grip, Hue, Layer, Point, Rect, Scene, Shape, Style, Target, Thing, Tone, What,
+    },
+    state::{lab::composer::Verb, msg::HandMsg},
+    views::hands::{Hands, JOIN, PLUS, Presence, SCISSORS, Socket, pill, sign},
+};
+use engine::lab::script::TERMINAL;
+
+/// The height of the line below the rows in which handles wait.
+pub(super) const TRAY: i32 = 32;
+
+impl Drawing<'_> {
+    pub(super) fn handles(&self, scene: &mut Scene, hands: &mut Hands) {
+        let bands = &self.stack.bands;
+        let sheets = bands
+            .iter()
+            .filter(|band| band.is_first)
+            .map(|it| (it.member, self.stack.sheets[it.sheet]));
+        let sheets: Vec<_> = sheets.collect();
+        let bottom = (self.stack.bottom() + TRAY).min(scene.height);
+        let away = Rect { left: 0, top: bottom - TRAY, right: scene.width * 2 / 3, bottom };
+        let bin = Rect { left: away.right + 8, right: scene.width, ..away };
+        let mut sockets = Vec::new();
+        for &band in bands {
+            let Some(row) = self.rows.row(band.member) else { continue };
+            let circle = self.circle(band);
+            let is_roomy = band.height >= 48;
+            // a small circle has its crown beside it
+            let x = if circle.width() >= 36 { circle.left - 10 } else { circle.left - 32 }.max(14);
+            let area = Rect::between(0, scene.width, band.y(), band.height);
+            let is_drawn = band.height >= 40 || circle.left >= 24;
+            // it mustn't cover the name
+            let y = if x + 18 > circle.x() { circle.top } else { circle.y() };
+            sockets.push(Socket { member: band.member, at: Point { x, y }, area, is_drawn });
+            if is_roomy && !self.is_phone() {
+                let down = if self.floor_of(band).is_some() { 26 } else { -26 };
+                hands.power_switch(
+                    scene,
+                    &row.member,
+                    Point { x: (x - 4).max(14), y: circle.y() + down },
+                );
+            }
+            let away = Target { rect: away, name: self.words.play.cut_off, ..Target::default() };
+            hands.movable(&row.member, bin, &sheets, away);
+        }
+        self.plug(scene, hands, sockets);
+        (1..bands.len()).for_each(|at| _ = self.seam(scene, hands, at));
+        if hands.presence == Presence::Shown {
+            self.cord(scene, hands);
+            self.replies(scene, hands);
+            self.offers(scene, hands);
+            self.revisions(scene, hands);
+        }
+        if let Some(y) = self.tray {
+            let at = Point { x: self.geometry.circle.x(), y };
+            hands.newcomer(scene, sign(Grip::Newcomer.shared(), at, 28, PLUS));
+            self.legend(scene, y);
+        }
+        hands.subjects(scene);
+    }
+
+    /// A plug that is in no member lies above them all, and says so.
+    fn plug(&self, scene: &mut Scene, hands: &mut Hands, sockets: Vec<Socket>) {
+        let x = (self.geometry.circle.left + 4).max(14);
+        let y = if scene.find(&What::Cuts.shared()).is_some() { TITLES + 3 } else { NUMBERS };
+        hands.plug(scene, sockets, Point { x, y });
+        let label = note(Grip::PlugNote, Point { x: x + 16, y }, self.words.play.any_member);
+        if hands.endpoint.is_none()
+            && hands.presence == Presence::Shown
+            && is_free(scene, label.rect)
+        {
+            scene.add(label);
+        }
+    }
+
+    /// Says what the capsules are, if the tray has room for that.
+    fn legend(&self, scene: &mut Scene, y: i32) {
+        let sample = Rect::around(self.geometry.lane.left + 20, y, 32, 14);
+        let label =
+            note(Grip::SampleNote, Point { x: sample.right + 6, y }, self.words.play.generation);
+        let has_capsules =
+            scene.things.iter().any(|thing| matches!(thing.id.what, What::Generation { .. }));
+        if has_capsules
+            && label.rect.right <= scene.width
+            && is_free(scene, label.rect.join(sample))
+        {
+            scene.things.extend([
+                Thing::new(Grip::Sample.shared(), sample, Shape::Round, Style::Outlined),
+                label,
+            ]);
+        }
+    }
+
+    fn is_phone(&self) -> bool {
+        self.geometry.circle.left == 0
+    }
+
+    /// Adds the scissors above a row, or *Reconnect* if there's a gap. Both are one thing, which keeps the focus.
+    fn seam(&self, scene: &mut Scene, hands: &mut Hands, at: usize) -> Option<()> {
+        let above = self.stack.bands[at - 1];
+        let below = self.stack.bands[at];
+        let sides = &hands.frame.sides;
+        let id = Grip::Seam(at).shared();
+        let is_roomy = above.height.min(below.height) >= 90;
+        let x = if is_roomy { self.geometry.circle.x() } else { self.geometry.lane.left + 2 };
+        if let Some(y) = self.stack.gap(above, below) {
+            let name = self.words.stage.mend;
+            let button = if self.stack.has_headings {
+                pill(id, Point { x: scene.width - 48, y }, name)
+            } else {
+                sign(id, Point { x, y }, 28, JOIN).hue(Hue::Ink)
+            };
+            let first = |band: Band| self.rows.network.sheets[band.sheet].members[0];
+            hands.button(
+                scene,
+                button,
+                name,
+                HandMsg::Run(sides.join(first(above), first(below))?),
+            );
+        } else {
+            let side = &sides.0[sides.side_of(below.member)?];
+            let command = sides.cut(&side[..side.partition_point(|id| *id < below.member)])?;
+            let size = if self.is_phone() && below.height >= 48 { 36 } else { 24 };
+            let scissors = sign(id, Point { x, y: below.top }, size, SCISSORS);
+            let name = self.words.play.cut_between(above.member, below.member);
+            hands.button(scene, scissors, &name, HandMsg::Run(command));
+        }
+        Some(())
+    }
+
+    /// Draws the thread to the plug, unless a request has drawn it.
+    fn cord(&self, scene: &mut Scene, hands: &Hands) -> Option<()> {
+        let asked = self.rows.request.as_ref().map(|request| request.member);
+        let circle = self.circle(self.stack.band(hands.endpoint.filter(|it| Some(*it) != asked)?)?);
+        let way =
+            super::lane::thread(self.prompt?, circle, Point { x: circle.left, y: circle.y() });
+        scene.add(Thing::curve(Grip::Cord.shared(), way, Style::Faint).hue(Hue::You));
+        Some(())
+    }
+
+    /// Writes each member's last answers into the free lines of its lane.
+    fn replies(&self, scene: &mut Scene, hands: &Hands) {
+        let mut all = replies(hands.timeline);
+        all.retain(|reply| scene.find(&What::Request(reply.began).shared()).is_none());
+        let lane = self.geometry.lane.inset(3);
+        for band in
+            self.stack.bands.iter().filter(|band| all.iter().any(|it| it.member == band.member))
+        {
+            // these chips say more than the one that counts your waiting requests
+            if self
+                .rows
+                .row(band.member)
+                .is_some_and(|row| row.waiting.iter().all(|client| *client == TERMINAL))
+            {
+                scene.things.retain(|thing| thing.id != What::Waiting.of(band.member));
+            }
+            // where only one fits, an answer takes the place of its tally
+            let is_hidden = |request: &Request| {
+                request.has_ended()
+                    && all.iter().any(|it| it.began == request.began && it.member == band.member)
+            };
+            if self.rows.request.as_ref().is_some_and(is_hidden) {
+                scene.things.retain(|it| {
+                    it.id.member != Some(band.member)
+                        || !matches!(it.id.what, What::Tally(_) | What::Socket(..) | What::Yes(..))
+                });
+            }
+            let band = self.part(*band, Zone::Requests);
+            let mut lines: Vec<Rect> = Vec::new();
+            for y in (band.top + 10..=band.top + band.height - 9).step_by(2) {
+                let line = lane.rect(y, 17);
+                if lines.last().is_none_or(|last| !last.meets(line)) && is_free(scene, line) {
+                    lines.push(line);
+                }
+            }
+            let own: Vec<_> =
+                all.iter().filter(|it| it.member == band.member).take(lines.len().min(3)).collect();
+            for (reply, line) in own.into_iter().rev().zip(lines) {
+                let chip = hands.reply(reply, lane.width());
+                scene.add(Thing {
+                    rect: Rect::between(line.left, line.left + chip.rect.width(), line.y(), 16),
+                    ..chip
+                });
+            }
+        }
+    }
+
+    /// Lets each empty part of the opened row offer to fill itself.
+    fn offers(&self, scene: &mut Scene, hands: &mut Hands) -> Option<()> {
+        let text = &self.words.play;
+        let inside =
+            self.rows.inside.as_ref().filter(|it| it.is_running && self.rows.script.is_none())?;
+        let parts = [
+            (Zone::Keys, self.rows.keys.len(), Verb::Put, text.add_key),
+            (Zone::Watchers, inside.watchers.count(), Verb::Watch, text.add_watcher),
+            (Zone::Leases, inside.leases.count, Verb::Lease, text.add_lease),
+        ];
+        for (zone, _, verb, name) in parts.into_iter().filter(|(_, count, ..)| *count == 0) {
+            let Some(room) = self.floor.as_ref()?.zones.get(&zone).filter(|it| it.height() >= 26)
+            else {
+                continue;
+            };
+            let button = pill(
+                Grip::Offer(verb).shared(),
+                Point { x: room.right - 60, y: room.top + 14 },
+                name,
+            );
+            if is_free(scene, button.rect) {
+                let request = hands.composer.with_verb(verb).at_member(Some(inside.member));
+                hands.button(scene, button, name, HandMsg::Send(request));
+            }
+        }
+        Some(())
+    }
+}
+
+fn note(grip: Grip, at: Point, text: &str) -> Thing {
+    Thing::text(grip.shared(), at, Anchor::Start, text, Font::Word, Tone::Muted)
+}
+
+/// Returns true if nothing that rests is in this place.
+pub(super) fn is_free(scene: &Scene, place: Rect) -> bool {
+    let mut things = scene.things.iter().filter(|it| it.flight().is_none());
+    !things.any(|thing| {
+        let is_solid =
+            matches!(thing.id.what.layer(), Layer::Frames | Layer::Things | Layer::Badges);
+        let is_near = thing.rect.top < place.bottom && place.top < thing.rect.bottom;
+        is_solid
+            && is_near
+            && (thing.rect.meets(place) || thing.text_places().any(|text| text.meets(place)))
+    })
+}

@@ -204,7 +204,7 @@ impl Drawing<'_> {
             let (name, rect) = names.iter().find_map(|name| {
                 let width = Font::Word.width(name) + 6;
                 let heights =
-                    [band.top + 8, band.top + band.height - 8, band.top, band.top + band.height];
+                    [band.top + 8, band.top + band.height - 8, band.top];
                 let places = heights
                     .map(|y| [x - width, x].map(|left| Rect::between(left, left + width, y, 14)));
                 Some((

@@ -61,7 +61,14 @@ impl State {
             matches!(self.look.level, Level::Member | Level::Part(_)) && !self.guide.has_text();
         let open =
             self.member().filter(|id| is_inside && world.machine(*id).is_some_and(|it| it.is_up()));
-        self.lab.composer.member.filter(|id| world.machine(*id).is_some()).or(open)
+        // a removed member has no socket
+        let is_member = |id: &MachineId| {
+            world.machine(*id).is_some()
+                && world
+                    .cluster()
+                    .is_none_or(|cluster| cluster.members().any(|it| it.id == world.member_at(*id)))
+        };
+        self.lab.composer.member.filter(is_member).or(open)
     }
 
     /// Returns the command that Run sends if nothing is typed. During a story, that's for the run which it has interrupted.
@@ -75,7 +82,19 @@ impl State {
             return lab.composer.command(lab.timeline());
         }
         let member = self.endpoint().filter(|_| self.lab.composer != Composer::default());
-        self.lab.composer.at_member(member).command(self.lab.timeline())
+        Composer { verb: Some(self.verb()), ..self.lab.composer.at_member(member) }
+            .command(self.lab.timeline())
+    }
+
+    /// Returns the kind of that command. A task gets no write that the reader didn't choose, because that could spoil it.
+    pub fn verb(&self) -> Verb {
+        let composer = &self.lab.composer;
+        let is_task = self.guide.reading().is_some_and(|reading| reading.step().goal.is_some());
+        if is_task {
+            composer.verb.unwrap_or(Verb::Get)
+        } else {
+            composer.verb(self.lab.timeline())
+        }
     }
 
     fn compose(&mut self, composer: Composer) {

@@ -15,11 +15,12 @@ use web::{
         play::{
             compaction::Preview,
             experiment::{self, Experiment},
+            subject,
         },
     },
     scene::{Drag, Grip, Hue, Id, Inner, Point, What},
     state::{
-        guide::Plot,
+        guide::{Plot, ideas::Idea},
         lab::{
             composer::{Composer, Verb},
             survey::{foremost, servers},
@@ -238,6 +239,9 @@ fn the_prompt_offers_a_read_after_a_write_and_then_a_fresh_value() {
     tab.tap(&Grip::Socket.of(MachineId(5)));
     tab.type_line("del other");
     assert_eq!(tab.last_action(), "del other --endpoints=n5");
+    let id = tab.state.lab.timeline().world().member_at(MachineId(5));
+    tab.script(&format!("run 6s; member remove {id:x}; run 3s"));
+    assert_eq!(tab.state.endpoint(), None);
 }
 
 #[test]
@@ -265,7 +269,9 @@ fn after_a_cut_time_crawls_and_the_suggestions_lead_through_both_sides() {
     let things = tab.picture().scene.things.into_iter();
     let replies = things.filter(|it| matches!(it.id.what, What::Grip(Grip::Reply(_))));
     let replies: Vec<String> = replies.map(|it| it.captions[0].text.clone()).collect();
-    for reply in ["put pet=owl: OK", "get pet: timeout", "serializable get pet: cat"] {
+    for reply in
+        ["put pet=owl: OK", "put pet=dog: lost", "get pet: timeout", "serializable get pet: cat"]
+    {
         assert!(replies.contains(&reply.into()), "{reply} in {replies:?}");
     }
 }
@@ -305,6 +311,17 @@ fn a_replay_returns_and_an_undone_gesture_is_replaced_by_the_next() {
 }
 
 #[test]
+fn an_undone_request_is_not_waited_for_and_takes_no_other_answer() {
+    let mut tab = Tab::playing("put pet cat");
+    tab.type_line("get pet");
+    tab.hand(HandMsg::Undo);
+    tab.by_hand("crash n1");
+    assert_eq!(tab.state.lab.owed().len(), 0);
+    tab.request(Verb::Delete);
+    assert_eq!(tab.terminal().iter().filter(|line| line.trim() == "1").count(), 1);
+}
+
+#[test]
 fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
     let mut tab = Tab::playing(
         "c2: watch pet --endpoints=n1; isolate n3; request c3 put pet a --endpoints=n3; request c3 put pet b --endpoints=n3; \
@@ -335,8 +352,8 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
 
     let timeline = tab.state.lab.timeline();
     let put = timeline.acts().last().unwrap().moment;
-    let write = web::present::play::subject::write(timeline.world(), Subject::Revision(2));
-    tab.hand(HandMsg::Story { write, otherwise: web::state::guide::ideas::Idea::Get });
+    let write = subject::write(timeline.world(), Subject::Revision(2));
+    tab.hand(HandMsg::Story { write, otherwise: Idea::Get });
     assert_eq!(tab.state.guide.telling().unwrap().plot, Plot::Recorded(put));
 }
 
@@ -381,6 +398,7 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
 #[test]
 fn gestures_solve_a_task() {
     let mut tab = Tab::open("lesson=01-three-machines.4");
+    assert_eq!(tab.state.composed(), "get color");
     tab.by_hand("restart n3");
     tab.skip();
     tab.hand(HandMsg::Send(Composer {

@@ -137,9 +137,7 @@ impl Visitor {
         }
         self.drag("Grip(Revision(Watch))", "Number(Revision, 5)", &["ArrowLeft"; 2]).await?;
         self.send("c2: watch toy --rev=5").await?;
-        self.browser
-            .until("window.lab.run('jobs').text.endsWith('PUT\\ntoy\\nowl\\nPUT\\ntoy\\nhen')")
-            .await?;
+        self.browser.sees(".terminal .output", "PUT\ntoy\nowl\nPUT\ntoy\nhen").await?;
         self.browser.sees("[data-row=n2] [data-thing*=Watcher]", "c2").await?;
         self.choose("lease").await?;
         self.send("lease grant 30").await?;
@@ -265,5 +263,32 @@ async fn a_line_across_the_ring_in_the_hall_is_a_detour() -> Answer {
     browser
         .until(&format!("!document.querySelector('.detour') && window.lab.digest() === {before}"))
         .await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn an_empty_part_fills_itself_and_its_program_can_be_stopped() -> Answer {
+    let (_site, browser) = led(3, 7).await?;
+    browser.press("2").await?;
+    for (selector, text, command) in [
+        (".grip", "Write a key", "put pet cat --endpoints=n2"),
+        (".grip", "Add a watcher", "c2: watch pet --endpoints=n2"),
+        ("[data-thing^='n2/Watcher']", "c2", ""),
+        (".pointed button", "Stop reading", "pause c2"),
+        (".pointed button", "Read again", "resume c2"),
+        (".grip", "Grant a lease", "lease grant"),
+        ("[data-thing^='n2/Lease(']", "", ""),
+        (".pointed button", "Keep it alive", "c3: lease keep-alive"),
+        (".pointed button", "Stop renewing", "pause c3"),
+    ] {
+        browser.tap(Hand::Mouse, selector, text).await?;
+        has_run(&browser, command).await?;
+        run(&browser, "run 500ms").await?;
+    }
+    browser.tap(Hand::Mouse, ".skip-wait", "expiry").await?;
+    browser.until("!document.querySelector('.skip-wait')").await?;
+    run(&browser, "run 500ms").await?;
+    assert_eq!(browser.eval("window.lab.run('lease list').text").await?, "found 0 leases");
     browser.assert_quiet().await
 }

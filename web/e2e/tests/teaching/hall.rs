@@ -106,6 +106,9 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     press(&browser, "/").await?;
     type_line(&browser, "get color").await?;
     assert!(is_visible(&browser, ".prompt:focus-within").await?);
+    browser.sees(".detour", "PageDown").await?;
+    browser.press("PageDown").await?;
+    browser.until("!document.querySelector('.detour')").await?;
     browser.press("PageDown").await?;
     browser.until("!!document.querySelector('.choice-row.true')").await?;
     // back to the bet, and then to the step before

@@ -10,7 +10,10 @@ use engine::{
     base::MachineId,
     etcd::server::Request,
     lab::script::TERMINAL,
-    sim::{Action, Machine, Meaning, timeline::Timeline},
+    sim::{
+        Action, Machine, Meaning,
+        timeline::{Act, Timeline},
+    },
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,18 +67,22 @@ fn across_cut(
     let world = timeline.world();
     let is_able = |id: MachineId| world.machine(id).is_some_and(|it| reaches_majority(world, it));
     let has_majority = world.machines().any(|machine| is_able(machine.id));
-    let actions = recent_acts(timeline)
-        .map(|act| &act.action)
-        .take_while(|it| it.meaning() != Meaning::Fault);
-    let tried = |action: &Action| match (action.request()?, is_able(endpoint(action)?)) {
+    let acts = recent_acts(timeline).take_while(|act| act.action.meaning() != Meaning::Fault);
+    let tried = |act: &Act| match (act.action.request()?, is_able(endpoint(&act.action)?)) {
         (Request::Put(_), false) => Some(WriteInMinority),
-        (Request::Put(_), true) => Some(WriteInMajority),
+        // before the election, it goes to the old leader and is lost
+        (Request::Put(_), true) => {
+            let (client, number) = timeline.moment(act.moment)?.event.request()?;
+            let is_open = world.client(client)?.requests.contains_key(&number);
+            (!is_open && timeline.outcome(client, number).is_none_or(Result::is_ok))
+                .then_some(WriteInMajority)
+        }
         (Request::Range(range), false) if range.serializable => Some(ReadSerializably),
         (Request::Range(_), false) => Some(ReadInMinority),
         (Request::Range(_), true) => Some(ReadInMajority),
         _ => None,
     };
-    let tried: Vec<Experiment> = actions.filter_map(tried).collect();
+    let tried: Vec<Experiment> = acts.filter_map(tried).collect();
     let leader = leader(world).map(|machine| machine.id);
     let all = [
         leads(stranded).then_some((WriteInMinority, Verb::Put, Some(stranded.id))),

@@ -1,13 +1,22 @@
 //! What each member has answered you, so that the two sides of a partition can be compared.
 
 use crate::{
-    present::{member::Label, rows::request::Answer},
+    present::{
+        member::{Label, label::Purpose},
+        rows::request::Answer,
+    },
     state::{guide::following::has_story, lab::survey::recent_acts},
 };
 use engine::{
     base::MachineId,
     etcd::server::Request,
-    lab::script::TERMINAL,
+    lab::{
+        insight::{
+            fate::Fate,
+            path::{begun_at, follow},
+        },
+        script::TERMINAL,
+    },
     sim::{
         Action, MomentId,
         timeline::{Act, Timeline},
@@ -23,11 +32,37 @@ pub struct Reply {
     pub reads_at: Option<i64>,
     /// `None` while the request waits.
     pub answer: Option<Answer>,
+    /// It's a write that can never commit, which its client can't know.
+    pub is_lost: bool,
+}
+
+impl Reply {
+    fn is_doubtful_write(&self) -> bool {
+        self.label.purpose == Purpose::Put && self.answer != Some(Answer::Ok)
+    }
 }
 
 /// Returns your last requests that went to a member of your choice or are still waiting, the newest first.
 pub fn replies(timeline: &Timeline) -> Vec<Reply> {
-    recent_acts(timeline).take(SHOWN).filter_map(|act| reply(timeline, act)).collect()
+    let mut all: Vec<Reply> =
+        recent_acts(timeline).take(SHOWN).filter_map(|act| reply(timeline, act)).collect();
+    let is_near = |reply: &Reply| timeline.cursor() - reply.began < TRACED_MOMENTS;
+    for reply in all.iter_mut().filter(|it| it.is_doubtful_write() && is_near(it)).take(TRACED) {
+        let fate = begun_at(timeline, reply.began).and_then(|begun| follow(timeline, begun).fate);
+        reply.is_lost = matches!(fate, Some(Fate::Doomed { .. } | Fate::Lost { .. }));
+    }
+    all
+}
+
+/// Returns the replies that a member has room for, the oldest first. After the newest, a write without an OK is the last to go.
+pub fn at_member(all: &[Reply], member: MachineId, room: usize) -> Vec<&Reply> {
+    let mut own: Vec<&Reply> = all.iter().filter(|reply| reply.member == member).collect();
+    if let [_, older @ ..] = &mut own[..] {
+        older.sort_by_key(|reply| !reply.is_doubtful_write());
+    }
+    own.truncate(room);
+    own.sort_by_key(|reply| reply.began);
+    own
 }
 
 /// Returns the member that a command was sent to, if it names exactly one.
@@ -50,8 +85,12 @@ fn reply(timeline: &Timeline, act: &Act) -> Option<Reply> {
         is_serializable: range.is_some_and(|range| range.serializable),
         reads_at: range.map(|range| range.revision).filter(|revision| *revision > 0),
         answer,
+        is_lost: false,
     })
 }
 
 /// An answer goes once this many actions have followed its request.
-const SHOWN: usize = 8;
+const SHOWN: usize = 10;
+/// Tracing a write is slow, so it's only done for a few recent ones.
+const TRACED: usize = 2;
+const TRACED_MOMENTS: MomentId = 10_000;

@@ -147,7 +147,7 @@ pub fn key_of(request: &Request) -> Option<Bytes> {
 }
 
 /// Returns your last requests, the newest first.
-fn requests(timeline: &Timeline) -> impl Iterator<Item = &Request> {
+pub fn requests(timeline: &Timeline) -> impl Iterator<Item = &Request> {
     let yours = recent_acts(timeline).filter(|act| act.action.client() == Some(TERMINAL));
     yours.filter_map(|act| act.action.request())
 }

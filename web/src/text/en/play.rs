@@ -25,6 +25,7 @@ words! {
         rows_note: "Drag the blue plug to choose a member. Cut with the scissors, or drag a member away.";
         linearizable_note: "This read is linearizable, so a majority must first confirm the leader.";
         serializable_note: "The member answers from its own store, so the value may be old.";
+        leaderless_note: "No leader has a majority right now, so a write may get lost.";
         watch_note: "Run starts another client that watches the key and prints each change.";
         grant_note: "Step 1 of 2: Run grants a lease, a timer that deletes its keys when it runs out.";
         attach_note: "Step 2 of 2: Run puts the key with that lease.";
@@ -56,6 +57,7 @@ words! {
         watcher(client: u64): "watcher c{client}";
         watches(client: u64, key: &str): "c{client} watches {key}";
         lease: "A lease";
+        lost: "lost";
         any_member: "any member";
         generation: "a generation: one life of a key";
 

@@ -29,7 +29,7 @@ words! {
         path: "See it inside";
         path_hint: "Follow it step by step";
         /// Next to a request that is waiting, and next to one that failed.
-        why_waits: "why?";
+        why_waits: "see inside";
         became: "What became of it?";
         /// What dim lines and struck-through lines mean.
         later: "after the moment you’re looking at";

@@ -11,7 +11,6 @@ use crate::{
         member::{Label, label},
     },
     scene::{Anchor, Font, Hue, Rect},
-    state::lab::composer::Verb,
     text::{
         Words,
         measure::{count, head},
@@ -47,8 +46,6 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source, server: &EtcdServer) {
         Some((_, Some(left))) => sheet.set_answer(text.next_ends(&left), who.clone()),
         Some((_, None)) => sheet.set_answer(text.has_leases(all.len(), me), who.clone()),
     }
-    sheet.command =
-        all.iter().all(|lease| lease.keys.is_empty()).then(|| source.offer(Verb::Lease));
     let room = if sheet.is_narrow() { 3 } else { 7 };
     let levels = all.len().clamp(1, room).ilog2() as i32 + 1;
     let rows = all.len().clamp(1, ((sheet.height - 226) / 24) as usize);

@@ -17,8 +17,10 @@ mod watchers;
 
 use crate::{
     present::closeup::wal_index::WalIndex,
-    state::lab::composer::{Composer, Verb},
-    state::look::{level::Part, options::Choice},
+    state::{
+        lab::composer::{Composer, Verb},
+        look::{level::Part, options::Choice},
+    },
     text::Words,
     views::story::why_down,
 };
@@ -37,8 +39,20 @@ pub struct Source<'a> {
 
 impl Source<'_> {
     /// Returns the command that fills an empty part.
-    fn offer(&self, verb: Verb) -> String {
-        Composer::default().with_verb(verb).at_member(Some(self.machine.id)).command(self.timeline)
+    fn offer(&self, part: Part) -> Option<String> {
+        let server = self.machine.server.as_ref()?;
+        let (verb, is_empty) = match part {
+            Part::Watchers => {
+                (Verb::Watch, server.watches().watchable().watchers().next().is_none())
+            }
+            Part::Leases => {
+                (Verb::Lease, server.lessor().leases().iter().all(|it| it.keys.is_empty()))
+            }
+            // the usual suggestion is a put, which fills these
+            Part::Wal | Part::Database | Part::Raft | Part::KeyIndex => return None,
+        };
+        let request = Composer::default().with_verb(verb).at_member(Some(self.machine.id));
+        is_empty.then(|| request.command(self.timeline))
     }
 
     /// Draws a part in a room of this size. `index` remembers where the WAL's records begin.
@@ -58,6 +72,7 @@ impl Source<'_> {
                 sheet.only(self.words.inspect.down);
             }
         }
+        sheet.command = self.offer(part).or(sheet.command);
         sheet.outline(self.machine.server.as_ref().map(|server| server.term()));
         sheet
     }

@@ -13,7 +13,7 @@ use crate::{
         member::axis::columns,
     },
     scene::{Anchor, Font, Hue, Rect},
-    state::{lab::composer::Verb, look::options::Choice},
+    state::look::options::Choice,
     text::{
         measure::{count, middle, tail},
         names,
@@ -111,7 +111,6 @@ fn answer(sheet: &mut Sheet, source: &Source, all: &[WatcherRow]) {
                 false => text.watched_at(&names(words, &others)),
             };
             sheet.set_answer(text.no_watchers(source.machine.id), more);
-            sheet.command = Some(source.offer(Verb::Watch));
         }
         (0, 0, all) => sheet.set_answer(text.synced(all), words.watch.group_hint(Group::Synced)),
         (0, behind, _) => {

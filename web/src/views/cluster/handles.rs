@@ -2,7 +2,7 @@
 
 use super::{cards, geometry::Point, ring::Drawing, seating::Area};
 use crate::{
-    present::play::reply::replies,
+    present::play::reply::{at_member, replies},
     scene::{Grip, Hue, Rect, Scene, Style, Target, Thing, What},
     state::msg::HandMsg,
     views::hands::{Hands, JOIN, PLUS, Presence, Socket, sign},
@@ -102,17 +102,18 @@ impl Drawing<'_> {
         for (member, middle) in
             self.layout.members.iter().filter(|(id, _)| all.iter().any(|it| it.member == *id))
         {
-            let own = all.iter().filter(|reply| reply.member == *member).take(3);
-            let chips: Vec<Thing> = own.map(|reply| hands.reply(reply, room)).collect();
-            let width = chips.iter().map(|chip| chip.rect.width()).max().unwrap_or(0);
+            let chips = |count| {
+                at_member(&all, *member, count).into_iter().map(|reply| hands.reply(reply, room))
+            };
+            let width = chips(STACKED).map(|chip| chip.rect.width()).max().unwrap_or(0);
             let taken: Vec<Area> =
                 scene.things.iter().filter(|it| is_obstacle(it)).map(|it| area(it.rect)).collect();
-            let stack = (1..=chips.len()).rev().find_map(|count| {
+            let stack = (1..=chips(STACKED).len()).rev().find_map(|count| {
                 let half = area(Rect::around(0, 0, width + 4, PITCH * count as i32 + 4)).half;
                 Some((count, cards::place(self.layout, *middle, half, &taken)?.middle.pixel()))
             });
             let Some((count, at)) = stack else { continue };
-            for (chip, line) in chips.into_iter().take(count).rev().zip(0..) {
+            for (chip, line) in chips(count).zip(0..) {
                 let y = at.y + PITCH * (2 * line + 1 - count as i32) / 2;
                 scene.add(Thing { rect: Rect::around(at.x, y, width, chip.rect.height()), ..chip });
             }
@@ -133,3 +134,4 @@ fn area(rect: Rect) -> Area {
 }
 
 const PITCH: i32 = 18;
+const STACKED: usize = 3;

@@ -95,10 +95,9 @@ impl<'a> Hands<'a> {
         } else {
             Control::Pointer
         };
+        let hint = if thing.captions.is_empty() { name.into() } else { String::new() };
         self.gestures.handles.insert(thing.id.clone(), handle);
-        scene.add(
-            Thing { hint: name.into(), control, ..thing }.keywords(&format!("grip{shy}{movable}")),
-        );
+        scene.add(Thing { hint, control, ..thing }.keywords(&format!("grip{shy}{movable}")));
     }
 
     pub fn button(&mut self, scene: &mut Scene, thing: Thing, name: &str, msg: HandMsg) {
@@ -214,6 +213,7 @@ impl<'a> Hands<'a> {
     pub fn reply(&self, reply: &Reply, room: i32) -> Thing {
         let text = &self.words.rows;
         let (result, style, hue) = match &reply.answer {
+            _ if reply.is_lost => (self.words.play.lost, Style::Tinted, Hue::Alarm),
             None => (self.words.map.waiting, Style::Dashed, Hue::Grey),
             Some(Answer::Ok) => ("OK", Style::Tinted, Hue::You),
             Some(Answer::Found { value, .. }) => {
@@ -237,11 +237,12 @@ impl<'a> Hands<'a> {
             [long.as_str(), if reply.is_serializable { text.serializable } else { short }, short];
         let forms = requests.map(|request| format!("{request}: {result}"));
         let form = forms.into_iter().find(|form| Font::Number.width(form) + 4 <= room);
+        let font = if form.is_some() { Font::Number } else { Font::Data };
         let form = form.unwrap_or_else(|| head(result, room - 12));
-        let rect = Rect::around(0, 0, (Font::Number.width(&form) + 8).min(room), 16);
+        let rect = Rect::around(0, 0, (font.width(&form) + 8).min(room), 16);
         let chip =
             Thing::new(Grip::Reply(reply.began).of(reply.member), rect, Shape::Box(6), style);
-        chip.hue(hue).caption(0, &form, Font::Number, Tone::Ink)
+        chip.hue(hue).caption(0, &form, font, Tone::Ink)
     }
 }
 

@@ -9,8 +9,9 @@ use crate::{
     state::{
         State,
         lab::{
-            composer::{Composer, Verb, unused_lease},
-            survey::{foremost, recent_acts},
+            composer::{Composer, Verb, requests, unused_lease},
+            survey::foremost,
+            wait::leader,
         },
         look::{level::Level, panes::Width},
         msg::{HandMsg, Msg},
@@ -31,7 +32,7 @@ pub(super) fn is_shown(state: &State) -> bool {
             look.width != Width::Narrow && !look.presenting && look.stage.height >= ROOMY;
         is_roomy || guide.detour().is_some() && lab.playback.playing
     } else {
-        recent_acts(lab.timeline()).any(|act| matches!(act.action.request(), Some(Request::Put(_))))
+        requests(lab.timeline()).any(|request| matches!(request, Request::Put(_)))
             || foremost(lab.timeline().world()).is_some_and(|server| server.store().revision() > 1)
     };
     let is_playable =
@@ -44,11 +45,12 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
     let timeline = view.state.lab.timeline();
     let world = timeline.world();
     let chosen = &view.state.lab.composer;
-    let verb = chosen.verb(timeline);
+    let verb = view.state.verb();
     let preview = Preview::new(world, chosen);
     let note = match verb {
         Verb::Get if chosen.is_serializable => text.serializable_note,
         Verb::Get if chosen.verb.is_some() => text.linearizable_note,
+        Verb::Put | Verb::Delete if leader(world).is_none() => text.leaderless_note,
         Verb::Watch => text.watch_note,
         Verb::Lease if unused_lease(world).is_some() => text.attach_note,
         Verb::Lease => text.grant_note,

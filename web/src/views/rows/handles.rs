@@ -6,7 +6,11 @@ use super::{
     stack::Band,
 };
 use crate::{
-    present::{member::staging::Zone, play::reply::replies, rows::request::Request},
+    present::{
+        member::staging::Zone,
+        play::reply::{at_member, replies},
+        rows::request::Request,
+    },
     scene::{
         Anchor, Font, Grip, Hue, Layer, Point, Rect, Scene, Shape, Style, Target, Thing, Tone, What,
     },
@@ -182,9 +186,9 @@ impl Drawing<'_> {
                     lines.push(line);
                 }
             }
-            let own: Vec<_> =
-                all.iter().filter(|it| it.member == band.member).take(lines.len().min(3)).collect();
-            for (reply, line) in own.into_iter().rev().zip(lines) {
+            for (reply, line) in
+                at_member(&all, band.member, lines.len().min(3)).into_iter().zip(lines)
+            {
                 let chip = hands.reply(reply, lane.width());
                 scene.add(Thing {
                     rect: Rect::between(line.left, line.left + chip.rect.width(), line.y(), 16),

@@ -93,7 +93,17 @@ impl Drawing<'_> {
     ) -> Option<Thing> {
         // a read includes its revision, and the other two begin with it
         let x = self.before(self.geometry.store?, revision + i64::from(verb == Verb::Get));
-        let hue = if verb == Verb::Compact { Hue::Alarm } else { Hue::You };
+        let is_done = self
+            .rows
+            .rows
+            .iter()
+            .flat_map(|row| &row.store)
+            .any(|store| store.compacted >= revision);
+        let hue = match verb {
+            Verb::Compact if is_done => Hue::Grey,
+            Verb::Compact => Hue::Alarm,
+            Verb::Put | Verb::Get | Verb::Delete | Verb::Watch | Verb::Lease => Hue::You,
+        };
         let name = format!("{name} {revision}");
         let width = Font::Word.width(&name) + 12;
         let rect = Rect::around(x.min(scene.width - width / 2 - 1), TITLES, width, 22);
@@ -203,8 +213,7 @@ impl Drawing<'_> {
             ];
             let (name, rect) = names.iter().find_map(|name| {
                 let width = Font::Word.width(name) + 6;
-                let heights =
-                    [band.top + 8, band.top + band.height - 8, band.top];
+                let heights = [band.top + 8, band.top + band.height - 8, band.top];
                 let places = heights
                     .map(|y| [x - width, x].map(|left| Rect::between(left, left + width, y, 14)));
                 Some((

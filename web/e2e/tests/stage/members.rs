@@ -141,7 +141,7 @@ async fn a_read_at_a_leader_that_is_cut_off_waits_and_says_why() -> Answer {
     assert_eq!(answer.matches("cut off").count(), 4, "{answer}");
     no_barriers(&browser, "read-waits").await?;
     tap(&browser, ".why-place > button").await?;
-    e2e::story::click_in(&browser, ".terminal", "why?").await?;
+    e2e::story::click_in(&browser, ".terminal", "see inside").await?;
     browser.until("document.querySelectorAll('.story-steps li').length >= 3").await?;
     // each step jumps to its moment and lights its place on the map
     let noted = "[...document.querySelectorAll('.story-steps button')].find(b => b.innerText.includes('Heartbeats'))";

@@ -28,7 +28,7 @@ words! {
         leaderless_note: "No leader has a majority right now, so a write may get lost.";
         watch_note: "Run starts another client that watches the key and prints each change.";
         grant_note: "Step 1 of 2: Run grants a lease, a timer that deletes its keys when it runs out.";
-        attach_note: "Step 2 of 2: Run puts the key with that lease.";
+        attach_note: "Step 2 of 2: Run puts the key with that lease. When the lease runs out, the key is deleted.";
         compact_note: "Run confirms it. Each key keeps its value.";
         removes(n: usize, names: &str): {
             0 => "This would remove no change.",
@@ -36,7 +36,7 @@ words! {
             _ => "This would remove {n} changes: {names}",
         };
         removes_old(revision: i64): "This would remove all that was overwritten or deleted by revision {revision}.";
-        compacted_already(revision: i64): "The history before revision {revision} is gone.";
+        compacted_already(revision: i64): "Revisions before {revision} can’t be read any more.";
 
         plug(member: MachineId): "Your requests go to {member}. Drag the plug, or press ↑ or ↓.";
         loose_plug: "Your requests go to any member. Drag the plug to choose one.";
@@ -50,6 +50,7 @@ words! {
         watch_from: "watch from";
         compact_at: "compact at";
         onto_revision: "Drag onto a revision:";
+        run_sends: "Run sends the request.";
         move_handle: "Drag it onto a revision, or press ← or →.";
         add_key: "Write a key";
         add_watcher: "Add a watcher";

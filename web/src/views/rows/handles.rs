@@ -2,11 +2,12 @@
 
 use super::{
     Drawing,
-    geometry::{NUMBERS, TITLES},
+    geometry::{NUMBERS, Span, TITLES},
     stack::Band,
 };
 use crate::{
     present::{
+        cluster::tally::Topic,
         member::staging::Zone,
         play::reply::{at_member, replies},
         rows::request::Request,
@@ -167,24 +168,13 @@ impl Drawing<'_> {
             {
                 scene.things.retain(|thing| thing.id != What::Waiting.of(band.member));
             }
-            // where only one fits, an answer takes the place of its tally
-            let is_hidden = |request: &Request| {
-                request.has_ended()
-                    && all.iter().any(|it| it.began == request.began && it.member == band.member)
-            };
-            if self.rows.request.as_ref().is_some_and(is_hidden) {
-                scene.things.retain(|it| {
-                    it.id.member != Some(band.member)
-                        || !matches!(it.id.what, What::Tally(_) | What::Socket(..) | What::Yes(..))
-                });
-            }
             let band = self.part(*band, Zone::Requests);
-            let mut lines: Vec<Rect> = Vec::new();
-            for y in (band.top + 10..=band.top + band.height - 9).step_by(2) {
-                let line = lane.rect(y, 17);
-                if lines.last().is_none_or(|last| !last.meets(line)) && is_free(scene, line) {
-                    lines.push(line);
-                }
+            let mut lines = free_lines(scene, lane, band);
+            if lines.is_empty() {
+                scene
+                    .things
+                    .retain(|it| it.id.member != Some(band.member) || !self.gives_way(&it.id.what));
+                lines = free_lines(scene, lane, band);
             }
             for (reply, line) in
                 at_member(&all, band.member, lines.len().min(3)).into_iter().zip(lines)
@@ -196,6 +186,15 @@ impl Drawing<'_> {
                 });
             }
         }
+    }
+
+    /// Returns true for the things of a full lane that say less than an answer.
+    fn gives_way(&self, what: &What) -> bool {
+        let (What::Tally(topic) | What::Socket(topic, _) | What::Yes(topic, _)) = what else {
+            return *what == What::Note;
+        };
+        let has_ended = self.rows.request.as_ref().is_some_and(Request::has_ended);
+        *topic == Topic::PreVotes || *topic != Topic::Votes && has_ended
     }
 
     /// Lets each empty part of the opened row offer to fill itself.
@@ -225,6 +224,17 @@ impl Drawing<'_> {
         }
         Some(())
     }
+}
+
+fn free_lines(scene: &Scene, lane: Span, band: Band) -> Vec<Rect> {
+    let mut lines: Vec<Rect> = Vec::new();
+    for y in (band.top + 10..=band.top + band.height - 9).step_by(2) {
+        let line = lane.rect(y, 17);
+        if lines.last().is_none_or(|last| !last.meets(line)) && is_free(scene, line) {
+            lines.push(line);
+        }
+    }
+    lines
 }
 
 fn note(grip: Grip, at: Point, text: &str) -> Thing {

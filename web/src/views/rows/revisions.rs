@@ -70,14 +70,10 @@ impl Drawing<'_> {
             scene.things.iter_mut().for_each(|thing| mark_if_removed(thing, &preview));
         }
         let at = Point { x: right - 4, y: self.tray? };
-        let hint = Thing::text(
-            Grip::Hint.shared(),
-            at,
-            Anchor::End,
-            text.onto_revision,
-            Font::Word,
-            Tone::Muted,
-        );
+        let words =
+            if hands.composer.revision.is_some() { text.run_sends } else { text.onto_revision };
+        let hint =
+            Thing::text(Grip::Hint.shared(), at, Anchor::End, words, Font::Word, Tone::Muted);
         scene.things.extend(Some(hint).filter(|hint| hint.rect.left > self.geometry.lane.left));
         Some(())
     }

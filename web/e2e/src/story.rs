@@ -105,7 +105,7 @@ pub async fn lost_write(browser: &Browser, picture: &str) -> Answer {
     type_line(browser, "put color blue").await?;
     run(browser, "run 100ms").await?;
     pane(browser, "terminal").await?;
-    click_in(browser, ".terminal", "why?").await?;
+    click_in(browser, ".terminal", "see inside").await?;
     fate(browser, "You may send it again").await?;
     browser.shot(&format!("story-lost-{picture}")).await?;
     // after the client has given up, the link and the explanation are still there

@@ -41,7 +41,7 @@ async fn a_write_after_a_leader_crash_is_explained_by_keyboard() -> Answer {
     }
     run(&browser, "run 300ms").await?;
     browser.until("!!document.querySelector('.terminal .pending')").await?;
-    reach(&browser, "why?", "Shift+Tab").await?;
+    reach(&browser, "see inside", "Shift+Tab").await?;
     browser.until("!!document.querySelector('.story')").await?;
     // the end of the timeline is the end of the story
     enter(&browser, ".scrubber input").await?;

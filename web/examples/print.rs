@@ -8,12 +8,16 @@ mod lesson;
 
 use engine::lab::lesson::{
     Lesson,
-    course::{COURSE, arrange},
-    read::read,
+    course::{CLASS, COURSE},
+    read::read_with_notes,
 };
-use html::{Page, escape};
-use std::{fs, path::Path, process::ExitCode};
-use web::text::Words;
+use html::Page;
+use std::{fs, path::Path, process::ExitCode, rc::Rc};
+use web::{
+    state::{guide::reading::Reading, library::Course},
+    text::Words,
+    ui::prose::escape,
+};
 
 fn main() -> ExitCode {
     let Some(folder) = std::env::args().nth(1) else {
@@ -41,9 +45,10 @@ fn all(folder: &Path) -> Result<usize, String> {
     for (short, words) in [("en", Words::EN), ("zh", Words::chinese())] {
         let place = folder.join(short);
         fs::create_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
-        let lessons = lessons(&sources.join("static/lessons").join(short))?;
+        let Course { lessons, notes } = course(&sources.join("static/lessons").join(short))?;
         for one in lessons.iter().filter(|it| it.name != COURSE) {
-            let page = lesson::page(words, short, one);
+            let reading = Reading::new(one.clone(), notes[&one.name].clone(), 0, true);
+            let page = lesson::page(words, short, &reading);
             // a lesson that was renamed stays at its old address too
             let old = one.steps.iter().flat_map(|step| &step.old_addresses);
             let old = old.filter_map(|address| address.strip_suffix(".1"));
@@ -54,12 +59,12 @@ fn all(folder: &Path) -> Result<usize, String> {
             "teachers",
             &teachers(words, &text(&format!("static/teachers/{short}.md"))?),
         )?;
-        write(&place, "index", &index(words, &arrange(lessons.clone())))?;
+        write(&place, "index", &index(words, &lessons))?;
         let template = sources.join("static/teachers/template.md");
         fs::copy(template, place.join("template.md")).map_err(|error| error.to_string())?;
         count += lessons.len() + 2;
     }
-    let styles: Result<Vec<String>, String> = ["tokens", "base", "levels/scene", "lanes", "print"]
+    let styles: Result<Vec<String>, String> = ["tokens", "base", "levels/scene", "print"]
         .into_iter()
         .map(|name| text(&format!("static/styles/{name}.css")))
         .collect();
@@ -67,16 +72,17 @@ fn all(folder: &Path) -> Result<usize, String> {
     Ok(count)
 }
 
-fn lessons(folder: &Path) -> Result<Vec<Lesson>, String> {
+fn course(folder: &Path) -> Result<Course, String> {
     let files = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut paths: Vec<_> = files.flatten().map(|file| file.path()).collect();
     paths.sort();
     let lessons = paths.iter().map(|path| {
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         let text = fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
-        read(&name, &text).map_err(|mistake| format!("{name}: {mistake}"))
+        read_with_notes(&name, &text).map_err(|mistake| format!("{name}: {mistake}"))?;
+        Ok(format!("=== {name}\n{text}"))
     });
-    lessons.collect()
+    Ok(Course::read(&lessons.collect::<Result<String, String>>()?))
 }
 
 fn write(folder: &Path, name: &str, page: &Page) -> Result<(), String> {
@@ -90,7 +96,7 @@ fn teachers(words: Words, markdown: &str) -> Page {
     let (title, text) =
         (title.unwrap_or_default(), markdown.split_once('\n').map_or("", |(_, text)| text));
     let mut page = Page::new(words.code(), title, words.print.teachers);
-    let mut html = String::new();
+    let mut html = format!("<h1>{}</h1>", escape(title));
     pulldown_cmark::html::push_html(
         &mut html,
         pulldown_cmark::Parser::new_ext(text, pulldown_cmark::Options::ENABLE_TABLES),
@@ -100,13 +106,15 @@ fn teachers(words: Words, markdown: &str) -> Page {
 }
 
 /// Returns the page that lists all lessons and collections of a language.
-fn index(words: Words, lessons: &[Lesson]) -> Page {
+fn index(words: Words, lessons: &[Rc<Lesson>]) -> Page {
     let text = &words.print;
     let mut page = Page::new(words.code(), text.index, text.about);
-    page.add(&format!("<p>{}</p>", escape(text.about)));
+    page.add(&format!("<h1>{}</h1><p>{}</p>", escape(text.index), escape(text.about)));
     let list = |page: &mut Page, apart: bool| {
         page.add("<ol>");
-        for lesson in lessons.iter().filter(|lesson| lesson.apart == apart && lesson.name != COURSE)
+        for lesson in lessons
+            .iter()
+            .filter(|lesson| lesson.apart == apart && ![COURSE, CLASS].contains(&&*lesson.name))
         {
             let (name, title) = (&lesson.name, escape(&lesson.title));
             page.add(&format!("<li><a href=\"{name}.html\">{title}</a></li>"));

@@ -1,6 +1,6 @@
 //! A page without script.
 
-use web::ui::prose::split_flag;
+use web::ui::prose::escape;
 
 /// The text of a page, to which more is added.
 pub struct Page {
@@ -16,7 +16,7 @@ impl Page {
              <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'self'; style-src-attr 'unsafe-inline'\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
              <meta name=\"description\" content=\"{about}\">\n<title>{title}</title>\n\
-             <link rel=\"stylesheet\" href=\"../lessons.css\">\n</head>\n<body class=\"printed\">\n<h1>{title}</h1>\n"
+             <link rel=\"stylesheet\" href=\"../lessons.css\">\n</head>\n<body class=\"printed\">\n"
         );
         Page { text }
     }
@@ -29,20 +29,4 @@ impl Page {
     pub fn text(&self) -> String {
         format!("{}</body>\n</html>\n", self.text)
     }
-}
-
-/// Escapes text for HTML.
-pub fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-}
-
-/// Returns the HTML of a command or a name within a sentence.
-pub fn inline_code(text: &str) -> String {
-    let words = text.split_inclusive(' ').map(|word| match split_flag(word) {
-        Some((start, rest)) => {
-            format!("<span class=\"tied\">{}</span>{}", escape(start), escape(rest))
-        }
-        None => escape(word),
-    });
-    format!("<code>{}</code>", words.collect::<String>())
 }

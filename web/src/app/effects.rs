@@ -18,9 +18,7 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlInputElement;
 
 impl App {
     /// Does the browser's part of a message, and returns the message for the state.
@@ -60,10 +58,7 @@ impl App {
             Msg::Keep(keep) => {
                 browser::keep(keep, state.lab.timeline(), &state.look.options.journal, &self.on)
             }
-            Msg::Remember => {
-                self.remember_for_panic(state);
-                state.look.draft = typed_at_prompt().unwrap_or_default();
-            }
+            Msg::Remember => self.remember_for_panic(state),
             Msg::Theme(theme) => browser::apply_theme(theme),
             Msg::Language(code) => browser::load_language(code, &self.on),
             Msg::Speak(code) => browser::speak(language::known(code).unwrap_or_default()),
@@ -197,8 +192,3 @@ fn warn_of_secrets(state: &mut State) {
 const LONG: usize = 500;
 /// How long a confirmation is shown.
 const CONFIRMED_MS: u32 = 6000;
-
-fn typed_at_prompt() -> Option<String> {
-    let prompt: HtmlInputElement = dom::find(".prompt input")?.dyn_into().ok()?;
-    Some(prompt.value())
-}

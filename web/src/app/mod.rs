@@ -7,6 +7,7 @@ mod files;
 mod focus;
 mod hall;
 mod live;
+mod window;
 
 use crate::{
     browser::{
@@ -105,7 +106,10 @@ impl Component for App {
             fading: None,
             posted_place: LessonPlace::default(),
             focus: None,
-            _listeners: browser::listen(&state, &on),
+            _listeners: browser::listen(&state, &on)
+                .into_iter()
+                .chain(window::listen(&state))
+                .collect(),
             _observers: [None, None],
             state,
             on,

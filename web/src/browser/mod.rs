@@ -32,7 +32,7 @@ use crate::{
     text::Words,
 };
 use engine::{
-    lab::{insight::journal::form::Form, lesson::Lesson, script::commands::dump::dump},
+    lab::{insight::journal::form::Form, script::commands::dump::dump},
     sim::timeline::Timeline,
 };
 use files::text::only_text;
@@ -57,7 +57,7 @@ pub fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Vec<EventListen
         pointing("keydown", false),
     ];
     all.extend(device::listen(on));
-    all.extend(before_leaving(state, on));
+    all.push(before_leaving(state));
     all.extend(embed::listen(on));
     all
 }
@@ -76,20 +76,14 @@ fn intercept(name: &'static str, handle: impl FnMut(&Event) + 'static) -> EventL
     EventListener::new_with_options(&dom::window(), name, options, handle)
 }
 
-/// Asks before the page closes if that would lose a run that the browser can't keep. Everything else is saved before the page
-/// closes, and when it's hidden, because a phone may then drop it without notice.
-fn before_leaving(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> [EventListener; 3] {
+/// Asks before the page closes if that would lose a run that the browser can't keep.
+fn before_leaving(state: &Rc<RefCell<State>>) -> EventListener {
     let state = state.clone();
-    let asks = intercept("beforeunload", move |event| {
+    intercept("beforeunload", move |event| {
         if state.try_borrow().is_ok_and(|state| state.is_fleeting()) {
             event.prevent_default();
         }
-    });
-    let saves = |name: &'static str| {
-        let on = on.clone();
-        EventListener::new(&dom::window(), name, move |_| on.emit(Msg::Remember))
-    };
-    [asks, saves("pagehide"), saves("visibilitychange")]
+    })
 }
 
 /// Returns whether the panes fit next to the stage. `static/styles/layout.css` has the same limit.
@@ -102,9 +96,9 @@ pub fn width() -> Width {
 }
 
 /// Loads all lessons of a language.
-pub async fn lessons(code: &str) -> Option<Vec<Rc<Lesson>>> {
+pub async fn lessons(code: &str) -> Option<library::Course> {
     let text = loaded::text(&format!("lessons-{}.md", language::short(code))).await?;
-    Some(library::lessons(&text))
+    Some(library::Course::read(&text))
 }
 
 /// Keeps the focus where it was when a button is clicked. Space then still plays and pauses, and doesn't repeat the click.

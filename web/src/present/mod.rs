@@ -8,6 +8,7 @@ pub mod entry;
 pub mod lanes;
 pub mod member;
 pub mod play;
+pub mod quote;
 pub mod rows;
 pub mod suggest;
 pub mod tools;

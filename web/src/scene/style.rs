@@ -17,8 +17,9 @@ pub enum Style {
     /// A light fill: committed, and nothing special.
     Tinted,
     Outlined,
-    /// A strong outline.
+    /// A strong outline, and a soft one.
     Bold,
+    Glow,
 
     /// Not safe yet, or not new any more.
     Dashed,
@@ -56,6 +57,7 @@ impl Style {
             Style::Hollow => "is-hollow",
             Style::Line => "is-line",
             Style::Faint => "is-faint",
+            Style::Glow => "is-glow",
             Style::Bold => "is-bold",
             Style::Wire => "is-wire",
             Style::Thin => "is-thin",

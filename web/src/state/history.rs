@@ -74,6 +74,22 @@ impl State {
         self.note_address(fragment);
     }
 
+    /// Goes to a step as a link does, which waits for the lessons.
+    pub(super) fn visit_step(&mut self, name: String, step: usize) {
+        let place = Place {
+            venue: Venue::Lesson { name, step },
+            is_hall: self.look.presenting,
+            ..Place::default()
+        };
+        let entry = self.entry(&self.fragment(&place));
+        if self.device.is_framed() {
+            self.device.replace_entry(entry.clone());
+        } else {
+            self.device.push_entry(entry.clone());
+        }
+        self.navigate(&entry);
+    }
+
     /// Puts a link to the current state into the address, until the visitor does something.
     pub fn show_link(&mut self, fragment: String) {
         self.device.replace_entry(self.entry(&fragment));

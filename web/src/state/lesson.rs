@@ -19,7 +19,7 @@ use super::{
 };
 use engine::{
     base::ToText,
-    lab::lesson::{Lesson, play, read::read},
+    lab::lesson::{play, read::read_with_notes},
     sim::timeline::Timeline,
 };
 use std::rc::Rc;
@@ -46,9 +46,12 @@ impl State {
                     name.and_then(|name| library::term(self.library.lessons(), &name))
             }
             LessonMsg::Forget => self.forget_lessons(),
-            LessonMsg::Open(lesson, step) => self.open_step(Reading::new(lesson, step, true), None),
+            LessonMsg::Open(lesson, step) => self.open_step(self.library.open(lesson, step), None),
+            LessonMsg::Visit(name, step) => self.visit_step(name, step),
             LessonMsg::Own(name, text) => self.open_own_lesson(OwnLesson { name, text }),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
+            LessonMsg::Back if self.walk(false) => {}
+            LessonMsg::On if self.walk(true) => {}
             LessonMsg::Back => self.turn(|step| step.checked_sub(1)),
             LessonMsg::On if self.guide.reading().is_some_and(Reading::is_last) => {
                 self.finish_lesson(false)
@@ -68,6 +71,12 @@ impl State {
         }
     }
 
+    /// Turns the story that the open step leads through. Returns false at that story's ends.
+    fn walk(&mut self, is_forward: bool) -> bool {
+        let Guide::Lesson { reading, .. } = &mut self.guide else { return false };
+        reading.walk(is_forward, &mut self.lab)
+    }
+
     /// Handles a button of the step's bet or task.
     fn answer(&mut self, msg: &LessonMsg) {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
@@ -85,7 +94,7 @@ impl State {
         }
     }
 
-    fn receive_lessons(&mut self, all: Option<Rc<Vec<Rc<Lesson>>>>) {
+    fn receive_lessons(&mut self, all: Option<Rc<library::Course>>) {
         self.library.receive(all);
         if self.library.is_lost() && self.arrival.is_some() {
             // the dialog reports the failure and lets the reader try again
@@ -102,15 +111,17 @@ impl State {
             && let Some((lesson, _)) = self.library.find(&reading.lesson.name, 0)
             && lesson.steps.len() == reading.lesson.steps.len()
         {
-            reading.lesson = lesson;
+            let translated = self.library.open(lesson, reading.step);
+            reading.lesson = translated.lesson;
+            reading.notes = translated.notes;
         }
     }
 
     /// Opens a teacher's own lesson, or reports its first mistake.
     fn open_own_lesson(&mut self, own: OwnLesson) {
         self.look.dialog = None;
-        let lesson = match read(&own.name, &own.text) {
-            Ok(lesson) => lesson,
+        let (lesson, notes) = match read_with_notes(&own.name, &own.text) {
+            Ok(read) => read,
             Err(mistake) => {
                 return self.look.warn(Noticed::Refused(Source::File(own.name), mistake.to_text()));
             }
@@ -121,27 +132,28 @@ impl State {
             self.look.warn(Noticed::Untrue(wrong));
         }
         self.visit.own_lesson = Some(own);
-        self.open_step(Reading::new(Rc::new(lesson), 0, false), None);
+        self.open_step(Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), None);
     }
 
     /// Returns the step with this address.
     pub(super) fn find_step(&self, name: &str, step: usize) -> Option<Reading> {
-        let (lesson, step) = if name == OWN {
+        let (first, step) = if name == OWN {
             let own = self.visit.own_lesson.as_ref()?;
-            (Rc::new(read(&own.name, &own.text).ok()?), step)
+            let (lesson, notes) = read_with_notes(&own.name, &own.text).ok()?;
+            (Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), step)
         } else {
-            self.library.find(name, step)?
+            let (lesson, step) = self.library.find(name, step)?;
+            (self.library.open(lesson, 0), step)
         };
         // the lesson may have had more steps when the link was made
-        let step = step.min(lesson.steps.len() - 1);
-        Some(Reading::new(lesson, step, name != OWN))
+        Some(first.at(step.min(first.lesson.steps.len() - 1)))
     }
 
     /// Opens another step of the lesson, if it exists.
     fn turn(&mut self, to: impl FnOnce(usize) -> Option<usize>) {
         let Some(open) = self.guide.below_story().reading() else { return };
         if let Some(step) = to(open.step).filter(|step| *step < open.lesson.steps.len()) {
-            self.open_step(Reading::new(open.lesson.clone(), step, open.is_ours), None);
+            self.open_step(open.at(step), None);
         }
     }
 
@@ -210,14 +222,19 @@ impl State {
         self.library.term = None;
         self.library.load(); // the glossary explains the terms of a teacher's lesson, too
         if next.is_ours && !next.lesson.apart {
-            progress::reach(&*self.device, &next.lesson.name, next.step);
+            if next.step < next.end() {
+                progress::reach(&*self.device, &next.lesson.name, next.step);
+            } else {
+                progress::finish(&*self.device, &next.lesson.name);
+            }
+            self.library.progress = progress::Progress::load(&*self.device);
         }
         let Guide::Lesson { reading, .. } = &mut self.guide else {
             let home = self.leave_home();
             self.guide = Guide::Lesson { reading: Box::new(next), home };
             return None;
         };
-        if next.lesson.is_collection() && next.is_ours {
+        if next.is_looked_up() {
             let here = (name_in_address(reading).to_string(), reading.step);
             let from = reading.looked_up_from.take().unwrap_or(here);
             next.looked_up_from = (from.0 != next.lesson.name).then_some(from);
@@ -255,10 +272,7 @@ impl State {
         let Guide::Lesson { reading, .. } = &mut self.guide else { return };
         let name = work::name(reading);
         let looked_up_from = reading.looked_up_from.take();
-        **reading = Reading {
-            looked_up_from,
-            ..Reading::new(reading.lesson.clone(), reading.step, reading.is_ours)
-        };
+        **reading = Reading { looked_up_from, ..reading.at(reading.step) };
         reading.set_up(&mut self.lab);
         reading.show(&mut self.look);
         self.library.term = None;
@@ -283,15 +297,15 @@ impl State {
         }
     }
 
-    /// Marks the lesson as read, and goes on to the next one or leaves.
+    /// Goes on to the next lesson, or leaves.
     fn finish_lesson(&mut self, goes_on: bool) {
         let Some(reading) = self.guide.reading() else { return };
         if self.is_embedded && !goes_on {
             return; // a frame in another page has nothing else to show
         }
-        progress::finish(&*self.device, &reading.lesson.name);
+
         match self.library.after(&reading.lesson.name).filter(|_| goes_on) {
-            Some(next) => self.open_step(Reading::new(next.clone(), 0, true), None),
+            Some(next) => self.open_step(self.library.open(next.clone(), 0), None),
             None => self.leave_lesson(),
         }
     }

@@ -1,18 +1,19 @@
 //! The lessons that come with the page. They're loaded when they're first needed, and each language has one file.
 
-use super::kept::progress::Progress;
+use super::{guide::reading::Reading, kept::progress::Progress};
 use engine::lab::lesson::{
     Lesson,
-    course::{arrange, moved},
-    read::read,
+    course::{arrange_with_notes, moved},
+    notes::Notes,
+    read::read_with_notes,
 };
-use std::rc::Rc;
+use std::{collections::BTreeMap, rc::Rc};
 
 /// Everything that the page knows about the course.
 #[derive(Default)]
 pub struct Library {
     /// `None` until the lessons have arrived. Those of one language stay until the next are there.
-    pub all: Option<Rc<Vec<Rc<Lesson>>>>,
+    pub course: Option<Rc<Course>>,
     delivery: Delivery,
     pub progress: Progress,
     /// The text that “Got an error?” opens with.
@@ -60,15 +61,29 @@ impl Library {
         }
     }
 
-    pub(super) fn receive(&mut self, all: Option<Rc<Vec<Rc<Lesson>>>>) {
-        match all {
-            Some(all) => self.all = Some(all),
+    pub(super) fn receive(&mut self, course: Option<Rc<Course>>) {
+        match course {
+            Some(course) => self.course = Some(course),
             None => self.delivery = Delivery::Lost,
         }
     }
 
     pub fn lessons(&self) -> &[Rc<Lesson>] {
-        self.all.as_deref().map_or(&[], Vec::as_slice)
+        self.course.as_deref().map_or(&[], |course| &course.lessons)
+    }
+
+    /// Returns a step of one of these lessons.
+    pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Reading {
+        let notes = self.course.as_ref().and_then(|course| course.notes.get(&lesson.name));
+        let notes = notes.filter(|notes| notes.pictures.len() == lesson.steps.len());
+        // an answer at the prompt can open a step before the course has arrived
+        let blank = || {
+            let mut notes = Notes::default();
+            notes.pictures.resize(lesson.steps.len(), Default::default());
+            Rc::new(notes)
+        };
+        let notes = notes.cloned().unwrap_or_else(blank);
+        Reading::new(lesson, notes, step, true)
     }
 
     /// The lesson that comes after this one in the course.
@@ -94,11 +109,25 @@ pub fn term(all: &[Rc<Lesson>], term: &str) -> Option<(Rc<Lesson>, usize)> {
     })
 }
 
-/// Reads the lessons of a file, in the order of the course. Each begins with a line that has its name.
-pub fn lessons(text: &str) -> Vec<Rc<Lesson>> {
-    let parts = text.split(BEGIN).skip(1).filter_map(|part| part.split_once('\n'));
-    let all = parts.filter_map(|(name, text)| read(name, text).ok());
-    arrange(all.collect()).into_iter().map(Rc::new).collect()
+/// The lessons of one language, in reading order.
+#[derive(PartialEq, Debug)]
+pub struct Course {
+    pub lessons: Rc<Vec<Rc<Lesson>>>,
+    /// By their lessons' names.
+    pub notes: BTreeMap<String, Rc<Notes>>,
+}
+
+impl Course {
+    /// Reads the lessons of a file. Each begins with a line that has its name.
+    pub fn read(text: &str) -> Course {
+        let parts = text.split(BEGIN).skip(1).filter_map(|part| part.split_once('\n'));
+        let (lessons, notes): (Vec<_>, Vec<_>) =
+            parts.filter_map(|(name, text)| read_with_notes(name, text).ok()).unzip();
+        let mut notes = lessons.iter().map(|lesson| lesson.name.clone()).zip(notes).collect();
+        let lessons = arrange_with_notes(lessons, &mut notes).into_iter().map(Rc::new).collect();
+        let notes = notes.into_iter().map(|(name, notes)| (name, Rc::new(notes))).collect();
+        Course { lessons: Rc::new(lessons), notes }
+    }
 }
 
 /// Comes before a lesson's name; `cargo xtask hook` writes it.

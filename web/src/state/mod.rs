@@ -83,6 +83,7 @@ impl State {
             saved: Saved::default(),
         };
         state.lab.keeping.is_wanted = true;
+        state.library.progress = kept::progress::Progress::load(&*state.device);
         state.start(fragment);
         state
     }

@@ -245,9 +245,11 @@ pub enum LessonMsg {
     /// Open “Got an error?” with this text.
     Ask(String),
     /// The lessons of this language have arrived, or couldn't be loaded.
-    Loaded(&'static str, Option<Rc<Vec<Rc<Lesson>>>>),
+    Loaded(&'static str, Option<Rc<super::library::Course>>),
     /// Open a lesson at this step.
     Open(Rc<Lesson>, usize),
+    /// Open the lesson with this name at this step, once the lessons have arrived.
+    Visit(String, usize),
     /// Open the visitor's own lesson: the file's name and its text.
     Own(String, String),
     /// Forget what was read, and the work on every step.

@@ -217,7 +217,7 @@ impl State {
 
     /// Replays the next part of a run, and opens the place once everything is there. Returns true if there's more to replay.
     pub(super) fn continue_arrival(&mut self) -> bool {
-        let has_lessons = self.library.all.is_some();
+        let has_lessons = self.library.course.is_some();
         let is_ready = |arrival: &mut Arrival| {
             has_lessons
                 || !matches!(&arrival.address.place.venue, Venue::Lesson { name, .. } if name != OWN)

@@ -53,6 +53,9 @@ impl State {
     fn remote_in_lesson(&self, reading: &Reading, is_forward: bool) -> Option<Msg> {
         let answers = &reading.answers;
         let story = reading.following.as_ref().filter(|_| self.look.level == Level::Member);
+        if reading.can_walk(is_forward) {
+            return Some(Msg::Lesson(if is_forward { LessonMsg::On } else { LessonMsg::Back }));
+        }
         if !is_forward {
             let has_result = answers.came.is_some() || reading.is_shown() || answers.is_solved;
             // outside a lecture, a key for going back must not discard the reader's commands
@@ -74,7 +77,8 @@ impl State {
             Some(Msg::Lesson(LessonMsg::See))
         } else if self.look.presenting && has_solution && !reading.is_done() && !answers.is_solved {
             Some(Msg::Lesson(LessonMsg::Solve))
-        } else if self.is_embedded && reading.is_last() {
+        } else if reading.is_last() && (self.is_embedded || reading.lesson.is_lecture()) {
+            // one press too many mustn't end a lecture
             None
         } else {
             Some(Msg::Lesson(LessonMsg::On))

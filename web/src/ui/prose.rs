@@ -23,6 +23,22 @@ pub fn split_flag(word: &str) -> Option<(&str, &str)> {
     word.split_at_checked(hyphens + 1).filter(|_| hyphens > 0)
 }
 
+/// Escapes text for HTML.
+pub fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// Returns the HTML of a command or a name within a sentence.
+pub fn inline_code(text: &str) -> String {
+    let words = text.split_inclusive(' ').map(|word| match split_flag(word) {
+        Some((start, rest)) => {
+            format!("<span class=\"tied\">{}</span>{}", escape(start), escape(rest))
+        }
+        None => escape(word),
+    });
+    format!("<code>{}</code>", words.collect::<String>())
+}
+
 #[cfg(test)]
 mod tests {
     use super::split_flag;

@@ -10,6 +10,7 @@ pub mod pace;
 pub mod page;
 pub mod player;
 pub mod rows;
+pub mod spotlight;
 pub mod story;
 pub mod tally;
 pub mod terminal;

@@ -9,7 +9,7 @@ use crate::{
         lab::Lab,
         look::{Sight, level::Level},
     },
-    views::player::Timing,
+    views::{player::Timing, spotlight},
 };
 use engine::sim::MomentId;
 use std::rc::Rc;
@@ -92,7 +92,10 @@ impl Place {
 
 impl Pacer {
     /// Takes the next scene. One that hasn't changed keeps its pace, so that a step plays to its end.
-    pub fn show(&mut self, scene: Scene, State { lab, look, guide, .. }: &State) -> Playing {
+    pub fn show(&mut self, mut scene: Scene, State { lab, look, guide, .. }: &State) -> Playing {
+        if let Some(reading) = guide.reading().filter(|it| it.is_at_rest(lab) && !look.is_chosen) {
+            spotlight::add(&mut scene, reading, lab.timeline().world());
+        }
         let place = Place {
             record_id: lab.record_id,
             moment: lab.timeline().cursor(),

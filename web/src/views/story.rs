@@ -70,7 +70,7 @@ pub fn why_down(words: Words, world: &World, member: MachineId) -> &'static str 
 }
 
 /// A sentence of the engine. Keys and values stand between backticks.
-fn sentence(text: &str) -> Html {
+pub fn sentence(text: &str) -> Html {
     prose::with_code(text, |plain| plain.replace('\'', "’").into())
 }
 

@@ -99,19 +99,19 @@ impl Device for Window {
 }
 
 thread_local! {
-    pub static LESSONS: Rc<Vec<Rc<Lesson>>> = {
+    pub static LESSONS: Rc<library::Course> = {
         let mut all = String::new();
         for file in fs::read_dir("../static/lessons/en").expect("the lessons") {
             let path = file.expect("a file").path();
             let name = path.file_stem().expect("a name").display();
             all += &format!("=== {name}\n{}", fs::read_to_string(&path).expect("a text"));
         }
-        Rc::new(library::lessons(&all))
+        Rc::new(library::Course::read(&all))
     };
 }
 
 pub fn lesson(name: &str) -> Rc<Lesson> {
-    LESSONS.with(|all| all.iter().find(|lesson| lesson.name == name).expect(name).clone())
+    LESSONS.with(|all| all.lessons.iter().find(|lesson| lesson.name == name).expect(name).clone())
 }
 
 pub struct Tab {

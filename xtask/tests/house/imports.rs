@@ -116,6 +116,7 @@ const FLOORS: &[&str] = &[
     "browser",
     "ui",
     "views::player",
+    "views::spotlight",
     "views::pace",
     "views::tally",
     "views::hands",

@@ -1,47 +1,86 @@
-//! Lessons that refer to other lessons: the course with its chapters, the class, and the addresses of earlier releases.
+//! Lessons that refer to other lessons: the course with its chapters, the lecture, and the addresses of earlier releases.
 
-use super::{Lesson, Step};
+use super::{Lesson, Step, notes::Notes};
 use crate::lab::script::Command;
+use std::collections::BTreeMap;
 
 /// The file whose steps are the chapters. Each is made of lessons.
 pub const COURSE: &str = "course";
-/// The file whose steps are the parts of the class, with the teacher's notes. Each is made of other lessons' steps.
+/// The file whose steps are slides. One that is made of other lessons' steps stands for those.
+pub const LECTURE: &str = "lecture";
+/// An older lecture. Its list of steps never changes, because links point into it.
 pub const CLASS: &str = "class";
 
 impl Lesson {
     /// Returns true if readers look up one step instead of reading one after the other.
     pub fn is_collection(&self) -> bool {
-        self.apart && self.name != COURSE && self.name != CLASS
+        self.apart && self.name != COURSE && !self.is_lecture()
+    }
+
+    /// Returns true if it borrows steps from other lessons.
+    pub fn is_lecture(&self) -> bool {
+        self.name == LECTURE || self.name == CLASS
     }
 }
 
-/// Puts the course's lessons first, in reading order, and replaces the notes of the class by the steps that they name.
-pub fn arrange(mut rest: Vec<Lesson>) -> Vec<Lesson> {
-    let parts = |all: &[Lesson], name: &str| -> Vec<String> {
-        let steps = all.iter().filter(|it| it.name == name).flat_map(|it| &it.steps);
-        steps.flat_map(|step| &step.made_of).cloned().collect()
-    };
-    let steps: Vec<Step> = parts(&rest, CLASS).iter().filter_map(|it| alone(&rest, it)).collect();
-    if let Some(class) = rest.iter_mut().find(|it| it.name == CLASS).filter(|_| !steps.is_empty()) {
-        class.steps = steps;
+/// Puts the course's lessons first, in reading order, and gives the lectures the steps that they name.
+pub fn arrange(all: Vec<Lesson>) -> Vec<Lesson> {
+    arrange_with_notes(all, &mut BTreeMap::new())
+}
+
+/// Like [`arrange`]. A borrowed step brings its pictures along, in the `notes` by their lessons' names.
+pub fn arrange_with_notes(
+    mut rest: Vec<Lesson>,
+    notes: &mut BTreeMap<String, Notes>,
+) -> Vec<Lesson> {
+    for at in 0..rest.len() {
+        if !rest[at].is_lecture() {
+            continue;
+        }
+        let slides = slides(&rest, &rest[at]);
+        let pictures = slides.iter().map(|(lesson, step)| {
+            let pictures = notes.get(&lesson.name).and_then(|it| it.pictures.get(*step));
+            pictures.cloned().unwrap_or_default()
+        });
+        let pictures = pictures.collect();
+        rest[at].steps = slides.iter().map(|(lesson, step)| alone(lesson, *step)).collect();
+        notes.entry(rest[at].name.clone()).or_default().pictures = pictures;
     }
+    let chapters = rest.iter().filter(|it| it.name == COURSE).flat_map(|it| &it.steps);
+    let order: Vec<String> = chapters.flat_map(|chapter| &chapter.made_of).cloned().collect();
     let mut all = Vec::new();
-    for name in parts(&rest, COURSE) {
+    for name in order {
         all.extend(rest.iter().position(|it| it.name == name).map(|at| rest.remove(at)));
     }
     all.append(&mut rest);
     all
 }
 
-/// Returns the step at an address such as `05-compacted.2`, with all commands that lead to it.
-fn alone(all: &[Lesson], address: &str) -> Option<Step> {
-    let (name, number) = address.split_once('.')?;
-    let lesson = all.iter().find(|it| it.name == name)?;
-    let (step, before) = lesson.steps.get(..number.parse().ok()?)?.split_last()?;
+/// Returns the lesson and the step that each slide comes from. Addresses look like `05-compacted.2`.
+fn slides<'a>(all: &'a [Lesson], lecture: &'a Lesson) -> Vec<(&'a Lesson, usize)> {
+    let find = |address: &String| {
+        let (name, number) = address.split_once('.')?;
+        let lesson = all.iter().find(|it| it.name == name)?;
+        let step = number.parse::<usize>().ok()?.checked_sub(1)?;
+        (step < lesson.steps.len()).then_some((lesson, step))
+    };
+    let slides = lecture.steps.iter().enumerate().flat_map(|(at, step)| {
+        let borrowed: Vec<_> = step.made_of.iter().filter_map(find).collect();
+        if borrowed.is_empty() { vec![(lecture, at)] } else { borrowed }
+    });
+    slides.collect()
+}
+
+/// Returns a step with all commands that lead to it.
+fn alone(lesson: &Lesson, at: usize) -> Step {
+    let step = &lesson.steps[at];
+    if lesson.is_lecture() {
+        return step.clone();
+    }
+    let before = if lesson.apart { &[] } else { &lesson.steps[..at] };
     let mut lab = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
-    lab.extend(before.iter().filter(|_| !lesson.apart).flat_map(Step::whole).cloned());
-    lab.extend(step.lab.iter().cloned());
-    Some(Step { lab, old_addresses: Vec::new(), ..step.clone() })
+    lab.extend(before.iter().flat_map(Step::whole).chain(&step.lab).cloned());
+    Step { lab, old_addresses: Vec::new(), ..step.clone() }
 }
 
 /// Returns the step that an earlier release had in a lesson that is gone. Steps count from 0.

@@ -6,6 +6,7 @@
 
 pub mod course;
 mod guess;
+pub mod notes;
 pub mod play;
 pub mod read;
 #[cfg(test)]

@@ -49,7 +49,7 @@
 //! With `apart: yes` in the head, each step begins with a fresh cluster. In the glossary each step has a `term: leader`, and
 //! texts refer to it by that term in every language.
 
-use super::{Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step};
+use super::{Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, notes::Notes};
 use crate::{
     base::{
         MachineId, Rng, Text, ToText,
@@ -75,8 +75,8 @@ pub const PANELS: [&str; 17] = [
 ];
 /// More names that a step can show: a member's map, and the views whose names in addresses aren't in [`PANELS`].
 pub const VIEWS: [&str; 6] = ["inside", "log", "database", "key-index", "watchers", "programs"];
-/// All members side by side. The lengths of the lists above are part of the released API.
-const ROWS: &str = "rows";
+/// The two views of all members. The lengths of the lists above are part of the released API.
+const OVERVIEWS: [&str; 2] = ["rows", "ring"];
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -99,6 +99,14 @@ display_in_english!(Mistake);
 /// # Errors
 /// The first [`Mistake`].
 pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
+    read_with_notes(name, text).map(|(lesson, _)| lesson)
+}
+
+/// Reads the lesson `name` and its notes.
+///
+/// # Errors
+/// The first [`Mistake`].
+pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistake> {
     if text.len() > BYTES_MAX {
         let remedy = text!("a lesson can have at most 256 KB");
         return Err(mistake(1, text!("the text is too long"), remedy));
@@ -111,6 +119,7 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
         return Err(mistake(1, text!("the lesson has no head"), remedy));
     };
     let mut lesson = head(name, &lines[..end])?;
+    let mut notes = summary(&lines[..end])?;
     let mut list = List::None;
     for (at, line) in lines.iter().enumerate().skip(end + 1) {
         if let Some(title) = line.strip_prefix("## ") {
@@ -119,17 +128,21 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
                 return Err(mistake(at + 1, what, text!("split the lesson in two")));
             }
             lesson.steps.push(Step { title: title.to_string(), ..Step::default() });
+            notes.pictures.push(Default::default());
             list = List::None;
             continue;
         }
         if line.is_empty() || line.starts_with("```") {
             continue;
         }
-        let step = lesson.steps.last_mut().ok_or_else(|| {
-            let remedy = text!("write ## and a heading first");
-            mistake(at + 1, text!("this line is before the first step"), remedy)
-        })?;
-        let read = step.line(line, &mut list);
+        let (step, pictures) =
+            lesson.steps.last_mut().zip(notes.pictures.last_mut()).ok_or_else(|| {
+                let remedy = text!("write ## and a heading first");
+                mistake(at + 1, text!("this line is before the first step"), remedy)
+            })?;
+        let read = pictures[usize::from(step.predict.is_some())].read(line);
+        let read =
+            read.and_then(|is_read| if is_read { Ok(()) } else { step.line(line, &mut list) });
         read.map_err(|(what, remedy)| {
             // a mistyped field is the mistake, whatever follows it
             let is_field = line.split_once(": ").is_some_and(|(name, _)| FIELDS.contains(&name));
@@ -149,7 +162,7 @@ pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
         let remedy = text!("write ## and a heading");
         return Err(mistake(lines.len(), text!("the lesson has no steps"), remedy));
     }
-    Ok(lesson)
+    Ok((lesson, notes))
 }
 
 /// Returns true if a line looks like the rest of the line above, broken by a mail or text program.
@@ -163,7 +176,7 @@ fn mistake(line: usize, what: Text, remedy: Text) -> Mistake {
 }
 
 /// Splits a text at each `|`.
-fn parts(text: &str) -> Vec<String> {
+pub(super) fn parts(text: &str) -> Vec<String> {
     text.split('|').map(|part| part.trim().to_string()).collect()
 }
 
@@ -249,12 +262,8 @@ impl Step {
     /// Reads a line that refers to a story or to other lessons, and returns false for any other.
     fn reference(&mut self, line: &str) -> Result<bool, Wrong> {
         match line.split_once(": ") {
-            Some(("story step", name)) if Kind::is_name(name) => {
-                self.story_steps[usize::from(self.predict.is_some())] = Some(name.into());
-            }
             Some(("story step", name)) => {
-                let remedy = text!("write one such as arrives, committed or applied");
-                return Err((text!("no story has a step called {}", name), remedy));
+                self.story_steps[usize::from(self.predict.is_some())] = Some(story_step(name)?);
             }
             Some(("made of", rest)) => self.made_of.extend(parts(rest)),
             Some(("old address", rest)) => self.old_addresses.extend(parts(rest)),
@@ -317,6 +326,14 @@ const FIELDS: [&str; 14] = [
     "real life",
 ];
 
+pub(super) fn story_step(name: &str) -> Result<String, Wrong> {
+    if !Kind::is_name(name) {
+        let remedy = text!("write one such as arrives, committed or applied");
+        return Err((text!("no story has a step called {}", name), remedy));
+    }
+    Ok(name.into())
+}
+
 /// Reads the four parts of the box for operators.
 fn real_life(text: &str) -> Result<RealLife, Wrong> {
     let parts: Vec<&str> = text.split(" :: ").map(str::trim).collect();
@@ -352,7 +369,7 @@ fn as_typed(text: &str) -> String {
 }
 
 /// Parses a clause as `expect` does, with quotes.
-fn clause(text: &str) -> Result<Clause, Wrong> {
+pub(super) fn clause(text: &str) -> Result<Clause, Wrong> {
     let text = as_typed(text);
     match parse(&format!("expect {text}")) {
         Ok(Some(Command::Expect(clause))) => Ok(clause),
@@ -370,10 +387,10 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
     Err((text!("this looks like {}:", known), remedy))
 }
 
-fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
+pub(super) fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
     let mut words = text.split_whitespace();
     let panel = words.next().unwrap_or_default();
-    let known = [&PANELS[..], &VIEWS, &[ROWS]].concat();
+    let known = [&PANELS[..], &VIEWS, &OVERVIEWS].concat();
     if !known.contains(&panel) {
         return Err((
             text!("there's no view called {}", panel),
@@ -477,6 +494,17 @@ fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
     let (name, title, steps) = (name.into(), title.into(), Vec::new());
     let topic = field("topic").map_or("", |(_, value)| value).into();
     Ok(Lesson { name, title, topic, minutes, answers, cluster, apart, steps })
+}
+
+/// Reads the notes in the head.
+fn summary(head: &[&str]) -> Result<Notes, Mistake> {
+    let paragraphs = |name| {
+        let Some((at, value)) = find_field(head, name) else { return Ok(Vec::new()) };
+        let all: Result<Vec<_>, _> = value.split(" | ").map(paragraph).collect();
+        all.map_err(|(what, remedy)| mistake(at, what, remedy))
+    };
+    let newest_release = paragraphs("newest release")?.concat();
+    Ok(Notes { learned: paragraphs("learned")?, newest_release, pictures: Vec::new() })
 }
 
 /// Reads the number that decides the order of the answers.

@@ -78,6 +78,10 @@ impl Label {
             Request::Put(put) => {
                 Label { purpose: Purpose::Put, ..Label::new(&key(&put.key), value(&put.value)) }
             }
+            // that's how a client says "all keys"
+            Request::DeleteRange(delete) if *delete.key == [0] && *delete.range_end == [0] => {
+                Label::new("del", "*")
+            }
             Request::DeleteRange(delete) => Label::new("del", key(&delete.key)),
             Request::Range(range) => Label::new("get", key(&range.key)),
             Request::Txn(txn) => {

@@ -70,6 +70,7 @@ pub struct Row {
     pub log: Result<Log, Blank>,
     pub store: Result<Keys, Blank>,
     pub tally: Option<Tally>,
+    pub has_slow_disk: bool,
     /// The clients of other requests that wait here.
     pub waiting: Vec<ClientId>,
 }
@@ -139,6 +140,10 @@ impl Rows {
             store: Keys::read(member, &members, &keys, &revisions),
             tally: tally_at(timeline, member.view.id, request.as_ref())
                 .or_else(|| member.script?.tally(member.world)),
+            has_slow_disk: member
+                .machine
+                .and_then(|it| it.fsync)
+                .is_some_and(|(least, _)| least >= SLOW_FSYNC),
             waiting: waiting(member, request.as_ref()),
         };
         let rows: Vec<Row> = members.iter().map(row).collect();
@@ -275,3 +280,5 @@ fn columns_after(first: i64, folded: i64, last: i64, wanted: &[i64], room: usize
 /// This many moments within this time are a flood. At the usual pace, that's about five writes in a real second.
 const FLOOD_MOMENTS: MomentId = 300;
 const FLOOD_SPAN: Time = Time::from_ms(100);
+/// An fsync of a whole heartbeat interval.
+const SLOW_FSYNC: Time = Time::from_ms(100);

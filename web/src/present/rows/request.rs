@@ -98,6 +98,8 @@ pub enum Wait {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Answer {
     Ok,
+    /// A transaction's comparison was false.
+    Failure,
     /// The first value that a read has found, if any. It's old if no majority was asked, and another member has a newer one.
     Found {
         value: Option<String>,
@@ -118,6 +120,7 @@ impl Answer {
                 value: range.kvs.first().map(|kv| label::value(&kv.value)),
                 is_old: false,
             },
+            Ok(Response::Txn(txn)) if !txn.succeeded => Answer::Failure,
             Ok(_) => Answer::Ok,
             Err(error) => {
                 let text = error.to_string();
@@ -157,8 +160,10 @@ impl Request {
         let path = yours.or_else(|| path_at(newest))?;
         let request = Request::read(timeline, &path)?;
         // an answer stays until the next command, but a failure may still need its explanation
-        let is_done =
-            matches!(request.progress, Progress::Ended(Answer::Ok | Answer::Found { .. }));
+        let is_done = matches!(
+            request.progress,
+            Progress::Ended(Answer::Ok | Answer::Failure | Answer::Found { .. })
+        );
         let ended = path.steps.last().map_or(path.id, |step| step.moment);
         (!is_done || recent_acts(timeline).next()?.moment <= ended).then_some(request)
     }
@@ -263,7 +268,10 @@ impl Request {
             followed.progress = Progress::Waiting(followed.wait(world));
         }
         followed.find_answer(timeline, path);
-        if matches!(followed.progress, Progress::Ended(Answer::Ok | Answer::Found { .. })) {
+        if matches!(
+            followed.progress,
+            Progress::Ended(Answer::Ok | Answer::Failure | Answer::Found { .. })
+        ) {
             followed.trails.clear();
         }
         (open.is_some() || followed.has_ended()).then_some(followed)

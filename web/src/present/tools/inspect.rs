@@ -12,6 +12,7 @@ use engine::{
 #[derive(Clone, Default, Debug)]
 pub struct Read {
     pub wal: WalIndex,
+    pub beliefs: super::beliefs::Beliefs,
     pub journal: JournalIndex,
     pub warnings: JournalIndex,
     pub versions: super::versions::VersionsCache,

@@ -6,6 +6,7 @@ pub mod cluster_story;
 pub mod following;
 pub mod ideas;
 pub mod reading;
+mod shot;
 pub mod tour;
 
 use crate::state::{

@@ -1,17 +1,23 @@
 //! The open step of a lesson: the reader's answers, the result of the bet, and the parts of the goal that are reached. The
 //! lessons' content, and whether it's true, is up to [`engine::lab::lesson`].
 
-use super::following::{Following, newest_request};
+use super::{
+    following::{Following, newest_request},
+    shot::seek_first,
+};
 use crate::state::{
     lab::Lab,
     look::{
-        Look, Sight, Why,
+        Look, Why,
         level::Level,
         panes::{Pane, Panes},
     },
 };
 use engine::{
-    lab::lesson::{Lesson, Step, play},
+    lab::{
+        lesson::{Lesson, Step, notes::Notes, play},
+        script::Clause,
+    },
     sim::{MomentId, timeline::MOMENTS_MAX},
 };
 use serde::{Deserialize, Serialize};
@@ -21,6 +27,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Reading {
     pub lesson: Rc<Lesson>,
+    pub notes: Rc<Notes>,
     /// The lesson came with the page.
     pub is_ours: bool,
     pub step: usize,
@@ -44,6 +51,7 @@ impl PartialEq for Reading {
         Rc::ptr_eq(&self.lesson, &other.lesson)
             && self.step == other.step
             && self.answers == other.answers
+            && self.walked() == other.walked()
             && self.shows_text == other.shows_text
     }
 }
@@ -86,10 +94,12 @@ pub struct Outcome {
 
 impl Reading {
     /// Returns a step that has no cluster yet.
-    pub fn new(lesson: Rc<Lesson>, step: usize, is_ours: bool) -> Reading {
+    pub fn new(lesson: Rc<Lesson>, notes: Rc<Notes>, step: usize, is_ours: bool) -> Reading {
+        assert_eq!(notes.pictures.len(), lesson.steps.len(), "each step has its pictures");
         let waits = lesson.steps[step].goal.is_some();
         Reading {
             lesson,
+            notes,
             is_ours,
             step,
             answers: Answers { waits, ..Answers::default() },
@@ -100,6 +110,35 @@ impl Reading {
             is_linked: false,
             looked_up_from: None,
         }
+    }
+
+    /// Returns an untouched step of the same lesson.
+    pub fn at(&self, step: usize) -> Reading {
+        Reading::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+    }
+
+    /// Returns the step with which the lesson counts as read. Those after it go deeper.
+    pub fn end(&self) -> usize {
+        let last = self.lesson.steps.len() - 1;
+        (0..last).find(|step| self.lesson.is_free(*step)).unwrap_or(last)
+    }
+
+    /// Returns true in our own collections, where readers look up a single step.
+    pub fn is_looked_up(&self) -> bool {
+        self.lesson.is_collection() && self.is_ours
+    }
+
+    /// Returns true for the step that leaves the cluster to the reader.
+    fn is_free(&self) -> bool {
+        self.lesson.is_free(self.step)
+            && (!self.is_ours || self.step == self.end() && !self.lesson.is_lecture())
+    }
+
+    /// Returns the right answer's clause, once the reader has seen it come true.
+    pub fn proven(&self) -> Option<&Clause> {
+        let mut choices =
+            self.step().predict.as_ref()?.choices.iter().zip(self.answers.came.as_ref()?);
+        choices.find(|(_, came)| **came).map(|(choice, _)| &choice.clause)
     }
 
     pub fn step(&self) -> &Step {
@@ -127,7 +166,7 @@ impl Reading {
 
     /// Returns true for an exercise, and for the last step, which has things to try.
     pub fn needs_prompt(&self) -> bool {
-        self.step().goal.is_some() || !self.lesson.apart && self.lesson.is_free(self.step)
+        self.step().goal.is_some() || !self.lesson.apart && self.is_free()
     }
 
     /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
@@ -149,20 +188,6 @@ impl Reading {
             && is_plain
     }
 
-    /// Returns true if the step has this name after `show:`.
-    pub fn shows(&self, name: &str) -> bool {
-        self.step().show.as_ref().is_some_and(|(shown, _)| shown == name)
-    }
-
-    /// What the step shows: its story's member, what it names after `show:`, or else the cluster.
-    pub fn sight(&self) -> Sight {
-        if let Some(following) = self.following.as_ref().filter(|it| !it.story.steps.is_empty()) {
-            return following.sight();
-        }
-        let Some((name, member)) = &self.step().show else { return Sight::default() };
-        Sight { level: Level::named(name).unwrap_or_default(), member: *member }
-    }
-
     /// Opens the level and the panes that the step needs.
     pub fn show(&self, look: &mut Look) {
         look.panes = Panes::default();
@@ -170,6 +195,7 @@ impl Reading {
             look.panes.show(Pane::Terminal);
         }
         look.lead_to(self.sight());
+        look.options.choice = self.choice();
         look.why = self.shows("why").then_some(Why::Moment);
     }
 
@@ -177,12 +203,13 @@ impl Reading {
     pub fn set_up(&mut self, lab: &mut Lab) {
         // another step's commands may give this one's answer away
         lab.clear_terminals();
-        let (timeline, began) = play::scene(&self.lesson, self.step);
-        lab.turn_to(
-            timeline.with_room(MOMENTS_MAX),
-            &self.step().lab,
-            self.lesson.is_free(self.step),
-        );
+        let (mut timeline, began) = play::scene(&self.lesson, self.step);
+        if let Some(clause) = &self.picture().until {
+            seek_first(&mut timeline, clause, began);
+        }
+        // a task's terminal is for the reader's own commands
+        let echo = if self.step().goal.is_some() { &[][..] } else { &self.step().lab };
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), echo, self.is_free());
         // a rule that an earlier scene broke isn't news
         lab.excused = began;
         self.answers.since = lab.timeline().cursor();
@@ -193,7 +220,9 @@ impl Reading {
     fn open_story(&mut self, lab: &mut Lab) {
         self.following = None;
         if let Some((story, at)) = self.step().story(lab.timeline(), self.answers.came.is_some()) {
-            self.following.insert(Following::new(story, lab)).go(at, lab);
+            self.following = Some(Following::new(story, lab));
+            let at = self.walk_ends().map_or(at, |ends| *ends.start());
+            self.following.iter_mut().for_each(|following| following.go(at, lab));
         }
     }
 
@@ -210,11 +239,15 @@ impl Reading {
         let start =
             step.story(&timeline, false).map_or(since, |(story, at)| story.steps[at].moment);
         predict.then.iter().for_each(|line| play::run(&mut timeline, line));
-        let came = predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since));
+        let came =
+            predict.choices.iter().map(|choice| choice.clause.holds(&timeline, since)).collect();
+        if let Some(clause) = &self.notes.pictures[self.step][1].until {
+            seek_first(&mut timeline, clause, since);
+        }
         let story = step.story(&timeline, true);
         let end = story.as_ref().map_or(timeline.cursor(), |(story, at)| story.steps[*at].moment);
         self.answers.detour = None;
-        self.answers.outcome = Some(Outcome { end, came: came.collect() });
+        self.answers.outcome = Some(Outcome { end, came });
         lab.turn_to(timeline.with_room(MOMENTS_MAX), &predict.then, false);
         lab.seek(start.min(end));
         self.replay_outcome(lab);
@@ -275,15 +308,14 @@ impl Reading {
             return;
         }
         self.following.take_if(|following| !following.keep_up(lab));
-        let is_after = self.answers.came.is_some() || self.is_shown();
-        let is_named = self.step().story_steps[usize::from(is_after)].is_some();
+        let is_named = self.step().story_steps[usize::from(self.is_after())].is_some();
         if !self.shows("path") || is_named && self.following.is_some() {
             return;
         }
         let newest = newest_request(lab.timeline()).map(|begun| begun.id);
         if newest != self.following.as_ref().map(|following| following.story.id) {
             // a step that names a member isn't about an earlier request to another one
-            let named = self.step().show.as_ref().and_then(|(_, member)| *member);
+            let named = self.view().and_then(|(_, member)| *member);
             let following = newest.and_then(|began| Following::at(began, 0, lab));
             self.following =
                 following.filter(|it| named.is_none_or(|named| named == it.story.member));
@@ -298,6 +330,7 @@ impl Reading {
         {
             self.answers.came = Some(outcome.came);
             self.answers.since = cursor;
+            lab.pause();
             // the story was read when the replay began, so it doesn't know how its request ended
             self.open_story(lab);
             self.show(look);

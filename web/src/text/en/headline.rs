@@ -121,6 +121,7 @@ words! {
         doors: [
             ("Take the tour", "six stops, two minutes"),
             ("Lessons", "each starts with a surprise"),
+            ("Continue the course", "where you left off"),
         ];
     }
 }

@@ -19,8 +19,8 @@ words! {
         all_read: "You’ve read every lesson.";
         at_step(step: usize): "step {step}";
         short(minutes: u64): "{minutes} min";
-        class: "Give a class";
-        notes: "Notes for the class";
+        class: "Give a lecture";
+        notes: "Notes for the lecture";
         loading: "Loading…";
         lost: "The lessons didn’t load. Your network may be slow or down.";
         again: "Try again";
@@ -42,6 +42,9 @@ words! {
         /// In an exercise, before the reader does anything.
         stopped: "The clock is stopped. It starts when you act.";
         next_lesson: "Next lesson";
+        learned: "What you’ve learned";
+        runs(version: &str): "This lesson runs etcd {version}.";
+        log_of(member: &str): "{member} logs";
         /// Next to the answer that the reader chose.
         bet: "your guess";
         so: "what happened";

@@ -40,5 +40,13 @@ words! {
         believes(client: u64): "c{client} believes";
         caller(client: u64): "c{client} calls the services";
         holds: "In etcd";
+        axis: "What the programs believe over time. Red means that it isn’t true.";
+        fault_lane: "Fault";
+        copy(letter: &str, client: u64): "{letter} on c{client}";
+        lease: "lease left";
+        lease_gone: "lease gone";
+        killed: "killed";
+        compaction: "↓ compaction";
+        now: "now";
     }
 }

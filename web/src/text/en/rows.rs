@@ -68,6 +68,7 @@ words! {
         serializable: "serializable";
         old_serializable: "serializable, and old";
         heartbeat: "heartbeat";
+        slow_disk: "slow disk";
         old_answer: "an old answer";
         may_commit: "may still commit";
         did_commit: "committed anyway";

@@ -21,6 +21,7 @@ words! {
         in_database(member: MachineId): "in {member}’s database";
         voter: "voter";
         learner: "learner";
+        wrong_rows(names: &str): "learners in its database: {names}";
         about(member: MachineId, reason: &str): "{member}: {reason}";
         rehearsal: "Rolling upgrade";
         place(release: &str, member: usize, all: usize): "Rolling upgrade to {release}, member {member} of {all}";

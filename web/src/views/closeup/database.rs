@@ -8,7 +8,10 @@ use super::{
     tree::{Cell, Cells},
 };
 use crate::{
-    present::closeup::pages::{CrashState, Database},
+    present::{
+        closeup::pages::{CrashState, Database},
+        cluster::frame,
+    },
     scene::{Anchor, Font, Rect},
     text::{Words, size},
 };
@@ -54,6 +57,10 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
     let top = sheet.band(heights[1], text.b_tree, text.b_tree_more) + 12;
     bolt_tree::draw(sheet, &db, top, pitch, skipped);
     let top = sheet.band(heights[2], text.file, &words.pages.pages(db.pages.len() as u64));
+    if let Some(alarm) = frame(source.timeline).members.iter().find_map(|member| member.alarm) {
+        let rect = Rect::between(sheet.right() - 76, sheet.right(), top - 12, 18);
+        sheet.plate(rect, 4, Mark::DAMAGED, alarm.name(), Font::Name);
+    }
     pages(sheet, &db, top);
     sizes(sheet, &db, quota, quota.filter(is_near), top);
 }

@@ -78,7 +78,7 @@ pub fn stage(
         <section class="close-up" data-close-up={part.name()}>
             <header>
                 if is_guided {
-                    <h2>{ &sheet.answer }</h2>
+                    <h2>{ format!("{member} · {name}") }<span>{ &sheet.answer }</span></h2>
                 } else {
                     <h2>{ name }<span>{ words.closeup.question(part) }</span></h2>
                 }

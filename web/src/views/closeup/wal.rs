@@ -16,7 +16,7 @@ use crate::{
         },
         member::{Label, axis::columns},
     },
-    scene::{Anchor, Font, Rect},
+    scene::{Anchor, Font, Rect, Tone},
     state::look::options::Choice,
     text::{
         Words,
@@ -25,7 +25,7 @@ use crate::{
     },
     views::tools::content,
 };
-use engine::{base::Names, sim::Machine};
+use engine::{base::Names, etcd::wal::DIR, sim::Machine};
 
 pub(super) fn draw(sheet: &mut Sheet, source: &Source, index: &mut WalIndex) {
     let (words, machine, names) = (source.words, source.machine, source.timeline.world().names());
@@ -151,7 +151,13 @@ fn files(
             false => tail(&format!("…{:x}-…{:x}.wal", file.seq, file.index), room),
         };
         sheet.text(rect.x(), rect.top + 12, Anchor::Middle, &name, Pen::DATA);
-        let (y, written) = (rect.bottom - 12, size(file.written));
+        let y = rect.bottom - 12;
+        let is_wide = rect.width() > 220 && file.written < file.len;
+        let written = if is_wide {
+            format!("{} / {}", size(file.written), size(file.len))
+        } else {
+            size(file.written)
+        };
         let note = if file.released { words.map.released } else { &written };
         let note = sheet.text(
             rect.right - 6,
@@ -164,7 +170,20 @@ fn files(
             sheet.gauge(Rect::between(rect.left + 6, note.left - 4, y, 6), file.written, file.len);
         }
     }
+    spare(sheet, source, LEFT + 2 + pitch * columns.len() as i32, top + 22);
     found
+}
+
+/// Draws the file that is reserved for the next segment, if there's room for it.
+fn spare(sheet: &mut Sheet, source: &Source, left: i32, y: i32) -> Option<()> {
+    let disk = &source.machine.disk;
+    let path = disk.paths(DIR).find(|path| path.ends_with(".tmp"))?;
+    let rect =
+        Some(Rect::between(left, left + 140, y, 42)).filter(|it| it.right <= sheet.right())?;
+    let name = format!("{} {}", path.strip_prefix(DIR)?, size(disk.len(path)));
+    let file = sheet.thing(path, rect, 3, Mark::GONE).caption(-8, &name, Font::Data, Tone::Ink);
+    sheet.scene.add(file.caption(8, source.words.closeup.reserved, Font::Word, Tone::Muted));
+    Some(())
 }
 
 /// Draws a record with its kind above its content.

@@ -216,6 +216,7 @@ impl<'a> Hands<'a> {
             _ if reply.is_lost => (self.words.play.lost, Style::Tinted, Hue::Alarm),
             None => (self.words.map.waiting, Style::Dashed, Hue::Grey),
             Some(Answer::Ok) => ("OK", Style::Tinted, Hue::You),
+            Some(Answer::Failure) => ("FAILURE", Style::Tinted, Hue::You),
             Some(Answer::Found { value, .. }) => {
                 (value.as_deref().unwrap_or(text.no_key), Style::Tinted, Hue::You)
             }

@@ -15,7 +15,7 @@ use crate::{
     text::Words,
     ui::{send, set},
 };
-use engine::lab::lesson::{Lesson, course::CLASS};
+use engine::lab::lesson::{Lesson, course::LECTURE};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -30,7 +30,7 @@ pub fn catalogue(words: Words, lessons: &Library, asks: bool, on: &Callback<Msg>
         };
     }
     let query = if asks { lessons.query.clone() } else { String::new() };
-    match &lessons.all {
+    match lessons.course.as_ref().map(|course| &course.lessons) {
         None => html! { <p role="status">{ text.loading }</p> },
         Some(all) => {
             html! { <Catalogue {words} all={all.clone()} progress={lessons.progress.clone()} {asks} {query} {on} /> }
@@ -114,13 +114,14 @@ fn shelves(words: Words, all: &[Rc<Lesson>], shelf: &UseStateHandle<Option<Strin
     html! { <div class="shelves">{ shelves.collect::<Html>() }</div> }
 }
 
-/// The ways to the class and to the pages on paper, and the button that forgets the reader's progress.
+/// The ways to the lecture and to the pages on paper, and the button that forgets the reader's progress.
 fn extras(words: Words, progress: &Progress, on: &Callback<Msg>) -> Html {
     let text = &words.lesson;
     let class =
-        format!("#lesson={CLASS}{}&{}", language::place(words), crate::state::address::HALL);
+        format!("#lesson={LECTURE}{}&{}", language::place(words), crate::state::address::HALL);
     let mut links = vec![html! { <a href={class}>{ text.class }</a> }];
-    let pages = [(CLASS, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
+    let pages =
+        [(LECTURE, text.notes), ("teachers", words.print.teachers), ("index", text.on_paper)];
     links.extend(
         pages
             .iter()

@@ -3,9 +3,11 @@
 mod catalogue;
 mod course;
 mod demo;
+pub mod handout;
 mod light;
 mod panel;
 mod pieces;
+mod quotes;
 mod results;
 mod search;
 #[cfg(test)]
@@ -14,6 +16,7 @@ mod table;
 
 pub use catalogue::catalogue;
 pub use panel::panel;
+pub use quotes::quotes;
 pub use search::look_up;
 pub use table::Table;
 

@@ -16,6 +16,7 @@ use crate::{
     },
     text::Words,
     ui::{icon, send},
+    views::story::sentence,
 };
 use engine::lab::lesson::{Goal, Lesson, Paragraph, Predict, RealLife};
 use std::rc::Rc;
@@ -58,8 +59,8 @@ fn Panel(props: &PanelProps) -> Html {
         let page = page.clone();
         move |_| page.cast().iter().for_each(keep_keyboard)
     });
-    // in our own collections, readers look up a single step instead of reading one after the other
-    let is_looked_up = lesson.is_collection() && reading.is_ours;
+    let is_looked_up = reading.is_looked_up();
+    let is_end = reading.step == reading.end();
     let emit = |msg: LessonMsg| send(on, Msg::Lesson(msg));
     html! {
         <section class={classes!("lesson", reading.shows_text.then_some("shows-text"), step.tells_story().then_some("tells-story"))} aria-label={lesson.title.clone()}>
@@ -70,7 +71,9 @@ fn Panel(props: &PanelProps) -> Html {
                 { icon::button(text.leave, icon::cross(), emit(LessonMsg::Leave)) }
             </header>
             <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={step.title.clone()}>
+                if is_end && !reading.notes.learned.is_empty() { { learned(*words, reading) } }
                 <h2>{ step.title.clone() }</h2>
+                { told(*words, reading).unwrap_or_default() }
                 <div class="prose" tabindex="0">
                     { for step.text.iter().map(|pieces| paragraph(*words, pieces, on)) }
                 </div>
@@ -80,16 +83,36 @@ fn Panel(props: &PanelProps) -> Html {
                 { step.goal.as_ref().map(|it| goal(*words, reading, it, on)).unwrap_or_default() }
                 { step.advice.as_ref().map(|it| super::results::advice(*words, it)).unwrap_or_default() }
                 { step.real_life.as_ref().map(|it| real_life(*words, it, on)).unwrap_or_default() }
-                if let Some(next) = next.as_ref().filter(|_| reading.step + 1 == lesson.steps.len() || lesson.is_free(reading.step)) {
-                    <button class="door next-lesson" onclick={emit(LessonMsg::Next)}>
-                        <b>{ text.next_lesson }</b>{ " " }<span>{ next }</span>{ icon::arrow() }
-                    </button>
+                if is_end && !reading.notes.newest_release.is_empty() {
+                    <p class="runs">{ text.runs(lesson.cluster.release.version) }{ " " }{ still(&reading.notes.newest_release) }</p>
                 }
             </div>
+            if let Some(next) = next.as_ref().filter(|_| is_end || reading.is_last() && !reading.is_undecided()) {
+                <button class="door next-lesson" onclick={emit(LessonMsg::Next)}>
+                    <b>{ text.next_lesson }</b>{ " " }<span>{ next }</span>{ icon::arrow() }
+                </button>
+            }
             { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             { if is_looked_up { ways_back(*words, on) } else { ways_on(*words, reading, on) } }
         </section>
     }
+}
+
+fn learned(words: Words, reading: &Reading) -> Html {
+    html! {
+        <section class="card-in learned" aria-label={words.lesson.learned}>
+            <b>{ words.lesson.learned }</b>
+            <ul>{ for reading.notes.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
+        </section>
+    }
+}
+
+/// The headline of the story that the step leads through.
+fn told(words: Words, reading: &Reading) -> Option<Html> {
+    let step = reading.following.as_ref()?.story.steps.get(reading.walked()?)?;
+    Some(
+        html! { <p class="walked" aria-live="polite">{ sentence(&words.engine(&step.headline)) }</p> },
+    )
 }
 
 /// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
@@ -137,8 +160,11 @@ fn place(words: Words, reading: &Reading) -> Html {
             { text.place(reading.step + 1, all) }
             <span class="left">
                 { " · " }{ text.left(left) }
+                { " · " }<span translate="no">{ "etcd " }{ reading.lesson.cluster.release.version }</span>{ " · " }
                 if dom::has_folder() && reading.is_ours {
-                    { " · " }{ on_paper(words, &reading.lesson.name, text.on_paper) }
+                    { on_paper(words, &reading.lesson.name, text.on_paper) }
+                } else {
+                    <button class="link" onclick={|_| _ = dom::window().print()}>{ text.on_paper }</button>
                 }
             </span>
         </small>
@@ -160,7 +186,7 @@ fn ways_on(words: Words, reading: &Reading, on: &Callback<Msg>) -> Html {
     let is_last = reading.step + 1 == reading.lesson.steps.len();
     html! {
         <nav>
-            <button disabled={reading.step == 0} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
+            <button disabled={reading.step == 0 && !reading.can_walk(false)} onclick={emit(LessonMsg::Back)}>{ text.back }</button>
             <span class="dots">{ for dots }</span>
             <button class="link to-text" aria-expanded={reading.shows_text.to_string()} onclick={emit(LessonMsg::Text)}>
                 { text.text }
@@ -245,7 +271,7 @@ fn predict(words: Words, reading: &Reading, predict: &Predict, on: &Callback<Msg
         // explain only the answers that came true and the one that the reader chose
         let after = came.filter(|came| *came || bet).map(|_| paragraph(words, &choice.after, on));
         html! {
-            <li {class}>
+            <li {class} style={format!("--number: {}", at + 1)}>
                 <button aria-pressed={bet.to_string()} disabled={came.is_some() || reading.is_shown()} {onclick}>
                     { still(&choice.text) }
                     <small>

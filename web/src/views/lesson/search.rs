@@ -93,7 +93,7 @@ pub fn look_up(words: Words, block: Block, question: String, on: &Callback<Msg>)
     let on = on.clone();
     wasm_bindgen_futures::spawn_local(async move {
         let all = browser::lessons(if is_chinese { "zh" } else { words.code() }).await;
-        if let Some(found) = answer(&all.unwrap_or_default(), &question) {
+        if let Some(found) = answer(&all.map(|it| it.lessons).unwrap_or_default(), &question) {
             on.emit(Msg::Found(block, found));
         }
     });

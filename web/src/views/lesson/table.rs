@@ -3,7 +3,7 @@
 use super::results::entry;
 use crate::{
     browser::language,
-    state::{library::lessons, msg::Msg},
+    state::{library::Course, msg::Msg},
     text::Words,
 };
 use engine::lab::{incident::Known, lesson::Lesson};
@@ -38,7 +38,7 @@ impl Table {
             if let Some((_, table)) = loaded.iter().find(|(of, _)| *of == language) {
                 return Some(*table);
             }
-            let all = lessons(&text(language)?);
+            let all = Course::read(&text(language)?).lessons.to_vec();
             let messages = all.iter().find(|it| it.name == MESSAGES)?.clone();
             let known = known(Box::leak(Box::new(messages.clone())));
             let table = &*Box::leak(Box::new(Table { known, all, messages }));

@@ -60,9 +60,12 @@ pub fn draw(
     let has_prompt = view.state.guide.reading().is_some_and(Reading::needs_prompt);
     let (tour, rehearsed) = (view.state.guide.tour(), view.rehearsal.as_deref());
     let at_cluster = view.look.level == Level::Cluster;
+    let quotes = lesson::quotes(words, view.state);
+    let is_walking = view.state.guide.reading().is_some_and(|it| it.walked().is_some());
     let twin = view.twin.as_ref().filter(|_| at_cluster);
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
+            quotes.as_ref().map(|_| "quoting"), is_walking.then_some("walking"),
             has_prompt.then_some("has-prompt"), view.live.as_ref().map(|_| "beside-live"),
             tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
             { header(view, tools, on) }
@@ -86,6 +89,7 @@ pub fn draw(
                     if !at_cluster { { picture } }
                     if let Some(it) = view.look.pointed { { pointed::card(view, it, on) } }
                 </div>
+                { quotes.unwrap_or_default() }
                 <div class="lanes-place" id="lanes">{ lanes }</div>
             </main>
             <div>{ for view.branches.as_ref().map(|branches| timeline::tree(words, branches, on)) }</div>

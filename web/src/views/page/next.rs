@@ -3,8 +3,9 @@
 use crate::{
     present::suggest::{self, Try},
     state::{
+        kept::progress::Progress,
         look::Dialog,
-        msg::{Msg, TourMsg},
+        msg::{LessonMsg, Msg, TourMsg},
     },
     ui::{icon, send},
     views::{cluster::actions::command_button, lesson, page::view::View},
@@ -27,15 +28,20 @@ pub(super) fn next(view: &View, on: &Callback<Msg>) -> Html {
         command_button("link try", label.into(), command, on)
     });
     let ways: Vec<Html> = ways.collect();
-    // in the same order as `text.doors`
-    let ways_in = [send(on, Msg::Tour(TourMsg::Begin)), lesson::library(on, Dialog::Lessons)];
+    let progress = &view.state.library.progress;
+    let lessons = if *progress == Progress::default() { text.doors[1] } else { text.doors[2] };
+    let to_lessons = match progress.place.clone() {
+        Some((name, step)) => send(on, Msg::Lesson(LessonMsg::Visit(name, step))),
+        None => lesson::library(on, Dialog::Lessons),
+    };
     html! {
         <div class="next">
             if !ways.is_empty() {
                 <p class="or"><span>{ text.or }</span>{ for ways }</p>
             }
             <div class="doors">
-                { for text.doors.iter().zip(ways_in).map(|(door, onclick)| self::door(*door, onclick)) }
+                { door(text.doors[0], send(on, Msg::Tour(TourMsg::Begin))) }
+                { door(lessons, to_lessons) }
             </div>
         </div>
     }

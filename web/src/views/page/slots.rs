@@ -7,9 +7,11 @@ use crate::{
         member::Disks,
         tools::{
             inspect::{Header, Read},
+            programs::ProgramsView,
             versions::VersionsView,
         },
     },
+    scene::Pace,
     state::{
         State,
         guide::Guide,
@@ -29,7 +31,7 @@ use crate::{
         player::Player,
         rows, story,
         terminal::{Completion, Terminals},
-        tools::{Inspector, Panel, Seen, Subject},
+        tools::{Inspector, Panel, Seen, Subject, beliefs},
     },
 };
 use engine::lab::script::complete;
@@ -193,6 +195,32 @@ impl Slots {
         parts.command = sheet.command;
     }
 
+    /// The time axis of the programs that a tool is about.
+    fn beliefs(&self, tab: Tab, view: &View) -> Option<Html> {
+        let State { lab, look, .. } = view.state;
+        let world = lab.timeline().world();
+        let mut commands = world.clients().flat_map(|client| client.commands());
+        let recipe = if tab == Tab::Programs {
+            Some(ProgramsView::new(world, &look.options).recipe)
+        } else if tab == Tab::Clients
+            && commands.any(|(_, it)| it.program().is_some_and(|it| it.claim().is_some()))
+        {
+            None
+        } else {
+            return None;
+        };
+        let samples = self.read(lab).beliefs.read(lab.timeline());
+        let size =
+            ((look.stage.width as i32 - AXIS_MARGIN).max(240), look.stage.height as i32 * 2 / 5);
+        let scene = beliefs::scene(view.words, &samples, recipe, size)?;
+        let Playing { scene, timing, .. } = Playing::new(scene, lab);
+        Some(html! {
+                    <div class="time-axis">
+                        <Player {scene} name={view.words.programs.axis} pace={Pace::Snap} {timing} choose={Callback::noop()} />
+                    </div>
+        })
+    }
+
     /// The tool, Why, and the answers in the Tools menu.
     fn panels(&self, view: &View) -> Option<LevelParts> {
         let View { words, because, ref frame, .. } = *view;
@@ -204,6 +232,7 @@ impl Slots {
         let context =
             Seen { words, timeline, frame, marks, read: &self.read, member, machine, study };
         let draw = |tab, header: Option<Header>, has_first_line: bool| {
+            let figure = self.beliefs(tab, view).unwrap_or_default();
             let answer = context.answer(tab);
             let event = answer.as_ref().and_then(|answer| answer.moment);
             let (options, read) = (look.options.clone(), &mut *self.read(lab));
@@ -219,7 +248,7 @@ impl Slots {
             let is_other = matches!(&panel, Some(Panel::Why(view)) if Some(view.moment) != event);
             let answer = answer.filter(|_| has_first_line && !is_other);
             html! {
-                <Inspector {words} {header} {tab} {panel} {options} go={self.go.clone()}
+                <Inspector {words} {header} {tab} {panel} {figure} {options} go={self.go.clone()}
                     first_line={answer.map(|it| it.sentence())} on={self.on.clone()} />
             }
         };
@@ -264,3 +293,6 @@ fn completion(lab: &Lab, line: &str) -> Completion {
     let complete::Completion { start, candidates } = complete::complete(line, &names);
     Completion { replaces: start..line.len(), candidates }
 }
+
+/// The room beside the time axis, as in `static/styles/tools/programs.css`.
+const AXIS_MARGIN: i32 = 48;

@@ -17,7 +17,7 @@ use gloo_events::EventListener;
 use hand::Hand;
 use nodes::Nodes;
 use std::{cell::RefCell, rc::Rc};
-pub use tags::{still, symbol};
+pub use tags::{markup, symbol};
 use web_sys::Element;
 use yew::prelude::*;
 

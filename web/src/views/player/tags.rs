@@ -1,8 +1,9 @@
-//! A thing as SVG tags. The player puts them into the page, and a picture that never moves hands them to Yew.
+//! A thing as SVG tags. The player puts them into the page, a symbol hands them to Yew, and a handout has them as text.
 
 use crate::{
     scene::{Anchor, Caption, Control, Id, Inner, Layer, Pose, Scene, Shape, Thing, What},
     state::look::level::MapPart,
+    ui::prose::escape,
 };
 use engine::base::MachineId;
 use yew::{prelude::*, virtual_dom::VTag};
@@ -27,6 +28,15 @@ impl Tag {
 
     fn with_if(self, is_wanted: bool, name: &'static str, value: &str) -> Tag {
         if is_wanted { self.with(name, value) } else { self }
+    }
+
+    /// Returns the element as text, around the markup of its children.
+    fn markup(&self, children: &str) -> String {
+        let mut text = format!("<{}", self.name);
+        for (name, value) in &self.attributes {
+            text += &format!(" {name}=\"{}\"", escape(value));
+        }
+        format!("{text}>{}{children}</{}>", escape(&self.text), self.name)
     }
 
     fn html(self) -> Html {
@@ -109,15 +119,25 @@ pub(super) fn transform(Pose { x, y, tilt, .. }: Pose) -> String {
     format!("translate({x:.1} {y:.1}){turn}")
 }
 
-/// Draws a scene that neither moves nor can be clicked, such as a figure on paper.
-pub fn still(scene: &Scene, name: &str) -> Html {
+/// Returns a scene as SVG text, for a figure on paper.
+pub fn markup(scene: &Scene, name: &str) -> String {
     let Scene { width, height, .. } = scene;
     let mut things: Vec<&Thing> = scene.things.iter().collect();
     things.sort_by_key(|thing| depth(&thing.id));
-    html! {
-        <svg class="scene" role="img" aria-label={name.to_string()} width={width.to_string()} height={height.to_string()}
-            viewBox={format!("0 0 {width} {height}")}>{ for things.into_iter().map(resting) }</svg>
-    }
+    let groups = things.into_iter().map(|thing| {
+        let pose = Pose::of(thing.rect);
+        let tags: String = contents(thing, pose).iter().map(|tag| tag.markup("")).collect();
+        Tag::new("g")
+            .with("class", thing.hue.class())
+            .with("font-size", thing.type_size)
+            .with("transform", transform(pose))
+            .markup(&tags)
+    });
+    let svg = Tag::new("svg").with("class", "scene").with("role", "img").with("aria-label", name);
+    svg.with("width", width)
+        .with("height", height)
+        .with("viewBox", format!("0 0 {width} {height}"))
+        .markup(&groups.collect::<String>())
 }
 
 /// Draws things that lie around the origin as a symbol beside a text.

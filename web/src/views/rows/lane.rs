@@ -131,7 +131,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns what has no room elsewhere: an alarm, an unusual role, or the verdict on the member's sheet.
+    /// Returns what has no room elsewhere: an alarm, an unusual role, the verdict on the member's sheet, or a slow disk.
     fn note(&self, row: &Row, band: Band) -> Option<String> {
         let view = &row.member;
         let alarm = view.alarm.map(|alarm| alarm.name());
@@ -145,7 +145,8 @@ impl Drawing<'_> {
         let verdict = self.rows.network.sheets[band.sheet].verdict;
         let verdict = verdict.filter(|_| band.is_first && !self.stack.has_headings);
         let verdict = verdict.map(|it| self.words.rows.sides[usize::from(it.is_majority)]);
-        alarm.or(role).or(verdict).map(String::from)
+        let disk = row.has_slow_disk.then_some(self.words.rows.slow_disk);
+        alarm.or(role).or(verdict).or(disk).map(String::from)
     }
 
     /// Draws the request as one chip, from the prompt to its answer.
@@ -202,6 +203,7 @@ impl Drawing<'_> {
         let chip = Thing::new(id, place, Shape::Box(8), Style::Solid).hue(Hue::You);
         match answer {
             Answer::Ok => chip.caption(0, "OK", Font::BoldData, Tone::Inverse),
+            Answer::Failure => chip.caption(0, "FAILURE", Font::BoldData, Tone::Inverse),
             Answer::Found { value: Some(value), .. } => {
                 let value = if value.is_empty() { "\"\"" } else { value };
                 chip.caption(0, &head(value, place.width() - 4), Font::BoldData, Tone::Inverse)
@@ -253,7 +255,9 @@ impl Drawing<'_> {
                 Answer::Failed { fate: Some(Fate::Doomed { .. } | Fate::Lost { .. }), .. } => {
                     text.will_not_commit.into()
                 }
-                Answer::Ok | Answer::Found { .. } | Answer::Failed { .. } => return,
+                Answer::Ok | Answer::Failure | Answer::Found { .. } | Answer::Failed { .. } => {
+                    return;
+                }
             },
         };
         let Some(line) = line.filter(|line| Font::Word.width(&status) <= line.width()) else {

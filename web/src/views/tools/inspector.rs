@@ -37,6 +37,9 @@ pub struct InspectorProps {
     /// The panel's answer, unless that is the page's headline.
     #[prop_or_default]
     pub first_line: Option<String>,
+    /// A picture above the panel.
+    #[prop_or_default]
+    pub figure: Html,
     /// Changes the options.
     pub go: Callback<Options>,
     pub on: Callback<Msg>,
@@ -64,6 +67,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             // with a key, each panel gets an element of its own, which isn't scrolled yet
             <div key={name} class="panel-body" role="region" aria-label={name} tabindex="0">
                 if let Some(line) = first_line { <p class="first-line">{ line }</p> }
+                { props.figure.clone() }
                 { panel.as_ref().map(|panel| panel.draw(props)) }
             </div>
         </section>

@@ -5,6 +5,7 @@
 
 mod alerts;
 mod ask;
+pub mod beliefs;
 mod clients;
 pub(crate) mod content;
 mod curve;

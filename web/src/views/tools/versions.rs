@@ -5,7 +5,7 @@ use crate::{
     present::tools::versions::{Trouble, VersionsView},
     scene::term_class,
     state::msg::Msg,
-    text::Words,
+    text::{Words, names},
     ui::{
         icon::CROWN,
         table::{plain, table},
@@ -119,6 +119,9 @@ fn circle(words: Words, member: &MemberRelease) -> Html {
     };
     html! {
         <div class={classes!("holder", class)} data-member={member.id.to_string()}>
+            if !member.wrong_rows.is_empty() && member.refused.is_none() {
+                <small class="wrong-rows">{ text.wrong_rows(&names(words, &member.wrong_rows)) }</small>
+            }
             <span>{ state }</span>
             <b translate="no">
                 if class == "leader" { <svg viewBox="-10 -8 20 14" aria-hidden="true"><path d={CROWN} /></svg> }

@@ -23,7 +23,7 @@ mod watch;
 mod worker;
 
 pub use example::{Running, SUM};
-pub use worker::Written;
+pub use worker::{Claim, Written};
 
 use super::{Call, Printed, Show, ShowError, Stream, Task, parse::task::SESSION_TTL};
 use crate::{
@@ -244,6 +244,11 @@ impl Program {
     /// For a program that works under a lock: the last number that it wrote while it believed that it held the lock.
     pub fn written(&self) -> Option<&Written> {
         if let Part::Work(worker) = &self.part { worker.written() } else { None }
+    }
+
+    /// For a program that works under a lock: what it believes.
+    pub fn claim(&self) -> Option<Claim> {
+        if let Part::Work(worker) = &self.part { Some(worker.claim()) } else { None }
     }
 
     /// For an example program: its state.

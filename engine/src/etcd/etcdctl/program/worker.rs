@@ -16,6 +16,7 @@ use crate::{
     base::{Bytes, Time},
     etcd::{
         etcdctl::parse::kv::one,
+        lease::LeaseId,
         server::{Request, RequestOp, Response, Rule},
     },
 };
@@ -60,6 +61,17 @@ pub struct Written {
     pub revision: i64,
 }
 
+/// What a worker believes about its lock.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Claim {
+    pub lease: LeaseId,
+    /// The key of the number.
+    pub counter: Bytes,
+    /// The number that it has read, from then until its write is answered.
+    pub read: Option<u64>,
+}
+
 impl Worker {
     pub fn new(name: String, ttl: i64, takes: Time) -> Worker {
         let (session, mutex) = (Session::new(ttl, 0), Mutex::new(&name, 0));
@@ -74,6 +86,15 @@ impl Worker {
     /// Returns the last number that this worker wrote.
     pub fn written(&self) -> Option<&Written> {
         self.written.as_ref()
+    }
+
+    pub fn claim(&self) -> Claim {
+        let has_read = matches!(self.stage, WorkerStage::Works | WorkerStage::Writes);
+        Claim {
+            lease: self.session.lease,
+            counter: self.key(),
+            read: has_read.then_some(self.found.number),
+        }
     }
 
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {

@@ -131,7 +131,8 @@ impl Map<'_> {
             Zone::Wal => {
                 let wal = inside.wal.as_ref().map_err(|blank| *blank)?;
                 let syncing = (wal.written > wal.synced).then(|| text.syncing(wal.written));
-                [text.synced_to(wal.synced)].into_iter().chain(syncing).collect()
+                let slow = self.row.has_slow_disk.then(|| self.words.rows.slow_disk.into());
+                [text.synced_to(wal.synced)].into_iter().chain(syncing).chain(slow).collect()
             }
             Zone::Snapshot => {
                 vec![inside.snapshot.map_or(text.none.into(), |it| text.up_to(it.index))]

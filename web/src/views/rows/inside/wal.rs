@@ -3,7 +3,10 @@
 use super::{Map, floor::shows_files, hue};
 use crate::{
     present::{
-        member::{axis::columns, staging::Zone},
+        member::{
+            axis::{Column, columns},
+            staging::Zone,
+        },
         rows::{
             inside::wal::{Segment, Wal},
             log::Entry,
@@ -125,12 +128,12 @@ impl Map<'_> {
             let within: Vec<&Segment> =
                 wal.segments.iter().filter(|it| file.has(it.seq as i64)).collect();
             match within[..] {
-                [] if file.to < oldest => scene.add(frame(Style::Hollow).hue(Hue::Alarm).caption(
-                    0,
-                    text.deleted,
-                    Font::BoldWord,
-                    Tone::Hue,
-                )),
+                [] if file.to < oldest => scene.add(
+                    frame(Style::Hollow)
+                        .hue(Hue::Alarm)
+                        .caption(-8, &deleted(*file, at == 0), Font::Data, Tone::Ink)
+                        .caption(8, text.deleted, Font::BoldWord, Tone::Hue),
+                ),
                 [] => {}
                 [segment] => self.file(scene, wal, *segment, rect),
                 [first, .., last] => {
@@ -231,6 +234,16 @@ impl Map<'_> {
 /// A real name has sixteen hex digits for this number, and as many for the first index.
 fn name(segment: Segment) -> String {
     format!("{:x}.wal", segment.seq)
+}
+
+/// Names deleted files. The first ones stand for all before them too.
+fn deleted(files: Column, is_first: bool) -> String {
+    let from = if is_first { 0 } else { files.from };
+    if from == files.to {
+        format!("{from:x}.wal")
+    } else {
+        format!("{from:x}–{:x}.wal", files.to)
+    }
 }
 
 /// The least widths of a file and of a record in it.

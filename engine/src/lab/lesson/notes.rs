@@ -1,0 +1,96 @@
+//! What a lesson's file has beside its [`Lesson`](super::Lesson): the summary, and the directions for its pictures. None of it
+//! changes the cluster that a later step begins with. `static/teachers/en.md` describes each line.
+
+use super::{
+    Paragraph,
+    read::{clause, parts, shown, story_step},
+};
+use crate::{
+    base::MachineId,
+    etcd::etcdctl::{Wrong, node},
+    lab::script::{Clause, syntax::value::client},
+    sim::Peer,
+};
+
+/// The notes of one lesson.
+#[derive(Clone, Default, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Notes {
+    /// What the reader should remember.
+    pub learned: Vec<Paragraph>,
+    /// Where the newest release of etcd differs from the lesson's.
+    pub newest_release: Paragraph,
+    /// For each step, the picture before the bet and the one of its result.
+    pub pictures: Vec<[Picture; 2]>,
+}
+
+/// The directions for one picture.
+#[derive(Clone, Default, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Picture {
+    /// It replaces the step's `show:`.
+    pub view: Option<(String, Option<MachineId>)>,
+    /// The key in front, and the revision at which the key index reads it.
+    pub key: Option<String>,
+    pub revision: Option<i64>,
+    /// The picture ends at the first moment at which this holds.
+    pub until: Option<Clause>,
+    /// The reader goes through the story from this step on.
+    pub from: Option<String>,
+    /// Labels that are lit, each at one member or at all.
+    pub lights: Vec<(Option<MachineId>, String)>,
+    /// Parts of a client's output or of a member's log, whose lines are shown below the picture.
+    pub quotes: Vec<(Peer, String)>,
+}
+
+impl Picture {
+    /// Reads a direction, and returns false for any other line.
+    pub(super) fn read(&mut self, line: &str) -> Result<bool, Wrong> {
+        match line.strip_prefix("picture ").and_then(|line| line.split_once(": ")) {
+            Some(("view", rest)) => self.view = Some(shown(rest)?),
+            Some(("key", rest)) => {
+                let past = rest.rsplit_once(" at ");
+                let past = past.and_then(|(key, revision)| Some((key, revision.parse().ok()?)));
+                self.key = Some(past.map_or(rest, |(key, _)| key).into());
+                self.revision = past.map(|(_, revision)| revision);
+            }
+            Some(("until", rest)) => self.until = Some(clause(rest)?),
+            Some(("from", rest)) => self.from = Some(story_step(rest)?),
+            Some(("light", rest)) => {
+                self.lights = at_most(LIGHTS_MAX, rest)?.iter().map(|it| light(it)).collect();
+            }
+            Some(("quote", rest)) => {
+                let parts = at_most(QUOTES_MAX, rest)?;
+                self.quotes = parts.iter().map(|it| quote(it)).collect::<Result<_, _>>()?;
+            }
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+}
+
+fn at_most(most: usize, text: &str) -> Result<Vec<String>, Wrong> {
+    let parts = parts(text);
+    if parts.len() > most {
+        return Err((text!("this line has more than {} parts", most), text!("leave some out")));
+    }
+    Ok(parts)
+}
+
+/// Parses `red` or `n4 red`.
+fn light(text: &str) -> (Option<MachineId>, String) {
+    let named = text.split_once(' ').filter(|(name, _)| name.starts_with('n'));
+    let named = named.and_then(|(name, label)| Some((Some(node(name).ok()?), label.into())));
+    named.unwrap_or((None, text.into()))
+}
+
+/// Parses `c1`, `c2 compacted` or `n3 crc mismatch`.
+fn quote(text: &str) -> Result<(Peer, String), Wrong> {
+    let (name, part) = text.split_once(' ').unwrap_or((text, ""));
+    let peer =
+        if name.starts_with('c') { Peer::Client(client(name)?) } else { Peer::Member(node(name)?) };
+    Ok((peer, part.into()))
+}
+
+const LIGHTS_MAX: usize = 6;
+const QUOTES_MAX: usize = 2;

@@ -1,0 +1,100 @@
+//! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
+
+use super::entry::short;
+use crate::state::lab::survey::recent_acts;
+use engine::{
+    base::MachineId,
+    etcd::etcdctl::Printed,
+    lab::{
+        insight::journal::{
+            Level, Setting,
+            read::{Filter, newest},
+        },
+        script::syntax::print,
+    },
+    sim::{
+        ClientId, Peer,
+        timeline::{Act, Timeline},
+    },
+};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Quote {
+    pub speaker: Peer,
+    /// A client's command.
+    pub command: Option<String>,
+    pub text: String,
+    pub is_error: bool,
+}
+
+impl Quote {
+    /// Returns the newest output or log line up to the playhead that contains `part`.
+    pub fn find(timeline: &Timeline, speaker: Peer, part: &str) -> Option<Quote> {
+        match speaker {
+            Peer::Client(client) => Quote::of_client(timeline, client, part),
+            Peer::Member(member) => Quote::of_member(timeline, member, part),
+        }
+    }
+
+    fn of_client(timeline: &Timeline, client: ClientId, part: &str) -> Option<Quote> {
+        let (act, printed) = recent_acts(timeline).find_map(|act| {
+            let (by, printed) = output(timeline, act)?;
+            (by == client && printed.text().contains(part)).then_some((act, printed))
+        })?;
+        let text = printed.text();
+        // of a long output, only the lines in question fit
+        let is_long = text.len() > WHOLE_MAX;
+        let lines =
+            text.lines().filter(|line| !line.is_empty() && (!is_long || line.contains(part)));
+        let command = print::readable(&act.action);
+        let words = command.split(' ').filter(|word| !is_noise(word, client));
+        Some(Quote {
+            speaker: Peer::Client(client),
+            command: Some(short(&words.collect::<Vec<_>>().join(" "), COMMAND_MAX)),
+            text: short(&lines.collect::<Vec<_>>().join(" "), TEXT_MAX),
+            is_error: printed.code != 0,
+        })
+    }
+
+    fn of_member(timeline: &Timeline, member: MachineId, part: &str) -> Option<Quote> {
+        let world = timeline.world();
+        let filter = Filter { member: Some(member), level: Level::Debug, text: part.into() };
+        let setting = Setting::new(world);
+        let mut found =
+            newest(timeline.moments(), timeline.cursor(), &setting, &filter, (1, REACH));
+        let line = found.lines.pop()?.said;
+        let fields = line.fields.iter().map(|(name, value)| format!(" {name}={value}"));
+        let mut text = line.msg + &fields.filter(|field| field.contains(part)).collect::<String>();
+        // the picture calls members by their names
+        for machine in world.machines() {
+            text = text
+                .replace(&format!("{:x}", world.member_at(machine.id)), &machine.id.to_string());
+        }
+        Some(Quote {
+            speaker: Peer::Member(member),
+            command: None,
+            text: short(&text, TEXT_MAX),
+            is_error: line.level > Level::Warn,
+        })
+    }
+}
+
+/// Returns the client of a command, and what the command has printed so far.
+pub fn output<'a>(timeline: &'a Timeline, act: &Act) -> Option<(ClientId, &'a Printed)> {
+    let (id, command) = timeline.moment(act.moment)?.event.request()?;
+    let client = timeline.world().client(id)?;
+    let running = client.commands().find(|(number, _)| *number == command);
+    Some((id, running.and_then(|(_, it)| it.printed()).or(client.printed(command))?))
+}
+
+/// Returns true for the words of a command that a quote has no room for.
+fn is_noise(word: &str, client: ClientId) -> bool {
+    word == format!("c{client}:") || word.starts_with("--endpoints=")
+}
+
+/// Lengths in characters.
+const WHOLE_MAX: usize = 80;
+const TEXT_MAX: usize = 130;
+const COMMAND_MAX: usize = 64;
+/// The most moments that are searched for a log line.
+const REACH: usize = 2000;

@@ -1,0 +1,208 @@
+//! What each program has believed over time, with its lease, what etcd has held, and the faults.
+
+use crate::{
+    present::member::label,
+    state::lab::survey::{foremost, servers},
+};
+use engine::{
+    base::{Text, Time},
+    etcd::{
+        etcdctl::example::{Example, Recipe, Side},
+        lease::LeaseId,
+    },
+    lab::insight::programs,
+    sim::{ClientId, MomentId, Peer, World, timeline::Timeline},
+    text,
+};
+use std::collections::VecDeque;
+
+/// A line of the picture. `None` stands for the program `work`.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Lane {
+    Fault,
+    Belief(Option<Example>, ClientId),
+    Etcd(Option<Example>),
+}
+
+/// A lane at one time.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Entry {
+    pub lane: Lane,
+    pub text: Text,
+    pub is_wrong: bool,
+}
+
+/// The lease that a program had last. It may outlive the program.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Lease {
+    pub lane: Lane,
+    id: LeaseId,
+    /// How much of its TTL is left. `None` once it's gone.
+    pub percent: Option<u64>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Sample {
+    pub at: Time,
+    pub entries: Vec<Entry>,
+    pub leases: Vec<Lease>,
+    pub compacted: i64,
+}
+
+/// The samples up to the playhead. They're kept, so that each moment is only replayed once.
+#[derive(Clone, Default, Debug)]
+pub struct Beliefs {
+    replayed: Option<(MomentId, World)>,
+    samples: VecDeque<Sample>,
+}
+
+impl Beliefs {
+    /// Returns the last samples since a program has started, and one for the playhead.
+    pub fn read(&mut self, timeline: &Timeline) -> Vec<Sample> {
+        let cursor = timeline.cursor();
+        let from = Time(timeline.now().0.saturating_sub(SPAN.0));
+        let first = timeline.moments().partition_point(|moment| moment.at < from) as MomentId;
+        let first = first.clamp(cursor.saturating_sub(REPLAYED_MAX), cursor);
+        let kept = self.replayed.take().filter(|(at, _)| (first..=cursor).contains(at));
+        let (done, mut world) = kept.unwrap_or_else(|| {
+            self.samples.clear();
+            (first, timeline.world_at(first))
+        });
+        let acts = timeline.acts();
+        for moment in done + 1..=cursor {
+            let act = acts.binary_search_by_key(&moment, |act| act.moment).map(|at| &acts[at]);
+            match act {
+                Ok(act) => _ = world.act(act.at, act.action.clone()),
+                Err(_) => _ = world.advance(Time(u64::MAX)),
+            }
+            let at = timeline.moments()[moment as usize].at;
+            if self.samples.back().is_none_or(|last| at.since(last.at) >= PITCH) {
+                self.samples.push_back(Sample::new(&world, at, self.samples.back()));
+            }
+        }
+        self.replayed = Some((cursor, world));
+        self.samples.retain(|sample| sample.at >= from);
+        let now = Sample::new(timeline.world(), timeline.now(), self.samples.back());
+        let all = self.samples.iter().cloned().chain([now]);
+        all.skip_while(|sample| sample.entries.iter().all(|it| it.lane == Lane::Fault)).collect()
+    }
+}
+
+impl Sample {
+    fn new(world: &World, at: Time, before: Option<&Sample>) -> Sample {
+        let mut sample = Sample {
+            at,
+            entries: Vec::new(),
+            leases: before.map_or(Vec::new(), |before| before.leases.clone()),
+            compacted: foremost(world).map_or(0, |server| server.store().compact_revision()),
+        };
+        if let Some(fault) = fault(world) {
+            sample.add(Lane::Fault, fault, false);
+        }
+        for seen in programs::all(world) {
+            let Example { recipe, side } = seen.example;
+            if side != Side::Caller {
+                sample.add(
+                    Lane::Belief(Some(seen.example), seen.client),
+                    seen.believes,
+                    seen.fails,
+                );
+            }
+            // what a lock's program finds in etcd is about itself, and both caches read the same keys
+            let side = if recipe == Recipe::Cache { Side::Caller } else { side };
+            if recipe != Recipe::Lock {
+                sample.add(Lane::Etcd(Some(Example { recipe, side })), seen.holds, false);
+            }
+        }
+        sample.add_leases_and_workers(world);
+        for lease in &mut sample.leases {
+            lease.percent = percent(world, lease, at);
+        }
+        sample
+    }
+
+    pub fn entry(&self, lane: Lane) -> Option<&Entry> {
+        self.entries.iter().find(|entry| entry.lane == lane)
+    }
+
+    fn add(&mut self, lane: Lane, text: Text, is_wrong: bool) {
+        if self.entry(lane).is_none() {
+            self.entries.push(Entry { lane, text, is_wrong });
+        }
+    }
+
+    fn add_leases_and_workers(&mut self, world: &World) {
+        for client in world.clients() {
+            for program in client.commands().filter_map(|(_, running)| running.program()) {
+                if let Some(running) = program.example() {
+                    self.hold(Lane::Belief(Some(running.example), client.id), running.lease);
+                }
+                let Some((claim, server)) = program.claim().zip(foremost(world)) else { continue };
+                let lane = Lane::Belief(None, client.id);
+                self.hold(lane, claim.lease);
+                let is_lost = server.lessor().lookup(claim.lease).is_none();
+                match claim.read {
+                    Some(number) => {
+                        self.add(lane, text!("My lock: I'll write {}.", number + 1), is_lost)
+                    }
+                    None => self.add(lane, text!("I'm waiting for my turn."), false),
+                }
+                let store = server.store();
+                let row = store.key_index(&claim.counter).and_then(|it| store.row(it.modified()));
+                let count = row.map_or(text!("nothing"), |row| {
+                    format!("{} = {}", label::key(&claim.counter), label::value(&row.kv.value))
+                        .into()
+                });
+                self.add(Lane::Etcd(None), count, false);
+            }
+        }
+    }
+
+    fn hold(&mut self, lane: Lane, id: LeaseId) {
+        if id != 0 && !self.leases.iter().any(|lease| lease.id == id) {
+            self.leases.retain(|lease| lease.lane != lane);
+            self.leases.push(Lease { lane, id, percent: Some(100) });
+        }
+    }
+}
+
+/// Only the leader counts, so without one a lease keeps what it had.
+fn percent(world: &World, lease: &Lease, now: Time) -> Option<u64> {
+    let newest = servers(world).max_by_key(|server| server.applied());
+    if let Some(server) = newest {
+        server.lessor().lookup(lease.id)?;
+    }
+    let counted = || {
+        let machine = world.machine(world.leader()?)?;
+        let held = machine.server.as_ref()?.lessor().lookup(lease.id)?;
+        let left = held.expiry?.since(machine.clock(now));
+        Some((left.us() / 10_000 / held.ttl.max(1) as u64).min(100))
+    };
+    counted().or(lease.percent)
+}
+
+/// Names the first client or member that is paused, down, or cut off from all members.
+fn fault(world: &World) -> Option<Text> {
+    let is_cut_off = |peer: Peer| {
+        let mut others =
+            world.machines().map(|it| Peer::Member(it.id)).filter(|it| *it != peer).peekable();
+        others.peek().is_some() && others.all(|other| world.network().is_cut(peer, other))
+    };
+    let clients = world.clients().map(|it| (Peer::Client(it.id), it.is_paused(), true));
+    let members = world.machines().map(|it| (Peer::Member(it.id), it.is_paused(), it.is_up()));
+    clients.chain(members).find_map(|(peer, is_paused, is_up)| {
+        if !is_up {
+            Some(text!("{} is down", peer.to_string()))
+        } else if is_paused {
+            Some(text!("{} is frozen", peer.to_string()))
+        } else {
+            is_cut_off(peer).then(|| text!("{} is cut off", peer.to_string()))
+        }
+    })
+}
+
+/// The time that is shown at most, and the time between two samples.
+const SPAN: Time = Time::from_ms(30_000);
+const PITCH: Time = Time::from_ms(100);
+/// A busy cluster gets a shorter axis.
+const REPLAYED_MAX: MomentId = 8000;

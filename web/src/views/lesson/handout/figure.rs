@@ -1,0 +1,141 @@
+//! The picture of a step on paper. It's the one that the stage ends on.
+
+use super::super::quotes;
+use crate::{
+    present::{
+        self,
+        closeup::wal_index::WalIndex,
+        cluster,
+        member::Disks,
+        rows::{Opened, Rows},
+        tools::{beliefs::Beliefs, programs::ProgramsView},
+    },
+    scene::Scene,
+    state::{
+        guide::reading::Reading,
+        lab::{self, Lab},
+        look::{
+            Look, Room,
+            level::{Level, Tool},
+            options::Half,
+        },
+    },
+    text::Words,
+    ui::prose::escape,
+    views::{
+        closeup,
+        cluster::{geometry::Layout, ring},
+        player::markup,
+        rows::{self, geometry::Geometry},
+        spotlight,
+        tools::beliefs,
+    },
+};
+use engine::sim::timeline::Timeline;
+
+/// A step with a cluster of its own.
+pub struct Figure {
+    pub reading: Reading,
+    lab: Lab,
+    look: Look,
+}
+
+impl Figure {
+    pub fn new(mut reading: Reading) -> Figure {
+        let mut lab = Lab::new(lab::newest(1, 1));
+        let mut look = Look::default();
+        reading.set_up(&mut lab);
+        reading.show(&mut look);
+        reading.keep_up(&mut lab, &mut look);
+        while reading.walk(true, &mut lab) {}
+        Figure { reading, lab, look }
+    }
+
+    /// Goes to the result of the step's bet.
+    pub fn decide(&mut self) {
+        // the second one skips to the end
+        self.reading.see(&mut self.lab, &mut self.look);
+        self.reading.see(&mut self.lab, &mut self.look);
+        self.reading.keep_up(&mut self.lab, &mut self.look);
+    }
+
+    pub fn timeline(&self) -> &Timeline {
+        self.lab.timeline()
+    }
+
+    pub fn html(&self, words: Words) -> String {
+        let mut scene = self.scene(words).unwrap_or_else(|| ring(words, self.timeline()));
+        spotlight::add(&mut scene, &self.reading, self.timeline().world());
+        scene.freeze();
+        let mut html = markup(&scene, &self.reading.step().title);
+        for quote in quotes::find(&self.reading, self.timeline()) {
+            html += &format!(
+                "<pre>{}\n<b>{}</b></pre>",
+                escape(&quotes::source(words, &quote)),
+                escape(&quote.text)
+            );
+        }
+        format!("<figure>{html}</figure>")
+    }
+
+    /// Returns `None` for the ring, and for a tool without a scene.
+    fn scene(&self, words: Words) -> Option<Scene> {
+        let timeline = self.timeline();
+        let world = timeline.world();
+        let machine = || world.machine(self.look.member.or(world.leader())?);
+        let axis = |recipe| beliefs::scene(words, &Beliefs::default().read(timeline), recipe, AXIS);
+        match self.look.level {
+            Level::Rows => Some(self.rows(words, None)),
+            Level::Member => {
+                let story = self.reading.following.as_ref().map(|it| (&it.story, it.done));
+                Some(self.rows(words, Some(Opened { member: machine()?.id, story })))
+            }
+            Level::Part(part) => {
+                let choice = &self.look.options.choice;
+                let source = closeup::Source { words, timeline, machine: machine()?, choice };
+                Some(source.draw(part, CLOSE_UP, &mut WalIndex::default()).canvas.scene)
+            }
+            Level::Tool(Tool::Programs) => {
+                axis(Some(ProgramsView::new(world, &self.look.options).recipe))
+            }
+            Level::Tool(Tool::Clients) => axis(None),
+            Level::Cluster | Level::Tool(_) => None,
+        }
+    }
+
+    fn rows(&self, words: Words, opened: Option<Opened>) -> Scene {
+        let timeline = self.timeline();
+        let geometry = opened.map_or(Geometry::new(ROWS.0, Half::Log), |opened| {
+            Geometry::opened(ROWS.0, rows::wish(timeline.world(), opened, None, true))
+        });
+        let source = present::rows::Source {
+            timeline,
+            frame: &cluster::frame(timeline),
+            choice: &self.look.options.choice,
+            revision: None,
+            followed: None,
+            opened,
+            capacity: geometry.capacity(),
+        };
+        rows::scene(
+            words,
+            &Rows::read(&source, &mut Disks::default()),
+            geometry,
+            ROWS.1,
+            None,
+            None,
+        )
+    }
+}
+
+pub fn ring(words: Words, timeline: &Timeline) -> Scene {
+    let frame = cluster::frame(timeline);
+    let layout = Layout::new(Room::new(RING.0, RING.1), &frame.seats(), frame.clients.len());
+    ring::Drawing::new(words, &frame, &layout).scene()
+}
+
+/// The sizes of the pictures, in pixels.
+const RING: (u32, u32) = (560, 380);
+const ROWS: (i32, i32) = (780, 440);
+const CLOSE_UP: (i32, i32) = (620, 380);
+const AXIS: (i32, i32) = (700, 260);

@@ -1,0 +1,41 @@
+//! The answers and log lines below the picture of a step.
+
+use crate::{
+    present::quote::Quote,
+    state::{State, guide::reading::Reading},
+    text::Words,
+};
+use engine::sim::timeline::Timeline;
+use yew::prelude::*;
+
+/// Their place is there before the result, so that the picture keeps its size.
+pub fn quotes(words: Words, state: &State) -> Option<Html> {
+    let reading = state.guide.reading().filter(|it| it.has_quotes() && !state.look.is_chosen)?;
+    let all = if reading.is_at_rest(&state.lab) {
+        find(reading, state.lab.timeline())
+    } else {
+        Vec::new()
+    };
+    let cards = all.iter().map(|quote| {
+        html! {
+            <p class={quote.is_error.then_some("error")}>
+                <small translate="no">{ source(words, quote) }</small>
+                <samp translate="no">{ &quote.text }</samp>
+            </p>
+        }
+    });
+    Some(html! { <div class="quotes">{ for cards }</div> })
+}
+
+pub(super) fn find(reading: &Reading, timeline: &Timeline) -> Vec<Quote> {
+    let wanted = reading.picture().quotes.iter();
+    wanted.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part)).collect()
+}
+
+/// Says whose words they are.
+pub(super) fn source(words: Words, quote: &Quote) -> String {
+    match &quote.command {
+        Some(command) => format!("{} $ {command}", quote.speaker),
+        None => words.lesson.log_of(&quote.speaker.to_string()),
+    }
+}

@@ -62,7 +62,7 @@ impl Report {
         let database = self.readable();
         let has_alarm = |kind| database.is_some_and(|it| it.alarms.iter().any(|it| it.1 == kind));
         let replace = text!(
-            "Remove this member, add it again, and start it with an empty directory and `--initial-cluster-state=existing`."
+            "Check that the others are healthy, and keep a copy of this directory. Remove this member, add it again, and start it with an empty directory and `--initial-cluster-state=existing`."
         );
         Some(if let Some(Start::Refused(_)) = self.start {
             text!(
@@ -87,7 +87,7 @@ impl Report {
             )
         } else if let Some(database) = database.filter(|_| has_alarm("NOSPACE")) {
             text!(
-                "etcd refuses writes. Run `etcdctl compact {}`, then `etcdctl defrag` on each member, then `etcdctl alarm disarm`. If that frees too little, delete keys or raise `--quota-backend-bytes`.",
+                "etcd refuses writes. Check that no client needs old revisions, and save a backup. Run `etcdctl compact {}`, then `etcdctl defrag` on each member, then `etcdctl alarm disarm`. If that frees too little, delete keys or raise `--quota-backend-bytes`.",
                 database.revision
             )
         } else {

@@ -200,7 +200,7 @@ verbs! {
         "etcdctl-version 3.6.17";
     Faults "crash";
         "MEMBER | leader | all";
-        "kill a process, as kill -9 does; everything that was synced stays on its disk. Also: kill, stop";
+        "kill a member: its connections close at once, as with kill -9, and its disk loses what wasn't synced, as in a power cut. Also: kill, stop";
         "crash n1";
     Faults "tear" => Tear { member: MEMBER, sectors: SECTORS };
         "MEMBER SECTORS";
@@ -246,7 +246,7 @@ verbs! {
         "fsync n1 5ms 10ms";
     Faults "failpoint" => Failpoint { member: MEMBER, at: POINT };
         "MEMBER NAME | MEMBER off";
-        "cut the power the next time a member reaches this failpoint; the names are etcd's own";
+        "crash a member the next time it reaches this failpoint; the names are etcd's own";
         "failpoint n1 walBeforeSync";
     Faults "disk" => DiskFull { member: MEMBER, full: FULL };
         "MEMBER full|free";

@@ -95,7 +95,7 @@ words! {
         groups_more: "a watcher that’s behind is at the revision that it needs";
         key_map: "Map: synced, on one key";
         interval_tree: "Interval tree: on a range";
-        interval_tree_more: "max, the farthest end below, lets a search stop early";
+        interval_tree_more: "a search skips a subtree by max, its largest range end";
         no_leases(member: MachineId): "{member} has no leases.";
         expired: "A lease has expired, but isn’t revoked yet.";
         next_ends(left: &str): "Without a keepalive, the next lease ends in {left}.";

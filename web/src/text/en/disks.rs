@@ -25,7 +25,8 @@ words! {
         free_expect: "A member that exited can start again.";
         power: "Power fails";
         now: "Now";
-        now_expect: "Everything that was written but not synced is lost.";
+        now_expect: "Everything that was written but not synced is lost. Unlike in a real power cut, \
+            peers see its connections close at once.";
         torn: "Now, in the middle of a write";
         torn_expect: "One sector of 512 bytes reached the disk, but the rest of that write didn’t. The next \
             start cuts off the torn end.";

@@ -45,21 +45,23 @@ words! {
              --snapshot-count=100000).",
             "Nothing is encrypted. A certificate is only valid or not, and the cert command changes that.",
             "The network is like one between three distant cities (14–22 ms one way). An fsync takes 6–10 ms, \
-             and computing takes no time.",
+             and computing takes no time. In etcd, a watcher that’s catching up delays writes.",
             "Members are named after their machines: n1, n2, … etcdctl needs their IDs. Open a member, and the \
              menu of members above the headline lists them.",
             "A process that starts waits for its whole election timeout. etcd shortens the first one once it \
              has found its peers (--initial-election-tick-advance).",
-            "A segment of the write-ahead log has 64 KB instead of 64 MB, so you can see one fill up (for the \
+            "A segment of the write-ahead log is 64 KB instead of 64 MB, so you can see one fill up (for the \
              original size: cluster 3 --segment-size-bytes=64000000). Old segments are deleted with the next \
              snapshot, not every 30 s.",
-            "Entries are applied even while a batch is being written to the database.",
+            "Reads and applies continue while a batch is being written to the database. In etcd they wait, so a \
+             slow disk slows down reads too.",
             "Cuts, loss and reordering affect single packets. With TCP, a link that’s cut one way soon fails \
              both ways. Lost data is sent again, or the connection ends. Within a connection, nothing arrives \
              out of order.",
             "A snapshot has its own connection, which carries 1 MB a second, so you can see it on its way.",
-            "A crash means that the machine loses its power. Everything that wasn’t synced is lost. If only \
-             the process ended, it would survive.",
+            "A crash closes the member’s connections at once, as kill -9 does, and its disk loses what wasn’t \
+             synced, as in a power cut. A machine without power would be silent, which takes longer to notice. \
+             To see that, use pause.",
         ];
         licenses: "Save the licences of this page and its libraries";
     }

@@ -130,7 +130,7 @@ fn catch_up(builder: &mut Builder<'_>, client: ClientId, from: MomentId) {
         let title = text!("The watcher is cancelled");
         let headline = text!("c{}'s watcher is cancelled.", client);
         let text = text!(
-            "etcd never skips an event silently. The client has to read the keys again, and watch from the revision of that read."
+            "etcd never skips an event silently. The client has to read the keys again and watch from the header's revision plus one."
         );
         builder.step(moment, Kind::Cancelled, [title, headline, text]);
         builder.story.over = true;
@@ -139,7 +139,7 @@ fn catch_up(builder: &mut Builder<'_>, client: ClientId, from: MomentId) {
     let title = text!("Rows from {} on are read", start);
     let headline = text!("A loop reads the old revisions for it.");
     let text = text!(
-        "It runs every 100 ms and reads every row from revision {} on. It doesn't use the key index.",
+        "It runs every 100 ms and reads every row from revision {} on, without the key index. In a real etcd, writes wait meanwhile.",
         start
     );
     builder.step(moment, Kind::Scan, [title, headline, text]);
@@ -195,14 +195,14 @@ fn falls_behind(builder: &mut Builder<'_>, client: ClientId, from: MomentId) -> 
         let title = text!("c{} stops reading", client);
         let headline = text!("c{} stops reading its events.", client);
         let text = text!(
-            "Writes go on. Their events first fill the connection, and then a buffer in the member."
+            "Writes continue. Their events first fill the connection, and then a buffer in the member."
         );
         builder.step(paused, Kind::Stalls, [title, headline, text]);
     }
     let title = text!("The buffer is full");
     let headline = text!("The buffer for c{} is full.", client);
     let text = text!(
-        "It holds {} responses. Writes must never wait for a watcher, so the next event has nowhere to go.",
+        "It holds {} responses. The next event doesn't fit, and a write can't wait for the client to read.",
         QUEUE_MAX
     );
     builder.step(moment, Kind::Full, [title, headline, text]);

@@ -1,5 +1,6 @@
 //! What explains and teaches: answers, alerts, logs, studies, shared runs and lessons.
 
+mod advice;
 mod alerts;
 mod claims;
 mod course;

@@ -2,10 +2,10 @@
 
 use super::lessons::lessons;
 use engine::lab::lesson::{
-    Choice, Lesson, Piece, Predict,
-    course::{CLASS, COURSE, arrange, moved},
+    Choice, Lesson, Piece, Predict, Step,
+    course::{CLASS, COURSE, LECTURE, arrange, moved},
     play,
-    read::read,
+    read::{read, read_with_notes},
 };
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
@@ -29,7 +29,7 @@ fn six_chapters_have_each_of_thirty_lessons_once_with_its_topic() {
         assert_eq!(listed, lessons.iter().map(|it| &it.name).collect::<Vec<_>>());
         assert_eq!((chapters.len(), lessons.len()), (6, 30));
         for lesson in lessons {
-            let is_whole = !lesson.topic.is_empty() && (4..=8).contains(&lesson.steps.len());
+            let is_whole = !lesson.topic.is_empty() && (4..=10).contains(&lesson.steps.len());
             assert!(is_whole, "{language}/{}", lesson.name);
         }
     }
@@ -79,19 +79,51 @@ fn few_bets_can_be_guessed_from_the_length_or_form_of_the_answers() {
     }
 }
 
-/// A step is the same if it has its old title, or if it names its old address.
+/// Returns what stored work and links to solved tasks depend on: the commands, and the clauses of the bet and the task.
+fn task(step: &Step) -> Vec<String> {
+    let choices = step.predict.iter().flat_map(|it| &it.choices).map(|it| it.clause.to_string());
+    let marks = step.goal.iter().flat_map(|it| &it.marks).map(|(clause, _)| clause.to_string());
+    step.whole().cloned().chain(choices).chain(marks).collect()
+}
+
+/// Returns the numbered lessons in a file of `kept_lessons`.
+fn released(kept: &str) -> Vec<Lesson> {
+    let files = kept.split("=== ").filter_map(|it| it.split_once('\n'));
+    let numbered = files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()));
+    numbered.map(|(name, text)| read(name.trim_end_matches(".md"), text).expect(name)).collect()
+}
+
 #[test]
-fn every_address_of_a_released_step_opens_the_same_content() {
+fn every_step_of_the_last_release_has_its_address_its_commands_and_its_clauses() {
     let all = written("en");
-    let kept =
-        [include_str!("../kept_lessons/5ee817bf.md"), include_str!("../kept_lessons/872ccacf.md")];
-    let files = kept.iter().flat_map(|all| all.split("=== ")).filter_map(|it| it.split_once('\n'));
-    let released = files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()));
+    let mut count = 0;
+    let mut changed = Vec::new();
+    for old in released(include_str!("../kept_lessons/872ccacf.md")) {
+        let new = named(&all, &old.name);
+        assert_eq!(new.cluster, old.cluster, "{}", old.name);
+        for (at, step) in old.steps.iter().enumerate() {
+            let same = &new.steps[at];
+            if task(same) != task(step) || same.expect != step.expect {
+                changed.push(format!("{}.{}", old.name, at + 1));
+            }
+            count += 1;
+        }
+    }
+    assert_eq!(count, 187);
+    // these two crashed a member that didn't have the watcher
+    assert_eq!(changed, ["15-watch.2", "15-watch.3"]);
+}
+
+/// A step is the same if the last release had its title there, or if it names its old address.
+#[test]
+fn every_address_of_an_earlier_release_opens_the_same_content() {
+    let all = written("en");
+    let last = released(include_str!("../kept_lessons/872ccacf.md"));
     let (mut count, mut lost) = (0, Vec::new());
-    for (name, text) in released {
-        let name = name.trim_end_matches(".md");
-        for (at, old) in read(name, text).expect(name).steps.iter().enumerate() {
-            let is_found = match all.iter().find(|it| it.name == name) {
+    for lesson in released(include_str!("../kept_lessons/5ee817bf.md")) {
+        let name = &*lesson.name;
+        for (at, old) in lesson.steps.iter().enumerate() {
+            let is_found = match last.iter().find(|it| it.name == name) {
                 Some(same) => same.steps.get(at).is_some_and(|it| it.title == old.title),
                 None => all.iter().filter_map(|it| moved(it, name, at)).count() == 1,
             };
@@ -99,7 +131,7 @@ fn every_address_of_a_released_step_opens_the_same_content() {
             lost.extend((!is_found).then(|| format!("{name}.{}: {}", at + 1, old.title)));
         }
     }
-    assert_eq!((count, lost), (296, Vec::new()));
+    assert_eq!((count, lost), (109, Vec::new()));
 }
 
 #[test]
@@ -117,5 +149,45 @@ fn the_class_has_every_step_that_its_notes_name_and_is_true() {
             let own = play::at(named(&all, name), number.parse::<usize>().expect("a number") - 1);
             assert_eq!(play::at(class, at).world().digest(), own.world().digest(), "{address}");
         }
+    }
+}
+
+#[test]
+fn the_lecture_has_every_step_that_it_names_and_is_true() {
+    let files = written("en");
+    let slides: usize = named(&files, LECTURE).steps.iter().map(|it| it.made_of.len().max(1)).sum();
+    let all = arrange(files);
+    let lecture = named(&all, LECTURE);
+    assert_eq!(lecture.steps.len(), slides);
+    assert!(lecture.steps.iter().all(|step| step.made_of.is_empty()));
+    assert_eq!(play::untrue(lecture), [""; 0]);
+}
+
+#[test]
+fn every_lesson_has_its_summary_and_the_same_pictures_in_both_languages() {
+    for lesson in written("en").iter().filter(|it| !it.apart || it.name == LECTURE) {
+        let [english, chinese] = LANGUAGES.map(|language| {
+            let path = format!("../static/lessons/{language}/{}.md", lesson.name);
+            let text = std::fs::read_to_string(&path).expect("a lesson");
+            let (_, notes) = read_with_notes(&lesson.name, &text).expect(&path);
+            assert!(notes.learned.len() >= 2, "{path}");
+            assert!(lesson.apart || !notes.newest_release.is_empty(), "{path}");
+            notes.pictures
+        });
+        assert_eq!(english, chinese, "{}", lesson.name);
+    }
+}
+
+#[test]
+fn a_wrong_direction_for_a_picture_is_named_with_its_line() {
+    for (line, mistake) in [
+        ("picture view: disk", "there's no view called disk"),
+        ("picture from: start", "no story has a step called start"),
+        ("picture until: soon", "this isn't a clause"),
+        ("picture quote: c1 | c2 | c3", "this line has more than 2 parts"),
+    ] {
+        let text = format!("---\ntitle: A\nminutes: 1\ncluster: 3\n---\n## A\n{line}\n");
+        let found = read("a", &text).expect_err(line).to_string();
+        assert!(found.starts_with(&format!("line 7: {mistake}")), "{found}");
     }
 }

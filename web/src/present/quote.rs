@@ -4,7 +4,7 @@ use super::entry::short;
 use crate::state::lab::survey::recent_acts;
 use engine::{
     base::MachineId,
-    etcd::etcdctl::Printed,
+    etcd::{etcdctl::Printed, server::Request},
     lab::{
         insight::journal::{
             Level, Setting,
@@ -13,7 +13,7 @@ use engine::{
         script::syntax::print,
     },
     sim::{
-        ClientId, Peer,
+        Action, ClientId, Peer,
         timeline::{Act, Timeline},
     },
 };
@@ -46,7 +46,7 @@ impl Quote {
         let is_long = text.len() > WHOLE_MAX;
         let lines =
             text.lines().filter(|line| !line.is_empty() && (!is_long || line.contains(part)));
-        let command = print::readable(&act.action);
+        let command = command(&act.action);
         let words = command.split(' ').filter(|word| !is_noise(word, client));
         Some(Quote {
             speaker: Peer::Client(client),
@@ -79,8 +79,18 @@ impl Quote {
     }
 }
 
+/// Returns a command in one line. Of a transaction, that's its comparisons and what it does if they hold.
+fn command(action: &Action) -> String {
+    let (Action::Call { call, .. }, Some(Request::Txn(_))) = (action, action.request()) else {
+        return print::readable(action);
+    };
+    let input = String::from_utf8_lossy(&call.input()).replace('"', "");
+    let parts: Vec<&str> = input.split("\n\n").take(2).collect();
+    format!("txn {}", parts.join(" → ").replace('\n', "; "))
+}
+
 /// Returns the client of a command, and what the command has printed so far.
-pub fn output<'a>(timeline: &'a Timeline, act: &Act) -> Option<(ClientId, &'a Printed)> {
+fn output<'a>(timeline: &'a Timeline, act: &Act) -> Option<(ClientId, &'a Printed)> {
     let (id, command) = timeline.moment(act.moment)?.event.request()?;
     let client = timeline.world().client(id)?;
     let running = client.commands().find(|(number, _)| *number == command);

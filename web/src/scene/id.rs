@@ -239,8 +239,9 @@ pub enum Ring {
     Link(Peer, Peer),
     Wire(Peer, Peer),
     Tear(Peer, Peer),
-    /// The connection of a snapshot.
+    /// The connection of a snapshot, and what it carries.
     Pipeline(Peer, Peer),
+    Cargo(Peer, Peer),
     /// The number of messages that aren't drawn.
     Pile(Peer, Peer),
     Loss(Peer, Peer),
@@ -267,7 +268,7 @@ impl Ring {
                 Layer::Lines
             }
             Hole(_) | Card(_) => Layer::Things,
-            Held | Alarm | CardText(_) | Pile(..) => Layer::Badges,
+            Held | Alarm | CardText(_) | Pile(..) | Cargo(..) => Layer::Badges,
         }
     }
 }

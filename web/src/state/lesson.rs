@@ -52,7 +52,7 @@ impl State {
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
             LessonMsg::Back if self.walk(false) => {}
             LessonMsg::On if self.walk(true) => {}
-            LessonMsg::Back => self.turn(|step| step.checked_sub(1)),
+            LessonMsg::Back => self.turn_back(),
             LessonMsg::On if self.guide.reading().is_some_and(Reading::is_last) => {
                 self.finish_lesson(false)
             }
@@ -68,6 +68,14 @@ impl State {
             LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See | LessonMsg::Solve => {
                 self.answer(&msg)
             }
+        }
+    }
+
+    /// Opens the step before this one. A story that it leads through opens at its end.
+    fn turn_back(&mut self) {
+        if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
+            self.turn(|step| Some(step - 1));
+            while self.walk(true) {}
         }
     }
 

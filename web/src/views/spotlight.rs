@@ -84,7 +84,8 @@ impl<'a> Stage<'a> {
     fn figure(&self, figure: Figure, value: u64, on: &[MachineId]) -> Vec<&'a Thing> {
         let is_it = |thing: &Thing| match figure {
             Figure::Term => thing.id.what == What::Term,
-            Figure::Commit | Figure::Applied | Figure::Last => {
+            Figure::Commit => thing.id.what == What::Committed,
+            Figure::Applied | Figure::Last => {
                 matches!(thing.id.what, What::Entry { index, .. } if index == value)
                     || is_detail(thing) && says(thing, &format!("entry {value}"))
             }

@@ -60,6 +60,7 @@ pub fn header(id: MachineId) -> Header {
 /// Renders the details of a member as HTML.
 pub fn inspector(header: Header, tab: Tab, panel: Panel, options: Options) -> String {
     render::<Inspector>(InspectorProps {
+        figure: Default::default(),
         first_line: None,
         words: Words::EN,
         header: Some(header),

@@ -8,6 +8,7 @@ use web::state::{
     look::notice::{Noticed, Torn},
     msg::{LessonMsg, Msg},
 };
+use web::{text::Words, views::lesson::handout::Handout};
 
 const TASK: &str = "lesson=01-three-machines.4";
 const SOLUTION: &str = "restart n2; run until leader; run 1s; put size 7";
@@ -176,4 +177,53 @@ fn a_link_to_a_faulty_or_missing_lesson_says_why() {
     }
     assert_eq!(Tab::open("lesson=own.1").notice(), Some(Noticed::Torn(Torn::NoLesson)));
     assert_eq!(Tab::open("lesson=07-tak").notice(), Some(Noticed::Torn(Torn::UnknownLesson)));
+}
+
+#[test]
+fn reaching_the_end_counts_as_read_and_a_new_tab_can_continue_an_unfinished_lesson() {
+    let mut tab = Tab::open("lesson=07-taken-back.4");
+    let mut later = tab.beside("");
+    let (name, step) = later.state.library.progress.place.clone().expect("a place");
+    later.lesson(LessonMsg::Visit(name, step));
+    assert_eq!((later.address().as_str(), reading(&later).step), ("lesson=07-taken-back.4", 3));
+    // the end, and a step that goes deeper
+    for _ in 0..2 {
+        tab.lesson(LessonMsg::On);
+        let progress = tab.beside("").state.library.progress;
+        assert!(progress.has_read("07-taken-back") && progress.place.is_none());
+    }
+}
+
+#[test]
+fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
+    let mut tab = Tab::open("lesson=lecture&hall");
+    let mut press_all = |is_forward| {
+        let mut places = vec![(reading(&tab).step, reading(&tab).walked())];
+        while let Some(msg) = tab.state.remote(is_forward) {
+            tab.send(msg);
+            places.push((reading(&tab).step, reading(&tab).walked()));
+            assert!(places.len() < 200, "it's stuck at {:?}", places.last());
+        }
+        places.dedup();
+        places
+    };
+    let forward = press_all(true);
+    assert_eq!(forward.last(), Some(&(lesson("lecture").steps.len() - 1, None)));
+    assert!(forward.iter().filter(|(_, walked)| walked.is_some()).count() > 30, "{forward:?}");
+    assert_eq!(press_all(false), Vec::from_iter(forward.into_iter().rev()));
+}
+
+#[test]
+fn a_teachers_own_lesson_is_a_handout_in_which_no_word_becomes_markup() {
+    let mut tab = Tab::open("");
+    let text = EXAM
+        .replace("blue", "<b>")
+        .replace("put color <b>", "put color '<b>'")
+        .replace("= <b>", "= '<b>'");
+    open_exam(&mut tab, &text.replace("## ", "## \"><script>"));
+    let html =
+        Handout { words: Words::EN, reading: reading(&tab), extra: &|_| String::new() }.html();
+    let counts = ["<section>", "class=\"asked\"", "<section id=", "<svg", "<script", "<b></text>"];
+    assert_eq!(counts.map(|part| html.matches(part).count()), [2, 2, 2, 3, 0, 0], "{html}");
+    assert!(html.contains("&lt;b&gt;</text>"), "{html}");
 }

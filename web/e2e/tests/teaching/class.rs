@@ -1,4 +1,4 @@
-//! The course's page, its programs, the class, and homework with a teacher's own lesson.
+//! The course's page, its programs, the lecture, and homework with a teacher's own lesson.
 
 use e2e::{
     Browser, Scheme, Site,
@@ -9,7 +9,6 @@ use e2e::{
     story::click,
 };
 use serde_json::Value;
-use std::fs;
 
 fn has(what: &str) -> String {
     format!("!!document.querySelector('{what}')")
@@ -31,7 +30,7 @@ async fn opened(site: &Site, address: &str) -> Answer<Browser> {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_remote_control_steps_through_the_class_and_shows_every_result() -> Answer {
+async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.viewport(HALL.0).await?;
     browser.prefers(Scheme::Light, true).await?;
@@ -40,28 +39,30 @@ async fn a_remote_control_steps_through_the_class_and_shows_every_result() -> An
     browser.until(&has(".syllabus a")).await?;
     browser.eval("document.querySelector('.syllabus a').click()").await?;
     browser.until(&has("[data-present] .lesson")).await?;
-    let notes = fs::read_to_string(e2e::root().join("static/lessons/en/class.md"))?;
-    let parts = notes.lines().filter_map(|line| line.strip_prefix("made of: "));
-    let steps = parts.flat_map(|part| part.split('|')).count();
+    let steps = browser.eval("document.querySelectorAll('.dot').length").await?;
+    let steps: usize = serde_json::from_value(steps)?;
     let place = "[[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
         !!document.querySelector('.see'), !!document.querySelector('.choice-row.true')]";
     let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
-    for _ in 0..4 * steps {
+    for _ in 0..5 * steps {
         let now = browser.eval(&format!("{SETTLED}.then(() => {place})")).await?;
         let (step, is_bet, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
-        if step == 0 {
-            break;
-        }
+
         assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
         seen.push(step);
         bets.extend(is_bet.then_some(step));
         results.extend(is_result.then_some(step));
         browser.press("PageDown").await?;
+        if step == steps {
+            break;
+        }
     }
     [&mut seen, &mut bets, &mut results].into_iter().for_each(Vec::dedup);
     assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
-    assert!(bets == results && bets.len() > 20, "{bets:?} and {results:?}");
-    browser.until("!document.querySelector('.lesson')").await?;
+    assert!(bets == results && bets.len() > 15, "{bets:?} and {results:?}");
+    browser.sees(".learned", "majority").await?;
+    browser.press("PageUp").await?;
+    browser.sees(".see", "").await?;
     browser.assert_quiet().await
 }
 
@@ -92,6 +93,9 @@ async fn homework_on_a_teachers_own_lesson_comes_back_with_its_ticks() -> Answer
     );
     teacher.eval(&drop).await?;
     teacher.until(&has(".goal")).await?;
+    teacher.eval("addEventListener('beforeprint', () => { window.paper = document.querySelector('.handout').textContent; })").await?;
+    teacher.cdp("Page.printToPDF", serde_json::json!({})).await?;
+    teacher.until("paper.includes('One way') && !document.querySelector('.handout')").await?;
     let homework = copied(&teacher, "Share").await?;
     for is_shown in [false, true] {
         let student = opened(&site, &homework).await?;
@@ -129,11 +133,12 @@ async fn the_course_continues_where_you_stopped_and_a_search_opens_the_step() ->
     browser.until(&has(".lesson")).await?;
     browser.open("about:blank").await?;
     browser.open(&site.url).await?;
+    browser.sees(".door", "Continue the course").await?;
     click(&browser, "Lessons").await?;
     browser.until(&has_text(".way-on", "Chapter 2 · step 3 of 5")).await?;
     browser.until(&has_text(".chapters details[open]", "Keys have a past")).await?;
     browser.assert_no_barriers("the course").await?;
-    click(&browser, "Continue").await?;
+    browser.point_and_click(".way-on button", "Continue").await?;
     browser.until("location.hash === '#lesson=04-deleted.3'").await?;
     click(&browser, "Lessons").await?;
     browser.until(&has(".seek")).await?;

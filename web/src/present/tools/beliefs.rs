@@ -11,7 +11,7 @@ use engine::{
         lease::LeaseId,
     },
     lab::insight::programs,
-    sim::{ClientId, MomentId, Peer, World, timeline::Timeline},
+    sim::{ClientId, MomentId, Peer, RequestId, World, timeline::Timeline},
     text,
 };
 use std::collections::VecDeque;
@@ -47,6 +47,8 @@ pub struct Sample {
     pub entries: Vec<Entry>,
     pub leases: Vec<Lease>,
     pub compacted: i64,
+    /// The commands of the programs that have a belief.
+    commands: Vec<(ClientId, RequestId)>,
 }
 
 /// The samples up to the playhead. They're kept, so that each moment is only replayed once.
@@ -57,7 +59,7 @@ pub struct Beliefs {
 }
 
 impl Beliefs {
-    /// Returns the last samples since a program has started, and one for the playhead.
+    /// Returns the last samples since the programs that ran last have started, and one for the playhead.
     pub fn read(&mut self, timeline: &Timeline) -> Vec<Sample> {
         let cursor = timeline.cursor();
         let from = Time(timeline.now().0.saturating_sub(SPAN.0));
@@ -84,7 +86,13 @@ impl Beliefs {
         self.samples.retain(|sample| sample.at >= from);
         let now = Sample::new(timeline.world(), timeline.now(), self.samples.back());
         let all = self.samples.iter().cloned().chain([now]);
-        all.skip_while(|sample| sample.entries.iter().all(|it| it.lane == Lane::Fault)).collect()
+        let last = all
+            .clone()
+            .rev()
+            .map(|sample| sample.commands)
+            .find(|it| !it.is_empty())
+            .unwrap_or_default();
+        all.skip_while(|sample| !sample.commands.iter().any(|it| last.contains(it))).collect()
     }
 }
 
@@ -93,6 +101,7 @@ impl Sample {
         let mut sample = Sample {
             at,
             entries: Vec::new(),
+            commands: Vec::new(),
             leases: before.map_or(Vec::new(), |before| before.leases.clone()),
             compacted: foremost(world).map_or(0, |server| server.store().compact_revision()),
         };
@@ -133,12 +142,18 @@ impl Sample {
 
     fn add_leases_and_workers(&mut self, world: &World) {
         for client in world.clients() {
-            for program in client.commands().filter_map(|(_, running)| running.program()) {
-                if let Some(running) = program.example() {
+            for (command, program) in
+                client.commands().filter_map(|(id, running)| Some((id, running.program()?)))
+            {
+                if let Some(running) =
+                    program.example().filter(|it| it.example.side != Side::Caller)
+                {
+                    self.commands.push((client.id, command));
                     self.hold(Lane::Belief(Some(running.example), client.id), running.lease);
                 }
                 let Some((claim, server)) = program.claim().zip(foremost(world)) else { continue };
                 let lane = Lane::Belief(None, client.id);
+                self.commands.push((client.id, command));
                 self.hold(lane, claim.lease);
                 let is_lost = server.lessor().lookup(claim.lease).is_none();
                 match claim.read {
@@ -206,3 +221,36 @@ const SPAN: Time = Time::from_ms(30_000);
 const PITCH: Time = Time::from_ms(100);
 /// A busy cluster gets a shorter axis.
 const REPLAYED_MAX: MomentId = 8000;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use engine::{lab::script::run_line, sim::Scenario};
+
+    #[test]
+    fn a_belief_turns_wrong_when_its_lease_ends_during_the_fault() {
+        let mut timeline = Timeline::new(Scenario::new(3, 7));
+        let mut beliefs = Beliefs::default();
+        for line in [
+            "run until leader; run 1s; c2: program discovery a; run 2s",
+            "isolate c2; run 8s",
+            "heal; run 1s",
+        ] {
+            run_line(&mut timeline, line);
+            beliefs.read(&timeline);
+        }
+        let samples = beliefs.read(&timeline);
+        assert_eq!(samples, Beliefs::default().read(&timeline), "reading in parts changes nothing");
+        let lane = Lane::Belief(Some(Example { recipe: Recipe::Discovery, side: Side::A }), 2);
+        let phases = samples.iter().filter_map(|sample| {
+            let has_lease = sample.leases.first()?.percent.is_some();
+            Some((sample.entry(Lane::Fault).is_some(), has_lease, sample.entry(lane)?.is_wrong))
+        });
+        let mut phases: Vec<_> = phases.collect();
+        phases.dedup();
+        assert_eq!(
+            phases,
+            [(false, true, false), (true, true, false), (true, false, true), (false, false, true)]
+        );
+    }
+}

@@ -10,6 +10,7 @@ use crate::state::{
     look::{
         Look, Why,
         level::Level,
+        options::Half,
         panes::{Pane, Panes},
     },
 };
@@ -196,6 +197,7 @@ impl Reading {
         }
         look.lead_to(self.sight());
         look.options.choice = self.choice();
+        look.options.half = self.picture().key.as_ref().map(|_| Half::Store);
         look.why = self.shows("why").then_some(Why::Moment);
     }
 

@@ -25,6 +25,7 @@ words! {
         pause: "Pause";
         resume: "Resume";
         pipeline: "A snapshot has its own connection, so it doesn’t hold up other messages.";
+        cargo: "whole database";
         wipe: "Wipe its disk";
         start: "Start it";
         promote: "Promote";

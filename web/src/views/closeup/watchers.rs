@@ -15,7 +15,7 @@ use crate::{
     scene::{Anchor, Font, Hue, Rect},
     state::look::options::Choice,
     text::{
-        measure::{count, middle, tail},
+        measure::{middle, tail},
         names,
     },
 };
@@ -154,7 +154,7 @@ fn groups(sheet: &mut Sheet, server: &EtcdServer, all: &[WatcherRow], top: i32) 
             let Some(first) = here.next() else { continue };
             let name = match here.count() {
                 0 => first.client.clone(),
-                more => format!("{}{}", first.client, count(more as i64)),
+                more => format!("×{}", more + 1),
             };
             let name = tail(&name, grid.cell() - 8);
             let rect =

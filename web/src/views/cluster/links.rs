@@ -9,7 +9,7 @@ use crate::{
         frame::{GroupView, LinkView},
         message::Class,
     },
-    scene::{Control, Hue, Ring, Route, Scene, Shape, Style, Thing, What},
+    scene::{Anchor, Control, Font, Hue, Ring, Route, Scene, Shape, Style, Thing, Tone, What},
     state::lab::Selection,
 };
 use engine::sim::Peer;
@@ -45,6 +45,19 @@ impl Drawing<'_> {
         for (from, to) in snapshots.map(|packet| (packet.from, packet.to)).collect::<BTreeSet<_>>()
         {
             let Some(line) = self.layout.way_apart(from, to) else { continue };
+            let at = line.at(0.5).beside(line.to, 20.0).pixel();
+            let id = Ring::Cargo(from, to).shared();
+            let name = Thing::text(
+                id,
+                at,
+                Anchor::Middle,
+                self.words.stage.cargo,
+                Font::BoldWord,
+                Tone::Neutral,
+            );
+            scene
+                .things
+                .extend((line.from.distance(line.to) >= name.rect.width().into()).then_some(name));
             let pipeline =
                 Thing::path(Ring::Pipeline(from, to).shared(), line.path(), Style::Dotted);
             scene.add(

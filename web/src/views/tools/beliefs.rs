@@ -160,7 +160,8 @@ impl Axis<'_> {
                 if entry.is_wrong { (Style::Solid, Hue::Alarm) } else { (style, hue) };
             let whole = words.engine(&entry.text);
             let value = whole.rsplit_once(" = ").filter(|_| !whole.contains(", ")).map(|it| it.1);
-            let mut forms = [whole.as_str()].into_iter().chain(value);
+            let mut forms =
+                [whole.as_str()].into_iter().chain(value).chain(whole.split([':', '，']).next());
             let label = forms.find(|it| Font::Word.width(it) <= rect.width()).unwrap_or_default();
             let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
             let bar = Thing::new(self.id(Layer::Frames), rect, Shape::Box(3), style).hue(hue);

@@ -169,21 +169,69 @@ fn undo_goes_back_one_command_at_a_time() {
 }
 
 #[test]
-fn questions_and_unknown_words_are_looked_up_and_keep_their_error() {
-    for (line, is_asked) in [
-        ("what is a WAL?", true),
-        ("what's a quorum", true),
-        ("why is n3 the leader?", true),
-        ("谁是领导者", true),
-        ("leader", true),
-        ("set a 1", false),
-        ("crash n77", false),
+fn a_question_is_looked_up_and_neither_runs_nor_gets_an_error() {
+    let mut lab = led();
+    lab.type_line(FIRST, "crash n1");
+    for line in [
+        "what's a quorum",
+        "why is n3 the leader?",
+        "I can't write and it doesn't say why",
+        "what does --prefix do?",
+        "if the leader dies, what happens?",
+        "compact deletes my keys?",
+        "lease expired too early",
+        "watch misses events",
+        "etcd won't start",
+        "etcdserver: request timed out",
+        "谁是领导者",
+        "etcd 是什么？",
+        "watch 是推送的吗？",
+        "watch 收不到事件",
+        "put 超时了怎么办",
     ] {
-        let mut lab = led();
         lab.type_line(FIRST, line);
-        assert_eq!(lab.questions.len(), usize::from(is_asked), "{line}");
-        assert!(!lab.run_to_end(line).ok, "{line}");
+        assert!(lab.questions.pop().is_some_and(|it| it.text == line && !it.has_error), "{line}");
+        assert_eq!(&*lab.scrollback.lines_of(FIRST).last().expect("its echo").text, line);
+        assert_eq!(lab.timeline().acts().len(), 1, "{line}");
     }
+}
+
+#[test]
+fn commands_and_their_mistakes_are_no_questions() {
+    let lab = led();
+    let examples = engine::lab::script::help::entries().map(|it| it.example);
+    for line in examples.chain([
+        "put q \"why?\"",
+        "put q why?",
+        "put 名字 什么",
+        "put 问题 这是什么？",
+        "put note it's",
+        "get what?",
+        "get 什么",
+        "get '这是什么？'",
+        "etcdctl get 这是什么？",
+        "c2: get 这是什么？",
+        "echo how are you?",
+        "lock job echo is it mine?",
+        "get a # is it there?",
+        "etcd",
+        "why",
+        "set a 1",
+        "set 名字 什么",
+        "gte what?",
+        "crsh n1",
+        "crash n77",
+        "lease grant ten",
+    ]) {
+        assert!(!lab.is_question(line), "{line}");
+    }
+}
+
+#[test]
+fn an_unknown_word_and_a_scripts_question_keep_their_error() {
+    let mut lab = led();
+    lab.type_line(FIRST, "leader");
+    assert!(lab.questions.pop().is_some_and(|it| it.has_error));
     assert_eq!(led().run_to_end("what is a WAL?").exit(), 1);
 }
 

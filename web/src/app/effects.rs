@@ -115,8 +115,8 @@ impl App {
                 on.emit(Msg::Lesson(LessonMsg::Loaded(code, all)));
             });
         }
-        for (block, question) in std::mem::take(&mut state.lab.questions) {
-            lesson::look_up(self.words, block, question, &self.on);
+        for question in std::mem::take(&mut state.lab.questions) {
+            lesson::look_up(self.words, question, &self.on);
         }
         if let Some((member, older)) = state.lab.exported.take() {
             files::save(files::disk(state.lab.timeline().world(), member, older));

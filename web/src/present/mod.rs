@@ -9,5 +9,6 @@ pub mod lanes;
 pub mod member;
 pub mod play;
 pub mod rows;
+pub mod search;
 pub mod suggest;
 pub mod tools;

@@ -36,7 +36,7 @@ impl State {
         if lab::is_help(line) {
             self.look.panes.show(Pane::Terminal); // the list is too long for the room below the prompt
         }
-        if self.only_looks(terminal, line) {
+        if self.lab.is_question(line) || self.only_looks(terminal, line) {
             self.hold().type_line(terminal, line);
         } else {
             self.prepare_for_command();

@@ -63,7 +63,7 @@ pub enum Msg {
     /// A line typed at the prompt of a terminal.
     Type(TerminalId, String),
     /// The lessons have an answer to the line that begins this block.
-    Found(Block, Found),
+    Found(Block, Option<Vec<Found>>),
     /// Clear a terminal.
     Clear(TerminalId),
     /// Open another terminal next to the others.

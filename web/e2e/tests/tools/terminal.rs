@@ -126,16 +126,18 @@ async fn a_load_runs_beside_other_commands_and_ends_with_its_summary() -> Answer
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_question_gets_an_answer_in_its_language_below_the_error() -> Answer {
+async fn a_question_gets_an_answer_in_its_language_and_no_error() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     for (question, title) in [("what is a WAL?", "write-ahead log"), ("谁是领导者", "领导者")]
     {
         type_line(&browser, question).await?;
         let last = "[...document.querySelectorAll('.terminal .found')].pop()";
         browser.until(&format!("{last}?.innerText.startsWith('{title}')")).await?;
-        let error =
-            browser.eval(&format!("{last}.previousElementSibling.innerText")).await?.to_string();
-        assert!(error.contains("unknown command") && error.contains("exit 1"), "{error}");
+        let before = format!("{last}.previousElementSibling.matches('.command')");
+        assert_eq!(browser.eval(&before).await?, true);
+        assert_eq!(browser.eval(&format!("{last}.querySelectorAll('button').length")).await?, 3);
     }
+    type_line(&browser, "who's the king of Spain?").await?;
+    browser.until("document.querySelector('.rows > .found:last-child')?.innerText.startsWith('I don’t know')").await?;
     browser.assert_quiet().await
 }

@@ -14,6 +14,7 @@ pub mod news;
 mod pending;
 pub mod playback;
 mod printer;
+pub mod question;
 pub mod scrollback;
 pub mod shell;
 mod slices;
@@ -82,8 +83,8 @@ pub struct Lab {
     pub record_id: u32,
     /// For `export n1`: the member whose disk is saved as a file, and whether the file is for an older server.
     pub exported: Option<(MachineId, bool)>,
-    /// Typed lines that may be questions, with their blocks. The page looks them up in the lessons.
-    pub questions: Vec<(Block, String)>,
+    /// Typed lines that may be questions. The page looks them up in the lessons.
+    pub questions: Vec<question::Question>,
     pub keeping: Keeping,
     /// The runs that other clusters have replaced, until the page has put them among the earlier ones.
     pub replaced: Vec<(Timeline, Keeping)>,
@@ -317,11 +318,17 @@ impl Lab {
         self.carry_out(NextCommand { command, line, typed: false, then: Typed::default() });
     }
 
-    /// Runs what was typed: one command, or several, one after the other.
+    /// Returns true if a typed text is looked up in the lessons, and not run.
+    pub fn is_question(&self, text: &str) -> bool {
+        question::is_question(self.timeline.world(), text)
+    }
+
+    /// Runs what was typed: one command, or several, one after the other. A question is only looked up.
     pub fn type_line(&mut self, terminal: TerminalId, text: &str) {
         let text = match text.trim() {
             "clear" => return self.scrollback.clear(terminal),
             line if is_help(line) => "help",
+            line if self.is_question(line) => return self.printer().ask(terminal, line),
             _ => text,
         };
         let mut commands = Typed::split(terminal, text, &self.shells, &mut self.scrollback);

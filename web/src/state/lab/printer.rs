@@ -2,6 +2,7 @@
 
 use super::{
     pending::UnderWay,
+    question::{Question, is_question},
     typed::{UNDO, last_act},
 };
 use crate::state::lab::{
@@ -30,8 +31,8 @@ use engine::{
 pub(super) struct Printer<'a> {
     pub timeline: &'a Timeline,
     pub scrollback: &'a mut Scrollback,
-    /// Typed lines that may be questions, with their blocks.
-    pub questions: &'a mut Vec<(Block, String)>,
+    /// Typed lines that may be questions.
+    pub questions: &'a mut Vec<Question>,
 }
 
 impl Printer<'_> {
@@ -41,6 +42,12 @@ impl Printer<'_> {
         self.scrollback.push_in(terminal, kind, line, Some(self.timeline.cursor()))
     }
 
+    /// Prints a question, and leaves it for the page to look up.
+    pub fn ask(&mut self, terminal: TerminalId, line: &str) {
+        let block = self.echo(terminal, line, true);
+        self.questions.push(Question { block, text: line.into(), has_error: false });
+    }
+
     /// Prints what was typed and marks the mistake in it.
     pub fn point_at(&mut self, terminal: TerminalId, mistake: &script::ParseError) {
         let block = self.echo(terminal, &mistake.line, true);
@@ -48,8 +55,10 @@ impl Printer<'_> {
         let instead = mistake.instead();
         // a mistyped command has its correction, but a single word may also be a term
         let is_word = instead.is_none() || !mistake.line.trim().contains(' ');
-        if mistake.message.starts_with("unknown command") && is_word || is_question(&mistake.line) {
-            self.questions.push((block, mistake.line.clone()));
+        if mistake.message.starts_with("unknown command") && is_word
+            || is_question(self.timeline.world(), &mistake.line)
+        {
+            self.questions.push(Question { block, text: mistake.line.clone(), has_error: true });
         }
         let mut mistake = mistake.clone();
         if instead.is_some() {
@@ -169,12 +178,4 @@ impl Printer<'_> {
         );
         self.scrollback.answer(block, LineKind::Output, note, None);
     }
-}
-
-/// Returns true if a line that is no command looks like a question.
-fn is_question(line: &str) -> bool {
-    let line = line.trim().to_ascii_lowercase();
-    let asks =
-        ["why ", "what", "how ", "who", "when ", "where"].iter().any(|it| line.starts_with(it));
-    asks || line.ends_with(['?', '？'])
 }

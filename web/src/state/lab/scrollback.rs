@@ -29,17 +29,18 @@ pub enum LineKind {
     Hint(Hint),
     /// The command that the visitor probably meant. A click runs it.
     Instead,
-    /// What the lessons say about a question or an unknown word. The line has no text.
-    Found(Found),
+    /// What the lessons say about a question or an unknown word, or `None` if they didn't load. The line has no text.
+    Found(Option<Vec<Found>>),
 }
 
-/// An entry of the glossary, or a lesson, with the text that answers a question.
+/// A lesson's step or a collection's entry, with the sentence that answers a question.
 #[derive(Clone, Debug)]
 pub struct Found {
     pub lesson: Rc<Lesson>,
     pub step: usize,
-    pub title: String,
-    pub text: String,
+    pub sentence: String,
+    /// True if the question has this entry's message in it.
+    pub is_exact: bool,
 }
 
 impl PartialEq for Found {

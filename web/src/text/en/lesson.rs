@@ -61,7 +61,7 @@ words! {
         /// For steps that aren't questions: an experiment, a message, a term.
         done_here: "Done";
         lesson: "Lesson";
-        search: "Search, or paste a log line or an error";
+        search: "Ask, or paste a log line or an error";
         found(n: usize): { 1 => "{n} answer", _ => "{n} answers" };
         elsewhere: "Not what you were looking for? Look in";
         documentation: "etcd’s documentation";
@@ -73,6 +73,7 @@ words! {
         answer: "Copy my answer";
         answer_hint: "A link to this run. It shows what you did, and that you reached the goal.";
         unknown: "I don’t know this one. Try the end of the message, which usually has the cause.";
+        no_answer: "I don’t know. Try other words, or name the part of etcd that you mean.";
         as_log: "Read it as a log";
         causes: "Likely causes";
         to_lesson: "Open the lesson";

@@ -68,6 +68,7 @@ words! {
         rest: "the rest of the error";
         /// Opens the lesson or the entry that answers a question.
         show_me: "show me";
+        no_answer: "I don’t know. Try other words, or type help for the list of commands.";
         did_you_mean: "Did you mean";
         ignored(words: &str): "“{words}” was ignored. Put a value with spaces in quotes.";
         curly_quotes: "Curly quotes are part of the value. Use straight ones: \"…\"";

@@ -71,7 +71,7 @@ fn Catalogue(CatalogueProps { words, all, progress, asks, query, on }: &Catalogu
     };
     let course = Course { words: *words, all, progress, on };
     let shown = match all.iter().find(|lesson| Some(&lesson.name) == shelf.as_ref()) {
-        _ if is_searching => results(*words, all, &sought, on),
+        _ if is_searching => results(*words, &sought, on),
         _ if *asks => html! {
             <p><button onclick={send(on, Msg::Dialog(Some(Dialog::Files)))}>{ text.ask_files }</button></p>
         },

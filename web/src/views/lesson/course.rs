@@ -78,7 +78,7 @@ impl Course<'_> {
             <details name="chapter" open={is_open}>
                 <summary>
                     <span class="mini" aria-hidden="true">{ picture }</span>
-                    <span><b>{ format!("{number} {}", chapter.title) }</b>{ super::search::first_sentence(chapter) }</span>
+                    <span><b>{ format!("{number} {}", chapter.title) }</b>{ crate::present::search::first_sentence(chapter) }</span>
                     <small>{ marks }<span>{ state }</span></small>
                 </summary>
                 <ol>{ rows }</ol>

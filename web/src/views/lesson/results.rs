@@ -1,11 +1,13 @@
 //! Search results. A lesson opens when clicked. An entry of a collection unfolds in place and can be shown in a cluster.
 
-use super::{
-    pieces::still,
-    search::{SearchHit, first_sentence, search},
-};
+use super::{pieces::still, search};
 use crate::{
-    state::msg::{LessonMsg, Msg, pasted},
+    browser::language,
+    present::search::{first_sentence, is_message},
+    state::{
+        lab::scrollback::Found,
+        msg::{LessonMsg, Msg, pasted},
+    },
     text::Words,
     ui::{icon, send},
 };
@@ -16,10 +18,45 @@ use engine::lab::{
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The most results that are shown.
+const MOST: usize = 8;
+
 /// The results for the typed text.
-pub(super) fn results(words: Words, all: &[Rc<Lesson>], sought: &str, on: &Callback<Msg>) -> Html {
-    let (text, found) = (&words.lesson, search(all, sought));
-    let summary = if found.is_empty() { text.unknown.to_string() } else { text.found(found.len()) };
+pub(super) fn results(words: Words, sought: &str, on: &Callback<Msg>) -> Html {
+    html! { <Results {words} sought={sought.to_string()} {on} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ResultsProps {
+    words: Words,
+    sought: String,
+    on: Callback<Msg>,
+}
+
+#[component]
+fn Results(ResultsProps { words, sought, on }: &ResultsProps) -> Html {
+    let words = *words;
+    let text = &words.lesson;
+    // without an index, this has the reason
+    let index = use_state(|| search::built().ok_or(text.loading));
+    let loaded = index.setter();
+    let lost = text.lost;
+    use_effect_with((), move |()| {
+        wasm_bindgen_futures::spawn_local(
+            async move { loaded.set(search::index().await.ok_or(lost)) },
+        );
+    });
+    let language = language::short(words.code());
+    let (all, found) = match &*index {
+        Ok(index) => (index.lessons(language), index.search(sought, language, MOST)),
+        Err(_) => Default::default(),
+    };
+    let summary = match (&*index, found.len()) {
+        (Err(reason), _) => reason.to_string(),
+        (_, 0) if is_message(sought) => text.unknown.to_string(),
+        (_, 0) => text.no_answer.to_string(),
+        (_, count) => text.found(count),
+    };
     let rows = found.iter().enumerate().map(|(at, found)| {
         let key = format!("{} {} {}", found.lesson.name, found.step, at == 0);
         html! { <li {key}>{ result(words, all, found, at == 0 && found.is_exact, on) }</li> }
@@ -42,7 +79,7 @@ pub(super) fn results(words: Words, all: &[Rc<Lesson>], sought: &str, on: &Callb
 fn result(
     words: Words,
     all: &[Rc<Lesson>],
-    found: &SearchHit,
+    found: &Found,
     is_open: bool,
     on: &Callback<Msg>,
 ) -> Html {
@@ -52,7 +89,7 @@ fn result(
     let onclick = send(on, Msg::Lesson(LessonMsg::Open(found.lesson.clone(), found.step)));
     html! {
         <button {onclick}>
-            <b>{ found.title().to_string() }</b>
+            <b>{ found.lesson.title.clone() }</b>
             <small>{ found.sentence.clone() }</small>
             <small class="kind">{ words.lesson.lesson }{ " · " }{ words.lesson.step(found.step + 1, &found.lesson.steps[found.step].title) }</small>
         </button>

@@ -1,15 +1,19 @@
-//! "Got an error?" with the lessons that come with the page.
+//! The search, with the lessons that come with the page.
 
-use super::{search::search, table};
+use super::search::AT_PROMPT;
+use crate::{
+    present::search::{Index, MESSAGES, known},
+    state::lab::{Lab, newest, scrollback::Found},
+};
 use engine::lab::lesson::{Lesson, Piece, course::arrange, read::read};
-use std::{fs, path::PathBuf, rc::Rc};
+use std::{collections::BTreeMap, fs, path::PathBuf, rc::Rc};
 
 fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
 /// Returns the lessons of a language.
-pub(super) fn shipped(language: &str) -> Vec<Rc<Lesson>> {
+fn shipped(language: &str) -> Vec<Rc<Lesson>> {
     let files = fs::read_dir(root().join("static/lessons").join(language)).expect("the lessons");
     let mut paths: Vec<_> = files.flatten().map(|it| it.path()).collect();
     paths.sort();
@@ -20,10 +24,99 @@ pub(super) fn shipped(language: &str) -> Vec<Rc<Lesson>> {
     arrange(paths.iter().map(lesson).collect()).into_iter().map(Rc::new).collect()
 }
 
+fn index() -> Index {
+    Index::new(vec![("en", shipped("en")), ("zh", shipped("zh"))])
+}
+
+/// Returns the places that the prompt shows, such as `glossary:wal` and `06-reading.1`.
+fn places(index: &Index, text: &str, language: &str) -> Vec<String> {
+    let address = |Found { lesson, step, .. }: &Found| match &lesson.steps[*step].term {
+        Some(term) => format!("{}:{term}", lesson.name),
+        None => format!("{}.{}", lesson.name, step + 1),
+    };
+    index.search(text, language, AT_PROMPT).iter().map(address).collect()
+}
+
+/// Asks a file's questions, and prints the misses and the shares. Each row has a question, its language, and the places that
+/// answer it, or `none`, or `unrelated`. The places are model-labelled.
+fn measure(path: PathBuf) {
+    let index = index();
+    let lab = Lab::new(newest(3, 7));
+    let mut outcomes = BTreeMap::<&str, Vec<bool>>::new();
+    let table = fs::read_to_string(path).expect("the questions");
+    let mut run = Vec::new();
+    for row in table.lines().skip(1) {
+        let cells: Vec<&str> = row.split('\t').collect();
+        let [question, language, right] = cells[..] else { panic!("not three cells: {row}") };
+        if !lab.is_question(question) {
+            run.push(question);
+        }
+        let found = places(&index, question, language);
+        let (group, is_right) = match right {
+            "none" => continue,
+            "unrelated" => (right, found.is_empty()),
+            _ => (language, right.split(' ').any(|place| found.iter().any(|it| it == place))),
+        };
+        if !is_right {
+            println!("missed: {question}\n  found: {}\n  right: {right}", found.join(" "));
+        }
+        outcomes.entry(group).or_default().push(is_right);
+    }
+    let shares = outcomes.iter().map(|(group, all)| {
+        let right = all.iter().filter(|it| **it).count();
+        println!("{group}: {right} of {}", all.len());
+        100 * right / all.len()
+    });
+    let least = shares.min().expect("some questions");
+    assert!(least >= 80, "only {least} % are right");
+    assert!(run.is_empty(), "taken for commands: {run:#?}");
+}
+
+#[test]
+fn learners_find_a_right_place_among_the_first_three() {
+    let folder = std::env::var_os("CONFORMANCE_DIR");
+    let folder = folder.map_or(root().join("web/tests/questions"), PathBuf::from);
+    measure(folder.join("learners.tsv"));
+}
+
+#[test]
+fn common_questions_are_answered_and_unrelated_ones_are_not() {
+    measure(root().join("web/tests/questions/more.tsv"));
+}
+
+#[test]
+fn a_question_about_a_term_gets_its_entry_first() {
+    let index = index();
+    for (language, question, term) in [
+        ("en", "what is a WAL?", "wal"),
+        ("en", "what's a quorum", "quorum"),
+        ("en", "what are tombstones?", "tombstone"),
+        ("en", "what is etcd?", "etcd"),
+        ("en", "snapshot restore", "restore"),
+        ("zh", "etcd 是什么？", "etcd"),
+        ("zh", "谁是领导者", "leader"),
+        ("zh", "什么是WAL？", "wal"),
+        ("zh", "quorum", "quorum"),
+    ] {
+        assert_eq!(places(&index, question, language)[0], format!("glossary:{term}"));
+    }
+}
+
+#[test]
+fn the_quote_is_the_explanation_and_neither_the_setup_nor_a_wrong_choice() {
+    let text = "---\ntitle: Past\ntopic: compaction\nminutes: 5\ncluster: 3\n---\n## Old\nYou compact a key.\n\n\
+        predict: Does a compaction delete the key?\n- key a gone :: Yes. :: Elsewhere a compaction deletes keys.\n\
+        + key a = 1 :: No. :: A compaction keeps each key.\nthen: run 1s\n";
+    let lesson = Rc::new(read("past", text).expect("a lesson"));
+    // the language that is asked for hasn't loaded
+    let found = Index::new(vec![("en", vec![lesson])]).search("compact deletes my keys?", "zh", 3);
+    assert_eq!(found[0].sentence, "A compaction keeps each key.");
+}
+
 #[test]
 fn a_name_from_etcds_source_finds_the_lesson_and_the_step() {
+    let index = index();
     for language in ["en", "zh"] {
-        let all = shipped(language);
         let deleted = if language == "en" {
             "when is a WAL segment deleted"
         } else {
@@ -35,19 +128,19 @@ fn a_name_from_etcds_source_finds_the_lesson_and_the_step() {
             (deleted, "25-segments.4"),
             ("WithRequireLeader", "27-a-cache.4"),
         ] {
-            let hits = search(&all, text).into_iter().take(2);
-            let found: Vec<_> =
-                hits.map(|it| format!("{}.{}", it.lesson.name, it.step + 1)).collect();
-            assert!(found.iter().any(|it| it == address), "{text}: {found:?}");
+            let found = places(&index, text, language);
+            assert!(found.iter().take(2).any(|it| it == address), "{text}: {found:?}");
         }
     }
 }
 
 /// Returns the title and the first paragraph of the first result.
-fn first(all: &[Rc<Lesson>], question: &str) -> String {
-    let found = search(all, question).into_iter().next().map(|hit| {
+fn first(index: &Index, question: &str) -> String {
+    let found = index.search(question, "en", 1).into_iter().next().map(|hit| {
         let text = hit.lesson.steps[hit.step].text.first().into_iter().flatten().map(Piece::text);
-        format!("{}: {}", hit.title(), text.collect::<String>())
+        let title =
+            if hit.lesson.apart { &hit.lesson.steps[hit.step].title } else { &hit.lesson.title };
+        format!("{title}: {}", text.collect::<String>())
     });
     found.unwrap_or_default()
 }
@@ -61,54 +154,57 @@ fn rows(path: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn real_errors_get_the_right_entry_first() {
-    let (all, questions) = (shipped("en"), rows("trouble/questions.tsv"));
+    let index = index();
+    let questions = rows("trouble/questions.tsv");
     let is_wrong = |row: &&Vec<String>| {
         !regex_lite::Regex::new(&format!("(?i){}", row[4]))
             .expect("a pattern")
-            .is_match(&first(&all, &row[0]))
+            .is_match(&first(&index, &row[0]))
     };
     let wrong: Vec<_> =
-        questions.iter().filter(is_wrong).map(|row| (&row[0], first(&all, &row[0]))).collect();
+        questions.iter().filter(is_wrong).map(|row| (&row[0], first(&index, &row[0]))).collect();
     assert!(wrong.is_empty() && questions.len() > 20, "{wrong:#?}");
 }
 
 #[test]
 fn messages_from_other_reports_get_their_entry() {
-    let (all, reports) = (shipped("en"), rows("trouble/reports.tsv"));
-    let answered = reports.iter().map(|row| (row, first(&all, &row[0])));
+    let index = index();
+    let reports = rows("trouble/reports.tsv");
+    let answered = reports.iter().map(|row| (row, first(&index, &row[0])));
     let wrong: Vec<_> = answered.filter(|(row, answer)| !answer.starts_with(&row[1])).collect();
     assert!(wrong.is_empty() && reports.len() >= 30, "{wrong:#?}");
 }
 
 #[test]
 fn the_search_does_not_guess() {
-    let all = shipped("en");
-    for unknown in
-        ["etcdserver: zebra", "terminated", "resonance in the flux capacitor", "make me a sandwich"]
-    {
-        assert_eq!(first(&all, unknown), "", "{unknown}");
-    }
-    for (question, title) in [
-        ("snapshot restore", "restore"),
-        ("quorum", "quorum"),
-        ("why does my lease live longer after a restart?", "TTL"),
-        ("etcdMembersDown", "lost TCP"),
+    let index = index();
+    for unknown in [
+        "etcdserver: zebra",
+        "terminated",
+        "resonance in the flux capacitor",
+        "quor",
+        "what is it?",
+        "",
     ] {
-        let answer = first(&all, question);
+        assert_eq!(first(&index, unknown), "", "{unknown}");
+    }
+    for (question, title) in
+        [("why does my lease live longer after a restart?", "TTL"), ("etcdMembersDown", "lost TCP")]
+    {
+        let answer = first(&index, question);
         assert!(
             answer.split(": ").next().is_some_and(|it| it.contains(title)),
             "{question}: {answer}"
         );
     }
-    assert!(first(&shipped("zh"), "数据库满了怎么办").contains("配额"));
+    assert!(places(&index, "数据库满了怎么办", "zh").contains(&"glossary:quota".into()));
 }
 
 #[test]
 fn every_entry_is_whole_and_the_same_in_both_languages() {
     let [english, chinese] = ["en", "zh"].map(shipped);
-    let of = |all: &[Rc<Lesson>]| {
-        all.iter().find(|it| it.name == table::MESSAGES).cloned().expect("the table")
-    };
+    let of =
+        |all: &[Rc<Lesson>]| all.iter().find(|it| it.name == MESSAGES).cloned().expect("the table");
     for (step, other) in of(&english).steps.iter().zip(&of(&chinese).steps) {
         let (one, other) =
             (step.advice.as_ref().expect(&step.title), other.advice.as_ref().expect(&step.title));
@@ -127,7 +223,7 @@ fn every_entry_is_whole_and_the_same_in_both_languages() {
     let messages = of(&english);
     let lines = messages.steps.iter().flat_map(|it| &it.advice).flat_map(|it| &it.says);
     assert_eq!(
-        table::known(&messages).wordings().len(),
+        known(&messages).wordings().len(),
         lines.map(|it| it.split(" | ").count()).sum::<usize>()
     );
 }

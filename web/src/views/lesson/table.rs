@@ -3,6 +3,7 @@
 use super::results::entry;
 use crate::{
     browser::language,
+    present::search::{MESSAGES, known},
     state::{library::lessons, msg::Msg},
     text::Words,
 };
@@ -15,18 +16,6 @@ pub struct Table {
     pub known: Known<'static>,
     all: Vec<Rc<Lesson>>,
     messages: Rc<Lesson>,
-}
-
-/// The name of the collection that is the table.
-pub(super) const MESSAGES: &str = "messages";
-
-/// Returns the wordings of a collection's entries.
-pub(super) fn known(messages: &Lesson) -> Known<'_> {
-    let patterns = messages
-        .steps
-        .iter()
-        .map(|step| step.advice.iter().flat_map(|it| &it.says).map(String::as_str));
-    Known::new(patterns)
 }
 
 impl Table {

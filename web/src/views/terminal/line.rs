@@ -73,13 +73,27 @@ fn instead(words: Words, line: &Line, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// What the lessons say, and a button that opens them there.
-fn answer(words: Words, Found { lesson, step, title, text }: &Found, on: &Callback<Msg>) -> Html {
+/// What the lessons say about a question.
+fn answer(words: Words, found: Option<&[Found]>, on: &Callback<Msg>) -> Html {
+    let content = match found {
+        None => words.lesson.lost.into(),
+        Some([]) => words.terminal.no_answer.into(),
+        Some(found) => found.iter().map(|it| place(words, it, on)).collect::<Html>(),
+    };
+    html! { <div class="line note found">{ content }</div> }
+}
+
+/// A sentence of the course, below a button that opens its place.
+fn place(words: Words, Found { lesson, step, sentence, .. }: &Found, on: &Callback<Msg>) -> Html {
     let onclick = send(on, Msg::Lesson(LessonMsg::Open(lesson.clone(), *step)));
+    let title = &lesson.steps[*step].title;
+    let label = if lesson.topic.is_empty() {
+        title.clone()
+    } else {
+        format!("{} · {title}", lesson.topic)
+    };
     html! {
-        <div class="line note found">
-            <b>{ title }</b>{ text }{ " " }<button class="link" {onclick}>{ words.terminal.show_me }</button>
-        </div>
+        <p><button class="link" title={words.terminal.show_me} {onclick}>{ label }</button>{ sentence }</p>
     }
 }
 
@@ -119,7 +133,7 @@ fn line_text(
             <div class="line note">{ hinted(words, hint) }</div>
         },
         LineKind::Instead => instead(words, line, on),
-        LineKind::Found(found) => answer(words, found, on),
+        LineKind::Found(found) => answer(words, found.as_deref(), on),
         LineKind::Printed { parts, exit } => {
             streams(words, parts, *exit, way(words.terminal.became))
         }

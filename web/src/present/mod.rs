@@ -10,5 +10,6 @@ pub mod member;
 pub mod play;
 pub mod quote;
 pub mod rows;
+pub mod search;
 pub mod suggest;
 pub mod tools;

@@ -46,7 +46,10 @@ impl State {
                     name.and_then(|name| library::term(self.library.lessons(), &name))
             }
             LessonMsg::Forget => self.forget_lessons(),
-            LessonMsg::Open(lesson, step) => self.open_step(self.library.open(lesson, step), None),
+            LessonMsg::Open(lesson, step) => match self.library.open(lesson.clone(), step) {
+                Some(reading) => self.open_step(reading, None),
+                None => self.visit_step(lesson.name.clone(), step),
+            },
             LessonMsg::Visit(name, step) => self.visit_step(name, step),
             LessonMsg::Own(name, text) => self.open_own_lesson(OwnLesson { name, text }),
             LessonMsg::Go(step) => self.turn(|_| Some(step)),
@@ -118,8 +121,8 @@ impl State {
             && reading.is_ours
             && let Some((lesson, _)) = self.library.find(&reading.lesson.name, 0)
             && lesson.steps.len() == reading.lesson.steps.len()
+            && let Some(translated) = self.library.open(lesson, reading.step)
         {
-            let translated = self.library.open(lesson, reading.step);
             reading.lesson = translated.lesson;
             reading.notes = translated.notes;
         }
@@ -151,7 +154,7 @@ impl State {
             (Reading::new(Rc::new(lesson), Rc::new(notes), 0, false), step)
         } else {
             let (lesson, step) = self.library.find(name, step)?;
-            (self.library.open(lesson, 0), step)
+            (self.library.open(lesson, 0)?, step)
         };
         // the lesson may have had more steps when the link was made
         Some(first.at(step.min(first.lesson.steps.len() - 1)))
@@ -312,8 +315,9 @@ impl State {
             return; // a frame in another page has nothing else to show
         }
 
-        match self.library.after(&reading.lesson.name).filter(|_| goes_on) {
-            Some(next) => self.open_step(self.library.open(next.clone(), 0), None),
+        let next = self.library.after(&reading.lesson.name).filter(|_| goes_on);
+        match next.and_then(|next| self.library.open(next.clone(), 0)) {
+            Some(next) => self.open_step(next, None),
             None => self.leave_lesson(),
         }
     }

@@ -72,18 +72,11 @@ impl Library {
         self.course.as_deref().map_or(&[], |course| &course.lessons)
     }
 
-    /// Returns a step of one of these lessons.
-    pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Reading {
-        let notes = self.course.as_ref().and_then(|course| course.notes.get(&lesson.name));
-        let notes = notes.filter(|notes| notes.pictures.len() == lesson.steps.len());
-        // an answer at the prompt can open a step before the course has arrived
-        let blank = || {
-            let mut notes = Notes::default();
-            notes.pictures.resize(lesson.steps.len(), Default::default());
-            Rc::new(notes)
-        };
-        let notes = notes.cloned().unwrap_or_else(blank);
-        Reading::new(lesson, notes, step, true)
+    /// Returns a step of one of these lessons, once they've arrived.
+    pub(super) fn open(&self, lesson: Rc<Lesson>, step: usize) -> Option<Reading> {
+        let notes = self.course.as_ref()?.notes.get(&lesson.name)?.clone();
+        (notes.pictures.len() == lesson.steps.len())
+            .then(|| Reading::new(lesson, notes, step, true))
     }
 
     /// The lesson that comes after this one in the course.

@@ -3,6 +3,7 @@
 use super::results::entry;
 use crate::{
     browser::language,
+    present::search::{MESSAGES, known},
     state::{library::Course, msg::Msg},
     text::Words,
 };
@@ -13,20 +14,8 @@ use yew::prelude::*;
 /// The table in one language.
 pub struct Table {
     pub known: Known<'static>,
-    all: Vec<Rc<Lesson>>,
+    all: Rc<Vec<Rc<Lesson>>>,
     messages: Rc<Lesson>,
-}
-
-/// The name of the collection that is the table.
-pub(super) const MESSAGES: &str = "messages";
-
-/// Returns the wordings of a collection's entries.
-pub(super) fn known(messages: &Lesson) -> Known<'_> {
-    let patterns = messages
-        .steps
-        .iter()
-        .map(|step| step.advice.iter().flat_map(|it| &it.says).map(String::as_str));
-    Known::new(patterns)
 }
 
 impl Table {
@@ -38,7 +27,7 @@ impl Table {
             if let Some((_, table)) = loaded.iter().find(|(of, _)| *of == language) {
                 return Some(*table);
             }
-            let all = Course::read(&text(language)?).lessons.to_vec();
+            let all = Course::read(&text(language)?).lessons;
             let messages = all.iter().find(|it| it.name == MESSAGES)?.clone();
             let known = known(Box::leak(Box::new(messages.clone())));
             let table = &*Box::leak(Box::new(Table { known, all, messages }));

@@ -26,6 +26,10 @@ func CacheWrong(ctx context.Context, cli *clientv3.Client, dir string, cache *Ca
 
 // CacheRight keeps a copy of the keys under dir until ctx ends. The channel closes after a
 // compaction, or when the member has lost its leader. The loop then lists the keys again.
+//
+// The cache is empty until the first list arrives, so wait for cache.Rev() > 0 before you serve
+// from it. The whole list has to arrive within the time that brief allows. Read a large one in
+// pages, with WithLimit, and with WithRev set to the revision of the first page.
 func CacheRight(ctx context.Context, cli *clientv3.Client, dir string, cache *Cache) {
 	for ; ctx.Err() == nil; pause(ctx) {
 		list, err := cli.Get(brief(ctx), dir, all)
@@ -50,7 +54,7 @@ type Cache struct {
 	revision int64
 }
 
-// Get returns the value of a key, if the key exists.
+// Get returns the value of a key, if the key exists. While Rev is 0, it finds no key.
 func (c *Cache) Get(key string) (string, bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -58,7 +62,7 @@ func (c *Cache) Get(key string) (string, bool) {
 	return value, ok
 }
 
-// Rev returns the revision up to which the cache has every change.
+// Rev returns the revision up to which the cache has every change, or 0 before the first list.
 func (c *Cache) Rev() int64 {
 	c.mu.RLock()
 	defer c.mu.RUnlock()

@@ -2,7 +2,6 @@ package programs
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -34,8 +33,8 @@ type cluster struct {
 	admin    *clientv3.Client
 	// page is where a simulated cluster takes commands.
 	page string
-	// process is the ID of the first process.
-	process int
+	// processes are the real members, or the one simulator.
+	processes []*os.Process
 }
 
 func startCluster(t testing.TB, flags ...string) *cluster {
@@ -55,7 +54,7 @@ func (c *cluster) start(process *exec.Cmd) {
 	process.Env = []string{}
 	must(c.t, process.Start())
 	c.t.Cleanup(func() { _, _ = process.Process.Kill(), process.Wait() })
-	c.process = cmp.Or(c.process, process.Process.Pid)
+	c.processes = append(c.processes, process.Process)
 }
 
 func (c *cluster) startSimulated(program string, flags []string) {

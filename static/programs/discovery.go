@@ -28,6 +28,9 @@ func DiscoveryWrong(ctx context.Context, cli *clientv3.Client, key, addr string)
 
 // DiscoveryRight keeps a service registered until ctx ends. The channel closes when the lease is
 // lost, and the loop then gets a new one. If Revoke fails, the lease expires by itself.
+//
+// With a TTL of five seconds, one silent member can make the key come and go until the client has
+// dropped that connection. In production, use a longer TTL: see Connect.
 func DiscoveryRight(ctx context.Context, cli *clientv3.Client, key, addr string) {
 	for ; ctx.Err() == nil; pause(ctx) {
 		l, err := cli.Grant(brief(ctx), 5)

@@ -45,7 +45,7 @@ func BenchmarkMemory(b *testing.B) {
 	var megabytes []int
 	for minute := range 12 {
 		rate := c.load(time.Minute)
-		printed, err := exec.Command("ps", "-o", "rss=", "-p", fmt.Sprint(c.process)).Output()
+		printed, err := exec.Command("ps", "-o", "rss=", "-p", fmt.Sprint(c.processes[0].Pid)).Output()
 		must(b, err)
 		kilobytes, err := strconv.Atoi(strings.TrimSpace(string(printed)))
 		must(b, err)

@@ -55,11 +55,15 @@ func has(cache *Cache, mode string) func() bool {
 
 // isWatched reports whether a member has a watcher.
 func (c *cluster) isWatched(member int) bool {
+	return c.hasWatchers(member, 1)
+}
+
+func (c *cluster) hasWatchers(member, count int) bool {
 	answer, err := http.Get("http://" + c.clients[member] + "/metrics")
 	must(c.t, err)
 	defer answer.Body.Close()
 	text, _ := io.ReadAll(answer.Body)
-	return strings.Contains(string(text), "\netcd_debugging_mvcc_watcher_total 1\n")
+	return strings.Contains(string(text), fmt.Sprintf("\netcd_debugging_mvcc_watcher_total %d\n", count))
 }
 
 func TestCacheAfterACutAndACompaction(t *testing.T) {
@@ -94,8 +98,11 @@ func TestCacheOnAMemberThatIsCutOff(t *testing.T) {
 }
 
 func TestElectionWhileTheLeaderIsCutOff(t *testing.T) {
-	type version = func(context.Context, *clientv3.Client, string, string, func(*concurrency.Election)) error
-	pair(t, ElectionWrong, ElectionRight, func(ctx context.Context, c *cluster, run version) bool {
+	type version = func(context.Context, *clientv3.Client, string, string, func(*concurrency.Election))
+	wrong := func(ctx context.Context, cli *clientv3.Client, name, me string, lead func(*concurrency.Election)) {
+		failed(ElectionWrong(ctx, cli, name, me, lead))
+	}
+	pair(t, wrong, ElectionRight, func(ctx context.Context, c *cluster, run version) bool {
 		var cut atomic.Bool
 		var first, second atomic.Int64
 		go run(ctx, c.client(&cut), "boss", "first", func(*concurrency.Election) { first.Add(1) })

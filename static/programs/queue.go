@@ -30,6 +30,9 @@ func QueueWrong(ctx context.Context, cli *clientv3.Client, dir string, work func
 
 // QueueRight works on the jobs under dir until ctx ends. No job is done twice, but a job is lost if
 // its worker crashes or never gets the answer to its claim.
+//
+// Keep the queue short. To find the oldest job, etcd reads and sorts all of them. With 200,000 jobs
+// that can take longer than brief allows, and then the queue never drains.
 func QueueRight(ctx context.Context, cli *clientv3.Client, dir string, work func(job []byte)) {
 	for ctx.Err() == nil {
 		jobs, err := cli.Get(brief(ctx), dir, oldest...)

@@ -10,6 +10,7 @@ mod insight;
 mod journal;
 mod lessons;
 mod odds;
+mod program_faults;
 mod programs;
 mod rehearsal;
 mod share;

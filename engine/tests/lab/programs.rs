@@ -1,7 +1,7 @@
 //! The example programs: with its fault, a wrong version fails often and a right one never.
 
 use engine::{
-    etcd::etcdctl::example::{Example, Recipe, Side},
+    etcd::etcdctl::example::{Example, Line, Recipe, Side},
     lab::{
         insight::programs,
         script::{commands, run_line},
@@ -66,7 +66,11 @@ fn a_right_version_gets_its_work_done() {
         all.filter(|it| it.example.side == side).map(|it| it.believes.to_string()).collect()
     };
     assert_eq!(beliefs(Recipe::Cache, Side::A), ["config/mode = fast"]);
-    assert_eq!(beliefs(Recipe::Election, Side::B), ["I've stopped.", "I'm the leader."]);
+    let mut election = tried(Recipe::Election, 7);
+    run_line(&mut election, "run 20s");
+    let right = programs::all(election.world()).into_iter().filter(|it| !it.example.is_wrong());
+    let lines: Vec<Line> = right.map(|it| it.line).collect();
+    assert_eq!(lines, [Line::Campaign, Line::Lead], "the old leader is a candidate again");
 }
 
 #[test]

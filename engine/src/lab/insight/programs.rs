@@ -169,7 +169,7 @@ fn lock(world: &World, program: &Running, now: &[KeyValue]) -> (Text, Text, bool
 /// Returns what a program in an election or at a lock believes, unless it believes that it's its turn.
 fn without_turn(line: Line) -> Option<Text> {
     let is_waiting = matches!(line, Line::Session | Line::Campaign | Line::Proclaim | Line::Lock);
-    let is_over = matches!(line, Line::Close | Line::Ended);
+    let is_over = matches!(line, Line::Close | Line::Pause | Line::Ended);
     is_waiting
         .then(|| text!("I'm waiting for my turn."))
         .or(is_over.then(|| text!("I've stopped.")))

@@ -3,7 +3,7 @@
 
 use super::{
     ClientEffect, ProgramEvent, Tag, all_keys, delete,
-    mutex::{Locking, Mutex, created_at},
+    mutex::{Locking, Mutex, created_at, found_by},
     put,
     renewals::{Renewals, Renewed},
     session::PAUSE,
@@ -22,7 +22,7 @@ use crate::{
         mvcc::{EventKind, KeyValue},
         server::{
             Compare, LeaseGrantRequest, LeaseRevokeRequest, Operand, PutRequest, Request,
-            RequestOp, Response, ResponseOp, RpcError,
+            RequestOp, Response, ResponseOp, RpcError, TxnRequest,
         },
     },
 };
@@ -51,6 +51,18 @@ pub struct Running {
     calls: usize,
     /// When its call times out. The timer of an earlier call can still fire, after a pause.
     deadline: Time,
+    call: CallStage,
+}
+
+/// How far the call of a line has come. Only the calls in the Go code's `retry` get beyond `First`.
+#[derive(Clone, PartialEq, Hash, Debug)]
+enum CallStage {
+    First,
+    /// `Mutex.Lock` deletes its key before it returns this error.
+    Unlocking(String),
+    /// The pause before the call is repeated.
+    Resting,
+    Repeated,
 }
 
 impl Running {
@@ -69,6 +81,7 @@ impl Running {
             mutex: Mutex::new("", 0),
             calls: 0,
             deadline: Time(0),
+            call: CallStage::First,
         }
     }
 
@@ -125,10 +138,38 @@ impl Running {
                 let next = (self.line == Line::Lead).then(|| self.lead());
                 next.or((self.line == Line::Renew).then_some(Line::Revoke))
             }
-            Some(Renewed::Other) | None => self.react(event, now, &mut effects),
+            Some(Renewed::Other) | None => match (self.call.clone(), event) {
+                (CallStage::First | CallStage::Repeated, _) => self.react(event, now, &mut effects),
+                (CallStage::Unlocking(error), ProgramEvent::Answer(Tag::Step, _)) => {
+                    self.retry_or_fail(&error, &mut effects)
+                }
+                (CallStage::Resting, ProgramEvent::Woken(Tag::Step)) => Some(self.line),
+                (CallStage::Unlocking(_) | CallStage::Resting, _) => None,
+            },
         };
         effects.extend(next.map(|line| self.go(line, now)).unwrap_or_default());
+        // the right versions pass `WithRequireLeader` to every call that watches
+        for effect in &mut effects {
+            if let ClientEffect::Ask(_, Request::Watch(watch)) = effect {
+                watch.require_leader = !self.example.is_wrong();
+            }
+        }
         effects
+    }
+
+    /// Returns the line after a call has failed, or `None` if the call will be repeated (`retry`).
+    fn retry_or_fail(&mut self, error: &str, effects: &mut Vec<ClientEffect>) -> Option<Line> {
+        let is_repeatable = matches!(
+            (self.example.recipe, self.line),
+            (Recipe::Election, Line::Campaign | Line::Proclaim)
+                | (Recipe::Lock, Line::Lock | Line::Commit)
+        );
+        if self.example.is_wrong() || !is_repeatable || !is_unavailable(error) {
+            return Some(self.fail(error));
+        }
+        self.call = CallStage::Resting;
+        effects.extend([ClientEffect::Stop(Tag::Step), ClientEffect::Wake(Tag::Step, PAUSE)]);
+        None
     }
 
     /// Returns the next line, if the event ends the present one.
@@ -142,10 +183,15 @@ impl Running {
             (Line::Lock, _) => match self.mutex.handle(event) {
                 Locking::Goes(more) => Turn::Wait(more),
                 Locking::Mine => Turn::Mine,
+                Locking::Broken(error) if !self.example.is_wrong() => {
+                    self.call = CallStage::Unlocking(error);
+                    Turn::Wait(self.mutex.give_up())
+                }
                 Locking::Failed(error) | Locking::Broken(error) => Turn::Failed(error),
             },
             (Line::Campaign, ProgramEvent::Answer(_, Ok(Response::Txn(done)))) => {
-                self.revision = done.header.revision;
+                self.revision =
+                    found_by(done, 0).map_or(done.header.revision, |kv| kv.create_revision);
                 Turn::Wait(wait_deletes::ask(&self.example.prefix(), self.revision))
             }
             (Line::Campaign, _) => {
@@ -166,12 +212,12 @@ impl Running {
             }
             (Line::Pause | Line::Work | Line::Renew | Line::Lead | Line::Ended, _) => return None,
             (line, ProgramEvent::Woken(TIMEOUT)) if line != Line::Watch && now >= self.deadline => {
-                return Some(self.fail("context deadline exceeded"));
+                return self.retry_or_fail(TIMED_OUT, effects);
             }
             (_, ProgramEvent::Answer(_, Ok(response))) => {
                 return Some(self.after(response, now, effects));
             }
-            (_, ProgramEvent::Answer(_, Err(error))) => return Some(self.fail(error)),
+            (_, ProgramEvent::Answer(_, Err(error))) => return self.retry_or_fail(error, effects),
             _ => return None,
         };
         match waited {
@@ -184,7 +230,7 @@ impl Running {
                 Some(Line::Work)
             }
             Turn::Mine => Some(Line::Proclaim),
-            Turn::Failed(error) => Some(self.fail(&error)),
+            Turn::Failed(error) => self.retry_or_fail(&error, effects),
         }
     }
 
@@ -278,7 +324,8 @@ impl Running {
             Recipe::Election | Recipe::Lock if self.lease != 0 && self.line != Line::Close => {
                 return Line::Close;
             }
-            Recipe::Election | Recipe::Lock | Recipe::Transfer => false,
+            Recipe::Election => !self.example.is_wrong(),
+            Recipe::Lock | Recipe::Transfer => false,
         };
         if retries { Line::Pause } else { Line::Ended }
     }
@@ -286,6 +333,12 @@ impl Running {
     /// Makes the call of a line.
     fn go(&mut self, line: Line, now: Time) -> Vec<ClientEffect> {
         self.line = line;
+        self.call =
+            if self.call == CallStage::Resting { CallStage::Repeated } else { CallStage::First };
+        if line == Line::Session {
+            // if no lease is granted, there's no session to close
+            self.lease = 0;
+        }
         self.error.take_if(|_| !matches!(line, Line::Pause | Line::Close | Line::Ended));
         let mut effects = vec![ClientEffect::Stop(Tag::Step), ClientEffect::Stop(Tag::Watch)];
         let prefix = self.example.prefix();
@@ -314,8 +367,14 @@ impl Running {
             Line::Get => briefly(Request::Range(all_keys(&prefix.as_str().into()))),
             Line::Watch => {
                 let keys = all_keys(&prefix.as_str().into());
-                vec![watch_keys(keys, self.revision + 1, !self.example.is_wrong())]
+                vec![watch_keys(keys, self.revision + 1, false)]
             }
+            // the key may exist by now, and then it keeps its place in the queue
+            Line::Campaign if self.call == CallStage::Repeated => step(Request::Txn(TxnRequest {
+                compare: vec![created_at(self.own_key(), 0)],
+                success: vec![RequestOp::Put(self.own_put())],
+                failure: vec![RequestOp::Range(one(self.own_key()))],
+            })),
             Line::Campaign => step(self.put_if_created(0)),
             Line::Proclaim => briefly(self.put_if_created(self.revision)),
             Line::Lock => {
@@ -376,6 +435,17 @@ impl Running {
     }
 }
 
+/// Returns true if a request may succeed at another member, or a little later (`isUnavailable`).
+fn is_unavailable(error: &str) -> bool {
+    let of_members =
+        [RpcError::NoLeader, RpcError::LeaderChanged, RpcError::Stopped, RpcError::Timeout];
+    // the texts of all the member's timeouts begin alike
+    of_members.iter().any(|it| error.starts_with(&it.to_string()))
+        || error.contains("code = Unavailable")
+        || error == TIMED_OUT
+}
+
+const TIMED_OUT: &str = "context deadline exceeded";
 /// The timer of `brief`, and its span.
 const TIMEOUT: Tag = Tag::Client(0);
 const BRIEF: Time = Time::from_ms(2_000);

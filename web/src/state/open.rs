@@ -23,7 +23,7 @@ use engine::{
     base::ToText,
     lab::{
         lesson::read::read,
-        script::share::open::{Drift, Opening},
+        script::share::open::{Drift, Opening, has_corrected_program},
     },
     sim::timeline::Timeline,
 };
@@ -290,7 +290,8 @@ impl State {
         };
         let is_link = source == Source::Link;
         if drift != Drift::default() {
-            self.look.inform(Noticed::Drifted(source, drift));
+            let has_corrected_program = has_corrected_program(&timeline);
+            self.look.inform(Noticed::Drifted { source, drift, has_corrected_program });
         } else if source != Source::Reload {
             self.look.inform(Noticed::Loaded(source));
         }

@@ -126,7 +126,7 @@ fn the_links_of_earlier_releases_open_their_view_and_survive_a_reload() {
         for run in serde_json::from_slice::<Vec<serde_json::Value>>(&text).expect("JSON") {
             let mut tab = Tab::open(run["hash"].as_str().expect("a link"));
             assert!(
-                matches!(tab.notice(), Some(Noticed::Loaded(_) | Noticed::Drifted(..))),
+                matches!(tab.notice(), Some(Noticed::Loaded(_) | Noticed::Drifted { .. })),
                 "{run}"
             );
             let screen = tab.screen();

@@ -3,6 +3,7 @@
 mod hands;
 mod history;
 mod lessons;
+mod programs;
 mod random;
 mod runs;
 mod stories;

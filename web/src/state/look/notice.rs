@@ -47,7 +47,11 @@ pub enum Noticed {
     CopyFailed,
     Loaded(Source),
     /// The engine was corrected after the run was recorded, so the run has a different result now.
-    Drifted(Source, Drift),
+    Drifted {
+        source: Source,
+        drift: Drift,
+        has_corrected_program: bool,
+    },
     /// A member now runs on files from the visitor.
     Began,
     /// The run can't be shared or saved because a member runs on files from the visitor.

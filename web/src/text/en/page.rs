@@ -168,6 +168,7 @@ words! {
         /// A run that was recorded with an earlier version has a different result now.
         drifted(name: &str): "Opened {name}. It was recorded with an earlier version, so some things happen \
             differently now.";
+        corrected_program: "Its election or lock program has been corrected, and now tries again after a fault.";
         other_leader(then: &str, now: &str): "Leader then: {then}. Leader now: {now}.";
         other_members(then: u64, now: u64): "There were {then} members. Now there are {now}.";
         other_data: "Some keys or values are different.";

@@ -131,7 +131,9 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::HasFiles => page.has_files.to_string(),
         Noticed::Loaded(source) => page.loaded(&name(source)),
         Noticed::Opening { source, done, all } => page.opening(&name(source), *done, *all),
-        Noticed::Drifted(source, drift) => drifted(words, &name(source), drift),
+        Noticed::Drifted { source, drift, has_corrected_program } => {
+            drifted(words, &name(source), drift, *has_corrected_program)
+        }
         Noticed::Torn(Torn::Cut) => page.link_cut.to_string(),
         Noticed::Torn(Torn::Capitals) => page.link_capitals.to_string(),
         Noticed::Torn(Torn::Unknown) => page.link_unknown.to_string(),
@@ -146,9 +148,12 @@ fn noticed(words: Words, what: &Noticed) -> String {
 }
 
 /// Says that a run now has another outcome than when it was saved, and what differs.
-fn drifted(words: Words, name: &str, drift: &Drift) -> String {
+fn drifted(words: Words, name: &str, drift: &Drift, has_corrected_program: bool) -> String {
     let page = &words.page;
     let mut sentences = vec![page.drifted(name)];
+    if has_corrected_program {
+        sentences.push(page.corrected_program.to_string());
+    }
     if let Some((then, now)) = drift.seen {
         let leader =
             |summary: RunSummary| summary.leader.map_or(page.nobody.into(), |id| id.to_string());

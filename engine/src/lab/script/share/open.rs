@@ -9,9 +9,10 @@
 use super::{RunSummary, ShareError, Shared, SharedBranch, SharedTree, brief};
 use crate::{
     base::{Text, Time, ToText},
+    etcd::etcdctl::{Task, example::Recipe},
     lab::script::syntax::print,
     sim::{
-        ActionError, MomentId,
+        Action, ActionError, MomentId,
         timeline::{Act, Branch, Timeline},
     },
 };
@@ -47,6 +48,16 @@ pub fn read(text: &str) -> Result<Timeline, ShareError> {
     let mut opening = Opening::parse(text)?;
     while !opening.replay(MomentId::MAX)? {}
     Ok(opening.finish().0)
+}
+
+/// Returns true if the open branch starts the right election or the right lock. In 0.1.0, these two gave up or waited forever
+/// after some faults, so a run from then can end differently.
+pub fn has_corrected_program(timeline: &Timeline) -> bool {
+    timeline.acts().iter().any(|act| {
+        let Action::Call { call, .. } = &act.action else { return false };
+        let Some(Task::Example { example, .. }) = &call.task else { return false };
+        !example.is_wrong() && matches!(example.recipe, Recipe::Election | Recipe::Lock)
+    })
 }
 
 /// How a run differs from the recorded one because the engine has changed.
@@ -232,6 +243,9 @@ impl Opening {
         let open = self.shared.open.min(self.at());
         let (branch, replayed) = (&self.shared.branches[open], &self.replayed[open]);
         self.timeline.switch(replayed.index);
+        // a program may only begin to differ after the last action
+        self.drift.is_elsewhere |=
+            self.timeline.head() != branch.head && has_corrected_program(&self.timeline);
         match branch.times.filter(|_| self.drift.is_elsewhere) {
             Some((cursor, _)) => self.timeline.seek_time(cursor),
             None => self.timeline.seek(replayed.now_at(branch.cursor)),

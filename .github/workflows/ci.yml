@@ -27,6 +27,10 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/prepare
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache-dependency-path: static/programs/go.sum
       # Firefox refuses a home that belongs to another user
       - run: HOME=/root .ci/run
       - if: github.ref == 'refs/heads/main'

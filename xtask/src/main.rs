@@ -95,6 +95,8 @@ enum Task {
     Api,
     /// Lint the JavaScript, and check its types
     Scripts,
+    /// Check the format of the Go, and vet the programs of the course. Needs Go
+    Vet,
     /// Collect the licences of the page's crates, after a change of its dependencies
     Licenses,
     /// Print the size of the download
@@ -155,6 +157,7 @@ fn run(task: Option<Task>) -> Result<()> {
         Task::Monkey { minutes, seed } => test::monkey(minutes, seed),
         Task::Api => api::check(),
         Task::Scripts => scripts::check(),
+        Task::Vet => programs::lint(),
         Task::Licenses => licenses::collect(),
         Task::Size => size::report(),
         Task::Setup => setup::everything(),

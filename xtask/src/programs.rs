@@ -1,11 +1,12 @@
 //! The Go programs of the course: their code for the page, and `cargo xtask programs`, which runs them against a real etcd.
 
 use crate::{
-    releases,
-    step::{root, run},
+    releases, setup,
+    step::{cargo_for_all, root, run, run_lines},
 };
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use fs_err as fs;
+use std::{collections::BTreeMap, process::Command};
 
 const FOLDER: &str = "static/programs";
 const NAMES: [&str; 6] = ["Discovery", "Cache", "Election", "Lock", "Queue", "Transfer"];
@@ -15,13 +16,78 @@ const MAIN: [&str; 9] =
 /// A block of one statement is shown on one line if it then has at most this many characters.
 const WIDTH: usize = 48;
 
-/// Runs each pair with its fault. It needs Go and takes minutes, so it isn't part of `cargo xtask test`.
+/// What happens to the member that holds a program's streams, and its role.
+const FAULTS: [&str; 6] = [
+    "killed leader",
+    "killed follower",
+    "silent leader",
+    "silent follower",
+    "cut-off leader",
+    "cut-off follower",
+];
+
+/// The verdicts that a test has printed, in lines such as `cell: lock, silent leader: ok`.
+#[derive(Default)]
+struct Cells(BTreeMap<String, String>);
+
+impl Cells {
+    fn read(&mut self, line: &str) {
+        let cell = line.split_once("cell: ").and_then(|(_, cell)| cell.split_once(": "));
+        self.0.extend(cell.map(|(place, verdict)| (place.into(), verdict.into())));
+    }
+
+    fn verdict(&self, program: &str, fault: &str) -> &str {
+        self.0.get(&format!("{program}, {fault}")).map_or("missing", String::as_str)
+    }
+}
+
+/// Checks the format of all Go, and vets the programs. Vetting the recorder would compile a whole etcd.
+pub fn lint() -> Result<()> {
+    setup::go()?;
+    let mut gofmt = Command::new("gofmt");
+    gofmt.args(["-l", FOLDER, "engine/recorder"]).current_dir(root());
+    let mut files = Vec::new();
+    run_lines("gofmt", &mut gofmt, |file| files.push(file.to_string()))?;
+    ensure!(files.is_empty(), "some Go isn't formatted: run `gofmt -w {}`", files.join(" "));
+    run("go vet", releases::go(&root().join(FOLDER)).args(["vet", "."]))
+}
+
+/// Runs each pair with its own fault, and each right program with all [`FAULTS`]. It takes minutes, so it isn't part of
+/// `cargo xtask test`.
 pub fn check() -> Result<()> {
-    let (etcd, folder) = (releases::newest()?, root().join(FOLDER));
-    run("go vet", releases::go(&folder).args(["vet", "."]))?;
-    let mut tests = releases::go(&folder);
-    tests.args(["test", "-v", "-count=1", "."]).env("ETCD", etcd).env("ETCD_CLIENT_DEBUG", "error");
-    run("the wrong programs fail, and the right ones don't", &mut tests)
+    lint()?;
+    let mut go = releases::go(&root().join(FOLDER));
+    go.args(["test", "-v", "-count=1", "-parallel=2", "-timeout=30m", "."]);
+    go.env("ETCD", releases::newest()?).env("ETCD_CLIENT_DEBUG", "error");
+    let mut real = Cells::default();
+    let on_servers = run_lines("the programs on real servers", &mut go, |line| real.read(line));
+
+    let mut cargo = cargo_for_all("test");
+    cargo.args(["--test", "engine", "--", "--nocapture", "lab::program_faults::"]);
+    let mut simulated = Cells::default();
+    let in_simulator =
+        run_lines("the programs in the simulator", &mut cargo, |line| simulated.read(line));
+
+    let (text, failures) = table(&real, &simulated);
+    println!("\n{text}");
+    ensure!(failures == 0, "{failures} of the table's cells aren't ok on both sides");
+    on_servers.and(in_simulator)
+}
+
+/// Returns the table of programs and faults, and how many of its cells fail on either side.
+fn table(real: &Cells, simulated: &Cells) -> (String, usize) {
+    let row = |first: &str, cells: [String; 6]| {
+        let rest = cells.map(|cell| format!("{cell:18}")).concat();
+        format!("{first:18}{}\n", rest.trim_end())
+    };
+    let mut text = row("real / simulated", FAULTS.map(String::from));
+    let mut failures = 0;
+    for program in NAMES.map(str::to_lowercase) {
+        let cells = FAULTS.map(|fault| [real, simulated].map(|it| it.verdict(&program, fault)));
+        failures += cells.iter().filter(|cell| **cell != ["ok", "ok"]).count();
+        text += &row(&program, cells.map(|cell| cell.join(" / ")));
+    }
+    (text, failures)
 }
 
 /// Returns the bodies of both versions of each program, with as many lines each. A line begins with `*` if the other version
@@ -110,6 +176,24 @@ mod tests {
         let [one, other] = beside(&body(code, "A"), &body(code, "B"));
         assert_eq!(one, " \n a()\n if bad { return }\n*b()\n \n");
         assert_eq!(other, "*for {\n   a()\n   if bad { continue }\n*  for range c {}\n }\n");
+    }
+
+    #[test]
+    fn a_cell_fails_unless_both_sides_say_ok() {
+        let [mut real, mut simulated] = [Cells::default(), Cells::default()];
+        assert_eq!(table(&real, &simulated).1, 36, "a test that didn't run proves nothing");
+        for program in NAMES.map(str::to_lowercase) {
+            for line in FAULTS.map(|fault| format!("cell: {program}, {fault}: ok")) {
+                real.read(&line);
+                simulated.read(&line);
+            }
+        }
+        assert_eq!(table(&real, &simulated).1, 0);
+        real.read("cell: election, cut-off follower: stuck");
+        simulated.read("cell: queue, killed leader: unsafe");
+        let (text, failures) = table(&real, &simulated);
+        assert_eq!(failures, 2);
+        assert!(text.contains("stuck / ok\nlock") && text.contains("ok / unsafe"), "{text}");
     }
 
     #[test]

@@ -276,7 +276,8 @@ fn install_programs() -> Result<()> {
 }
 
 fn programs(side: Side) -> Result<Score> {
-    Ok(verdicts(side, &mut go_test(side)?, |line| {
+    // that test sends signals to members, and the live cluster is a single process
+    Ok(verdicts(side, go_test(side)?.arg("-skip=TestFaults"), |line| {
         let (verdict, rest) = line.trim().strip_prefix("--- ")?.split_once(": ")?;
         Some((rest.split(' ').next().filter(|test| test.contains('/'))?, verdict == "PASS"))
     }))

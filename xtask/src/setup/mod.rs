@@ -66,6 +66,7 @@ pub fn everything() -> Result<()> {
     let results = [
         components(),
         bash(),
+        go(),
         node::packages().map(drop),
         browsers::chromium(),
         browsers::firefox().map(drop),
@@ -86,6 +87,16 @@ pub fn bash() -> Result<()> {
     let has_bash = cfg!(target_os = "linux") && succeeds(Command::new("bash").arg("--version"));
     ensure!(has_bash, "the comparisons with real programs need Linux and bash");
     if succeeds(Command::new("jq").arg("--version")) { Ok(()) } else { apt::install("jq", &["jq"]) }
+}
+
+/// Checks for Go. Debian 12's is too old to fetch the toolchain that etcd's client asks for, so it isn't installed from there.
+pub fn go() -> Result<()> {
+    let has_go = succeeds(Command::new("go").arg("version"));
+    ensure!(
+        has_go,
+        "the course's programs need Go 1.21 or later on PATH: https://go.dev/doc/install"
+    );
+    Ok(())
 }
 
 /// Installs Rust's target for WebAssembly.

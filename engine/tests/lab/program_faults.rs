@@ -44,7 +44,7 @@ const TRIALS: [Trial; 8] = [
         at_fault: "",
         later: "",
         grace: 7,
-        has_progressed: |all| all[0].holds.to_string() == "web/b = c2",
+        has_progressed: |all| all[0].holds == "web/b = c2",
     },
     Trial {
         recipe: Recipe::Cache,
@@ -52,7 +52,7 @@ const TRIALS: [Trial; 8] = [
         at_fault: "",
         later: "put config/mode fast",
         grace: 7,
-        has_progressed: |all| all[0].believes.to_string() == "config/mode = fast",
+        has_progressed: |all| all[0].believes == "config/mode = fast",
     },
     Trial {
         recipe: Recipe::Election,
@@ -116,7 +116,7 @@ fn has_one_leader(all: &[Seen]) -> bool {
 }
 
 fn has_returned(program: &Seen) -> bool {
-    program.note.to_string() == "returned without an error"
+    program.note == "returned without an error"
 }
 
 fn have_all_returned(all: &[Seen]) -> bool {

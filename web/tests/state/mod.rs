@@ -3,6 +3,7 @@
 mod hands;
 mod history;
 mod lessons;
+mod programs;
 mod proofs;
 mod random;
 mod runs;

@@ -145,7 +145,7 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 0), (Proof::Quote, 0), (Proof::Tool, 0)]);
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 68), (Proof::Quote, 24), (Proof::Tool, 19)]);
 }
 
 #[test]

@@ -82,6 +82,7 @@ fn learners_find_a_right_place_among_the_first_three() {
 #[test]
 fn common_questions_are_answered_and_unrelated_ones_are_not() {
     measure(root().join("web/tests/questions/more.tsv"));
+    measure(root().join("web/tests/questions/unseen.tsv"));
 }
 
 #[test]

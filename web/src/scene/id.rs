@@ -194,8 +194,6 @@ pub enum Grip {
     Clock(LeaseId, Bytes),
     /// The outline of a copy or a target.
     Halo(usize),
-    /// The light around what a lesson points at.
-    Glow(usize),
     /// What is being dragged, and its command.
     Ghost,
     Code,
@@ -216,8 +214,9 @@ impl Grip {
             Cord | Line => Layer::Lines,
             Offer(_) | Revision(_) | Hint | PlugNote | Sample | SampleNote | Reply(_)
             | Watcher(_) => Layer::Things,
-            Plug | Socket | Power | Seam(_) | Newcomer | Clock(..) | Halo(_) | Glow(_) | Ghost
-            | Code => Layer::Handles,
+            Plug | Socket | Power | Seam(_) | Newcomer | Clock(..) | Halo(_) | Ghost | Code => {
+                Layer::Handles
+            }
         }
     }
 }

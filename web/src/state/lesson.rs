@@ -101,7 +101,7 @@ impl State {
         } else if *msg == LessonMsg::See {
             reading.see(&mut self.lab, &mut self.look);
         } else if *msg == LessonMsg::Solve {
-            reading.solve(&mut self.lab);
+            reading.solve(&mut self.lab, &mut self.look);
         }
     }
 

@@ -9,6 +9,7 @@ use crate::{
         lab::Lab,
         look::{Sight, level::Level},
     },
+    text::Words,
     views::{player::Timing, spotlight},
 };
 use engine::sim::MomentId;
@@ -92,9 +93,14 @@ impl Place {
 
 impl Pacer {
     /// Takes the next scene. One that hasn't changed keeps its pace, so that a step plays to its end.
-    pub fn show(&mut self, mut scene: Scene, State { lab, look, guide, .. }: &State) -> Playing {
+    pub fn show(
+        &mut self,
+        words: Words,
+        mut scene: Scene,
+        State { lab, look, guide, .. }: &State,
+    ) -> Playing {
         if let Some(reading) = guide.reading().filter(|it| it.is_at_rest(lab) && !look.is_chosen) {
-            spotlight::add(&mut scene, reading, lab.timeline().world());
+            spotlight::add(words, &mut scene, reading, lab.timeline().world());
         }
         let place = Place {
             record_id: lab.record_id,

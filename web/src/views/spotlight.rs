@@ -1,8 +1,12 @@
 //! Lights the things that a lesson's step is about: what the right answer's clause speaks of, and the labels that the step names.
 
 use crate::{
-    scene::{Axis, Grip, Hue, Inner, Ring, Scene, Shape, Style, Thing, What},
+    scene::{
+        Anchor, Axis, Font, Hue, Id, Inner, Layer, Point, Ring, Scene, Shape, Style, Thing, Tone,
+        What,
+    },
     state::guide::reading::Reading,
+    text::Words,
 };
 use engine::{
     base::MachineId,
@@ -11,22 +15,58 @@ use engine::{
 };
 
 /// Puts a glow around each of those things.
-pub fn add(scene: &mut Scene, reading: &Reading, world: &World) {
+pub fn add(words: Words, scene: &mut Scene, reading: &Reading, world: &World) {
     let stage = Stage { scene, world, member: reading.sight().member };
     let mut lit = reading.proven().map_or(Vec::new(), |clause| stage.about(clause));
+    // without a word, an old entry that is lit would look new
+    let is_old = reading.proven().is_some_and(|clause| {
+        matches!(clause, Clause::Figure { figure: Figure::Last, .. })
+            && reading.step().expect.contains(clause)
+    });
+    let notes: Vec<Thing> = lit
+        .iter()
+        .filter(|_| is_old)
+        .filter_map(|entry| note(scene, entry, words.rows.nothing_new))
+        .collect();
     for (member, label) in &reading.picture().lights {
         lit.extend(stage.labelled(*member, label));
     }
     lit.sort_by_key(|thing| &thing.id);
     lit.dedup();
     let glows: Vec<Thing> = lit.into_iter().enumerate().map(glow).collect();
-    scene.things.extend(glows);
+    scene.things.extend(glows.into_iter().chain(notes));
 }
 
 fn glow((at, thing): (usize, &Thing)) -> Thing {
     let shape =
         if let Shape::Box(radius) = thing.shape { Shape::Box(radius + 2) } else { Shape::Round };
-    Thing::new(Grip::Glow(at).shared(), thing.rect.grown(2), shape, Style::Glow).hue(Hue::You)
+    // a circle's term lies on its rim
+    let (member, layer) = if thing.id.what == What::Member {
+        (thing.id.member, Layer::Lines)
+    } else {
+        (None, Layer::Losses)
+    };
+    let id = Id { member, what: What::Detail { layer, name: "glow".into(), nth: at } };
+    Thing::new(id, thing.rect.grown(2), shape, Style::Glow).hue(Hue::You)
+}
+
+/// Returns words beside, above or below a thing, if there's room.
+fn note(scene: &Scene, thing: &Thing, text: &str) -> Option<Thing> {
+    let rect = thing.rect.grown(8);
+    let id =
+        Id { what: What::Detail { layer: Layer::Badges, name: "note".into(), nth: 0 }, ..thing.id };
+    let places =
+        [(rect.y(), Anchor::Start), (rect.top - 4, Anchor::End), (rect.bottom + 14, Anchor::End)];
+    let notes = places.map(|(y, anchor)| {
+        Thing::text(id.clone(), Point { x: rect.right, y }, anchor, text, Font::BoldWord, Tone::Hue)
+    });
+    let is_free = |note: &Thing| {
+        let mut others = scene.things.iter().filter(|it| it.id.what.layer() > Layer::Lines);
+        note.rect.right <= scene.width
+            && note.rect.bottom <= scene.height
+            && others.all(|it| !it.rect.meets(note.rect))
+    };
+    notes.into_iter().find(is_free).map(|note| note.hue(Hue::You))
 }
 
 /// A scene, with what it shows.

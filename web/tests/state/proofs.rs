@@ -58,7 +58,7 @@ fn scene(state: &State) -> Option<Scene> {
         }
         Level::Tool(_) => return None,
     };
-    spotlight::add(&mut scene, state.guide.reading()?, timeline.world());
+    spotlight::add(words, &mut scene, state.guide.reading()?, timeline.world());
     Some(scene)
 }
 
@@ -137,6 +137,14 @@ fn every_bet_ends_with_its_subject_lit() {
             let mut tab = open(&address);
             let found = check_directions(&tab.state)
                 .and_then(|()| step.predict.as_ref().map(|_| proof(&mut tab)).transpose());
+            if step.goal.is_some() {
+                tab.lesson(LessonMsg::Solve);
+                faults.extend(
+                    check_directions(&tab.state)
+                        .err()
+                        .map(|fault| format!("{address}, solved: {fault}")),
+                );
+            }
             match found {
                 Ok(Some(proof)) if !lesson.apart => *counts.entry(proof).or_insert(0) += 1,
                 Ok(_) => {}

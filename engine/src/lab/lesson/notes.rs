@@ -20,7 +20,7 @@ pub struct Notes {
     pub learned: Vec<Paragraph>,
     /// Where the newest release of etcd differs from the lesson's.
     pub newest_release: Paragraph,
-    /// For each step, the picture before the bet and the one of its result.
+    /// For each step, its first picture, and the one of its bet's result or its task's solution.
     pub pictures: Vec<[Picture; 2]>,
 }
 

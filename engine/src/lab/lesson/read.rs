@@ -140,7 +140,7 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
                 let remedy = text!("write ## and a heading first");
                 mistake(at + 1, text!("this line is before the first step"), remedy)
             })?;
-        let read = pictures[usize::from(step.predict.is_some())].read(line);
+        let read = pictures[usize::from(step.predict.is_some() || step.goal.is_some())].read(line);
         let read =
             read.and_then(|is_read| if is_read { Ok(()) } else { step.line(line, &mut list) });
         read.map_err(|(what, remedy)| {

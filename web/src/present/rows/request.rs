@@ -52,7 +52,7 @@ pub struct Request {
     pub progress: Progress,
     /// Its entry, and the ID in it. Another entry may have the same index.
     pub index: Option<Index>,
-    id: Option<u64>,
+    pub id: Option<u64>,
     /// The revision that it made, or that it found at its member.
     pub written: Option<i64>,
     pub read: Option<i64>,

@@ -72,7 +72,8 @@ impl Script {
     /// Returns true if the answer has a later step of its own. Until then, it isn't given away.
     pub(super) fn awaits_answer(&self) -> bool {
         let answers = |kind: &Kind| staging(*kind).changes.contains(&Facet::Answer);
-        self.kinds.iter().position(answers).is_some_and(|at| at >= self.done)
+        // the recording may end while the answer is on its way
+        self.kinds.iter().position(answers).unwrap_or(self.kinds.len() - 1) >= self.done
     }
 
     /// Returns true if what has just been sent belongs to a later step.

@@ -177,7 +177,9 @@ pub(super) fn axis(
 pub(super) fn keys(members: &[Contents], choice: &Choice, focus: &Focus) -> Vec<Bytes> {
     let Some(store) = foremost(members) else { return Vec::new() };
     let revisions = (FIRST_CHANGE..=store.revision()).rev().take(RECENT);
-    let recent = revisions.filter_map(|main| Some(store.row(Revision { main, sub: 0 })?.kv.key));
+    let recent = revisions.flat_map(|main| {
+        (0..KEYS as i64).map_while(move |sub| Some(store.row(Revision { main, sub })?.kv.key))
+    });
     let first = store.key_indices().take(KEYS).map(|(key, _)| key.clone());
     let wanted = choice.key.clone().into_iter().chain(focus.keys.iter().cloned());
     let mut keys = Vec::new();

@@ -264,8 +264,8 @@ impl Reading {
         }
     }
 
-    /// Reaches the goal with the commands of its solution.
-    pub fn solve(&mut self, lab: &mut Lab) {
+    /// Reaches the goal with the commands of its solution. The clock then waits for the reader's next command.
+    pub fn solve(&mut self, lab: &mut Lab, look: &mut Look) {
         let step = &self.lesson.steps[self.step];
         let Some(goal) = &step.goal else { return };
         let mut timeline = play::at(&self.lesson, self.step);
@@ -274,9 +274,11 @@ impl Reading {
         }
         self.answers.since = timeline.cursor();
         self.answers.is_solved = true;
-        self.answers.waits = false;
+        self.answers.waits = true;
+        self.answers.reached_at = None;
         goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
-        lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, true);
+        lab.turn_to(timeline.with_room(MOMENTS_MAX), &goal.solution, false);
+        self.show(look);
     }
 
     /// Notes what has come true by now, and keeps the step's story up to date.

@@ -17,9 +17,9 @@ use engine::{
 use std::ops::RangeInclusive;
 
 impl Reading {
-    /// Returns true from the moment at which the bet's result begins to play.
+    /// Returns true from the moment at which the bet's result begins to play, or the task's solution is shown.
     pub(super) fn is_after(&self) -> bool {
-        self.answers.came.is_some() || self.is_shown()
+        self.answers.came.is_some() || self.is_shown() || self.answers.is_solved
     }
 
     pub fn picture(&self) -> &Picture {
@@ -27,7 +27,10 @@ impl Reading {
     }
 
     pub fn has_quotes(&self) -> bool {
-        self.notes.pictures[self.step].iter().any(|picture| !picture.quotes.is_empty())
+        let [first, result] = &self.notes.pictures[self.step];
+        // readers who do a task themselves have their answers in the terminal
+        !first.quotes.is_empty()
+            || !result.quotes.is_empty() && (self.is_after() || self.is_undecided())
     }
 
     /// Returns true while the stage has the last moment of the step's picture.
@@ -35,6 +38,9 @@ impl Reading {
         let story_step = self.following.as_ref().and_then(|it| it.story.steps[..it.done].last());
         let is_there = match &self.step().story_steps[usize::from(self.is_after())] {
             Some(name) => story_step.is_some_and(|step| step.kind.name() == *name),
+            None if self.answers.is_solved => {
+                Some(lab.timeline().cursor()) == self.answers.reached_at
+            }
             None => lab.timeline().cursor() == self.answers.since,
         };
         is_there && !self.is_shown() && self.answers.detour.is_none()

@@ -46,7 +46,7 @@ words! {
         lease: "lease left";
         lease_gone: "lease gone";
         killed: "killed";
-        compaction: "↓ compaction";
+        compaction: "compaction";
         now: "now";
     }
 }

@@ -68,6 +68,8 @@ words! {
         serializable: "serializable";
         old_serializable: "serializable, and old";
         heartbeat: "heartbeat";
+        nothing_new: "no new entry";
+        waits_as(id: &str): "waiting, with ID …{id}";
         slow_disk: "slow disk";
         old_answer: "an old answer";
         may_commit: "may still commit";

@@ -54,7 +54,8 @@ pub(super) fn draw(sheet: &mut Sheet, source: &Source) {
         sheet.row(Rect::between(LEFT, sheet.right(), top + 11, 22), &cells);
     }
     sheet.disk();
-    let top = sheet.band(heights[1], text.b_tree, text.b_tree_more) + 12;
+    let note = if db.copied.is_empty() { "" } else { text.b_tree_more };
+    let top = sheet.band(heights[1], text.b_tree, note) + 12;
     bolt_tree::draw(sheet, &db, top, pitch, skipped);
     let top = sheet.band(heights[2], text.file, &words.pages.pages(db.pages.len() as u64));
     if let Some(alarm) = frame(source.timeline).members.iter().find_map(|member| member.alarm) {

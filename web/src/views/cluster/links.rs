@@ -45,25 +45,32 @@ impl Drawing<'_> {
         for (from, to) in snapshots.map(|packet| (packet.from, packet.to)).collect::<BTreeSet<_>>()
         {
             let Some(line) = self.layout.way_apart(from, to) else { continue };
-            let at = line.at(0.5).beside(line.to, 20.0).pixel();
-            let id = Ring::Cargo(from, to).shared();
-            let name = Thing::text(
-                id,
-                at,
-                Anchor::Middle,
-                self.words.stage.cargo,
-                Font::BoldWord,
-                Tone::Neutral,
-            );
-            scene
-                .things
-                .extend((line.from.distance(line.to) >= name.rect.width().into()).then_some(name));
+            self.name_connections(scene, from, to, &line);
             let pipeline =
                 Thing::path(Ring::Pipeline(from, to).shared(), line.path(), Style::Dotted);
             scene.add(
                 Thing { hint: self.words.stage.pipeline.into(), ..pipeline }
                     .control(Control::Pointer),
             );
+        }
+    }
+
+    /// Says what the pipeline carries, and what the link beside it still does.
+    fn name_connections(&self, scene: &mut Scene, from: Peer, to: Peer, pipeline: &LinkLine) {
+        let names = [
+            (Ring::Cargo(from, to), 20.0, self.words.stage.cargo),
+            (Ring::Cargo(to, from), -38.0, self.words.rows.heartbeat),
+        ];
+        for (id, distance, text) in names {
+            let at = pipeline.at(0.5).beside(pipeline.to, distance).pixel();
+            let name =
+                Thing::text(id.shared(), at, Anchor::Middle, text, Font::BoldWord, Tone::Neutral);
+            // only a level link has room above and below it
+            if (pipeline.to.x - pipeline.from.x).abs()
+                >= f64::from(name.rect.width()).max(2.0 * (pipeline.to.y - pipeline.from.y).abs())
+            {
+                scene.add(name);
+            }
         }
     }
 

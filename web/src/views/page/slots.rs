@@ -145,7 +145,7 @@ impl Slots {
             drawing.handles(&mut scene, &mut hands);
             hands.gestures
         });
-        let Playing { scene, pace, timing, .. } = pacer.show(scene, view.state);
+        let Playing { scene, pace, timing, .. } = pacer.show(view.words, scene, view.state);
         html! {
             <Player {scene} name={view.words.stage.title} {pace} {timing} opening={pacer.circles(rows::HEAD)}
                 choose={self.on.reform(|id| Msg::Select(ring::selection(id)))}
@@ -186,7 +186,7 @@ impl Slots {
         let details = options.tables.then(|| source.details(part, index));
         let is_guided = guide.has_text();
         let mut pacer = self.pacer.borrow_mut();
-        let playing = pacer.show(sheet.scene.clone(), view.state);
+        let playing = pacer.show(view.words, sheet.scene.clone(), view.state);
         let previous = pacer.previous.clone();
         let placement =
             closeup::Placement { part, member: machine.id, percent, is_guided, playing, previous };

@@ -233,6 +233,9 @@ impl Drawing<'_> {
             .is_some_and(|it| matches!(it.step.kind, Kind::IndexKnown | Kind::CaughtUp));
         let is_past_flag = self.rows.script.as_ref().is_some_and(|it| it.has_passed(Kind::Lookup));
         let passed = self.rows.focus.index.filter(|_| is_at_flag);
+        let new_id = request
+            .id
+            .filter(|_| self.rows.script.as_ref().is_some_and(|it| it.step.kind == Kind::Arrives));
         let status: String = match &request.progress {
             Progress::Sent(_) => return,
             Progress::Waiting(_) if let Some(wait) = tally::wait(self.words, request) => wait,
@@ -241,6 +244,9 @@ impl Drawing<'_> {
                 text.at_revision(revision)
             }
             Progress::Waiting(Wait::Step(Answer::Found { .. })) if is_past_flag => return,
+            Progress::Waiting(_) if let Some(id) = new_id => {
+                text.waits_as(&format!("{:04x}", id & 0xffff))
+            }
             Progress::Waiting(_) => self.words.map.waiting.into(),
             Progress::Returning(_, answer) | Progress::Ended(answer) => match answer {
                 Answer::Found { is_old: true, .. } if request.is_serializable => {

@@ -108,7 +108,7 @@ pub fn stage(
             </div>
         }
     } else {
-        let Playing { scene, pace, timing, .. } = pacer.show(scene, state);
+        let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
         let name =
             open.map_or_else(|| summary(words, rows.agreement), |member| words.map.name(member));
         html! {

@@ -107,10 +107,23 @@ impl Axis<'_> {
         if let Some([_, after]) =
             self.samples.windows(2).rfind(|it| it[0].compacted < it[1].compacted)
         {
-            let text = words.programs.compaction;
-            let x = (self.x(after.at) - 4).min(self.right - Font::BoldWord.width(text));
-            self.write(Point { x, y: 8 }, text, Font::BoldWord, Tone::Ink);
-            taken.push(x - 48..x + Font::BoldWord.width(text));
+            let x = self.x(after.at);
+            let name = words.programs.compaction;
+            let (text, anchor, x) = if x > (LEFT + self.right) / 2 {
+                (format!("{name} ↓"), Anchor::End, x + 4)
+            } else {
+                (format!("↓ {name}"), Anchor::Start, x - 4)
+            };
+            let mark = Thing::text(
+                self.id(Layer::Things),
+                Point { x, y: 8 },
+                anchor,
+                &text,
+                Font::BoldWord,
+                Tone::Ink,
+            );
+            taken.push(mark.rect.left - 48..mark.rect.right);
+            self.scene.add(mark);
         }
         let every = if self.to.since(self.from) > Time::from_ms(10_000) { 5 } else { 1 };
         for second in self.from.us().div_ceil(1_000_000)..=self.to.us() / 1_000_000 {
@@ -160,8 +173,12 @@ impl Axis<'_> {
                 if entry.is_wrong { (Style::Solid, Hue::Alarm) } else { (style, hue) };
             let whole = words.engine(&entry.text);
             let value = whole.rsplit_once(" = ").filter(|_| !whole.contains(", ")).map(|it| it.1);
-            let mut forms =
-                [whole.as_str()].into_iter().chain(value).chain(whole.split([':', '，']).next());
+            let start = (rect.width() > 48).then(|| head(&whole, rect.width() - 8));
+            let mut forms = [whole.as_str()]
+                .into_iter()
+                .chain(value)
+                .chain(whole.split([':', '，']).next())
+                .chain(start.as_deref());
             let label = forms.find(|it| Font::Word.width(it) <= rect.width()).unwrap_or_default();
             let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
             let bar = Thing::new(self.id(Layer::Frames), rect, Shape::Box(3), style).hue(hue);

@@ -65,7 +65,7 @@ impl Figure {
 
     pub fn html(&self, words: Words) -> String {
         let mut scene = self.scene(words).unwrap_or_else(|| ring(words, self.timeline()));
-        spotlight::add(&mut scene, &self.reading, self.timeline().world());
+        spotlight::add(words, &mut scene, &self.reading, self.timeline().world());
         scene.freeze();
         let mut html = markup(&scene, &self.reading.step().title);
         for quote in quotes::find(&self.reading, self.timeline()) {

@@ -78,7 +78,9 @@ impl State {
     fn turn_back(&mut self) {
         if self.guide.below_story().reading().is_some_and(|reading| reading.step > 0) {
             self.turn(|step| Some(step - 1));
-            while self.walk(true) {}
+            if let Guide::Lesson { reading, .. } = &mut self.guide {
+                reading.walk_to_end(&mut self.lab);
+            }
         }
     }
 

@@ -47,7 +47,8 @@ fn glow((at, thing): (usize, &Thing)) -> Thing {
         (None, Layer::Losses)
     };
     let id = Id { member, what: What::Detail { layer, name: "glow".into(), nth: at } };
-    Thing::new(id, thing.rect.grown(2), shape, Style::Glow).hue(Hue::You)
+    let margin = if thing.shape == Shape::None { 5 } else { 2 };
+    Thing::new(id, thing.rect.grown(margin), shape, Style::Glow).hue(Hue::You)
 }
 
 /// Returns words beside, above or below a thing, if there's room.
@@ -80,7 +81,11 @@ pub struct Stage<'a> {
 impl<'a> Stage<'a> {
     /// Returns the things with this label, at one member or at any.
     pub fn labelled(&self, member: Option<MachineId>, label: &str) -> Vec<&'a Thing> {
-        self.at(member, |thing| says(thing, label))
+        // these only repeat what's beside them
+        let is_aside = |what: &What| {
+            matches!(what, What::ChangeCaption { .. } | What::Inner(Inner::Recipient))
+        };
+        self.at(member, |thing| says(thing, label) && !is_aside(&thing.id.what))
     }
 
     /// Returns the things that show what a clause is about. A fold shows nothing, and if one of its members is missing, none count.

@@ -106,7 +106,7 @@ fn a_frame_adds_nothing_to_the_history() {
 fn a_frame_only_takes_the_keys_that_it_has_a_use_for() {
     for (fragment, back, forward) in [
         ("lesson=07-taken-back.1&embed", false, true),
-        ("lesson=07-taken-back.7&embed", true, false),
+        ("lesson=06-reading.5&embed", true, false),
         ("panes=inside&embed", false, false),
     ] {
         let tab = frame(fragment);

@@ -70,7 +70,7 @@ fn check_directions(state: &State) -> Result<(), String> {
     if picture.until.as_ref().is_some_and(|clause| !clause.holds(timeline, timeline.cursor())) {
         return Err("its last moment never comes".into());
     }
-    if picture.from.is_some() != reading.can_walk(true) {
+    if picture.from.is_some() != reading.walk_ends().is_some_and(|ends| ends.start() < ends.end()) {
         return Err("its story has no such first step".into());
     }
     for (speaker, part) in &picture.quotes {

@@ -106,12 +106,20 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         browser.until("said.moment === 90").await?;
         assert_eq!(browser.eval("said.step").await?, 3);
         // the last step is the end
-        browser.eval(&ask(json!({ "step": 5 }))).await?;
-        browser.until("said.step === 5 && said.steps === 5").await?;
+        browser.eval(&ask(json!({ "step": 7 }))).await?;
+        browser.until("said.step === 7 && said.steps === 7").await?;
         browser.driver.enter_frame(0).await?;
         let next = "document.querySelector('.lesson nav .primary').disabled";
         assert_eq!(inside(&browser, next).await?, true);
-        browser.driver.find(By::Css(".lesson-text")).await?.send_keys(Key::PageDown + "").await?;
+        // the first two play its bet and skip to the result
+        for _ in 0..3 {
+            browser
+                .driver
+                .find(By::Css(".lesson-text"))
+                .await?
+                .send_keys(Key::PageDown + "")
+                .await?;
+        }
         browser.driver.enter_default_frame().await?;
         browser.until("window.key === 'PageDown'").await?;
         assert_eq!(browser.eval("history.length").await?, entries, "a frame adds no entry");

@@ -51,9 +51,9 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
     };
     let (_site, browser) = opened(&format!("lesson={}&hall", lesson.name)).await?;
     browser.until("!!document.querySelector('[data-present] .lesson')").await?;
-    let (mut bets, mut results, mut solved, mut walked) = (vec![], vec![], vec![], vec![]);
+    let (mut bets, mut results, mut solved) = (vec![], vec![], vec![]);
     for _ in 0..100 {
-        let (step, _, done, _) = press(&browser, "PageDown").await?;
+        let (step, ..) = press(&browser, "PageDown").await?;
         if step == 0 {
             break;
         }
@@ -62,13 +62,18 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
         bets.extend((!has_result && is_visible(&browser, ".predict").await?).then_some(step));
         results.extend(has_result.then_some(step));
         solved.extend(is_visible(&browser, ".goal.done").await?.then_some(step));
-        walked.extend((has_result && done > 0).then_some(done));
     }
     bets.dedup();
     results.dedup();
     assert_eq!([bets, results, solved], [has("\npredict:"), has("\npredict:"), has("\ngoal:")]);
-    assert!(walked.len() > 5 && walked.iter().copied().eq(1..=walked.len() as u64), "{walked:?}");
     browser.until("!document.querySelector('.lesson') && location.hash === '#hall'").await?;
+    // a result that names no step of its story is gone through from the start
+    browser.eval("location.hash = 'lesson=06-reading.1&hall'").await?;
+    browser.point_and_click(".see", "").await?;
+    browser.sees(".choice-row.true", "").await?;
+    for done in 2..=6 {
+        assert_eq!(press(&browser, "PageDown").await?.2, done);
+    }
     browser.assert_quiet().await
 }
 

@@ -77,7 +77,7 @@ async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
     // a step keeps its picture, and no lanes open by themselves
     for (step, picture) in [
         ("07-taken-back.2", ".at-rows"),
-        ("02-one-slow-disk.2", ".at-cluster:not(:has(.chart svg .line))"),
+        ("09-one-way.2", ".at-cluster:not(:has(.chart svg .line))"),
     ] {
         browser.open("about:blank").await?;
         browser.open(&format!("{}#lesson={step}", site.url)).await?;
@@ -180,7 +180,7 @@ async fn a_lesson_can_be_left_and_found_again() -> Answer {
     assert_ne!(browser.eval(down).await?, before);
     browser.press("Home").await?;
     browser.until(&format!("{down} === {before}")).await?;
-    browser.eval("document.querySelector('.lesson header button:last-child').click()").await?;
+    browser.eval("document.querySelector('.lesson header > button:last-child').click()").await?;
     browser.until("window.lab.text().includes('put precious work')").await?;
     browser.assert_only_asks(&e2e::single_file()).await?;
     browser.assert_quiet().await
@@ -201,7 +201,9 @@ async fn the_readers_own_run_survives_opening_several_lessons() -> Answer {
         // a new cluster within a lesson doesn't replace it either
         run(&browser, "cluster 3").await?;
         run(&browser, "isolate n1").await?;
-        browser.eval("document.querySelector('.lesson header button:last-child').click()").await?;
+        browser
+            .eval("document.querySelector('.lesson header > button:last-child').click()")
+            .await?;
         browser.until("!document.querySelector('.lesson')").await?;
     }
     // and neither do changes within a lesson, when the page is reloaded
@@ -213,7 +215,7 @@ async fn the_readers_own_run_survives_opening_several_lessons() -> Answer {
     browser.until(READY).await?;
     // the lesson is open again, at the same step
     browser.until("!!document.querySelector('.lesson')").await?;
-    browser.eval("document.querySelector('.lesson header button:last-child').click()").await?;
+    browser.eval("document.querySelector('.lesson header > button:last-child').click()").await?;
     browser.until("!document.querySelector('.lesson')").await?;
     let answer = browser.eval("window.lab.run('get precious')").await?.to_string();
     assert!(answer.contains("work"), "{answer}");

@@ -222,9 +222,13 @@ impl Reading {
     fn open_story(&mut self, lab: &mut Lab) {
         self.following = None;
         if let Some((story, at)) = self.step().story(lab.timeline(), self.answers.came.is_some()) {
+            let end = story.steps[at].moment;
             self.following = Some(Following::new(story, lab));
-            let at = self.walk_ends().map_or(at, |ends| *ends.start());
-            self.following.iter_mut().for_each(|following| following.go(at, lab));
+            let first = self.walk_ends().map_or(at, |ends| *ends.start());
+            self.following.iter_mut().for_each(|following| following.go(first, lab));
+            if lab.timeline().cursor() < end && self.walked().is_none() {
+                lab.replay(end, SHOWN_MS);
+            }
         }
     }
 

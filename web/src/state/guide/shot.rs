@@ -11,7 +11,10 @@ use crate::state::{
 };
 use engine::{
     base::MachineId,
-    lab::{lesson::notes::Picture, script::Clause},
+    lab::{
+        lesson::{course::LECTURE, notes::Picture},
+        script::Clause,
+    },
     sim::{MomentId, timeline::Timeline},
 };
 use std::ops::RangeInclusive;
@@ -70,17 +73,26 @@ impl Reading {
         Choice { key: picture.key.as_deref().map(Into::into), at, of: None }
     }
 
-    /// Returns the steps of a story that the reader goes through one by one.
-    pub(super) fn walk_ends(&self) -> Option<RangeInclusive<usize>> {
+    /// Returns the steps of a story that the picture goes through.
+    pub fn walk_ends(&self) -> Option<RangeInclusive<usize>> {
         let steps = &self.following.as_ref()?.story.steps;
         let place = |name: &String| steps.iter().position(|step| step.kind.name() == *name);
         let last = self.step().story_steps[usize::from(self.is_after())].as_ref()?;
         Some(place(self.picture().from.as_ref()?)?..=place(last)?)
     }
 
-    /// Returns the one of those steps that is shown.
+    /// Goes to the last of those steps.
+    pub fn walk_to_end(&mut self, lab: &mut Lab) {
+        if let Some((ends, following)) = self.walk_ends().zip(self.following.as_mut()) {
+            following.go(*ends.end(), lab);
+        }
+    }
+
+    /// Returns the one of those steps that is shown, if the teacher turns them. Outside the lecture, they play by themselves.
     pub fn walked(&self) -> Option<usize> {
-        self.walk_ends().and(self.following.as_ref()?.done.checked_sub(1))
+        self.walk_ends()
+            .filter(|_| self.lesson.name == LECTURE)
+            .and(self.following.as_ref()?.done.checked_sub(1))
     }
 
     pub fn can_walk(&self, is_forward: bool) -> bool {

@@ -47,7 +47,7 @@ impl Figure {
         reading.set_up(&mut lab);
         reading.show(&mut look);
         reading.keep_up(&mut lab, &mut look);
-        while reading.walk(true, &mut lab) {}
+        reading.walk_to_end(&mut lab);
         Figure { reading, lab, look }
     }
 

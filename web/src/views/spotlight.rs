@@ -105,7 +105,13 @@ impl<'a> Stage<'a> {
             Clause::Happened { member, .. } => circle(*member),
             Clause::Figure { figure, value, on, .. } => self.figure(*figure, *value, on),
             Clause::Key { key, value, at } => {
-                self.at(*at, |thing| is_value(thing, key, value.as_deref()))
+                let mut all = self.at(*at, |thing| is_value(thing, key, value.as_deref()));
+                // a close-up also has older rows with the same value
+                if all.iter().all(|thing| is_detail(thing)) {
+                    Vec::from_iter(all.pop())
+                } else {
+                    all
+                }
             }
             Clause::Version { version, at, .. } => {
                 self.at(*at, |thing| thing.hue == Hue::You && says(thing, &format!("v{version}")))

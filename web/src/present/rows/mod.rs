@@ -71,6 +71,7 @@ pub struct Row {
     pub store: Result<Keys, Blank>,
     pub tally: Option<Tally>,
     pub has_slow_disk: bool,
+    pub has_wrong_clock: bool,
     /// The clients of other requests that wait here.
     pub waiting: Vec<ClientId>,
 }
@@ -144,6 +145,7 @@ impl Rows {
                 .machine
                 .and_then(|it| it.fsync)
                 .is_some_and(|(least, _)| least >= SLOW_FSYNC),
+            has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time()),
             waiting: waiting(member, request.as_ref()),
         };
         let rows: Vec<Row> = members.iter().map(row).collect();

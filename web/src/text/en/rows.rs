@@ -71,6 +71,7 @@ words! {
         nothing_new: "no new entry";
         waits_as(id: &str): "waiting, with ID …{id}";
         slow_disk: "slow disk";
+        wrong_clock: "clock is off";
         old_answer: "an old answer";
         may_commit: "may still commit";
         did_commit: "committed anyway";

@@ -255,7 +255,10 @@ fn generations(
         let (left, right) =
             (grid.x(first) + 6, if is_over { rect.right + 20 } else { sheet.right() + 8 });
         if !sheet.fit(left, y + 25, right, &name, Pen::NOTE) {
-            sheet.fit(left, y + 25, right, &words.map.since(since), Pen::NOTE);
+            let short = generation
+                .tombstone
+                .map_or(words.map.since(since), |end| format!("{since}–{}", end.main));
+            sheet.fit(left, y + 25, right, &short, Pen::NOTE);
         }
     }
     for (n, column) in columns.iter().enumerate() {

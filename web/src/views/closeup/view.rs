@@ -47,6 +47,7 @@ pub fn facts(sheet: &Sheet) -> Html {
 pub struct Placement {
     pub part: Part,
     pub member: MachineId,
+    pub role: &'static str,
     /// How much the sheet is enlarged.
     pub percent: i32,
     /// A lesson, the tour or a rehearsal has the headline.
@@ -64,7 +65,7 @@ pub fn stage(
     options: &Options,
     on: &Callback<Msg>,
 ) -> Html {
-    let Placement { part, member, is_guided, .. } = *placement;
+    let Placement { part, member, role, is_guided, .. } = *placement;
     let (words, is_table) = (sheet.words, details.is_some());
     let name = words.inspect.part(part);
     let switch = send(on, Msg::InspectAt(Options { tables: !is_table, ..options.clone() }));
@@ -78,7 +79,7 @@ pub fn stage(
         <section class="close-up" data-close-up={part.name()}>
             <header>
                 if is_guided {
-                    <h2>{ format!("{member} · {name}") }<span>{ &sheet.answer }</span></h2>
+                    <h2>{ format!("{member} · {role} · {name}") }<span>{ &sheet.answer }</span></h2>
                 } else {
                     <h2>{ name }<span>{ words.closeup.question(part) }</span></h2>
                 }

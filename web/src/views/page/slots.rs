@@ -188,8 +188,16 @@ impl Slots {
         let mut pacer = self.pacer.borrow_mut();
         let playing = pacer.show(view.words, sheet.scene.clone(), view.state);
         let previous = pacer.previous.clone();
-        let placement =
-            closeup::Placement { part, member: machine.id, percent, is_guided, playing, previous };
+        let role = view.frame.member(machine.id).map_or("", |it| view.words.stage.role(it.role));
+        let placement = closeup::Placement {
+            part,
+            member: machine.id,
+            role,
+            percent,
+            is_guided,
+            playing,
+            previous,
+        };
         parts.stage = closeup::stage(&sheet, &placement, details, options, &self.on);
         (parts.headline, parts.column) = (closeup::headline(&sheet), closeup::facts(&sheet));
         parts.command = sheet.command;

@@ -131,7 +131,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns what has no room elsewhere: an alarm, an unusual role, the verdict on the member's sheet, or a slow disk.
+    /// Returns what has no room elsewhere: an alarm, an unusual role, the verdict on the member's sheet, or a fault of its machine.
     fn note(&self, row: &Row, band: Band) -> Option<String> {
         let view = &row.member;
         let alarm = view.alarm.map(|alarm| alarm.name());
@@ -146,7 +146,8 @@ impl Drawing<'_> {
         let verdict = verdict.filter(|_| band.is_first && !self.stack.has_headings);
         let verdict = verdict.map(|it| self.words.rows.sides[usize::from(it.is_majority)]);
         let disk = row.has_slow_disk.then_some(self.words.rows.slow_disk);
-        alarm.or(role).or(verdict).or(disk).map(String::from)
+        let clock = row.has_wrong_clock.then_some(self.words.rows.wrong_clock);
+        alarm.or(role).or(verdict).or(disk).or(clock).map(String::from)
     }
 
     /// Draws the request as one chip, from the prompt to its answer.

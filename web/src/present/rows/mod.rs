@@ -145,7 +145,7 @@ impl Rows {
                 .machine
                 .and_then(|it| it.fsync)
                 .is_some_and(|(least, _)| least >= SLOW_FSYNC),
-            has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time()),
+            has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
             waiting: waiting(member, request.as_ref()),
         };
         let rows: Vec<Row> = members.iter().map(row).collect();

@@ -1,8 +1,9 @@
 //! Work in a lesson is kept, and a teacher's own lesson arrives whole or says why not.
 
 use super::tab::{EXAM, Tab, lesson};
+use engine::lab::lesson::{play, read::read};
 use web::state::{
-    address::link::to_fragment,
+    address::link::{of_run, to_fragment},
     guide::reading::Reading,
     kept::device::NotStored,
     look::notice::{Noticed, Torn},
@@ -226,4 +227,32 @@ fn a_teachers_own_lesson_is_a_handout_in_which_no_word_becomes_markup() {
     let counts = ["<section>", "class=\"asked\"", "<section id=", "<svg", "<script", "<b></text>"];
     assert_eq!(counts.map(|part| html.matches(part).count()), [2, 2, 2, 3, 0, 0], "{html}");
     assert!(html.contains("&lt;b&gt;</text>"), "{html}");
+}
+
+#[test]
+fn a_link_to_any_task_that_was_solved_in_the_last_release_is_still_solved() {
+    let kept = include_str!("../../../engine/tests/kept_lessons/872ccacf.md");
+    let files = kept.split("=== ").filter_map(|file| file.split_once('\n'));
+    let mut count = 0;
+    for (name, text) in
+        files.filter(|(name, _)| name.starts_with(|sign: char| sign.is_ascii_digit()))
+    {
+        let old = read(name.trim_end_matches(".md"), text).expect(name);
+        for (at, step) in old.steps.iter().enumerate() {
+            let Some(goal) = &step.goal else { continue };
+            let mut timeline = play::at(&old, at);
+            let since = timeline.cursor();
+            goal.solution.iter().for_each(|line| play::run(&mut timeline, line));
+            let run = of_run(&timeline).expect("it can be shared");
+            let tab = Tab::open(&format!(
+                "{run}&lesson={}.{}.{since}.{}",
+                old.name,
+                at + 1,
+                timeline.cursor()
+            ));
+            assert!(reading(&tab).is_done(), "{name}");
+            count += 1;
+        }
+    }
+    assert_eq!(count, 30);
 }

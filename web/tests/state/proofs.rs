@@ -153,7 +153,7 @@ fn every_bet_ends_with_its_subject_lit() {
         }
     }
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
-    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 69), (Proof::Quote, 23), (Proof::Tool, 19)]);
+    assert_eq!(Vec::from_iter(counts), [(Proof::Scene, 70), (Proof::Quote, 23), (Proof::Tool, 18)]);
 }
 
 #[test]

@@ -97,13 +97,13 @@ async fn works_offline(engine: Engine) -> Answer {
     browser.until(READY).await?;
     browser.until("window.lab.run('echo etcd | tr a-z A-Z').text.trim() === 'ETCD'").await?;
     browser.eval("location.hash = 'lesson=01-three-machines.2&lang=zh'").await?;
-    browser.until("document.body.innerText.includes('它没法知道')").await?;
+    browser.until("document.body.innerText.includes('写入什么时候才算数')").await?;
     if engine == Engine::Chromium {
         browser.reload().await?;
     } else {
         reopen(&browser).await?;
     }
-    browser.until("document.body.innerText.includes('它没法知道')").await
+    browser.until("document.body.innerText.includes('写入什么时候才算数')").await
 }
 
 /// Copies the page into a folder, as a deployment whose ID and files have a name of their own.

@@ -21,6 +21,13 @@ fn has_text(what: &str, text: &str) -> String {
     )
 }
 
+/// Presses PageDown, and skips to the end of a result that this starts. On a slow machine, it could end unseen between two presses.
+pub(super) async fn page_down(browser: &Browser) -> Answer {
+    browser.press("PageDown").await?;
+    let skip = "document.querySelector('.predict:has(button:disabled) .see')?.click()";
+    browser.eval(&format!("{SETTLED}.then(() => {skip})")).await.map(drop)
+}
+
 async fn opened(site: &Site, address: &str) -> Answer<Browser> {
     let browser = Browser::start().await?;
     browser.open(&format!("{}{address}", site.url)).await?;
@@ -52,7 +59,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
         seen.push(step);
         bets.extend(is_bet.then_some(step));
         results.extend(is_result.then_some(step));
-        browser.press("PageDown").await?;
+        page_down(&browser).await?;
         if step == steps {
             break;
         }

@@ -53,7 +53,9 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
     browser.until("!!document.querySelector('[data-present] .lesson')").await?;
     let (mut bets, mut results, mut solved) = (vec![], vec![], vec![]);
     for _ in 0..100 {
-        let (step, ..) = press(&browser, "PageDown").await?;
+        super::class::page_down(&browser).await?;
+        let step = browser.eval(&format!("{SETTLED}.then(() => {PLACE}[0])")).await?;
+        let step: usize = serde_json::from_value(step)?;
         if step == 0 {
             break;
         }

@@ -160,7 +160,7 @@ impl World {
 
     /// Handles a packet that doesn't arrive. If the receiver's process is down, its machine's kernel reports that to the sender.
     pub(super) fn lost(&mut self, packet: Packet, why: Loss) {
-        if packet.is_of_stream() && why != Loss::Down {
+        if why != Loss::Down && (packet.is_of_stream() || sockets::is_of_tcp_call(self, &packet)) {
             // TCP sends it again
             return self.put_on_way(packet.from, packet.to, self.now + RETRANSMISSION, packet.body);
         }
@@ -288,11 +288,12 @@ impl World {
             self.input(member, state);
         }
         let now = self.now;
+        let grpc = sockets::grpc_state(self, member, &input);
         let machine = &mut self.machines[member.place()];
         let clock = machine.clock(now);
         let Some(server) = machine.server.as_mut() else { return };
         self.out.failpoint = machine.failpoint;
-        let done = server.handle(now, clock, input, &mut self.out);
+        let done = server.handle_with(grpc, now, clock, input, &mut self.out);
         let reached = self.out.end_at_failpoint();
         self.collect(member);
         if let Some(at) = reached {

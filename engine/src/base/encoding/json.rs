@@ -36,10 +36,17 @@ impl Json {
     /// # Errors
     /// Returns a [`JsonError`] at the first place that doesn't fit.
     pub fn parse(text: &[u8]) -> Result<Json, JsonError> {
-        let mut reader = Reader { text, at: 0 };
+        let mut reader = Reader { text, at: 0, takes_fractions: false };
         let value = reader.value(0)?;
         reader.space();
         if reader.at == text.len() { Ok(value) } else { Err(reader.wrong()) }
+    }
+
+    /// Parses the first value of a text, as a stream's decoder does, and returns where it ends. A number may be written in any way,
+    /// such as `3e1`. If it isn't whole or is too large, it becomes a text.
+    pub(crate) fn parse_first(text: &[u8]) -> Result<(Json, usize), JsonError> {
+        let mut reader = Reader { text, at: 0, takes_fractions: true };
+        Ok((reader.value(0)?, reader.at))
     }
 
     /// Returns a field, if this is an object.
@@ -157,6 +164,7 @@ impl Object {
 struct Reader<'a> {
     text: &'a [u8],
     at: usize,
+    takes_fractions: bool,
 }
 
 impl Reader<'_> {
@@ -199,6 +207,7 @@ impl Reader<'_> {
             Some(b'"') => self.string().map(Json::Text),
             Some(b'[') => self.items(depth).map(Json::List),
             Some(b'{') => self.fields(depth).map(Json::Object),
+            Some(b'0'..=b'9' | b'-') if self.takes_fractions => self.any_number(),
             Some(b'0'..=b'9') => self.digits().map(Json::Number),
             Some(b'-') if rest.get(1).is_some_and(u8::is_ascii_digit) => {
                 self.at += 1;
@@ -206,6 +215,22 @@ impl Reader<'_> {
             }
             _ => Err(self.wrong()),
         }
+    }
+
+    fn any_number(&mut self) -> Result<Json, JsonError> {
+        let signs = self.text[self.at..].iter().take_while(|it| b"0123456789+-.eE".contains(it));
+        let text: String = signs.copied().map(char::from).collect();
+        let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((&text, "0"));
+        let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
+        let are_digits =
+            |part: &str| !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit());
+        if !are_digits(whole.strip_prefix('-').unwrap_or(whole)) || !are_digits(fraction) {
+            return Err(self.wrong());
+        }
+        let exponent: i32 = exponent.parse().map_err(|_| self.wrong())?;
+        self.at += text.len();
+        let shift = i64::from(exponent) - fraction.len() as i64;
+        Ok(whole_number(&format!("{whole}{fraction}"), shift).unwrap_or(Json::Text(text)))
     }
 
     fn digits(&mut self) -> Result<u64, JsonError> {
@@ -283,6 +308,18 @@ impl Reader<'_> {
             _ => return Err(self.wrong()),
         })
     }
+}
+
+/// Returns `digits` times ten to the power of `shift`, if that's a whole number of 64 bits.
+fn whole_number(digits: &str, shift: i64) -> Option<Json> {
+    let digits: i128 = digits.parse().ok()?;
+    let power = 10i128.checked_pow(shift.unsigned_abs().try_into().ok()?)?;
+    let number = if shift >= 0 {
+        digits.checked_mul(power)?
+    } else {
+        (digits % power == 0).then_some(digits / power)?
+    };
+    number.try_into().map(Json::Number).or(number.try_into().map(Json::Negative)).ok()
 }
 
 /// The deepest nesting that is accepted. etcd never nests this deep, and the stack can't overflow.

@@ -85,6 +85,8 @@ pub enum Item<'a> {
 /// Declares messages as etcd's `.proto` files do: `1 "ID" id: u64`. The name in quotes is only needed if it differs from the
 /// field's own name. The words of an enumeration follow its type. `: proto2` behind the message's name means
 /// [`Message::writes_zeros`].
+#[doc(hidden)] // only for the live cluster's services
+#[macro_export]
 macro_rules! messages {
     (@name $field:ident $proto:literal) => { $proto };
     (@name $field:ident) => { stringify!($field) };
@@ -143,7 +145,8 @@ macro_rules! messages {
     )* };
 }
 
-pub(crate) use messages;
+#[doc(hidden)]
+pub use messages;
 
 /// Shows what's written of a field.
 fn each_item(message: &dyn Message, field: &Field<'_>, show: &mut dyn FnMut(Item<'_>)) {

@@ -17,6 +17,8 @@ differences! {
     checks_sort_options: since V3_6_17;
     /// Every request needs a token, and transactions and watches are checked in full (3.5.28).
     guards_all_requests: since V3_5_36;
+        /// A token may follow the word `Bearer`.
+    takes_bearer_tokens: since V3_5_36;
     /// `AuthStatus` answers without a token.
     has_open_auth_status: since V3_7_4;
     /// A running member that raises an alarm checks no permissions and no quota until the alarm is disarmed.

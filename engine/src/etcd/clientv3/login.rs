@@ -49,7 +49,7 @@ impl Client {
 
     /// Returns the token that a request carries.
     pub(super) fn token_of(&self, request: &Outstanding) -> Option<Token> {
-        if let Origin::Real(token) = request.origin {
+        if let Origin::Real { token, .. } = request.origin {
             return token;
         }
         let Some((command, _)) = request.command else { return self.token };

@@ -4,7 +4,7 @@
 use super::{Client, Cx, Outstanding, stream::FOREVER};
 use crate::{
     base::RequestId,
-    etcd::server::{Relayed, Request, Token},
+    etcd::server::{Relayed, Request, Tcp, Token},
 };
 use std::hash::{Hash, Hasher};
 
@@ -12,15 +12,22 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Origin {
     Simulated,
-    /// A real program, with this token.
-    Real(Option<Token>),
+    /// A real program.
+    Real {
+        token: Option<Token>,
+        tcp: Option<Tcp>,
+        needs_leader: bool,
+    },
 }
 
-/// Links hold digests of simulated requests, so these add nothing.
+/// Links hold digests of simulated requests, so these add nothing. Of calls without [`Tcp`], they only hold the token.
 impl Hash for Origin {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        if let Origin::Real(token) = self {
+        if let Origin::Real { token, tcp, needs_leader } = self {
             token.hash(state);
+            if let Some(tcp) = tcp {
+                (tcp, needs_leader).hash(state);
+            }
         }
     }
 }
@@ -29,6 +36,19 @@ impl Outstanding {
     /// Returns true if a real program has sent the request.
     pub fn is_relayed(&self) -> bool {
         self.origin != Origin::Simulated
+    }
+
+    pub(crate) fn is_over_tcp(&self) -> bool {
+        matches!(self.origin, Origin::Real { tcp: Some(_), .. })
+    }
+
+    pub(crate) fn needs_leader(&self) -> bool {
+        matches!(self.origin, Origin::Real { needs_leader: true, .. })
+    }
+
+    /// Returns true while a real program doesn't read the request's stream.
+    pub fn is_stalled(&self) -> bool {
+        matches!(self.origin, Origin::Real { tcp: Some(Tcp::Stalls), .. })
     }
 }
 
@@ -39,15 +59,29 @@ impl Client {
         cx: &mut Cx<'_>,
         request: Request,
         relayed: &Relayed,
+        tcp: Option<Tcp>,
     ) -> RequestId {
         if let Some(stream) = relayed.stream {
-            self.send_on_stream(cx, stream, request);
+            match tcp {
+                None | Some(Tcp::Sends) => self.send_on_stream(cx, stream, request),
+                Some(pace @ (Tcp::Stalls | Tcp::Reads)) => self.set_pace(cx, stream, pace),
+            };
             return stream;
         }
         self.standing.use_endpoints(vec![relayed.member]);
-        let origin = Origin::Real(relayed.token.as_deref().map(Token::new));
+        let token = relayed.token.as_deref().map(Token::new);
+        let origin = Origin::Real { token, tcp, needs_leader: relayed.needs_leader };
         let deadline = relayed.timeout.map_or(FOREVER, |timeout| cx.now + timeout);
         self.begin_for(cx, origin, request, None, deadline)
+    }
+
+    fn set_pace(&mut self, cx: &mut Cx<'_>, stream: RequestId, pace: Tcp) -> Option<()> {
+        let call = self.requests.get_mut(&stream)?;
+        if let Origin::Real { tcp, .. } = &mut call.origin {
+            *tcp = Some(pace);
+        }
+        call.update_window(cx);
+        Some(())
     }
 
     /// The request of a real program with this ID, while it has no answer.

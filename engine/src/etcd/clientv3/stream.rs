@@ -7,7 +7,7 @@
 //!
 //! Left out: the pings themselves. An open connection answers them, and nothing else depends on them.
 
-use super::{Client, Cx, Slot};
+use super::{Client, Cx, Outstanding, Slot};
 use crate::{
     base::{MachineId, NOWHERE, RequestId, Time, collections::in_order::InOrder},
     etcd::{
@@ -64,6 +64,16 @@ impl Stream {
     }
 }
 
+impl Outstanding {
+    /// gRPC sends a window update after a quarter of the window was read.
+    pub(super) fn update_window(&mut self, cx: &mut Cx<'_>) {
+        if self.stream.read >= WINDOW as u64 / 4 && !self.is_stalled() {
+            let bytes = std::mem::take(&mut self.stream.read);
+            cx.send(self.member, Body::Window { id: self.on_wire(), bytes });
+        }
+    }
+}
+
 impl Client {
     /// The stream of a request, if the request is at this member.
     pub(crate) fn stream(&mut self, request: RequestId, member: MachineId) -> Option<&mut Stream> {
@@ -88,12 +98,11 @@ impl Client {
                 stream.read += response.size() as u64;
             }
         }
-        // gRPC sends a window update after a quarter of the window was read
-        if stream.read >= WINDOW as u64 / 4 {
-            cx.send(member, Body::Window { id: on_wire, bytes: std::mem::take(&mut stream.read) });
-        }
+        let waiting = self.requests.get_mut(&id)?;
+        waiting.update_window(cx);
+
         let (command, _) = command?;
-        for response in stream.arrived.clone() {
+        for response in waiting.stream.arrived.clone() {
             let tag = self.going(command)?.tag_of(id)?;
             self.notify_program(cx, command, ProgramEvent::Streamed(tag, &response));
         }

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     base::{MachineId, Release, Time, quote::lossy},
     etcd::server::{
-        HealthRequest, Relayed, Request, Response, RpcError, Token, machine_of_peer_url,
+        HealthRequest, Relayed, Request, Response, RpcError, Tcp, Token, machine_of_peer_url,
     },
 };
 use std::hash::{Hash, Hasher};
@@ -32,7 +32,10 @@ impl Default for Http {
 enum Caller {
     Curl(Options),
     /// A real program that's connected to a live cluster.
-    Program(Relayed),
+    Program {
+        relayed: Relayed,
+        tcp: Option<Tcp>,
+    },
 }
 
 /// How curl prints an answer.
@@ -53,7 +56,8 @@ impl Hash for Caller {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
             Caller::Curl(options) => options.hash(state),
-            Caller::Program(relayed) => relayed.hash(state),
+            Caller::Program { relayed, tcp: None } => relayed.hash(state),
+            Caller::Program { relayed, tcp: Some(tcp) } => (relayed, tcp).hash(state),
         }
     }
 }
@@ -61,13 +65,22 @@ impl Hash for Caller {
 impl Call {
     /// Creates the call of a real program that's connected to a live cluster.
     pub fn relay(request: Request, relayed: Relayed) -> Call {
-        let http = Http(Caller::Program(relayed));
+        Call::relay_over(None, request, relayed)
+    }
+
+    /// Does the same as [`Call::relay`], and says what the program's connection does.
+    pub fn relay_over(tcp: Option<Tcp>, request: Request, relayed: Relayed) -> Call {
+        let http = Http(Caller::Program { relayed, tcp });
         Call { http: Some(Box::new(http)), ..Call::new(request) }
     }
 
     /// What was sent, if this is the call of a real program.
     pub fn relayed(&self) -> Option<&Relayed> {
-        pick!(self.http.as_deref()?, Http(Caller::Program(relayed)) => relayed)
+        pick!(self.http.as_deref()?, Http(Caller::Program { relayed, .. }) => relayed)
+    }
+
+    pub(crate) fn tcp(&self) -> Option<Tcp> {
+        pick!(self.http.as_deref()?, Http(Caller::Program { tcp, .. }) => *tcp)?
     }
 }
 
@@ -191,7 +204,7 @@ impl Http {
     ) -> Printed {
         let options = match &self.0 {
             Caller::Curl(options) => options,
-            Caller::Program(_) => &Options::default(),
+            Caller::Program { .. } => &Options::default(),
         };
         let mut printed = Printed::default();
         let (status, body) = match (answer, &options.refusal) {

@@ -96,15 +96,31 @@ pub(super) fn request(method: &str, path: &str, body: &[u8]) -> Result<GrpcMessa
     if method != "POST" {
         return Err(Refusal::NotPost);
     }
-    let bytes = empty.clone().wire_bytes(|message| {
-        if body.trim_ascii().is_empty() {
-            return Ok(());
-        }
-        let json =
-            Json::parse(body).map_err(|error| Refusal::body(syntax_error(body, error.at)))?;
-        fill(message, &json, body)
-    })?;
+    let bytes = empty.clone().wire_bytes(|message| fill_from(message, body))?;
     GrpcMessage::read(empty, &bytes, false).map_err(|error| Refusal::body(error.to_string()))
+}
+
+/// Reads the first value of a body into a message. The gateway ignores the rest.
+fn fill_from(message: &mut dyn Message, body: &[u8]) -> Result<(), Refusal> {
+    if body.trim_ascii().is_empty() {
+        return Ok(());
+    }
+    let (json, _) =
+        Json::parse_first(body).map_err(|error| Refusal::body(syntax_error(body, error.at)))?;
+    fill(message, &json, body)
+}
+
+/// Reads a body into the message of a service that isn't the engine's.
+///
+/// # Errors
+/// The gateway's answer to a body that it can't read.
+pub fn read_into(message: &mut dyn Message, body: &[u8], release: &Release) -> Result<(), Answer> {
+    fill_from(message, body).map_err(|refusal| refusal.answer(release))
+}
+
+/// Returns the length of the first message in the body of a stream, if there's a whole one.
+pub fn message_length(body: &[u8]) -> Option<usize> {
+    Json::parse_first(body).ok().map(|(_, length)| length)
 }
 
 /// Returns the message that an HTTP request stands for at the client port of a member that runs `release`.
@@ -164,7 +180,10 @@ fn syntax_error(body: &[u8], at: usize) -> String {
 /// Reads an object into a message. Unknown fields are ignored, and names may be in camel case.
 fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Refusal> {
     let Json::Object(fields) = json else {
-        return Err(Refusal::body("proto: syntax error: an object was expected".into()));
+        let (column, token) = locate(body, "", json);
+        return Err(Refusal::body(format!(
+            "proto:\u{a0}syntax error (line 1:{column}): unexpected token {token}"
+        )));
     };
     for (name, value) in fields {
         let snake = |c: char| {
@@ -179,16 +198,46 @@ fn fill(message: &mut dyn Message, json: &Json, body: &[u8]) -> Result<(), Refus
             match message.field_mut(number).and_then(|(_, field)| field.message_mut()) {
                 Some(inner) => fill(inner, item, body)?,
                 None => set(message, number, item).map_err(|kind| {
-                    let value = item.text().map(quote).unwrap_or_default();
-                    let column = String::from_utf8_lossy(body).find(&value).unwrap_or(0) + 1;
-                    let message = format!("proto:\u{a0}(line 1:{column}): invalid value for {kind}field {name}: {value}");
-                    let old = item.text().filter(|_| !kind.is_empty()).map(base64_error);
+                    let (column, value) = locate(body, &quote(name), item);
+                    let name = camel_case(name);
+                    let message = format!("proto:\u{a0}(line 1:{column}): invalid value for {kind} field {name}: {value}");
+                    let old = item.text().filter(|_| kind == "bytes").map(base64_error);
                     Refusal::Body { message, old }
                 })?,
             }
         }
     }
     Ok(())
+}
+
+/// Returns the column and the first token of a value that follows `name` in a body.
+fn locate(body: &[u8], name: &str, value: &Json) -> (usize, String) {
+    let body = String::from_utf8_lossy(body.trim_ascii_start());
+    let start = body.find(name).map_or(0, |at| at + name.len());
+    let token = match value {
+        Json::Null => "null".into(),
+        Json::Bool(is) => is.to_string(),
+        Json::Number(number) => number.to_string(),
+        Json::Negative(number) => number.to_string(),
+        Json::Text(text) if body.contains(&quote(text)) => quote(text),
+        Json::Text(fraction) => fraction.clone(),
+        Json::List(_) => "[".into(),
+        Json::Object(_) => "{".into(),
+    };
+    (start + body[start..].find(&token).unwrap_or(0) + 1, token)
+}
+
+fn camel_case(name: &str) -> String {
+    let mut letters = name.chars();
+    let mut camel = String::new();
+    while let Some(letter) = letters.next() {
+        camel.extend(if letter == '_' {
+            letters.next().map(|it| it.to_ascii_uppercase())
+        } else {
+            Some(letter)
+        });
+    }
+    camel
 }
 
 /// Words a mistake in base64 as Go does: it's at the first wrong character, or else at the group that isn't complete.
@@ -198,44 +247,71 @@ fn base64_error(text: &str) -> String {
     format!("illegal base64 data at input byte {at}")
 }
 
-/// Sets one field. An error is the field's type, if it's known, with a space behind it.
+/// Sets one field. An error is the field's type.
 fn set(message: &mut dyn Message, number: u32, json: &Json) -> Result<(), &'static str> {
-    let take = |message: &mut dyn Message, value| {
-        message.field_mut(number).is_some_and(|(name, field)| field.take(name, value).is_ok())
-    };
-    let mut word = None;
+    let mut words: &[&str] = &[];
     message.each_field(&mut |field| {
         if field.number == number {
-            word = field.words.iter().position(|word| Some(*word) == json.text());
+            words = field.words;
         }
     });
-    let whole = match json {
-        Json::Bool(is) => Some(u64::from(*is)),
-        Json::Number(number) => Some(*number),
-        Json::Negative(number) => Some(*number as u64),
-        Json::Text(text) => word
-            .map(|at| at as u64)
-            .or(text.parse().ok())
-            .or(text.parse::<i64>().ok().map(|n| n as u64)),
-        Json::Null | Json::List(_) | Json::Object(_) => None,
-    };
-    if whole.is_some_and(|whole| take(message, Value::Varint(whole))) {
+    if !words.is_empty() {
+        let word = words.iter().position(|word| Some(*word) == json.text());
+        return match word.map(|at| at as u64).or(whole(json)) {
+            Some(value) => store(message, number, Value::Varint(value)).map(drop).ok_or("enum"),
+            // an unknown word is ignored, like an unknown field
+            None => json.text().map(drop).ok_or("enum"),
+        };
+    }
+    // only a stored value shows the field's type
+    if let Some(kind) = store(message, number, Value::Varint(1)) {
+        let value = if kind == "bool" {
+            pick!(json, Json::Bool(is) => u64::from(*is))
+        } else {
+            whole(json)
+        };
+        store(message, number, Value::Varint(value.ok_or(kind)?));
         return Ok(());
     }
-    // only the stored value shows whether the field holds a text or bytes
-    let text = json.text().filter(|text| take(message, Value::Bytes(text.as_bytes()))).ok_or("")?;
-    let mut is_bytes = false;
-    message.each_field(&mut |field| {
-        field
-            .value
-            .each(&mut |item| is_bytes |= field.number == number && matches!(item, Item::Bytes(_)))
-    });
-    if is_bytes {
-        let text = text.trim_end_matches('=');
-        let bytes = STANDARD.decode(text).or_else(|_| URL.decode(text)).map_err(|_| "bytes ")?;
-        message.field_mut(number).map(|(name, field)| field.take(name, Value::Bytes(&bytes)));
+    let kind = store(message, number, Value::Bytes(json.text().unwrap_or("?").as_bytes()));
+    let text = json.text().ok_or(kind.unwrap_or_default())?;
+    if kind == Some("bytes") {
+        let text = text.trim_end_matches('=').replace(['\r', '\n'], "");
+        let bytes = STANDARD.decode(&text).or_else(|_| URL.decode(&text)).map_err(|_| "bytes")?;
+        store(message, number, Value::Bytes(&bytes));
     }
     Ok(())
+}
+
+/// Stores a value, and returns the field's type, which is empty for a zero. Returns `None` if the field can't hold the value.
+fn store(message: &mut dyn Message, number: u32, value: Value<'_>) -> Option<&'static str> {
+    let (name, field) = message.field_mut(number)?;
+    field.take(name, value).ok()?;
+    let mut kind = "";
+    message.each_field(&mut |field| {
+        if field.number == number {
+            field.value.each(&mut |item| {
+                kind = match item {
+                    Item::Flag(_) => "bool",
+                    Item::Signed(_) => "int64",
+                    Item::Unsigned(_) => "uint64",
+                    Item::Bytes(_) => "bytes",
+                    Item::Text(_) => "string",
+                    Item::Message(_) => "message",
+                }
+            });
+        }
+    });
+    Some(kind)
+}
+
+/// Returns a whole number as protobuf stores it. It may be in quotes.
+fn whole(json: &Json) -> Option<u64> {
+    let quoted = json.text().and_then(|text| {
+        Json::parse_first(text.as_bytes()).ok().filter(|(_, end)| *end == text.len())
+    });
+    let json = quoted.as_ref().map_or(json, |(inner, _)| inner);
+    json.number().or(pick!(json, Json::Negative(number) => *number as u64))
 }
 
 /// Returns an answer on a stream: a line for each result, or one with an error.
@@ -267,7 +343,8 @@ fn streamed(request: &Request, answer: Result<&Response, &RpcError>, release: &R
     (status, format!("{{\"error\":{body}}}"))
 }
 
-fn json(message: &dyn Message) -> String {
+/// Returns a message as the gateway writes it.
+pub fn json(message: &dyn Message) -> String {
     let object = message::json_object(message, |field, item| match item {
         Item::Signed(n) if let Some(word) = field.words.get(n as usize) => quote(word),
         Item::Signed(n) => quote(&n.to_string()),
@@ -285,7 +362,8 @@ fn error(error: &RpcError, release: &Release) -> Answer {
     failure(error.code(), &error.to_string(), release)
 }
 
-fn failure(code: Code, message: &str, release: &Release) -> Answer {
+/// Returns the answer for an error of gRPC.
+pub fn failure(code: Code, message: &str, release: &Release) -> Answer {
     let status = match code {
         Code::InvalidArgument | Code::FailedPrecondition | Code::OutOfRange => 400,
         Code::Unauthenticated => 401,

@@ -22,6 +22,7 @@ pub(crate) struct Cx<'a> {
     /// When this process started, by the machine's own clock.
     pub begun: Time,
     pub request_timeout: Time,
+    pub grpc: super::GrpcState,
     /// The server takes these back after the input.
     pub counters: Counters,
 }

@@ -1,8 +1,8 @@
 //! One etcd process, after `server/etcdserver/server.go`. It holds the parts and passes each input to the part that it's for.
 
 use super::{
-    Applied, Cx, Effect, Fatal, GiveUp, Input, Limits, Output, ReadMode, RpcError, Rules,
-    Snapshots, Timer, TimerToken,
+    Applied, Cx, Effect, Fatal, GiveUp, GrpcState, Input, Limits, Output, ReadMode, RpcError,
+    Rules, Snapshots, Timer, TimerToken,
     auth::EarlyTokens,
     cx::Counters,
     failure::fault,
@@ -121,7 +121,19 @@ impl EtcdServer {
         input: Input,
         out: &mut Output,
     ) -> Result<(), Fatal> {
-        let mut cx = self.context(now, clock, out);
+        self.handle_with(GrpcState::default(), now, clock, input, out)
+    }
+
+    /// Does the same as [`EtcdServer::handle`], in a process that real programs may be connected to.
+    pub(crate) fn handle_with(
+        &mut self,
+        grpc: GrpcState,
+        now: Time,
+        clock: Time,
+        input: Input,
+        out: &mut Output,
+    ) -> Result<(), Fatal> {
+        let mut cx = Cx { grpc, ..self.context(now, clock, out) };
         let more = matches!(input, Input::Receive { more: true, .. });
         let is_closing = self.stopping == Some(Stopping::Closing);
         if !is_closing || matches!(input, Input::DiskDone(_) | Input::DiskFailed(..)) {
@@ -152,6 +164,7 @@ impl EtcdServer {
             reported_term,
             begun,
             request_timeout,
+            grpc: GrpcState::default(),
             counters,
         }
     }

@@ -7,7 +7,7 @@ use crate::base::{NodeId, Time};
 /// The step that a stopping process is at.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Stopping {
-    /// It accepts no more requests, and waits for the answers to the others.
+    /// It accepts no more requests, and waits for the answers to the others, and for the end of real programs' streams.
     Draining { since: Time },
     /// It waits until `to` is the leader.
     HandingOver { since: Time, to: NodeId },
@@ -38,8 +38,9 @@ impl EtcdServer {
     /// Takes the next step of a stop, if the current one is done or has timed out.
     pub(super) fn continue_stop(&mut self, cx: &mut Cx<'_>) -> Result<(), Fatal> {
         let is_late = |since: Time| cx.now.since(since) >= self.request_timeout;
+        let is_drained = || self.proposals().is_empty() && !cx.grpc.is_draining;
         match self.stopping {
-            Some(Stopping::Draining { since }) if self.proposals().is_empty() || is_late(since) => {
+            Some(Stopping::Draining { since }) if is_drained() || is_late(since) => {
                 return self.hand_over(cx);
             }
             Some(Stopping::HandingOver { since, to }) if self.node.raft.lead == to => {

@@ -94,6 +94,10 @@ impl EtcdServer {
                 false => RpcError::NotSupportedForLearner,
             }));
         }
+        // nothing was proposed, so the client knows that it may try another member (`v3rpc/interceptor.go`)
+        if std::mem::take(&mut cx.grpc.needs_leader) && self.node.raft.lead == NONE {
+            return Err(RpcError::NoLeader.into());
+        }
         let (backend, cost) = (self.applied.store.backend(), quota::cost(request, self.release));
         if let Some(quota) = self.applied.quota.exceeded_by(backend, cost) {
             cx.trace(|| trace::Alarm::QuotaRefuses { size: backend.size(), cost, quota });

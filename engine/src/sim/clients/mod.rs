@@ -96,7 +96,9 @@ impl World {
     /// does it for the client.
     pub(super) fn begin_command(&mut self, client: ClientId, call: &Call) -> RequestId {
         if let Some(relayed) = call.relayed() {
-            return self.with_client(client, |it, cx| it.relay(cx, call.request.clone(), relayed));
+            return self.with_client(client, |it, cx| {
+                it.relay(cx, call.request.clone(), relayed, call.tcp())
+            });
         }
         let printed = match call.for_release(self.etcdctl_release()) {
             Err(printed) => printed,

@@ -2,8 +2,14 @@
 
 use crate::{
     base::{MachineId, Time},
-    etcd::clientv3::channel::{ChannelId, ConnectionState},
-    sim::{Body, Due, Peer, RequestId, World},
+    etcd::{
+        clientv3::{
+            Outstanding,
+            channel::{ChannelId, ConnectionState},
+        },
+        server::{GrpcState, Input},
+    },
+    sim::{Body, Due, Packet, Peer, RequestId, World},
 };
 
 impl World {
@@ -85,6 +91,36 @@ pub fn stranger(
     let (command, via) = client.of_wire(request)?.command?;
     let (id, incarnation) = ((client.id, command, via), world.machine(member)?.incarnation);
     (client.connection(id, member)?.state != ConnectionState::Ready { incarnation }).then_some(id)
+}
+
+/// Returns the open call of a real program that has this ID on the network.
+fn tcp_call(world: &World, caller: Peer, id: RequestId) -> Option<&Outstanding> {
+    let client = world.client(pick!(caller, Peer::Client(client) => client)?)?;
+    client.of_wire(id).filter(|call| call.is_over_tcp())
+}
+
+/// Returns true if a packet begins or ends a call that a real program is waiting for.
+pub fn is_of_tcp_call(world: &World, packet: &Packet) -> bool {
+    let (Body::Request { id, .. } | Body::Reply { id, .. } | Body::Refused { id, .. }) =
+        packet.body
+    else {
+        return false;
+    };
+    [packet.from, packet.to].into_iter().any(|end| tcp_call(world, end, id).is_some())
+}
+
+/// Returns what a member's gRPC server knows when this input arrives.
+pub(crate) fn grpc_state(world: &World, member: MachineId, input: &Input) -> GrpcState {
+    // the messages of streams have a field for `hasleader`
+    let to = pick!(input, Input::Client(to, request) if !request.is_stream() => to);
+    let call = to.and_then(|to| tcp_call(world, to.caller, to.request));
+    let is_stopping =
+        matches!(input, Input::Terminate) || world.machines[member.place()].is_stopping();
+    let open = || world.clients().flat_map(|client| client.requests.values());
+    GrpcState {
+        needs_leader: call.is_some_and(Outstanding::needs_leader),
+        is_draining: is_stopping && open().any(|call| call.member == member && call.is_over_tcp()),
+    }
 }
 
 /// How long Linux waits before it sends the first packet of a connection again (`TCP_TIMEOUT_INIT`). The longer pauses after that

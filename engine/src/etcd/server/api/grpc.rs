@@ -31,6 +31,28 @@ pub struct Relayed {
     pub timeout: Option<Time>,
 }
 
+/// What a real program's TCP connection does. A call over it loses no packet, is checked for `hasleader` whatever its method, and
+/// keeps a stopping member waiting. Calls without it do none of that, so the recordings that have those still replay exactly.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Tcp {
+    /// It carries a message.
+    Sends,
+    /// The program doesn't read a stream, and the buffers are full. The member gets no more window updates.
+    Stalls,
+    /// The program reads the stream again.
+    Reads,
+}
+
+/// What gRPC's server knows about the calls of real programs when a member handles an input.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct GrpcState {
+    /// The input is a call with the metadata `hasleader`.
+    pub needs_leader: bool,
+    /// The member is stopping, and a call is still open.
+    pub is_draining: bool,
+}
+
 /// One message from a real program, and the request that it stands for.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct GrpcMessage {

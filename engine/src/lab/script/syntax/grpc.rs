@@ -3,13 +3,13 @@
 use super::{
     parse::{Args, MEMBER},
     quoted::quote,
-    value::{bounded, client, number},
+    value::{bounded, client, lookup, name_of, number},
 };
 use crate::{
     base::{encoding::base64, quote::go},
     etcd::{
         etcdctl::{Call, Flag, Takes, flag, node},
-        server::{GrpcMessage, Relayed, Request},
+        server::{GrpcMessage, Relayed, Request, Tcp},
     },
     lab::script::{Command, ParseError},
     sim::{Action, ClientId},
@@ -21,7 +21,11 @@ const FLAGS: &[Flag] = &[
     flag("token", Takes::Text),
     flag("require-leader", Takes::Bool),
     flag("stream", Takes::Text),
+    flag("tcp", Takes::Text),
 ];
+
+const TCP: [(&str, Tcp); 3] =
+    [("sends", Tcp::Sends), ("stalls", Tcp::Stalls), ("reads", Tcp::Reads)];
 
 impl Args<'_> {
     pub(super) fn grpc(&mut self) -> Result<Command, ParseError> {
@@ -49,21 +53,26 @@ impl Args<'_> {
             token: words.text("token").map(|(token, _)| token),
             timeout: self.flag(&words, "timeout", bounded)?,
         };
-        let call = Box::new(Call::relay(message.request().clone(), relayed));
+        let tcp = self.flag(&words, "tcp", |name| {
+            let message = text!("a connection can't do {}", go(name.as_bytes()));
+            lookup(&TCP, name).ok_or((message, text!("write sends, stalls or reads")))
+        })?;
+        let call = Box::new(Call::relay_over(tcp, message.request().clone(), relayed));
         Ok(Command::Act(Action::Call { client, call }))
     }
 }
 
 /// Returns the line of a real program's message.
-pub(super) fn line(client: ClientId, request: &Request, relayed: &Relayed) -> String {
+pub(super) fn line(client: ClientId, call: &Call, relayed: &Relayed) -> String {
     let Relayed { member, bytes, needs_leader, stream, token, timeout } = relayed;
-    let (_, method) = request.method().names();
+    let (_, method) = call.request.method().names();
     let words = [
         Some(base64::STANDARD.encode(bytes)).filter(|code| !code.is_empty()),
         timeout.map(|timeout| format!("--timeout={timeout}")),
         token.as_ref().map(|token| format!("--token={}", quote(token.as_bytes()))),
         needs_leader.then(|| "--require-leader".into()),
         stream.map(|stream| format!("--stream={stream}")),
+        call.tcp().map(|tcp| format!("--tcp={}", name_of(&TCP, &tcp))),
     ];
     let head = format!("grpc c{client} {member} {method}");
     words.into_iter().flatten().fold(head, |line, word| line + " " + &word)
@@ -82,11 +91,40 @@ mod tests {
             "grpc c2 n1 Put CgFhEgEx --timeout=4999.871ms --token=\"a b.7\"",
             "grpc c9 n3 Watch GgA= --require-leader --stream=4",
             "grpc c2 n1 Status",
+            "grpc c2 n1 Watch --stream=4 --tcp=stalls",
         ] {
             assert_eq!(parse(line).map(|it| it.map(|it| it.to_string())), Ok(Some(line.into())));
         }
         for line in ["grpc c2 n1 Pat", "grpc c2 n1 Put CgVh", "grpc c2 n1 Put *", "grpc c2 n1"] {
             assert!(parse(line).is_err(), "{line}");
+        }
+    }
+
+    /// Plays lines with and without `--tcp` in place of `TCP`, and returns what `look` finds after each.
+    fn with_and_without_tcp<T>(lines: &str, look: impl Fn(&Timeline) -> T) -> [T; 2] {
+        ["--tcp=sends", ""].map(|flag| {
+            let mut timeline = Timeline::new(Scenario::new(3, 7));
+            let lines = format!("run until leader; run 1s; {}", lines.replace("TCP", flag));
+            assert!(run_line(&mut timeline, &lines).ok, "{lines}");
+            look(&timeline)
+        })
+    }
+
+    #[test]
+    fn tcp_loses_neither_a_request_nor_its_answer() {
+        for link in ["c2 -> n1", "n1 -> c2"] {
+            let lines = format!("grpc c2 n1 Put CgFhEgEx TCP; cut {link}; run 1s; heal; run 1s");
+            let revision = |it: &Timeline| Some(it.outcome(2, 1)?.as_ref().ok()?.header().revision);
+            assert_eq!(with_and_without_tcp(&lines, revision), [Some(2), None], "{link}");
+        }
+    }
+
+    #[test]
+    fn a_stopping_member_waits_seven_seconds_for_a_stream_over_tcp() {
+        for (span, running) in [("6900ms", [3, 2]), ("7500ms", [2, 2])] {
+            let lines = format!("grpc c2 n1 Watch CgMKAWE= TCP; run 1s; shutdown n1; run {span}");
+            let count = |it: &Timeline| it.world().machines().filter(|it| it.is_up()).count();
+            assert_eq!(with_and_without_tcp(&lines, count), running, "{span}");
         }
     }
 

@@ -192,7 +192,7 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             write!(f, "request c{client} {}", call(&words))
         }
         Action::Call { client, call } if let Some(relayed) = call.relayed() => {
-            f.write_str(&super::grpc::line(*client, &call.request, relayed))
+            f.write_str(&super::grpc::line(*client, call, relayed))
         }
         Action::Call { .. }
         | Action::Cut { .. }

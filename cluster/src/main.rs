@@ -22,7 +22,12 @@ fn main() -> ExitCode {
 }
 
 fn serve(options: Options) -> Result<(), String> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    // the engine's messages can't move between threads
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        // it only looks up processes, one at a time
+        .max_blocking_threads(1)
+        .build_local(Default::default());
     let runtime = runtime.map_err(|error| format!("the program can't start: {error}"))?;
     let cluster = live::start(options.scenario.clone(), options.record)?;
     runtime.block_on(net::serve(cluster, &options))

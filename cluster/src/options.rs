@@ -5,7 +5,7 @@ use engine::{
     lab::script::syntax::scenario,
     sim::{MomentId, Scenario, timeline::MOMENTS_MAX},
 };
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// What the program was asked for.
 #[derive(Debug)]
@@ -14,8 +14,8 @@ pub struct Options {
     /// The port of n1, which the others follow. With 0, each member gets a free one.
     pub port: u16,
     pub page_port: u16,
-    /// The folder with the built page.
-    pub page: PathBuf,
+    /// The folder or the single file of the page.
+    pub page: Option<PathBuf>,
     /// How many moments are recorded.
     pub record: MomentId,
 }
@@ -42,7 +42,8 @@ it ends, and it only listens on 127.0.0.1.
   MEMBERS          how many members there are (3)
   --port=N         the port of n1, which the others follow ({PORT}); 0 takes free ports
   --page-port=N    the port of the page ({PAGE_PORT}, or a free one with --port=0)
-  --page=FOLDER    the page, as `cargo xtask dist` builds it (dist/ of the source)
+  --page=PATH      the page: the file etcdscope.html, or a folder such as dist/ (the one
+                   inside this program, or else dist/ of the source)
   --record=N       how many moments the page can follow ({RECORD}); the cluster keeps serving afterwards
 
 To cause a fault, use the page, or send the lab's commands from a script:
@@ -67,15 +68,14 @@ impl Options {
         let port = number(&mut rest, "--port", u16::MAX - 32)?.unwrap_or(PORT);
         let page_port = number(&mut rest, "--page-port", u16::MAX)?;
         let record = number(&mut rest, "--record", MOMENTS_MAX)?.unwrap_or(RECORD);
-        let built = || Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("dist");
-        let page = take(&mut rest, "--page")?.map_or_else(built, PathBuf::from);
+        let page = take(&mut rest, "--page")?.map(PathBuf::from);
         let page_port = page_port.unwrap_or(if port == 0 { 0 } else { PAGE_PORT });
         Ok(Options { scenario: cluster(&rest)?, port, page_port, page, record })
     }
 }
 
 /// Reads the words of the lab's `cluster`. If a flag comes twice, the later one counts.
-fn cluster(args: &[String]) -> Result<Scenario, String> {
+pub fn cluster(args: &[String]) -> Result<Scenario, String> {
     let version = format!("--version={}", Release::NEWEST.short_name());
     let usual = LOCAL.into_iter().chain([version.as_str()]);
     let words: Vec<Vec<u8>> = usual.chain(args.iter().map(String::as_str)).map(Vec::from).collect();

@@ -1,43 +1,17 @@
-//! gRPC as no well-behaved library sends it: broken messages, large ones, and a stream that's never read.
+//! gRPC's server: broken and large messages, metadata, streams without messages, and pings.
 
-use crate::support::{Cluster, get, post, until};
-use bytes::Bytes;
-use engine::{
-    base::encoding::message::encode,
-    etcd::server::{PutRequest, RangeRequest},
+use crate::{
+    calls::{Connection, PUT, WATCH, put},
+    support::{Cluster, PATIENCE, post},
 };
-use http_body_util::{BodyExt, Full};
-use hyper::{Request, Response, body::Incoming, client::conn::http2};
-use hyper_util::rt::{TokioExecutor, TokioIo};
-use tokio::net::TcpStream;
-use tonic::{Code, Status};
-
-/// Begins a call with one message, on a connection of its own.
-async fn begin(member: &str, method: &str, message: &[u8]) -> Response<Incoming> {
-    let stream = TokioIo::new(TcpStream::connect(member).await.expect("it listens"));
-    let (mut sender, connection) =
-        http2::handshake(TokioExecutor::new(), stream).await.expect("HTTP/2");
-    tokio::spawn(connection);
-    let frame = [&[0][..], &(message.len() as u32).to_be_bytes(), message].concat();
-    let request = Request::post(format!("http://{member}/{method}"))
-        .header("content-type", "application/grpc");
-    let request = request.body(Full::new(Bytes::from(frame))).expect("it is a request");
-    sender.send_request(request).await.expect("it answers")
-}
-
-/// Reads a call to its end, and returns its status.
-async fn end(response: Response<Incoming>) -> (Code, String) {
-    let early = Status::from_header_map(response.headers());
-    let body = if early.is_none() { response.collect().await.ok() } else { None };
-    let status = early.or_else(|| Status::from_header_map(body?.trailers()?)).expect("it has one");
-    (status.code(), status.message().into())
-}
-
-fn put(bytes: usize) -> Vec<u8> {
-    encode(&PutRequest { key: "a".into(), value: vec![b'x'; bytes].into(), ..Default::default() })
-}
-
-const PUT: &str = "etcdserverpb.KV/Put";
+use engine::{base::encoding::message::encode, etcd::server::RangeRequest};
+use std::{
+    io::{Read, Write},
+    net::TcpStream,
+    time::Duration,
+};
+use tokio::time::timeout;
+use tonic::Code;
 
 #[tokio::test]
 async fn a_bad_call_is_refused_in_the_words_of_etcd() {
@@ -70,25 +44,51 @@ async fn a_bad_call_is_refused_in_the_words_of_etcd() {
         (PUT, put(1), Code::Ok, ""),
     ] {
         assert_eq!(
-            end(begin(&cluster.members[0], method, &message).await).await,
+            Connection::to(&cluster.members[0]).await.call(method, &message).await.end().await,
             (code, words.into())
         );
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 1)]
-async fn a_stream_that_is_never_read_ends_and_the_cluster_keeps_serving() {
-    let cluster = Cluster::start("1 --record=0");
-    let member = &cluster.members[0];
-    let watchers =
-        |count| get(member, "/metrics").1.contains(&format!("_mvcc_watcher_total {count}\n"));
-    let unread = begin(member, "etcdserverpb.Watch/Watch", b"\x0a\x03\x0a\x01a").await;
-    until("the watcher", || watchers(1));
-    for _ in 0..80 {
-        assert_eq!(end(begin(member, PUT, &put(1 << 20)).await).await.0, Code::Ok);
+#[tokio::test]
+async fn large_metadata_and_a_thousand_streams_do_not_hold_up_a_put() {
+    let cluster = Cluster::start("1");
+    let mut connection = Connection::to(&cluster.members[0]).await;
+    let mut streams = Vec::new();
+    for _ in 0..1001 {
+        streams.push(connection.idle(WATCH).await);
     }
-    until("the watcher to go", || watchers(0));
-    let words = "etcdscope: the client hasn't read 64 MiB of this stream";
-    assert_eq!(end(unread).await, (Code::ResourceExhausted, words.into()));
-    assert_eq!(post(member, "/v3/kv/put", r#"{"key":"YQ=="}"#).0, 200);
+    connection.metadata = vec![("baggage", "a".repeat(20_000)), ("grpc-encoding", "gzip".into())];
+    assert_eq!(connection.call(PUT, &put(1)).await.end().await.0, Code::Ok);
+    assert!(
+        timeout(Duration::from_millis(200), streams.remove(0).end()).await.is_err(),
+        "a half-closed watch stays open"
+    );
+}
+
+#[tokio::test]
+async fn a_bearer_token_is_accepted_except_by_the_oldest_release() {
+    for (version, code) in [("3.7", Code::Ok), ("3.5.16", Code::Unauthenticated)] {
+        let cluster = Cluster::start(&format!("1 --version={version}"));
+        cluster.run("user add root:p; user grant-role root root; auth enable");
+        let (_, login) =
+            post(&cluster.members[0], "/v3/auth/authenticate", r#"{"name":"root","password":"p"}"#);
+        let token = login.rsplit('"').nth(1).expect("it is the last field");
+        let mut connection = Connection::to(&cluster.members[0]).await;
+        connection.metadata = vec![("authorization", format!("Bearer {token}"))];
+        assert_eq!(connection.call(PUT, &put(1)).await.end().await.0, code, "{version}");
+    }
+}
+
+#[test]
+fn the_fourth_ping_on_an_idle_connection_ends_it() {
+    let cluster = Cluster::start("1");
+    let mut stream = TcpStream::connect(&cluster.members[0]).expect("it listens");
+    stream.set_read_timeout(Some(PATIENCE)).expect("that is a time");
+    let start = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0";
+    let pings = b"\0\0\x08\x06\0\0\0\0\0any data".repeat(4);
+    stream.write_all(&[&start[..], &pings].concat()).expect("it reads");
+    let mut answer = Vec::new();
+    stream.read_to_end(&mut answer).expect("it closes the connection");
+    assert!(answer.ends_with(b"\x0btoo_many_pings"), "{answer:?}");
 }

@@ -140,6 +140,7 @@ fn another_web_page_can_do_nothing() {
         (page, "POST /begin", "put a 1"),
         (page, "GET /recording", ""),
         (page, "GET /live", ""),
+        (page, "GET /disk/n1", ""),
         (member, "POST /v3/kv/put", PUT),
         (member, "GET /metrics", ""),
     ] {
@@ -184,4 +185,91 @@ fn a_connection_too_many_is_told_so() {
     assert!(status == 503 && why.contains("800 connections"), "{why}");
     drop(idle);
     until("room", || get(member, "/health").0 == 200);
+}
+
+#[test]
+fn the_single_file_may_ask_the_program_and_a_missing_page_says_how_to_get_one() {
+    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("cluster-single.html");
+    std::fs::write(&file, "<head>default-src 'none';</head>").expect("it is our folder");
+    let cluster = Cluster::start(&format!("1 --page={}", file.display()));
+    let marked = r#"<head>default-src 'none'; connect-src 'self';<meta name="live"></head>"#;
+    assert_eq!(get(&cluster.page, "/"), (200, marked.into()));
+    assert_eq!(get(&cluster.page, "/cluster-single.html").0, 404);
+    std::fs::remove_file(file).expect("it is our file");
+    let (status, advice) = get(&cluster.page, "/");
+    assert!(status == 200 && advice.contains("--page=etcdscope.html"), "{advice}");
+}
+
+/// The answers are those of a real 3.7.4.
+#[test]
+fn the_gateway_reads_json_as_etcd_does() {
+    let cluster = Cluster::start("1");
+    for (path, body, status, part) in [
+        ("lease/grant", r#"{"TTL":30.0,"ID":5}"#, 200, r#""ID":"5","TTL":"30""#),
+        ("lease/grant", r#"{"TTL":3e1,"ID":"6.0"}"#, 200, r#""ID":"6","TTL":"30""#),
+        ("lease/keepalive?x=1", "{\"ID\":5}\n{\"ID\":6}\n", 200, r#""ID":"6""#),
+        ("kv/put", r#"{"key":"YQ==","value":"YWJj\n","other":0.5} x"#, 200, r#""revision":"2""#),
+        ("kv/range", r#"{"key":"YQ==","sort_order":"descend"}"#, 200, r#""value":"YWJj""#),
+        (
+            "kv/range",
+            r#"{"key":"YQ==","count_only":1}"#,
+            400,
+            "1:28): invalid value for bool field countOnly: 1",
+        ),
+        (
+            "kv/range",
+            r#"{"key":"YQ==","limit":1.5}"#,
+            400,
+            "1:23): invalid value for int64 field limit: 1.5",
+        ),
+        ("kv/range", r#"{"key":"YQ==","limit":true}"#, 400, "int64 field limit: true"),
+        ("kv/range", r#"{"key":"YQ==","range_end":5}"#, 400, "bytes field rangeEnd: 5"),
+        ("cluster/member/list", "null", 400, "(line 1:1): unexpected token null"),
+    ] {
+        let answer = post(&cluster.members[0], &format!("/v3/{path}"), body);
+        assert!(answer.0 == status && answer.1.contains(part), "{body}: {answer:?}");
+    }
+}
+
+#[test]
+fn a_script_resets_the_cluster_and_its_recording() {
+    let cluster = Cluster::start("");
+    let mut open = watch(&cluster.members[0]);
+    assert_eq!(cluster.run("put b 1; crash n2; reset; get b"), "OK\n");
+    assert_eq!(open.read(&mut [0]).map_err(|it| it.kind()), Err(ErrorKind::ConnectionReset));
+    assert!(!get(&cluster.page, "/recording").1.contains("put b"));
+    until("n2", || TcpStream::connect(&cluster.members[1]).is_ok());
+    assert!(post(&cluster.members[1], "/v3/kv/put", PUT).1.contains(r#""revision":"2""#));
+    assert_eq!(post(&cluster.page, "/run", "cluster 3 --latency=600s").0, 400);
+    assert_eq!(cluster.run("get a"), "a\n1\n", "a cluster that doesn't start replaces nothing");
+    assert_eq!(cluster.run("cluster 5; member list").lines().count(), 5);
+    assert!(get(&cluster.members[0], "/version").1.contains("3.7.4"));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_script_finds_its_client_and_takes_its_certificate() {
+    let cluster = Cluster::start("1");
+    let mut events = watch(&cluster.members[0]).lines();
+    let clients = cluster.run("clients");
+    assert!(clients.starts_with(&format!("c2 {} cluster", std::process::id())), "{clients}");
+    cluster.run("cert c2 missing; put a 1");
+    let read = TcpStream::connect(&cluster.members[0]).and_then(|mut new| new.read(&mut [0]));
+    assert_eq!(read.map_err(|it| it.kind()), Err(ErrorKind::ConnectionReset));
+    assert!(events.next().is_some_and(|event| event.is_ok()), "an open connection keeps working");
+}
+
+#[test]
+fn a_script_gets_the_disk_of_a_member() {
+    let cluster = Cluster::start("1");
+    cluster.run("put color blue");
+    let mut answer = BufReader::new(send(&cluster.page, "GET /disk/n1", "", ""));
+    assert!((&mut answer).lines().any(|line| line.expect("it is a header").is_empty()));
+    let mut archive = tar::Archive::new(answer);
+    let mut files = archive.entries().expect("it is an archive").flatten();
+    let wal = files.find(|it| it.path_bytes().starts_with(b"n1.etcd/member/wal/0000"));
+    let mut bytes = Vec::new();
+    wal.expect("it has a segment").read_to_end(&mut bytes).expect("it is whole");
+    assert!(bytes.windows(4).any(|it| it == b"blue"));
+    assert_eq!(get(&cluster.page, "/disk/n2").0, 404);
 }

@@ -51,6 +51,11 @@ impl Cluster {
         printed
     }
 
+    /// Waits until n1 has a metric whose line ends like this.
+    pub fn until_metric(&self, end: &str) {
+        until(end, || get(&self.members[0], "/metrics").1.lines().any(|line| line.ends_with(end)));
+    }
+
     /// Returns the leader's index in `members`.
     pub fn leader(&self) -> usize {
         let leads =

@@ -1,12 +1,18 @@
 //! The calls of real programs. Their messages become actions, and what arrives at their simulated client goes back to them.
 
-use super::Live;
+use super::{
+    Live,
+    streams::{BUFFER_BYTES, has_leader},
+};
 use engine::{
-    base::{MachineId, Release, Time, encoding::message},
+    base::{
+        MachineId, Release, Time,
+        encoding::{message, wire::WireError},
+    },
     etcd::{
         etcdctl,
         etcdctl::gateway,
-        server::{GrpcMessage, Member, Relayed, Request, Response, RpcError, client_url},
+        server::{GrpcMessage, Member, Relayed, Request, Response, RpcError, Tcp, client_url},
     },
     sim::{
         Action, ActionError, ClientError, ClientId, Event, Moment, PacketKind, Peer, RequestId,
@@ -14,7 +20,7 @@ use engine::{
     },
 };
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, BTreeSet, HashMap},
     sync::{
         Arc,
         atomic::{AtomicUsize, Ordering::Relaxed},
@@ -30,8 +36,7 @@ pub type CallId = u64;
 pub struct Call {
     pub client: ClientId,
     pub member: MachineId,
-    pub token: Option<String>,
-    pub timeout: Option<Time>,
+    pub metadata: Metadata,
     pub form: Form,
     /// The call is over when this is dropped.
     pub answers: UnboundedSender<Result<Answer, Status>>,
@@ -39,9 +44,18 @@ pub struct Call {
     pub unread: Arc<AtomicUsize>,
 }
 
+/// What the headers of a call say.
+#[derive(Clone)]
+pub struct Metadata {
+    pub token: Option<String>,
+    pub timeout: Option<Time>,
+    /// `hasleader`
+    pub needs_leader: bool,
+}
+
 /// How a call's messages are written.
 pub enum Form {
-    Grpc { method: &'static str, needs_leader: bool },
+    Grpc { method: &'static str },
     Http { method: String, path: String },
 }
 
@@ -51,10 +65,18 @@ pub struct Answer {
     pub bytes: Vec<u8>,
 }
 
+impl From<gateway::Answer> for Answer {
+    fn from((status, body): gateway::Answer) -> Answer {
+        Answer { status, bytes: body.into() }
+    }
+}
+
 /// All calls that aren't over.
 #[derive(Default)]
 pub struct Calls {
-    open: HashMap<CallId, Open>,
+    pub(super) open: HashMap<CallId, Open>,
+    /// The watch streams whose program is behind, or was so until now.
+    pub(super) behind: BTreeSet<CallId>,
     /// The call of each request. Those with a stream are in the second map too.
     of_request: HashMap<(ClientId, RequestId), CallId>,
     streams: BTreeMap<(ClientId, RequestId), CallId>,
@@ -64,10 +86,12 @@ pub struct Calls {
     methods: HashMap<&'static str, Option<Request>>,
 }
 
-struct Open {
-    call: Call,
+pub(super) struct Open {
+    pub call: Call,
     /// The first message, once it was sent, and the ID of its request.
-    request: Option<(RequestId, Request)>,
+    pub request: Option<(RequestId, Request)>,
+    /// Until then: for how many ticks its member has had no leader.
+    pub leaderless_ticks: u64,
     /// How many messages were sent and received on its stream.
     sent: u64,
     received: u64,
@@ -77,24 +101,41 @@ struct Open {
 
 impl Live {
     pub fn open_call(&mut self, id: CallId, call: Call) {
-        let open = Open { call, request: None, sent: 0, received: 0, is_half_closed: false };
+        // a new call gets no time to wait for a leader
+        let leaderless_ticks = if has_leader(&self.world, call.member) { 0 } else { u64::MAX };
+        let open = Open {
+            call,
+            request: None,
+            leaderless_ticks,
+            sent: 0,
+            received: 0,
+            is_half_closed: false,
+        };
         self.calls.open.insert(id, open);
     }
 
     /// Sends the next message of a call to its member.
     pub fn relay(&mut self, id: CallId, bytes: &[u8]) {
         let Some(open) = self.calls.open.get(&id) else { return };
-        let Call { client, member, timeout, ref token, .. } = open.call;
+        let Call { client, member, ref metadata, .. } = open.call;
         let message = match read(&open.call, bytes, &self.world, &mut self.calls.methods) {
             Ok(message) => message,
             Err(refusal) => return self.end_call(id, Some(refusal)),
         };
-        let (request, stream) = (message.request().clone(), open.request.as_ref().map(|it| it.0));
-        let timeout = timeout.filter(|_| !request.is_stream());
-        let (bytes, needs_leader) = (message.bytes().to_vec(), message.needs_leader());
-        let relayed =
-            Relayed { member, bytes, needs_leader, stream, token: token.clone(), timeout };
-        let call = Box::new(etcdctl::Call::relay(request.clone(), relayed));
+        let request = message.request().clone();
+        let takes_bearer = release(&self.world, member).takes_bearer_tokens();
+        let token = metadata.token.as_deref();
+        let token =
+            token.map(|it| it.strip_prefix("Bearer ").filter(|_| takes_bearer).unwrap_or(it));
+        let relayed = Relayed {
+            member,
+            bytes: message.bytes().to_vec(),
+            needs_leader: message.needs_leader(),
+            stream: open.request.as_ref().map(|(stream, _)| *stream),
+            token: token.map(String::from),
+            timeout: metadata.timeout.filter(|_| !request.is_stream()),
+        };
+        let call = Box::new(etcdctl::Call::relay_over(Some(Tcp::Sends), request.clone(), relayed));
         match self.act(Action::Call { client, call }) {
             Ok(number) => self.calls.sent(id, (client, number.unwrap_or_default()), request),
             Err(error) => self.end_call(id, Some(Err(ours(Code::FailedPrecondition, error)))),
@@ -105,7 +146,8 @@ impl Live {
     pub fn half_close(&mut self, id: CallId) {
         let Some(open) = self.calls.open.get_mut(&id) else { return };
         open.is_half_closed = true;
-        if open.request.is_none() || open.is_done() {
+        let is_watch = matches!(open.call.form, Form::Grpc { method: "Watch" });
+        if open.request.is_none() && !is_watch || open.is_done() {
             self.end_call(id, None);
         }
     }
@@ -132,21 +174,33 @@ fn read(
     world: &World,
     methods: &mut HashMap<&'static str, Option<Request>>,
 ) -> Result<GrpcMessage, Result<Answer, Status>> {
-    match &call.form {
-        Form::Http { method, path } => gateway::read(method, path, bytes, release(world, call))
-            .map_err(|(status, body)| Ok(Answer { status, bytes: body.into() })),
-        Form::Grpc { method, needs_leader } => {
-            let empty = methods.entry(method).or_insert_with(|| Request::of_method(method));
-            let empty = empty.clone().ok_or(Err(Status::unimplemented(*method)))?;
-            GrpcMessage::read(empty, bytes, *needs_leader).map_err(|error| {
-                Err(Status::internal(format!("grpc: error unmarshalling request: {error}")))
-            })
+    let from_json;
+    let (method, bytes) = match &call.form {
+        Form::Grpc { method } => (*method, bytes),
+        Form::Http { method, path } => {
+            from_json = gateway::read(method, path, bytes, release(world, call.member))
+                .map_err(|refusal| Ok(refusal.into()))?;
+            // `/health` and `/version` don't go through gRPC
+            if matches!(from_json.request(), Request::Health(_)) {
+                return Ok(from_json);
+            }
+            (from_json.request().method().names().1, from_json.bytes())
         }
-    }
+    };
+    let empty = methods.entry(method).or_insert_with(|| Request::of_method(method));
+    let empty = empty.clone().ok_or_else(|| Err(Status::unimplemented(method)))?;
+    GrpcMessage::read(empty, bytes, call.metadata.needs_leader)
+        .map_err(|error| Err(unreadable(error)))
 }
 
-fn release(world: &World, call: &Call) -> &'static Release {
-    world.machine(call.member).map_or(world.scenario().release, |machine| machine.release())
+/// Returns the release that a member runs.
+pub fn release(world: &World, member: MachineId) -> &'static Release {
+    world.machine(member).map_or(world.scenario().release, |machine| machine.release())
+}
+
+/// Returns gRPC's error for bytes that aren't the expected message.
+pub fn unreadable(error: WireError) -> Status {
+    Status::internal(format!("grpc: error unmarshalling request: {error}"))
 }
 
 /// Returns an error that isn't etcd's, and says so.
@@ -168,7 +222,7 @@ impl Calls {
         open.request.get_or_insert((key.1, request));
     }
 
-    fn end(&mut self, id: CallId, last: Option<Result<Answer, Status>>) {
+    pub(super) fn end(&mut self, id: CallId, last: Option<Result<Answer, Status>>) {
         let Some(Open { call, request, .. }) = self.open.remove(&id) else { return };
         last.into_iter().for_each(|last| call.send(last));
         let Some(key) = request.map(|(number, _)| (call.client, number)) else { return };
@@ -182,6 +236,9 @@ impl Calls {
             moment.event
         {
             self.pushed(world, client, ports);
+        }
+        if let Event::Tick { member } = moment.event {
+            self.check_leader(world, member);
         }
         for trace in &moment.traces {
             let What::Client(RequestEnded { client, request, error }) = &trace.what else {
@@ -206,12 +263,16 @@ impl Calls {
             if std::mem::replace(&mut open.received, stream.got()) == stream.got() {
                 continue;
             }
-            if open.call.unread.load(Relaxed) > UNREAD_MAX {
+            let is_watch = matches!(open.request, Some((_, Request::Watch(_))));
+            if !is_watch && open.call.unread.load(Relaxed) > UNREAD_MAX {
                 let why = format!("the client hasn't read {} MiB of this stream", UNREAD_MAX >> 20);
                 over.push((*id, Some(Err(ours(Code::ResourceExhausted, why)))));
                 continue;
             }
             stream.arrived().iter().for_each(|response| open.answer(Ok(response), world, ports));
+            if is_watch && open.call.is_behind() {
+                self.behind.insert(*id);
+            }
             over.extend(open.is_done().then_some((*id, None)));
         }
         over.into_iter().for_each(|(id, last)| self.end(id, last));
@@ -246,8 +307,7 @@ impl Open {
         };
         match (&call.form, answer) {
             (Form::Http { .. }, _) => {
-                let (status, body) = gateway::answer(request, answer, release(world, call));
-                call.send(Ok(Answer { status, bytes: body.into() }));
+                call.send(Ok(gateway::answer(request, answer, release(world, call.member)).into()));
             }
             (Form::Grpc { .. }, Ok(response)) => response.each_part(request, &mut |part| {
                 call.send(Ok(Answer { status: 200, bytes: message::encode(part) }));
@@ -258,6 +318,10 @@ impl Open {
 }
 
 impl Call {
+    pub(super) fn is_behind(&self) -> bool {
+        self.unread.load(Relaxed) > BUFFER_BYTES
+    }
+
     fn send(&self, answer: Result<Answer, Status>) {
         self.unread.fetch_add(answer.as_ref().map_or(0, |it| it.bytes.len()), Relaxed);
         // if the program has gone, a job that ends the call is on its way
@@ -287,5 +351,5 @@ fn with_real_ports(response: &Response, ports: &BTreeMap<MachineId, u16>) -> Opt
     Some(response)
 }
 
-/// A stream ends when its program is this many bytes behind.
+/// A stream of renewals ends when its program is this many bytes behind, because the engine only holds watch streams back.
 const UNREAD_MAX: usize = 64 << 20;

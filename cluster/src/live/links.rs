@@ -2,7 +2,7 @@
 
 use engine::{
     base::MachineId,
-    sim::{ClientId, Machine, Peer, World},
+    sim::{Certificate, ClientId, Machine, Peer, World},
 };
 
 /// The part of the world that decides which connections work.
@@ -15,9 +15,16 @@ pub struct Links {
     paused: Vec<ClientId>,
 }
 
+/// Tells a process from the earlier ones on its machine, also after a reset of the cluster.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Incarnation {
+    pub run: u128,
+    number: u32,
+}
+
 #[derive(Clone, Copy, PartialEq, Debug)]
 struct Process {
-    incarnation: u32,
+    incarnation: Incarnation,
     state: State,
 }
 
@@ -34,7 +41,7 @@ pub enum State {
 }
 
 impl Links {
-    pub fn new(world: &World) -> Links {
+    pub fn new(world: &World, run: u128) -> Links {
         let of_client = |link| match link {
             (Peer::Client(client), Peer::Member(member))
             | (Peer::Member(member), Peer::Client(client)) => Some((client, member)),
@@ -42,7 +49,7 @@ impl Links {
         };
         let network = world.network();
         Links {
-            processes: world.machines().map(process).collect(),
+            processes: world.machines().map(|machine| process(machine, run)).collect(),
             cut: network.cuts().chain(network.holds()).filter_map(of_client).collect(),
             paused: world.clients().filter(|it| it.is_paused()).map(|it| it.id).collect(),
         }
@@ -54,12 +61,12 @@ impl Links {
     }
 
     /// Returns the incarnation of the process that accepts connections on a machine.
-    pub fn listener(&self, member: MachineId) -> Option<u32> {
+    pub fn listener(&self, member: MachineId) -> Option<Incarnation> {
         self.process(member).filter(|it| it.state != State::Closing).map(|it| it.incarnation)
     }
 
     /// Returns the state of a client's connection that this incarnation has accepted.
-    pub fn state(&self, client: ClientId, member: MachineId, incarnation: u32) -> State {
+    pub fn state(&self, client: ClientId, member: MachineId, incarnation: Incarnation) -> State {
         // a reset can't cross a cut link either
         if self.cut.contains(&(client, member)) || self.paused.contains(&client) {
             return State::Silent;
@@ -73,7 +80,14 @@ impl Links {
     }
 }
 
-fn process(machine: &Machine) -> Option<Process> {
+/// Returns true if a certificate would make the handshake of a new connection fail.
+pub fn refuses_handshake(world: &World, client: ClientId, member: MachineId) -> bool {
+    let of = |peer| world.network().certificate(peer);
+    of(Peer::Member(member)) != Certificate::Valid
+        || matches!(of(Peer::Client(client)), Certificate::Expired | Certificate::Missing)
+}
+
+fn process(machine: &Machine, run: u128) -> Option<Process> {
     let state = match () {
         () if !machine.is_up() => return None,
         () if machine.is_paused() => State::Silent,
@@ -82,5 +96,5 @@ fn process(machine: &Machine) -> Option<Process> {
         // the port is open from the start, but nothing is answered before the member has joined
         () => State::Silent,
     };
-    Some(Process { incarnation: machine.incarnation, state })
+    Some(Process { incarnation: Incarnation { run, number: machine.incarnation }, state })
 }

@@ -1,9 +1,12 @@
 //! The world in real time. It lives on a thread of its own, which sleeps until the next event is due or a job comes.
 
 pub mod calls;
+pub mod disk;
 pub mod links;
+pub mod programs;
 mod record;
 pub mod script;
+pub mod streams;
 
 use calls::Calls;
 use engine::{
@@ -12,13 +15,14 @@ use engine::{
     sim::{Action, ActionError, Moment, MomentId, RequestId, Scenario, World},
 };
 use links::Links;
+use programs::Programs;
 use record::Record;
 use script::Waiters;
 use std::{
     collections::BTreeMap,
     sync::{Arc, mpsc},
     thread,
-    time::{Duration, Instant},
+    time::{Duration, Instant, SystemTime, UNIX_EPOCH},
 };
 use tokio::sync::{Semaphore, oneshot, watch};
 
@@ -29,13 +33,16 @@ pub struct Cluster {
     /// Without a limit, a program that never waits for an answer could fill the memory with jobs.
     room: Arc<Semaphore>,
     pub links: watch::Receiver<Links>,
+    pub programs: Arc<Programs>,
 }
 
 type Job = Box<dyn FnOnce(&mut Live) + Send>;
 
 /// The world, and everything that watches it.
 pub struct Live {
-    world: World,
+    pub world: World,
+    /// Tells this run from an earlier one at the same port, which a page may still be following.
+    pub run: u128,
     /// The real time at which the world's time was the second value.
     began: (Instant, Time),
     /// The world's time. Everything that's due before it has happened.
@@ -63,7 +70,7 @@ pub fn start(scenario: Scenario, record: MomentId) -> Result<Cluster, String> {
         live.run(&inbox);
     });
     is_ready.recv().map_err(|_| "the cluster didn't start")??;
-    Ok(Cluster { jobs, room: Arc::new(Semaphore::new(JOBS_MAX)), links })
+    Ok(Cluster { jobs, room: Arc::new(Semaphore::new(JOBS_MAX)), links, programs: Arc::default() })
 }
 
 impl Cluster {
@@ -104,6 +111,7 @@ impl Live {
         Live {
             record: Record::new(&world, record),
             world,
+            run: SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros(),
             began: (Instant::now(), Time(0)),
             now: Time(0),
             monitor,
@@ -135,6 +143,18 @@ impl Live {
             .into())
     }
 
+    /// Replaces the cluster with a new one at the same ports. If that doesn't start, nothing changes.
+    fn reset(&mut self, scenario: &Scenario) -> Result<(), String> {
+        let mut new = Live::new(scenario, self.record.most, watch::Sender::default());
+        new.boot()?;
+        new.links = self.links.clone();
+        new.ports = std::mem::take(&mut self.ports);
+        // the connections break first, so that no call seems to have ended well
+        new.publish_links();
+        *self = new;
+        Ok(())
+    }
+
     fn run(&mut self, inbox: &mpsc::Receiver<Job>) {
         loop {
             let due = self.world.next_due().map_or(LONGEST_SLEEP, |due| due.since(self.present()));
@@ -147,6 +167,7 @@ impl Live {
                 Err(mpsc::RecvTimeoutError::Disconnected) => return,
             }
             self.cancel_abandoned();
+            self.pace_streams();
         }
     }
 
@@ -182,7 +203,7 @@ impl Live {
     }
 
     fn publish_links(&self) {
-        let new = Links::new(&self.world);
+        let new = Links::new(&self.world, self.run);
         self.links.send_if_modified(|old| std::mem::replace(old, new) != *old);
     }
 

@@ -17,7 +17,7 @@ pub struct Record {
     at: Time,
     /// About how long the text is.
     bytes: usize,
-    most: MomentId,
+    pub most: MomentId,
     /// Once the recording has ended: the world at its last moment.
     end: Option<RunSummary>,
 }

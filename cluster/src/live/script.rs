@@ -1,6 +1,7 @@
 //! The lab's commands, sent by a script or by the page. Time is real here, so a command that lets time pass waits for it.
 
 use super::{Cluster, Live};
+use crate::options;
 use engine::{
     base::{Index, Time},
     lab::script::{self, Command, Goal, clause::goal, commands::state_output, run::keeps_running},
@@ -19,10 +20,11 @@ pub async fn run(cluster: &Cluster, text: &str, waits: bool) -> Printed {
     let mut all = String::new();
     for line in lines {
         let printed = match line {
+            Ok(line) if line.trim() == "clients" => Ok(cluster.programs.list()),
             Ok(line) => {
                 let (done, printed) = oneshot::channel();
                 cluster.send_in_turn(move |live| live.run_line(&line, waits, done)).await;
-                printed.await.unwrap_or_else(|_| Err("the cluster has stopped".into()))
+                printed.await.unwrap_or_else(|_| Err("Error: the cluster was reset".into()))
             }
             Err(mistake) => Err(mistake),
         };
@@ -64,10 +66,25 @@ impl Live {
 
     fn begin(&mut self, line: &str, waits: bool) -> Result<Until, String> {
         let nothing = Until::Now(String::new());
+        if line.trim() == "reset" {
+            return self.reset(&self.world.scenario().clone()).map(|()| nothing);
+        }
         let command = script::parse_in(&self.world, line).map_err(|it| it.to_string())?;
         Ok(match command {
             None => nothing,
             Some(Command::Status) => Until::Now(state_output::status(&self.world).to_string()),
+            Some(Command::Cluster(_)) => {
+                // the words are read again, because a live cluster has other defaults
+                let words: Vec<String> =
+                    line.split_whitespace().skip(1).map(String::from).collect();
+                self.reset(&options::cluster(&words)?)?;
+                nothing
+            }
+            Some(Command::Export { member, .. }) => {
+                return Err(format!(
+                    "Error: /run only answers with text. To get the files, GET /disk/{member}"
+                ));
+            }
             Some(Command::Run(span)) => Until::Time(self.now + span),
             Some(Command::RunUntil { goal, limit }) if !matches!(goal, Goal::Holds(_)) => {
                 let commit = goal::highest_commit(&self.world);
@@ -95,7 +112,7 @@ impl Live {
 }
 
 const NOT_LIVE: &str = "needs the recording, so type it in the page. A live cluster takes faults, etcdctl's \
-    commands, `status`, `run 2s`, and `run until` with leader, idle, commit or a decision";
+    commands, `status`, `clients`, `reset`, `cluster`, `run 2s`, and `run until` with leader, idle, commit or a decision";
 
 impl Waiters {
     pub fn observe(&mut self, world: &World, moment: &Moment) {

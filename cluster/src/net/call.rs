@@ -1,14 +1,13 @@
 //! The sockets' end of a call: it sends messages into the world, and is a stream of the answers.
 
 use crate::live::{
-    Cluster,
-    calls::{Answer, Call, CallId, Form},
+    Cluster, Live,
+    calls::{Answer, Call, CallId, Form, Metadata},
+    links::{Incarnation, State},
+    streams::BUFFER_BYTES,
 };
 use bytes::Bytes;
-use engine::{
-    base::{MachineId, Time},
-    sim::ClientId,
-};
+use engine::{base::MachineId, sim::ClientId};
 use std::{
     pin::Pin,
     sync::{
@@ -27,6 +26,8 @@ pub struct Caller {
     pub cluster: Cluster,
     pub client: ClientId,
     pub member: MachineId,
+    /// The process that has accepted the connection.
+    pub incarnation: Incarnation,
 }
 
 /// The answers of a call. Dropping them cancels it.
@@ -37,22 +38,33 @@ pub struct Answers {
     unread: Arc<AtomicUsize>,
 }
 
+/// The answers of a call, whoever makes them.
+pub type AnyAnswers = Pin<Box<dyn Stream<Item = Result<Answer, Status>> + Send>>;
+
 impl Caller {
+    pub fn state(&self) -> State {
+        self.cluster.links.borrow().state(self.client, self.member, self.incarnation)
+    }
+
     /// Begins a call that has no message yet.
-    pub fn open(&self, form: Form, token: Option<&str>, timeout: Option<Time>) -> Answers {
+    pub fn open(&self, form: Form, metadata: Metadata) -> Answers {
         static NEXT: AtomicU64 = AtomicU64::new(0);
         let (id, unread) = (NEXT.fetch_add(1, Relaxed), Arc::<AtomicUsize>::default());
         let (sender, answers) = mpsc::unbounded_channel();
-        let (client, member, token) = (self.client, self.member, token.map(String::from));
-        let call =
-            Call { client, member, token, timeout, form, answers: sender, unread: unread.clone() };
-        self.cluster.send(move |live| live.open_call(id, call));
+        let Caller { client, member, incarnation, .. } = *self;
+        let call = Call { client, member, metadata, form, answers: sender, unread: unread.clone() };
+        self.cluster.send(move |live| {
+            // a call must not get past a reset
+            if live.run == incarnation.run {
+                live.open_call(id, call);
+            }
+        });
         Answers { id, cluster: self.cluster.clone(), answers, unread }
     }
 
     /// Sends a message of a call. If it's the last one, the program sends no more.
     pub async fn send(&self, id: CallId, message: Option<Bytes>, is_last: bool) {
-        let job = move |live: &mut crate::live::Live| {
+        let job = move |live: &mut Live| {
             message.into_iter().for_each(|message| live.relay(id, &message));
             is_last.then(|| live.half_close(id));
         };
@@ -66,7 +78,10 @@ impl Stream for Answers {
     fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let answer = ready!(self.answers.poll_recv(cx));
         if let Some(Ok(answer)) = &answer {
-            self.unread.fetch_sub(answer.bytes.len(), Relaxed);
+            let before = self.unread.fetch_sub(answer.bytes.len(), Relaxed);
+            if before > BUFFER_BYTES && before - answer.bytes.len() <= BUFFER_BYTES {
+                self.cluster.send(Live::pace_streams);
+            }
         }
         Poll::Ready(answer)
     }

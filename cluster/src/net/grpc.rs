@@ -2,10 +2,11 @@
 
 use super::{
     Request, Response,
-    call::{Caller, MESSAGE_MAX},
+    call::{AnyAnswers, Caller, MESSAGE_MAX},
     header,
+    services::{self, Wire},
 };
-use crate::live::calls::{CallId, Form, status};
+use crate::live::calls::{Answer, CallId, Form, Metadata, status};
 use bytes::{Buf, BufMut, Bytes};
 use engine::{
     base::Time,
@@ -20,49 +21,64 @@ use std::{
 use tokio_stream::{Stream, StreamExt};
 use tonic::{
     Code, Status, Streaming,
-    codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder},
+    codec::{Codec, CompressionEncoding, DecodeBuf, Decoder, EncodeBuf, Encoder},
     server::Grpc,
 };
 
 /// A method of etcd.
 #[derive(Clone, Copy)]
-struct Method {
-    name: &'static str,
-    /// The client may send several messages.
-    is_stream: bool,
+enum Method {
+    /// The engine answers one message.
+    Unary(&'static str),
+    /// The client may send several messages to the engine.
+    Stream(&'static str),
+    Service(services::Method),
 }
 
 /// All methods, by their path.
 static METHODS: LazyLock<HashMap<String, Method>> = LazyLock::new(|| {
     let all = server::Request::of_methods().into_iter();
     let all = all.filter(|request| !matches!(request, server::Request::Health(_)));
-    let method =
-        |it: &server::Request| Method { name: it.method().names().1, is_stream: it.is_stream() };
-    all.map(|request| (request.method().to_string(), method(&request))).collect()
+    let of_engine = all.map(|request| {
+        let (_, name) = request.method().names();
+        let method = if request.is_stream() { Method::Stream(name) } else { Method::Unary(name) };
+        (request.method().to_string(), method)
+    });
+    of_engine
+        .chain(services::GRPC.map(|(path, method)| (path.into(), Method::Service(method))))
+        .collect()
 });
 
 pub async fn answer(request: Request, caller: Caller) -> Response {
     let Some(&method) = METHODS.get(request.uri().path()) else {
         return unknown(request.uri().path()).into_http();
     };
-    let token = header(&request, "token").or(header(&request, "authorization")).map(String::from);
-    let needs_leader = header(&request, "hasleader") == Some("true");
-    let timeout = header(&request, "grpc-timeout").and_then(timeout);
-    let service = Service { caller, method, token, needs_leader, timeout };
+    let service = Service { caller, method, metadata: metadata(&request, "") };
+    let mut server = Grpc::new(Raw)
+        .max_decoding_message_size(MESSAGE_MAX)
+        .accept_compressed(CompressionEncoding::Gzip);
     // on the wire, a single message is a stream of one
-    Grpc::new(Raw).max_decoding_message_size(MESSAGE_MAX).streaming(service, request).await
+    server.streaming(service, request).await
+}
+
+/// Reads the headers of a call. At the gateway, some of their names have a prefix.
+pub fn metadata(request: &Request, prefix: &str) -> Metadata {
+    let prefixed = |name| header(request, &[prefix, name].concat());
+    Metadata {
+        token: prefixed("token").or(header(request, "authorization")).map(String::from),
+        timeout: header(request, "grpc-timeout").and_then(timeout),
+        needs_leader: prefixed("hasleader") == Some("true"),
+    }
 }
 
 /// Words the error as gRPC's server for Go does.
 fn unknown(path: &str) -> Status {
     let (service, method) = path.trim_start_matches('/').split_once('/').unwrap_or((path, ""));
     let is_known = METHODS.keys().any(|known| known.starts_with(&format!("/{service}/")));
-    Status::unimplemented(match service {
-        _ if is_known => format!("unknown method {method} for service {service}"),
-        "v3lockpb.Lock" | "v3electionpb.Election" => format!(
-            "etcdscope: {service} is left out; use a library that locks and elects with transactions, as etcdctl does"
-        ),
-        _ => format!("unknown service {service}"),
+    Status::unimplemented(if is_known {
+        format!("unknown method {method} for service {service}")
+    } else {
+        format!("unknown service {service}")
     })
 }
 
@@ -87,9 +103,7 @@ fn timeout(text: &str) -> Option<Time> {
 struct Service {
     caller: Caller,
     method: Method,
-    token: Option<String>,
-    needs_leader: bool,
-    timeout: Option<Time>,
+    metadata: Metadata,
 }
 
 type Messages = Pin<Box<dyn Stream<Item = Result<Vec<u8>, Status>> + Send>>;
@@ -110,21 +124,34 @@ impl tower_service::Service<tonic::Request<Streaming<Bytes>>> for Service {
 }
 
 impl Service {
-    async fn serve(self, mut messages: Streaming<Bytes>) -> Result<Messages, Status> {
-        let Service { caller, method, token, needs_leader, timeout } = self;
-        let form = Form::Grpc { method: method.name, needs_leader };
-        let answers = caller.open(form, token.as_deref(), timeout);
-        let (id, mut answers) = (answers.id, answers.map(|answer| answer.map(|it| it.bytes)));
-        if method.is_stream {
-            tokio::spawn(pass_on(messages, caller, id));
-            return Ok(Box::pin(answers));
-        }
-        caller.send(id, messages.message().await.map_err(reworded)?, true).await;
+    async fn serve(self, messages: Streaming<Bytes>) -> Result<Messages, Status> {
+        let Service { caller, method, metadata } = self;
+        let bytes = |answer: Result<Answer, Status>| answer.map(|it| it.bytes);
+        let mut answers: AnyAnswers = match method {
+            Method::Stream(method) => {
+                let answers = caller.open(Form::Grpc { method }, metadata);
+                tokio::spawn(pass_on(messages, caller, answers.id));
+                return Ok(Box::pin(answers.map(bytes)));
+            }
+            Method::Unary(method) => {
+                let message = only_message(messages).await?;
+                let answers = caller.open(Form::Grpc { method }, metadata);
+                caller.send(answers.id, Some(message), true).await;
+                Box::pin(answers)
+            }
+            Method::Service(method) => {
+                services::call(method, Wire::Grpc, only_message(messages).await?, caller, metadata)
+            }
+        };
         // an error comes in place of the headers, as it does from etcd
-        let first =
-            answers.next().await.unwrap_or(Err(Status::internal("the request has no message")))?;
-        Ok(Box::pin(tokio_stream::once(Ok(first)).chain(answers)))
+        let first = answers.next().await.transpose()?;
+        Ok(Box::pin(tokio_stream::iter(first.map(Ok)).chain(answers).map(bytes)))
     }
+}
+
+async fn only_message(mut messages: Streaming<Bytes>) -> Result<Bytes, Status> {
+    let message = messages.message().await.map_err(reworded)?;
+    message.ok_or_else(|| Status::internal("the request has no message"))
 }
 
 /// Sends the messages of a stream to its member.

@@ -6,14 +6,16 @@ mod grpc;
 mod guard;
 mod member;
 mod page;
-mod programs;
+mod pings;
+mod services;
+mod site;
 
 use crate::{live::Cluster, options::Options};
 use bytes::Bytes;
 use engine::base::MachineId;
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::{StatusCode, body::Incoming, header::CONTENT_TYPE};
-use member::Members;
+
 use std::{
     io,
     net::{Ipv4Addr, SocketAddr},
@@ -27,22 +29,26 @@ type Response = hyper::Response<Body>;
 
 /// Opens the ports, prints their addresses, and serves until the program is stopped.
 pub async fn serve(cluster: Cluster, options: &Options) -> Result<(), String> {
-    let members = Members::new(cluster.clone());
+    // Each connection is an open file. If the system allows no more, further ones wait.
+    let _ = rlimit::increase_nofile_limit(FILES_MAX);
     let port =
         |member: MachineId| if options.port == 0 { 0 } else { options.port + member.0 as u16 - 1 };
     let mut endpoints = Vec::new();
     for member in options.scenario.ids() {
-        let address = members.open(member, port(member));
+        let address = member::open(&cluster, member, port(member));
         endpoints.push(address.map_err(|error| taken(port(member), &error, "--port"))?.to_string());
     }
-    let page = page::open(cluster.clone(), options, endpoints.join(","));
+    let page = page::open(cluster.clone(), options);
     let page = page.map_err(|error| taken(options.page_port, &error, "--page-port"))?;
     println!("endpoints: {}\npage: http://{page}/", endpoints.join(","));
-    let (mut links, mut known) = (cluster.links, options.scenario.members);
+    let mut links = cluster.links.clone();
+    let mut known = options.scenario.members;
     while links.wait_for(|links| links.machines() > known).await.is_ok() {
         known += 1;
         let member = MachineId(known);
-        match members.open(member, port(member)).or_else(|_| members.open(member, 0)) {
+        match member::open(&cluster, member, port(member))
+            .or_else(|_| member::open(&cluster, member, 0))
+        {
             Ok(address) => println!("{member}: {address}"),
             Err(error) => eprintln!("{member} gets no port: {error}"),
         }
@@ -76,6 +82,9 @@ async fn accept(listener: &TcpListener) -> TcpStream {
         }
     }
 }
+
+/// Enough for the connections of nine members and of the page.
+const FILES_MAX: u64 = 10_000;
 
 /// How many connections may wait to be accepted.
 const BACKLOG: u32 = 1024;

@@ -183,6 +183,7 @@ fn a_question_is_looked_up_and_neither_runs_nor_gets_an_error() {
         "watch misses events",
         "etcd won't start",
         "etcdserver: request timed out",
+        "lease keepalive response queue is full; dropping response send",
         "谁是领导者",
         "etcd 是什么？",
         "watch 是推送的吗？",
@@ -221,6 +222,8 @@ fn commands_and_their_mistakes_are_no_questions() {
         "gte what?",
         "crsh n1",
         "crash n77",
+        "crsh n1; put a 1",
+        "crash n77; crash n78",
         "lease grant ten",
     ]) {
         assert!(!lab.is_question(line), "{line}");

@@ -54,12 +54,25 @@ pub fn is_question(world: &World, text: &str) -> bool {
         let is_sentence = line.outweighs_command() || takes_no_words && line.is_plain_phrase();
         return !line.has_syntax() && !line.hands_on() && is_sentence;
     }
+    // many of etcd's messages have a `;`, but no command on either side of it
+    if let Some((before, after)) = text.split_once("; ")
+        && !after.contains(';')
+        && [before, after].iter().all(|part| is_no_command(world, part))
+    {
+        return is_question(world, before);
+    }
     match script::parse_in(world, text) {
         Ok(None) => false,
         Ok(Some(Command::Usage(_) | Command::About(_))) => line.outweighs_mistake(),
         Ok(Some(_)) => line.outweighs_command(),
         Err(mistake) => is_sentence(&line, first, &mistake),
     }
+}
+
+fn is_no_command(world: &World, text: &str) -> bool {
+    let first: Vec<&str> = text.split_whitespace().take(1).collect();
+    !wanted::is_wanted(&first, true)
+        && !matches!(script::parse_in(world, text), Ok(Some(command)) if !matches!(command, Command::Usage(_)))
 }
 
 /// Judges a line that doesn't parse.

@@ -1,10 +1,12 @@
 # Runs .ci/run for every pull request and every push to main. If it passes on main, the page that it tested goes to GitHub Pages.
+# If it passes for a tag, the release gets the single file, and the live cluster with that file inside.
 # Before the first run, choose "GitHub Actions" as the source in the repository's Settings → Pages.
 name: CI
 
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
   workflow_dispatch:
 
@@ -37,6 +39,11 @@ jobs:
         uses: actions/upload-pages-artifact@v4
         with:
           path: dist
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: page
+          path: dist/etcdscope.html
 
   api:
     runs-on: ubuntu-latest
@@ -76,3 +83,50 @@ jobs:
     steps:
       - id: deploy
         uses: actions/deploy-pages@v4
+
+  package:
+    if: github.ref_type == 'tag'
+    needs: test
+    strategy:
+      matrix:
+        include:
+          # a program runs with the C library that it was built with, or a later one
+          - { system: ubuntu-latest, container: "rust:bookworm", name: linux-x86_64 }
+          - { system: macos-latest, name: macos-arm64 }
+          - { system: windows-latest, name: windows-x86_64, suffix: .exe }
+    runs-on: ${{ matrix.system }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/prepare
+      - uses: actions/download-artifact@v5
+        with:
+          name: page
+          path: dist
+      # the last step of `cargo xtask package`, with the page that was tested
+      - shell: bash
+        run: |
+          ETCDSCOPE_PAGE="$GITHUB_WORKSPACE/dist/etcdscope.html" cargo build --locked --release --package cluster
+          cp static/licenses/cluster.txt licenses.txt
+          tar -czf etcdscope-cluster-${{ matrix.name }}.tar.gz LICENSE NOTICE licenses.txt -C target/release etcdscope-cluster${{ matrix.suffix }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.name }}
+          path: etcdscope-cluster-*.tar.gz
+
+  release:
+    needs: package
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          merge-multiple: true
+      - run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md."
+          gh release upload "$GITHUB_REF_NAME" --clobber etcdscope.html etcdscope-cluster-*.tar.gz

@@ -48,6 +48,8 @@ enum Task {
     Dist(Passed),
     /// Run a cluster in real time for your own programs, and serve the page that follows it
     Cluster(Passed),
+    /// Build that cluster as one program, with the page inside
+    Package,
     /// Run other people's programs against that cluster and a real etcd. Needs Python, Go and conda
     Clients {
         /// Only these, such as `aetcd speed`
@@ -97,7 +99,7 @@ enum Task {
     Scripts,
     /// Check the format of the Go, and vet the programs of the course. Needs Go
     Vet,
-    /// Collect the licences of the page's crates, after a change of its dependencies
+    /// Collect the licences of the crates that are shipped, after a change of the dependencies
     Licenses,
     /// Print the size of the download
     Size,
@@ -141,6 +143,7 @@ fn run(task: Option<Task>) -> Result<()> {
         Task::Build(Passed { flags }) => page::build(Build::Debug, &flags),
         Task::Dist(Passed { flags }) => page::dist(&flags),
         Task::Cluster(Passed { flags }) => live::cluster(&flags),
+        Task::Package => live::package(),
         Task::Clients { names } => live::clients::check(&names),
         Task::Test { part: Some(part), names } => test::run_part(part, &names),
         Task::Test { part: None, .. } => test::run_all(),

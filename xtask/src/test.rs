@@ -2,7 +2,7 @@
 //! failure. `cargo xtask test PART NAME…` runs some tests of one part.
 
 use crate::{
-    page,
+    live, page,
     report::Report,
     setup::{self, WASM, browsers, etcd, node},
     step::{both, cargo, cargo_for_all, is_ci, program, run, target_dir},
@@ -50,8 +50,9 @@ pub fn run_all() -> Result<()> {
         }
     };
     // the page compiles on one core for minutes, and tests with a real etcd mostly wait
-    let ((), built) = both(run_others, || in_browser.map(|tests| build_page().map(|()| tests)));
-    match built {
+    let ((), built) = both(run_others, || in_browser.map(|tests| page::dist(&[]).map(|()| tests)));
+    // the other tests use the program too, so it only gets its page after them
+    match built.map(|tests| tests.and_then(|tests| build_cluster().map(|()| tests))) {
         Some(Ok((part, mut tests))) => part.run(&mut tests, &mut report),
         Some(Err(error)) => {
             report.check(Err(error));
@@ -67,7 +68,8 @@ pub fn run_part(part: Part, names: &[String]) -> Result<()> {
     let mut report = Report::new(is_ci());
     let mut tests = part.tests(&mut report)?;
     if part == Part::Page {
-        build_page()?;
+        page::dist(&[])?;
+        build_cluster()?;
     }
     part.run(tests.args(names), &mut report);
     for other in Part::value_variants().iter().filter(|other| **other != part) {
@@ -91,11 +93,10 @@ fn end(mut report: Report) -> Result<()> {
     report.end()
 }
 
-/// Builds the page, and the live cluster that some of its tests start.
-fn build_page() -> Result<()> {
-    page::dist(&[])?;
+/// Builds the live cluster that some of the page's tests start, with the page inside.
+fn build_cluster() -> Result<()> {
     // cargo builds a program along with its tests, and then shares the libraries with the other tests
-    run("compile the cluster", cargo_for_all("test").args(["--test", "cluster", "--no-run"]))
+    run("compile the cluster", live::with_page(&mut cargo_test(&["--test", "cluster", "--no-run"])))
 }
 
 impl Part {
@@ -180,7 +181,8 @@ fn in_chromium() -> Result<Command> {
 /// Tests the build in `dist/`. Most tests need only Chromium.
 fn in_browsers(report: &mut Report) -> Result<Command> {
     let mut tests = in_chromium()?;
-    tests.env("CLUSTER", program(&target_dir().join("debug"), "etcdscope-cluster"));
+    live::with_page(&mut tests)
+        .env("CLUSTER", program(&target_dir().join("debug"), "etcdscope-cluster"));
     // these measure and record, and check nothing
     tests.args(["--skip", "speed::", "--skip", "picture::"]);
     match report.tool("the page in Firefox", browsers::firefox()) {

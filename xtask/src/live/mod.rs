@@ -6,7 +6,7 @@ mod servers;
 
 use crate::{
     page,
-    step::{both, cargo, run, target_dir},
+    step::{both, cargo, root, run, target_dir},
 };
 use anyhow::Result;
 use std::{path::PathBuf, process::Command};
@@ -23,14 +23,29 @@ pub fn cluster(flags: &[String]) -> Result<()> {
     run("the cluster (Ctrl-C ends it)", Command::new(program).args(flags))
 }
 
+/// `cargo xtask package`: builds the page, and the program with that page inside.
+pub fn package() -> Result<()> {
+    page::dist(&[])?;
+    run("compile the cluster", with_page(&mut release_build()))?;
+    eprintln!("    {}  the live cluster and its page; copy it anywhere", built().display());
+    Ok(())
+}
+
+/// Makes a build put the single file of `dist/` into the program.
+pub fn with_page(build: &mut Command) -> &mut Command {
+    build.env("ETCDSCOPE_PAGE", root().join("dist").join(page::single::NAME))
+}
+
 /// Compiles the program, and returns its path.
 fn program() -> Result<PathBuf> {
-    let mut build = cargo();
-    run(
-        "compile the cluster",
-        build.args(["build", "--locked", "--release", "--package", "cluster"]),
-    )?;
+    run("compile the cluster", &mut release_build())?;
     Ok(built())
+}
+
+fn release_build() -> Command {
+    let mut build = cargo();
+    build.args(["build", "--locked", "--release", "--package", "cluster"]);
+    build
 }
 
 fn built() -> PathBuf {

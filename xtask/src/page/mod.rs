@@ -99,7 +99,7 @@ pub fn without_home() -> Option<(&'static str, String)> {
     Some(("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flag))
 }
 
-/// Builds everything that is shipped.
+/// Builds the page in all its forms.
 pub fn dist(flags: &[String]) -> Result<()> {
     build(Build::Published, flags)?;
     let dist = root().join("dist");

@@ -19,6 +19,7 @@ fn every_phrase_has_a_translation_with_the_same_gaps() {
     // the phrases that stand in tables
     let usages = help::entries().map(|entry| entry.usage).filter(|usage| usage.contains(" or "));
     let roles = [Role::Follower, Role::PreCandidate, Role::Candidate, Role::Leader].map(role);
+    phrases.extend(help::OF_SHELL.iter().map(|e| e.text.to_string()));
     phrases.extend(help::entries().map(|e| e.text).chain(usages).chain(roles).map(String::from));
 
     let lines = include_str!("../src/text/zh/phrases.txt").lines();

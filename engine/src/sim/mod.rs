@@ -32,6 +32,7 @@ pub use action::check::CLOCK_RATES;
 pub use action::error::ActionError;
 pub use action::{Action, Meaning, Reach};
 pub use disk::foreign_files::FoundDisk;
+pub use disk::paths::ListedFile;
 pub use disk::storage::DiskFile;
 pub use disk::{CHUNK, Disk, SyncPoint, Torn};
 pub use ids::{ClientId, MomentId, PacketId, Peer, RequestId};

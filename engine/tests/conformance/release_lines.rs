@@ -2,7 +2,7 @@
 //! with another one's. Standard output, standard error and the exit code must be the same, apart from IDs, times and sizes. A line
 //! may differ only for a reason from a fixed list.
 
-mod jobs;
+pub mod jobs;
 mod masks;
 
 use crate::{Outcome, aside::shown, help::outline};
@@ -60,11 +60,11 @@ struct Row {
 
 /// What a line has printed.
 #[derive(Default)]
-struct Typed {
+pub struct Typed {
     /// `None` if the line had to be stopped.
-    exit: Option<u64>,
-    stdout: String,
-    stderr: String,
+    pub exit: Option<u64>,
+    pub stdout: String,
+    pub stderr: String,
 }
 
 impl Row {
@@ -185,7 +185,7 @@ impl Typist {
         // a line with a known reason to differ has no effect here if it had none there
         let kept =
             (reason(row, "").is_some() && theirs.exit != Some(0)).then(|| self.timeline.clone());
-        let ours = jobs::run(&mut self.timeline, &line, &endpoints);
+        let ours = jobs::run(&mut self.timeline, &line, &endpoints, jobs::LIMIT);
         if let Some(kept) = kept {
             self.timeline = kept;
         }

@@ -8,7 +8,7 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use shell::Shells;
-use shell::messages::{Answer, Event, Lab, Request, Step};
+use shell::messages::{Answer, Event, File, Lab, Request, Step};
 use std::fs;
 
 /// The time that a person needs to copy the next line.
@@ -104,5 +104,12 @@ pub fn facts(timeline: &Timeline) -> Lab {
     let verbs = verbs.chain(["kill", "stop", "logs"]).map(first_word).collect();
     let requests = COMMANDS.iter().map(|command| first_word(command.name)).collect();
     let running = timeline.world().machines().map(|machine| machine.is_up()).collect();
-    Lab { running, verbs, requests }
+    let versions =
+        timeline.world().machines().map(|machine| machine.release().to_string()).collect();
+    let files = timeline.world().list_files(script::TERMINAL).into_iter().map(|file| File {
+        path: file.path,
+        len: file.len as usize,
+        allocated: file.allocated as usize,
+    });
+    Lab { running, verbs, requests, versions, files: files.collect() }
 }

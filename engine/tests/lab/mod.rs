@@ -4,6 +4,7 @@ mod advice;
 mod alerts;
 mod claims;
 mod course;
+mod files;
 mod followed;
 mod incident;
 mod incident_damage;

@@ -30,6 +30,19 @@ pub struct Lab {
     pub verbs: Vec<String>,
     /// The first words of etcdctl's commands.
     pub requests: Vec<String>,
+    /// For each machine, from n1 on: the release of its etcd.
+    pub versions: Vec<String>,
+    /// The files of the members, and those that etcdctl and etcdutl have written.
+    pub files: Vec<File>,
+}
+
+/// A file of the lab. The shell can list it, but can't read it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct File {
+    pub path: String,
+    pub len: usize,
+    /// The bytes that take up space on the disk.
+    pub allocated: usize,
 }
 
 /// The result of a command of the lab.
@@ -165,7 +178,8 @@ macro_rules! variants {
 
 structs! {
     Request { job, lab, step }
-    Lab { running, verbs, requests }
+    Lab { running, verbs, requests, versions, files }
+    File { path, len, allocated }
     Answer { stdout, stderr, code }
     Captured { stdout, stderr }
     Text { phrase, values }

@@ -3,9 +3,9 @@
 use crate::address;
 
 /// Keywords, and programs that the shell runs or has a sentence for. The lab has no command with such a name.
-const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl date dd docker echo \
-    egrep env etcd false fgrep for function grep head hostname if journalctl jq kubectl mkdir \
-    mv nerdctl oc paste podman printenv printf sed seq service sh sleep sort source ssh sudo \
+const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl date dd docker du echo \
+    egrep env etcd false fgrep for function grep head hostname if journalctl jq kubectl ls mkdir \
+    mv nerdctl oc paste podman printenv printf pwd sed seq service sh sleep sort source ssh sudo \
     systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias";
 
 /// Returns a line without the prompt that was copied with it, such as `sh-4.4# ` or `[root@cp1 ~]# `.
@@ -46,6 +46,11 @@ pub(crate) fn exports(first: &str) -> bool {
     assignment(first).is_some() || (is_name(first) && first.contains(char::is_uppercase))
 }
 
+/// Returns the member of a word such as `n2:`, which says on whose machine a command is typed.
+pub(crate) fn machine_label(word: &str) -> Option<usize> {
+    word.strip_prefix('n')?.strip_suffix(':')?.parse().ok()
+}
+
 /// Returns true if the lab refused `marked` because it's a shell's syntax.
 pub fn is_syntax(marked: &str) -> bool {
     marked.starts_with(['|', '&', '<', '>', '(', '$', '`', '~']) || marked.contains('{')
@@ -60,7 +65,10 @@ pub fn is_wanted(words: &[&str], has_shell: bool) -> bool {
         "watch" => repeats(first),
         "export" => exports(first),
         "set" => first.starts_with(['-', '+']),
-        "rm" | "ls" => first.starts_with('-') || has_shell,
+        "rm" => first.starts_with('-') || first.contains(".etcd/") || has_shell,
+        "find" | "stat" => first.starts_with('-') || first.contains(['/', '.']),
+        "etcdutl" => rest.iter().any(|word| word.contains(['*', '?'])),
+        _ if machine_label(name).is_some() => ["ls", "du"].contains(&first),
         "unset" => has_shell || exports(first),
         "exit" | "logout" => has_shell,
         _ => name.contains('/') || NAMES.split(' ').any(|known| known == *name),

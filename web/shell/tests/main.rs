@@ -2,13 +2,14 @@
 
 mod bash;
 mod commands;
+mod files;
 #[cfg(target_os = "linux")]
 mod generated;
 mod limits;
 mod pasted;
 
 use shell::Shells;
-use shell::messages::{Answer, Event, Lab, Request, Step, Wire};
+use shell::messages::{Answer, Event, File, Lab, Request, Step, Wire};
 
 /// Everything that a text did.
 #[derive(Default, Debug)]
@@ -25,9 +26,20 @@ struct Ran {
 
 /// Runs a text beside three running members. Every command of the lab prints `OK`.
 fn run(text: &str) -> Ran {
+    run_with(text, Vec::new())
+}
+
+/// Does the same in a lab that has these files.
+fn run_with(text: &str, files: Vec<File>) -> Ran {
     let words = |text: &str| text.split(' ').map(String::from).collect();
     let (verbs, requests) = (words("partition cut expect export run"), words("put get watch"));
-    let lab = Lab { running: vec![true; 3], verbs, requests };
+    let lab = Lab {
+        running: vec![true; 3],
+        verbs,
+        requests,
+        versions: words("3.7.4 3.6.17 3.6.17"),
+        files,
+    };
     let (mut shells, mut ran) = (Shells::default(), Ran::default());
     let mut step = Step::Start { terminal: 0, is_new: true, text: text.into() };
     for _ in 0..100_000 {

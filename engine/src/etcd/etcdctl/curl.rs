@@ -93,6 +93,7 @@ pub const FLAGS: &[Flag] = &[
     short('f', "fail", Takes::Bool),
     short('s', "silent", Takes::Bool),
     short('S', "show-error", Takes::Bool),
+    short('N', "no-buffer", Takes::Bool),
     short('L', "location", Takes::Bool),
     short('k', "insecure", Takes::Bool),
     short('E', "cert", Takes::Text),
@@ -107,6 +108,12 @@ pub const FLAGS: &[Flag] = &[
 /// # Errors
 /// An unknown flag, a missing address, or a path that needs a stream.
 pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> {
+    // this comes first, because no other flag would make a watch work
+    if let Some(at) = args.iter().position(|word| is_watch(&lossy(word))) {
+        let error =
+            ArgError::new(at, 2, text!("curl can't watch here, because it only reads one answer"));
+        return Err(error.remedy(text!("use etcdctl watch, with -w json to see all fields")));
+    }
     let words = Words::parse(args, FLAGS)?;
     let [(url_at, url)] = words.words.as_slice() else {
         let error = ArgError::new(words.len, 2, text!("curl needs one address"));
@@ -163,6 +170,13 @@ pub fn parse(args: &[Vec<u8>], at: Option<MachineId>) -> Result<Curl, ArgError> 
     } else {
         Curl::Call(Box::new(call))
     })
+}
+
+/// Returns true if a word is the address of the gateway's watch.
+fn is_watch(word: &str) -> bool {
+    let address = word.split_once("://").map_or(word, |(_, rest)| rest);
+    let path = address.find('/').and_then(|at| gateway::below(&address[at..]));
+    !word.contains(['{', ' ']) && path.is_some_and(|path| path.starts_with("watch"))
 }
 
 fn is_stream(path: &str) -> bool {

@@ -47,7 +47,7 @@ pub struct Completion {
 impl Completion {
     /// Returns the line with a candidate inserted, followed by a space unless the candidate needs a value.
     pub fn apply(&self, line: &str, candidate: &str) -> String {
-        let space = if candidate.ends_with(['=', ',']) { "" } else { " " };
+        let space = if candidate.ends_with(['=', ',', '/']) { "" } else { " " };
         format!("{}{candidate}{space}", line.get(..self.start).unwrap_or(line))
     }
 }
@@ -82,7 +82,7 @@ pub fn complete(line: &str, names: &Names) -> Completion {
     let Some(verb) = before.first().cloned() else {
         let is_there =
             |e: &&help::Entry| commands::spec(e.name).is_none_or(|spec| spec.is_in(names.etcdctl));
-        let all = help::entries().filter(is_there).map(|e| e.name.to_string());
+        let all = help::listed().filter(is_there).map(|e| e.name.to_string());
         return pick(start, begun, all.chain(["etcdctl".to_string()]));
     };
     let flags = flags(names.etcdctl, &verb, &before);
@@ -97,8 +97,22 @@ pub fn complete(line: &str, names: &Names) -> Completion {
             pick(start + name.len() + 1 + from, &value[from..], values)
         }
         _ if begun.starts_with('-') => pick(start, begun, flags.iter().map(spelled)),
+        _ if takes_paths(names.etcdctl, &before) => pick(start, begun, paths(begun, names)),
         _ => pick(start, begun, positional(&verb, &before, names)),
     }
+}
+
+fn takes_paths(release: &Release, before: &[String]) -> bool {
+    let readers = ["etcdutl snapshot status", "etcdutl hashkv"];
+    ["ls", "du", "cd"].contains(&before[0].as_str()) || readers.contains(&command(release, before))
+}
+
+/// Returns the paths that every data directory has, up to the end of the name that you've begun.
+fn paths(begun: &str, names: &Names) -> Vec<String> {
+    let inside = ["", "member/", "member/snap/", "member/snap/db", "member/wal/"];
+    let all = names.members.iter().flat_map(|id| inside.map(|path| format!("{id}.etcd/{path}")));
+    let depth = begun.matches('/').count();
+    all.filter(|path| path.trim_end_matches('/').matches('/').count() == depth).collect()
 }
 
 fn pick(start: usize, begun: &str, among: impl IntoIterator<Item = String>) -> Completion {
@@ -110,6 +124,7 @@ fn flags(release: &Release, verb: &str, before: &[String]) -> Vec<Flag> {
     match verb {
         "cluster" => scenario::FLAGS.to_vec(),
         "journal" | "logs" => super::commands::logs::FLAGS.to_vec(),
+        "ls" | "du" | "cd" => Vec::new(),
         "wal" => WAL.to_vec(),
         "propose-conf-change" => CONF_CHANGE.to_vec(),
         "load" => super::commands::load::LOAD.to_vec(),
@@ -229,7 +244,7 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
             "promote" | "remove" | "update" => ids(names),
             _ => Vec::new(),
         },
-        "help" if place == 1 => help::entries().map(|e| e.name.to_string()).collect(),
+        "help" if place == 1 => help::listed().map(|e| e.name.to_string()).collect(),
         _ => verbs::offer(verb, place, names),
     }
 }
@@ -248,6 +263,9 @@ mod tests {
         };
         let cases = [
             ("pa", vec!["pause", "partition", "path"]),
+            ("ls -l ", vec!["n1.etcd/", "n2.etcd/", "n3.etcd/"]),
+            ("du n2.etcd/member/", vec!["n2.etcd/member/snap/", "n2.etcd/member/wal/"]),
+            ("etcdutl snapshot status n1.etcd/member/snap/", vec!["n1.etcd/member/snap/db"]),
             ("clock ", vec!["n1", "n2", "n3"]),
             ("crash ", vec!["n1", "n2", "n3", "leader", "all"]),
             ("get a --co", vec!["--count-only", "--consistency=", "--command-timeout="]),

@@ -56,7 +56,8 @@ impl World {
                 return Some((client, self.submit_request(client, request, endpoints, timeout)));
             }
             Action::Call { client, call } => {
-                return Some((client, self.begin_command(client, &call)));
+                let ended = self.run_on_file(client, &call);
+                return Some((client, ended.unwrap_or_else(|| self.begin_command(client, &call))));
             }
             Action::Load { client, load } => {
                 return Some((client, self.begin_load(client, load)));

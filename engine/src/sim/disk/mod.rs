@@ -10,6 +10,7 @@
 
 pub mod content;
 pub(crate) mod foreign_files;
+pub(crate) mod paths;
 pub mod storage;
 
 use crate::{

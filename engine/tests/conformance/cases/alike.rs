@@ -118,6 +118,8 @@ fn words(text: &str) -> Vec<&str> {
 fn id(word: &str) -> Option<(u64, bool)> {
     let is_hex = word.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
     match word.len() {
+        // a term or an index in the name of a file
+        16 if word.starts_with("00000000") => None,
         13..=16 if is_hex => Some((u64::from_str_radix(word, 16).ok()?, true)),
         17..=20 => Some((word.parse().ok()?, false)),
         _ => None,

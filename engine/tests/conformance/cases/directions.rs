@@ -3,7 +3,7 @@
 //! | direction | what it does |
 //! | --- | --- |
 //! | `# members: 3`, `# leader: n1` | the cluster at the start, which has one member by default |
-//! | `# version: 3.7.4` | the release of the members and of etcdctl |
+//! | `# version: 3.7.4` | the release of the members and of etcdctl. Such a case runs in the page's shell, and others in bash |
 //! | `# server flag --NAME=VALUE` | a flag of every member |
 //! | `# endpoints: …` | the endpoints of the following lines that name none |
 //! | `# after: FILE` | continues in the cluster of another case |
@@ -28,7 +28,7 @@ pub enum Part {
 }
 
 /// A typed line and its result.
-#[derive(Default, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Typed {
     pub line: String,
     pub exit: i32,

@@ -31,6 +31,8 @@ pub struct Player<'a> {
     opened: Files,
     /// True if the next command isn't compared.
     skips: bool,
+    /// True if lines go to the page's shell, and not to bash.
+    has_own_shell: bool,
 }
 
 impl<'a> Player<'a> {
@@ -52,6 +54,7 @@ impl<'a> Player<'a> {
                 background: Vec::new(),
                 opened: Files::new(),
                 skips: false,
+                has_own_shell: head.version.is_some(),
             },
         };
         let put = |text: String, (theirs, ours): &(String, String)| text.replace(theirs, ours);
@@ -77,7 +80,14 @@ impl<'a> Player<'a> {
                     aside.push(shown("the case says `not here`", &typed.line));
                     continue;
                 }
-                Part::Typed(typed) => self.compare(typed),
+                Part::Typed(typed) => {
+                    let ours = self.answer(typed);
+                    if let Some(reason) = self.excuse(typed, &ours) {
+                        aside.push(shown(reason, &typed.line));
+                        continue;
+                    }
+                    self.like(typed, &ours)
+                }
             };
             match outcome {
                 Ok(()) => equal += u64::from(is_compared),
@@ -196,9 +206,9 @@ impl<'a> Player<'a> {
         with_ids(world, &self.first.iter().fold(line, put))
     }
 
-    /// Types a line and compares its result.
-    fn compare(&mut self, typed: &Typed) -> Result<(), String> {
-        let ours = if let Some(line) = typed.line.strip_suffix(" &") {
+    /// Types a line and returns its result.
+    fn answer(&mut self, typed: &Typed) -> Typed {
+        if let Some(line) = typed.line.strip_suffix(" &") {
             let of = self.background.iter().rfind(|(of, _)| of == line);
             let id = of.or(self.background.last()).map(|(_, id)| *id);
             typing::interrupted(&mut self.timeline, line, TERMINAL, id)
@@ -213,13 +223,28 @@ impl<'a> Player<'a> {
                 true => {
                     typing::typed(&mut self.timeline, &format!("ETCDCTL_ENDPOINTS={asked} {line}"))
                 }
+                false if self.has_own_shell => {
+                    typing::in_own_shell(&mut self.timeline, &line, &asked)
+                }
                 false => bash::run(&mut self.timeline, &line, &asked),
             };
             // in a shell, some time passes before the next line too
             run_line(&mut self.timeline, "run 100ms");
             ours
-        };
-        self.like(typed, &ours)
+        }
+    }
+
+    /// Returns the known reason for which our answer differs, if there is one.
+    fn excuse(&mut self, typed: &Typed, ours: &Typed) -> Option<&'static str> {
+        if typed.line.contains("/watch") && ours.stderr.contains("curl can't watch here") {
+            return Some("curl can't watch, and says so");
+        }
+        let reset = "stream terminated by RST_STREAM with error code: CANCEL";
+        let stderr = typed.stderr.replace(reset, "context deadline exceeded");
+        let is_race =
+            stderr != typed.stderr && self.like(&Typed { stderr, ..typed.clone() }, ours).is_ok();
+        is_race
+            .then_some("the client's log says that the server's deadline fired just before its own")
     }
 
     fn like(&mut self, typed: &Typed, ours: &Typed) -> Result<(), String> {

@@ -25,6 +25,7 @@ pub fn is_plain(line: &str) -> bool {
     for (at, c) in first.char_indices() {
         match quote {
             Some(_) if was == '\\' => was = ' ',
+            Some('"') if first[at..].starts_with("$(") => return false,
             Some(end) => {
                 if c == end {
                     quote = None;

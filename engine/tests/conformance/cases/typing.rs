@@ -1,7 +1,9 @@
 //! Commands that keep running in our terminal while others are typed, and their output at the end.
 
 use super::{directions::Typed, shell};
+use crate::release_lines::jobs;
 use engine::{
+    base::Time,
     etcd::etcdctl::Printed,
     lab::script::{Command, Output, Started, TERMINAL, parse_in, run, run_line, start},
     sim::{ClientId, RequestId, timeline::Timeline},
@@ -10,6 +12,13 @@ use engine::{
 /// Types a line and waits for its end.
 pub fn typed(timeline: &mut Timeline, line: &str) -> Typed {
     answered(line, &run_line(timeline, line))
+}
+
+/// Types a line as the page does, with its shell.
+pub fn in_own_shell(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
+    let ours = jobs::run(timeline, line, endpoints, Time::from_ms(300_000));
+    let exit = ours.exit.map_or(shell::INTERRUPTED, |code| code as i32);
+    Typed { line: line.into(), exit, stdout: ours.stdout, stderr: ours.stderr }
 }
 
 /// Runs a command. If `patience` has a number of seconds, the command gets Ctrl+C after that time.

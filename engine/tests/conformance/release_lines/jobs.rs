@@ -17,15 +17,16 @@ use shell::messages::{Answer, Captured, Event, Request, Step};
 use shell::{Shells, wanted};
 
 /// The recorder stops a line after this time.
-const LIMIT: Time = Time::from_ms(12_000);
+pub const LIMIT: Time = Time::from_ms(12_000);
 /// How often the jobs are looked at.
 const STEP: Time = Time::from_ms(3);
 /// A command that `timeout` has started and that is still running after this time will run until it's stopped.
 const SETTLED: Time = Time::from_ms(200);
 
 /// Runs a line with this value of `ETCDCTL_ENDPOINTS`, unless the line names endpoints.
-pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
+pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str, limit: Time) -> Typed {
     let has_own = line.contains("--endpoints") || line.starts_with("ETCDCTL_ENDPOINTS");
+    let has_own = has_own || line.starts_with("curl ") && !needs_shell(line);
     let setting = if has_own { String::new() } else { format!("ETCDCTL_ENDPOINTS={endpoints}") };
     let mut host = Host { timeline, shells: Shells::default(), typed: Typed::default() };
     let parts = line.split(" & ").collect::<Vec<_>>().into_iter().rev();
@@ -41,7 +42,7 @@ pub fn run(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
             false => host.start(job, &format!("{setting} {line}"), Captured::default()),
         };
     }
-    let end = host.timeline.now() + LIMIT;
+    let end = host.timeline.now() + limit;
     while host.timeline.now() < end {
         jobs.iter_mut().for_each(|job| host.proceed(job));
         if jobs.iter().all(|job| matches!(job.state, State::Done(_))) {
@@ -64,6 +65,13 @@ fn needs_shell(line: &str) -> bool {
         }
         _ => true,
     }
+}
+
+/// Puts the lab's own text into a stream, as the page does for its shell.
+fn with_stream(output: Output) -> Output {
+    let stream = if output.ok { Stream::Out } else { Stream::Err };
+    let own = Printed { parts: vec![(stream, output.text.clone() + "\n")], code: output.exit() };
+    Output { printed: output.printed.or(Some(own)), ..output }
 }
 
 struct Job {
@@ -147,9 +155,13 @@ impl Host<'_> {
             Ok(Some(Command::Call { call, .. })) => {
                 run::start(self.timeline, &Command::Call { client: job.client, call })
             }
+            Ok(Some(command @ Command::Metrics(..))) => {
+                let output = script::run(self.timeline, &command);
+                Started::Done(with_stream(output))
+            }
             Ok(Some(command)) => run::start(self.timeline, &command),
             Ok(None) => Started::Done(Output::default()),
-            Err(mistake) => Started::Done(Output::mistake(&mistake)),
+            Err(mistake) => Started::Done(with_stream(Output::mistake(&mistake))),
         };
         match started {
             Started::Done(output) => self.answer(&output, captured),

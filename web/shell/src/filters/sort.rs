@@ -12,11 +12,13 @@ struct Key {
     first: usize,
     last: usize,
     is_numeric: bool,
+    /// The numbers have units, as `du -h` prints them.
+    has_units: bool,
     is_reversed: bool,
 }
 
 pub async fn sort(args: &[&str], read: Read<'_>) -> Result<String, Text> {
-    let switches = "r=reverse n=numeric-sort g=general-numeric-sort u=unique";
+    let switches = "r=reverse n=numeric-sort g=general-numeric-sort h=human-numeric-sort u=unique";
     let flags = Flags::parse("sort", args, switches, "k=key t=field-separator")?;
     let refused = || unsupported("sort", &args.join(" "), "sort -t, -k2,2n");
     let given = if flags.has('k') { flags.values('k') } else { vec!["1"] };
@@ -94,7 +96,13 @@ fn key(text: &str, flags: &Flags) -> Option<Key> {
     };
     let has =
         |letter| if text.contains(['n', 'r']) { text.contains(letter) } else { flags.has(letter) };
-    Some(Key { first, last, is_numeric: has('n') || has('g'), is_reversed: has('r') })
+    Some(Key {
+        first,
+        last,
+        is_numeric: has('n') || has('g') || has('h'),
+        has_units: has('h'),
+        is_reversed: has('r'),
+    })
 }
 
 impl Key {
@@ -122,8 +130,19 @@ impl Key {
                 is_right_negative.cmp(&is_left_negative).then(left.cmp(&right))
             }
         };
+        let order = if self.has_units { unit(left).cmp(&unit(right)).then(order) } else { order };
         if self.is_reversed { order.reverse() } else { order }
     }
+}
+
+/// Returns the rank of the unit after a number, with the number's sign.
+fn unit(text: &str) -> isize {
+    let (is_negative, size) = number(text);
+    let digits = text.trim_start_matches([' ', '\t', '-']);
+    let letter = digits.chars().find(|c| !c.is_ascii_digit() && *c != '.');
+    let rank = letter.and_then(|it| "KMGTPE".find(if it == 'k' { 'K' } else { it }));
+    let rank = rank.filter(|_| size != (0, "", "")).map_or(0, |at| at as isize + 1);
+    if is_negative { -rank } else { rank }
 }
 
 /// Returns whether the number at the start is negative, and its size in a form that can be compared. IDs have more digits than

@@ -14,7 +14,7 @@ const SLEEPS_MAX: usize = 120;
 const ITEMS_MAX: usize = 100_000;
 
 /// The commands that bash runs itself. For all others, it starts a process.
-pub const BUILTINS: &str = ": . [ alias break cd command continue echo eval exec exit export false printf read set \
+pub const BUILTINS: &str = ": . [ alias break cd command continue echo eval exec exit export false printf pwd read set \
     shift source test true unset wait";
 
 impl Shell {
@@ -63,6 +63,12 @@ impl Shell {
                 ["-i" | "-I"] => self.write(&io.stdout, "127.0.0.1\n"),
                 _ => Err(unsupported(name, &args.join(" "), name).into()),
             },
+            "ls" => Box::pin(self.ls(args, io)).await,
+            "du" => Box::pin(self.du(args, io)).await,
+            "find" => Box::pin(self.find(args, io)).await,
+            "stat" => Box::pin(self.stat(args, io)).await,
+            "cd" => self.cd(args, io),
+            "pwd" => self.write(&io.stdout, &(self.folder() + "\n")),
             "tee" => self.tee(args, io),
             "sleep" => self.sleep(total(args)?, io).await,
             "watch" if wanted::repeats(first) => self.watch(args, io).await,
@@ -199,7 +205,8 @@ impl Shell {
         let from_lock = command.iter().skip_while(|word| **word != "lock");
         let keeps_running = from_lock.filter(|word| !word.starts_with('-')).count() == 2
             || command.iter().any(|word| ["watch", "keep-alive", "elect"].contains(word));
-        if !keeps_running && self.used.borrow().commands > commands {
+        let is_refused = code != 0 && command.iter().any(|word| ["curl", "etcdutl"].contains(word));
+        if !keeps_running && !is_refused && self.used.borrow().commands > commands {
             self.note(text!("timeout only ends commands that keep running here: for a request, use --command-timeout"))?;
         }
         if code != 0 || !keeps_running {

@@ -10,6 +10,9 @@ use std::{future::poll_fn, task::Poll};
 /// The most commands of the lab in one line.
 const COMMANDS_MAX: usize = 2_000;
 
+/// How many words of `kubectl exec` and its like may come before `etcdctl`.
+const WRAPPER_WORDS: usize = 32;
+
 /// Member N listens on these ports plus N.
 const CLIENT_PORTS: usize = 23_790;
 const PEER_PORTS: usize = 23_800;
@@ -66,6 +69,17 @@ impl Shell {
         Ok(answer.code)
     }
 
+    /// Returns true if these words begin a command whose other words are keys or members, and no files.
+    pub(super) fn takes_keys(&self, words: &[String]) -> bool {
+        let Some(name) = words.first().filter(|name| *name != "etcdutl") else { return false };
+        let lab = self.lab.borrow();
+        name.ends_with(':') && !words.get(1).is_some_and(|it| ["ls", "du"].contains(&it.as_str()))
+            || name.starts_with('-')
+            || lab.verbs.iter().any(|verb| verb == name)
+            || lab.requests.iter().any(|verb| verb.starts_with(name))
+            || words.iter().take(WRAPPER_WORDS).any(|word| word.ends_with("etcdctl"))
+    }
+
     pub(super) async fn lab_command(&self, name: &str, args: &[&str], io: &Io) -> Status {
         let is_verb = self.lab.borrow().verbs.iter().any(|verb| verb == name);
         // etcdctl accepts the start of a command, such as `compact`
@@ -119,6 +133,7 @@ impl Shell {
                 Some((flag, list)) if address::FLAGS.contains(&flag) => {
                     format!("{flag}={}", self.mapped(list, ports(flag)))
                 }
+                _ if is_etcdutl || operands.first() == Some(&"snapshot") => self.absolute(word),
                 _ => word.to_string(),
             };
             line.push(quote(&word, ""));
@@ -169,8 +184,11 @@ impl Shell {
 
     /// `etcd …` starts a member. The lab knows its flags from the cluster.
     pub(super) async fn server(&self, args: &[&str], io: &Io) -> Status {
-        if args.contains(&"--version") {
-            return self.ask("etcdctl version".into(), io).await;
+        if args.contains(&"--version") || args.contains(&"-version") {
+            let versions = &self.lab.borrow().versions;
+            let own = versions.get(self.machine().saturating_sub(1)).or(versions.first());
+            return self
+                .write(&io.stdout, &format!("etcd Version: {}\n", own.map_or("", String::as_str)));
         }
         let setting = |flag, name| values(args, flag).pop().map(String::from).or(self.get(name));
         let name = setting("--name", "ETCD_NAME");

@@ -1,6 +1,7 @@
 //! Expands words: braces, variables, commands and arithmetic. Then it splits them at `$IFS` and matches them with the
 //! terminal's files.
 
+use super::folders::{HOME, PATH_MAX};
 use super::io::{Buffer, Io, Sink};
 use super::{BYTES_MAX, Jump, STEPS_MAX, Shell, arithmetic, braces, too_large, too_many};
 use crate::filters::{pattern::Pattern, unsupported};
@@ -89,7 +90,8 @@ impl Shell {
                 };
                 for field in all {
                     work::spend(work::ITEM * 2).await;
-                    let (files, text) = (self.files_like(&field).await?, joined(&field));
+                    let files = self.files_like(&field, &fields).await?;
+                    let text = joined(&field);
                     bytes += text.len();
                     fields.extend(files.is_empty().then_some(text).into_iter().chain(files));
                 }
@@ -108,13 +110,18 @@ impl Shell {
         self.get("IFS").unwrap_or(" \t\n".into())
     }
 
-    /// Returns the files that a field with `*`, `?` or `[` matches.
-    async fn files_like(&self, field: &Pieces) -> Result<Vec<String>, Text> {
+    /// Returns the files that a field with `*`, `?` or `[` matches. `before` are the command's earlier words.
+    async fn files_like(&self, field: &Pieces, before: &[String]) -> Result<Vec<String>, Text> {
         let is_wild = |(text, origin): &(String, Origin)| {
             *origin != Origin::Quoted && text.contains(['*', '?', '['])
         };
-        let is_off = self.has_option('f') || self.session.borrow().files.is_empty();
-        if is_off || !field.iter().any(is_wild) {
+        if self.has_option('f') || !field.iter().any(is_wild) {
+            return Ok(Vec::new());
+        }
+        // `get *` must ask for the same key with and without the shell
+        let is_short = field.iter().map(|(text, _)| text.len()).sum::<usize>() <= PATH_MAX;
+        let sees_lab = is_short && !self.lab.borrow().files.is_empty() && !self.takes_keys(before);
+        if !sees_lab && self.session.borrow().files.is_empty() {
             return Ok(Vec::new());
         }
         let glob = escaped(field, Pattern::glob_literal);
@@ -123,10 +130,17 @@ impl Shell {
         let shape = |path: &str| path.split('/').map(|it| it.starts_with('.')).collect::<Vec<_>>();
         let names: Vec<String> = self.session.borrow().files.keys().cloned().collect();
         let (wanted, mut found) = (shape(&joined(field)), Vec::new());
-        for name in names {
+        // after a `cd`, the shell's own files are in another folder
+        let is_at_home = self.folder() == HOME;
+        for name in names.into_iter().filter(|name| is_at_home || name.starts_with('/')) {
             if pattern.matches(&name).await? && shape(&name) == wanted {
                 found.push(name);
             }
+        }
+        if sees_lab {
+            found.extend(Box::pin(self.lab_tree().glob(&glob, &joined(field))).await?);
+            found.sort();
+            found.dedup();
         }
         Ok(found)
     }

@@ -142,6 +142,13 @@ impl Shell {
         io: &Io,
     ) -> Result<String, Text> {
         let length = wanted.unwrap_or(2 << 20);
+        let is_own = name == "-" || self.session.borrow().files.contains_key(name);
+        if !is_own && self.lab_tree().get(name).is_some() {
+            return Err(text!(
+                "{} isn't text, so the shell can't read it: try ls -l, wal n1 or etcdutl snapshot status",
+                name
+            ));
+        }
         let mut session = self.session.borrow_mut();
         let text = match name {
             "-" | "/dev/stdin" => io.read(),

@@ -5,7 +5,9 @@ mod braces;
 mod builtins;
 mod etcd;
 mod expand;
+mod folders;
 mod io;
+mod listing;
 mod state;
 mod test;
 mod wrappers;
@@ -48,6 +50,8 @@ struct Scope {
     aliases: BTreeMap<String, String>,
     /// The member on whose machine commands run.
     machine: Option<usize>,
+    /// The folder that `cd` has changed into.
+    folder: Option<String>,
     /// The letters of the options of `set` that are on, and `c` at the top of `bash -c`.
     options: String,
     /// `$1`, `$2` and so on.

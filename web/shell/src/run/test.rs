@@ -93,6 +93,16 @@ impl Shell {
 
     fn compare(&self, words: &[&str]) -> Result<bool, Text> {
         let length = |name: &str| Some(self.session.borrow().files.get(name)?.borrow().len());
+        if let [sign @ ("-e" | "-f" | "-r" | "-s" | "-d"), name] = *words
+            && let Some((_, node)) = self.lab_tree().get(name)
+        {
+            return Ok(match sign {
+                "-f" => !node.is_folder,
+                "-d" => node.is_folder,
+                "-s" => node.len > 0,
+                _ => true,
+            });
+        }
         Ok(match *words {
             [] => false,
             [word] | ["-n", word] => !word.is_empty(),

@@ -65,8 +65,11 @@ impl Shell {
                 self.journal(name, self.machine(), &flags, flags.value('n'), io).await
             }
             "etcd" => self.server(args, io).await,
-            "mkdir" | "mv" | "cp" | "rm" | "chown" | "chmod" | "cd" | "touch" | "ls" => {
+            "mkdir" | "mv" | "cp" | "rm" | "chown" | "chmod" | "touch" => {
                 self.files(name, args, io).await
+            }
+            _ if wanted::machine_label(name).is_some() && matches!(args, ["ls" | "du", ..]) => {
+                self.on_host(name.trim_end_matches(':'), &[], args, io).await
             }
             _ => self.lab_command(name, args, io).await,
         }
@@ -318,17 +321,24 @@ impl Shell {
             ("mv", [from, to]) if to.starts_with(MANIFESTS) && is_manifest(from) => {
                 return self.control("start", self.machine(), io).await;
             }
-            ("rm" | "mv", [path, ..]) if path.starts_with("/var/lib/etcd") => {
-                let member = self.machine();
+            ("rm" | "mv", [path, ..]) if let Some(member) = self.owner(path) => {
                 return self.note(text!(
                     "{} changed nothing: to empty the data directory, type wipe n{}",
                     name,
                     member
                 ));
             }
+            ("cp", [path, ..]) if let Some(member) = self.owner(path) => {
+                return self.note(text!(
+                    "cp copied nothing: for a copy of the data, use snapshot save or export n{}",
+                    member
+                ));
+            }
             _ => {
-                return self
-                    .note(text!("the lab has no folders and needs none, so {} did nothing", name));
+                return self.note(text!(
+                    "the lab looks after its own files and folders, so {} did nothing",
+                    name
+                ));
             }
         }
         Ok(0)

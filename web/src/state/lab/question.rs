@@ -47,7 +47,9 @@ pub fn is_question(world: &World, text: &str) -> bool {
     if first.starts_with(['#', '(', '{', '[', '$', '/', '.']) || first.contains('=') {
         return false;
     }
-    let is_program = wanted::is_wanted(&typed[..1], true) && !first.contains(is_chinese);
+    // these are only programs if a path follows
+    let deciding = if is_among("find stat", first) { &typed[..] } else { &typed[..1] };
+    let is_program = wanted::is_wanted(deciding, true) && !first.contains(is_chinese);
     if is_program {
         // without flags or a `;`, these have no use for more words
         let takes_no_words = is_among("etcd if for while until", first);

@@ -221,7 +221,13 @@ fn facts(world: &World) -> messages::Lab {
     let verbs = verbs.chain(["kill", "stop", "logs"]).map(first_word).collect();
     let requests = COMMANDS.iter().map(|command| first_word(command.name)).collect();
     let running = world.machines().map(|machine| machine.is_up()).collect();
-    messages::Lab { running, verbs, requests }
+    let versions = world.machines().map(|machine| machine.release().to_string()).collect();
+    let files = world.list_files(script::TERMINAL).into_iter().map(|file| messages::File {
+        path: file.path,
+        len: file.len as usize,
+        allocated: file.allocated as usize,
+    });
+    messages::Lab { running, verbs, requests, versions, files: files.collect() }
 }
 
 // the commands that the shell asks for

@@ -146,7 +146,7 @@ impl Edit {
             [] => false,
             [only] if only == word => false,
             [only] => {
-                let gap = if after.is_empty() && !only.ends_with('=') { " " } else { "" };
+                let gap = if after.is_empty() && !only.ends_with(['=', '/']) { " " } else { "" };
                 self.text = format!("{before}{only}{gap}{after}");
                 true
             }

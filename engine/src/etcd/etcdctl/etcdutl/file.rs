@@ -69,10 +69,23 @@ pub fn describe(show: Show, notice: &str, path: &str, file: Option<&[u8]>) -> Pr
     let failed = |message| Err(ShowError::new(EXIT_ERROR, message));
     printed.show(match file.map(|file| (snapshot_status(file), file)) {
         None => failed(missing(path)),
-        Some((Err(error), _)) => failed(error.to_string()),
+        Some((Err(error), file)) => {
+            failed(too_small(show.release, file).unwrap_or(error.to_string()))
+        }
         Some((Ok(status), file)) => status_text(show, &status, file),
     });
     printed
+}
+
+/// Returns bbolt's error for a file that has no room for two pages, such as a `.snap` file.
+pub(super) fn too_small(release: &Release, file: &[u8]) -> Option<String> {
+    Some(match file.len() {
+        8192.. => return None,
+        // bbolt can't even look for the size of a page
+        ..=2048 => "invalid database".into(),
+        len if release.has_etcdutl_of_3_6() => format!("file size too small {len}"),
+        _ => "file size too small".into(),
+    })
 }
 
 /// Returns Go's error for a file that doesn't exist.

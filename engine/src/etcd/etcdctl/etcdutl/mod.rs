@@ -1,6 +1,7 @@
 //! `etcdutl hashkv`, `defrag` and `migrate`, after `etcdutl/etcdutl/*_command.go` and `server/storage/schema/migration.go`. They
-//! work on files of the client's machine: saved snapshots, and directories that `snapshot restore` has made. The log of such a
-//! directory has no entries of a newer version, so `migrate` doesn't look for them.
+//! work on saved snapshots, on directories that `snapshot restore` has made, and on those of stopped members.
+//!
+//! Left out: `migrate` doesn't search the log for entries of a newer version.
 
 pub mod file;
 pub(crate) mod restore;
@@ -29,7 +30,7 @@ use crate::{
         snap,
     },
 };
-use file::missing;
+use file::{missing, too_small};
 
 /// A command of etcdutl that opens a database.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -111,7 +112,8 @@ impl DatabaseTask {
     pub fn run(&self, show: Show, file: Option<&[u8]>, now: Time) -> (Printed, Option<Bytes>) {
         let (db, sums) = split_sum(file.unwrap_or_default());
         let opened = match file {
-            Some(_) => Backend::open(db).map_err(|error| error.to_string()),
+            Some(_) => Backend::open(db)
+                .map_err(|error| too_small(show.release, db).unwrap_or(error.to_string())),
             None => Err(missing(&self.path)),
         };
         let mut log = ToolLog { text: String::new(), now, release: show.release };
@@ -144,9 +146,8 @@ impl DatabaseTask {
             Err(ShowError::new(EXIT_ERROR, failed.unwrap_or(error)))
         }));
         if file.is_none() {
-            let note = text!(
-                "etcdutl only finds what snapshot save and snapshot restore have written here"
-            );
+            let note =
+                text!("ls shows the files that etcdutl can open, such as n1.etcd/member/snap/db");
             printed.put(Stream::Lab, note + "\n");
         }
         (printed, written)

@@ -123,13 +123,16 @@ fn compare(release: &Release, line: &str, at: usize) -> Result<Compare, ArgError
 fn scan(text: &str) -> (Option<Vec<u8>>, Option<String>, Option<Vec<u8>>) {
     let Some((key, rest)) = quoted(text.trim_start()) else { return (None, None, None) };
     let Some(rest) = rest.strip_prefix(')') else { return (Some(key), None, None) };
+    let has_space = rest.starts_with(char::is_whitespace);
     let rest = rest.trim_start();
     let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
     let (sign, rest) = rest.split_at(end);
-    if sign.is_empty() {
+    let value = quoted(rest.trim_start()).map(|(value, _)| value);
+    // Go always stops if no space follows the bracket, but saved runs may have `mod("a")= "2"`
+    if sign.is_empty() || !has_space && value.is_none() {
         return (Some(key), None, None);
     }
-    (Some(key), Some(sign.into()), quoted(rest.trim_start()).map(|(value, _)| value))
+    (Some(key), Some(sign.into()), value)
 }
 
 /// Reads a text in double quotes or backquotes. Returns the text and the rest of the line.

@@ -86,7 +86,9 @@ pub(crate) fn watch(show: Show, response: &WatchResponse) -> Option<String> {
             let events = array(response.events.iter().map(|event| message::json(event)));
             // a response that didn't come from a member has no list of events
             let is_made_up = response.header == ResponseHeader::default();
-            object.raw("Events", if is_made_up { "null" } else { &events });
+            // since 3.7, clientv3 passes the message's own list on, which is nil if it's empty
+            let is_nil = response.events.is_empty() && show.release.prints_new_messages();
+            object.raw("Events", if is_made_up || is_nil { "null" } else { &events });
             object.raw("CompactRevision", &response.compact_revision.to_string());
             object.raw("Canceled", &response.canceled.to_string());
             object.raw("Created", &response.created.to_string());

@@ -7,6 +7,7 @@
 mod alert;
 mod rule;
 mod series;
+mod tally;
 mod target;
 
 pub use alert::{Alert, Finding, Subject};
@@ -127,6 +128,11 @@ impl Monitor {
     /// Returns what a member's process has counted, up to the last moment that was read.
     pub fn counters(&self, member: MachineId) -> Option<&Counters> {
         self.targets.get(&member).map(|target| &target.totals)
+    }
+
+    /// Returns a member's other counters, by their names without `etcd_`.
+    pub(crate) fn tally(&self, member: MachineId) -> Vec<(&'static str, u64)> {
+        self.targets.get(&member).map(|target| target.tally.named()).unwrap_or_default()
     }
 
     /// Returns the alerts as they were at a time: first those that are firing, then pending ones, then those that are over, the

@@ -3,6 +3,7 @@
 use super::{
     SCRAPE_INTERVAL, minutes,
     series::{Counters, Histogram, Series},
+    tally::Tally,
 };
 use crate::{
     base::{NONE, NodeId, Time},
@@ -36,6 +37,7 @@ pub(super) struct Target {
     pub size_changed: MomentId,
     /// What was counted since the process started.
     pub totals: Counters,
+    pub tally: Tally,
     /// What was counted since the last scrape.
     fresh: Counters,
     /// What each of the last scrapes added, oldest first. A restart doesn't clear it, because `rate()` allows for resets.
@@ -65,6 +67,7 @@ impl Target {
         match what {
             What::Server(Trace::Boot(_)) => {
                 self.totals.clear();
+                self.tally = Tally::default();
                 (self.is_running, self.is_paused, self.up_changed) = (true, false, moment);
                 (self.has_leader, self.leader_changed) = (false, moment);
             }
@@ -82,6 +85,7 @@ impl Target {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other decisions change no metric")]
     fn read_server(&mut self, trace: &Trace, moment: MomentId) {
+        self.tally.read(trace);
         let (series, took) = match *trace {
             Trace::Leader(Leader::LeaderChanged { lead, .. }) => {
                 (self.has_leader, self.leader_changed) = (lead != NONE, moment);

@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// Returns the metrics sorted by name, or an error if the member is down. With a `filter`, these are the lines that contain it.
-/// Without one, the buckets of histograms are left out.
+/// Without one, the buckets of histograms are left out. An empty filter gives `/metrics` itself, which has `# TYPE` lines.
 pub fn metrics(timeline: &Timeline, member: MachineId, filter: Option<&str>) -> Result<Text, Text> {
     monitored(timeline.world(), &Monitor::new(timeline), member, filter)
 }
@@ -27,15 +27,21 @@ pub fn monitored(
         return Err(text!("{} is down, so nothing answers at its /metrics", member));
     };
     let gauges = Gauges::read(server);
-    let mut blocks = [store(&gauges), raft(server, &gauges), sizes(server)].concat();
+    let gauge_lines = [store(&gauges), raft(server, &gauges), sizes(server)].concat();
+    let mut blocks = gauge_lines.clone();
     let mut counters = monitor.counters(member).cloned().unwrap_or_default();
     for series in WITHOUT_LABELS {
         counters.get_or_default(series);
     }
     blocks
         .extend(counters.iter().map(|(series, histogram)| series_lines(world, *series, histogram)));
+    let tally = monitor.tally(member).into_iter();
+    blocks.extend(tally.map(|(name, count)| line(name, go_number(count as i64))));
     // a histogram is one block, so its buckets keep their order
     blocks.sort();
+    if filter == Some("") {
+        return Ok(with_types(&blocks, &gauge_lines).into());
+    }
     let is_wanted = |line: &&str| filter.map_or(!line.contains("_bucket{"), |it| line.contains(it));
     let lines: Vec<&str> =
         blocks.iter().flat_map(|block| block.lines()).filter(is_wanted).collect();
@@ -49,6 +55,26 @@ pub fn monitored(
                 + text!("# buckets are left out; to see some, type: metrics {} wal_fsync", member)
         }
     })
+}
+
+/// Joins sorted blocks, with a `# TYPE` line before the first one of each metric.
+fn with_types(blocks: &[String], gauges: &[String]) -> String {
+    let mut lines = Vec::new();
+    let mut previous = "";
+    for block in blocks {
+        let first = block.split([' ', '{']).next().unwrap_or_default();
+        let (name, kind) = match first.strip_suffix("_bucket") {
+            Some(name) => (name, "histogram"),
+            None if gauges.contains(block) => (first, "gauge"),
+            None => (first, "counter"),
+        };
+        if name != previous {
+            lines.push(format!("# TYPE {name} {kind}"));
+        }
+        lines.push(block.clone());
+        previous = name;
+    }
+    lines.join("\n")
 }
 
 /// Returns the alarms that are raised and the alerts up to the playhead.

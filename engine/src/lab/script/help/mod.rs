@@ -47,11 +47,34 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     ETCDCTL.iter().chain(LAB)
 }
 
+/// The programs of the page's shell that help and completion know. The engine doesn't run them.
+pub const OF_SHELL: &[Entry] = &[
+    Entry {
+        name: "ls",
+        group: Group::Look,
+        usage: "[-l] [-h] [-a] [-R] [PATH…]",
+        text: "list a member's files: its WAL segments, its snapshots and its database",
+        example: "ls -lhR n1.etcd",
+    },
+    Entry {
+        name: "du",
+        group: Group::Look,
+        usage: "[-s] [-h] [-a] [PATH…]",
+        text: "show how much space a member's files take up",
+        example: "du -h n1.etcd",
+    },
+];
+
+/// Returns all entries that help lists.
+pub(super) fn listed() -> impl Iterator<Item = &'static Entry> {
+    entries().chain(OF_SHELL)
+}
+
 /// Returns the entry of a command. `logs` is the old name of `journal`.
 pub fn entry(name: &str) -> Option<&'static Entry> {
     let name = if name == "logs" { "journal" } else { name };
     let alias = MemberAction::named(name).map(MemberAction::name);
-    entries().find(|e| e.name == name || Some(e.name) == alias)
+    listed().find(|e| e.name == name || Some(e.name) == alias)
 }
 
 /// Returns what `help` prints.
@@ -59,7 +82,7 @@ pub fn overview() -> Text {
     let width = entries().map(|e| e.name.len()).max().unwrap_or(0);
     let line = |e: &Entry| Text::from(format!("{:width$}  ", e.name)) + Text::phrase(e.text, &[]);
     let groups = Group::ALL.into_iter().map(|group| {
-        [vec![group.title()], entries().filter(|e| e.group == group).map(line).collect()].concat()
+        [vec![group.title()], listed().filter(|e| e.group == group).map(line).collect()].concat()
     });
     let syntax = texts![
         "How to type commands",

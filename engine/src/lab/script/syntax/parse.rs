@@ -254,6 +254,9 @@ impl Args<'_> {
             ("exit" | "quit" | "logout", _) => {
                 text!("there's nothing to leave, because this isn't a shell")
             }
+            ("ls" | "du", _) if name == "du" || !self.is_done() => {
+                text!("{} needs the shell, so it only works in the page's terminal", name)
+            }
             (_, Some(near)) => did_you_mean(&near),
             (_, None) => text!("help lists all commands"),
         };

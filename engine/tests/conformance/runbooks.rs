@@ -1,5 +1,7 @@
 //! Pastes runbooks line by line, through the shell. A runbook has no recorded output, so each line must succeed. If a line fails
 //! beside a real cluster too, the next line says how: `# exit 1: a part of the error`.
+//!
+//! `SHOW_RUNBOOKS=1` prints every answer.
 
 use super::Outcome;
 use engine::{

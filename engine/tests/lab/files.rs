@@ -78,7 +78,7 @@ fn metrics_have_types_and_count_what_clients_did() {
         ("debugging_lease_revoked_total", "counter", 1),
         ("debugging_server_lease_expired_total", "counter", 1),
         ("debugging_mvcc_events_total", "counter", 2),
-        ("debugging_mvcc_keys_total", "gauge", 4),
+        ("debugging_mvcc_keys_total", "gauge", 0),
         ("mvcc_delete_total", "counter", 4),
         ("mvcc_range_total", "counter", 2),
     ] {

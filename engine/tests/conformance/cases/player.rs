@@ -239,6 +239,13 @@ impl<'a> Player<'a> {
         if typed.line.contains("/watch") && ours.stderr.contains("curl can't watch here") {
             return Some("curl can't watch, and says so");
         }
+        let is_small =
+            |it: &Typed| it.exit == 1 && it.stderr.starts_with("Error: file size too small ");
+        if typed.line.contains(".snap") && is_small(typed) && is_small(ours) {
+            return Some(
+                "the error has the size of a .snap file, and ours lack the v2 store's statistics",
+            );
+        }
         let reset = "stream terminated by RST_STREAM with error code: CANCEL";
         let stderr = typed.stderr.replace(reset, "context deadline exceeded");
         let is_race =

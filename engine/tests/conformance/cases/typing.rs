@@ -18,7 +18,10 @@ pub fn typed(timeline: &mut Timeline, line: &str) -> Typed {
 pub fn in_own_shell(timeline: &mut Timeline, line: &str, endpoints: &str) -> Typed {
     let ours = jobs::run(timeline, line, endpoints, Time::from_ms(300_000));
     let exit = ours.exit.map_or(shell::INTERRUPTED, |code| code as i32);
-    Typed { line: line.into(), exit, stdout: ours.stdout, stderr: ours.stderr }
+    // in a case's file, such a line is a comment
+    let stdout =
+        ours.stdout.split_inclusive('\n').filter(|it| !it.starts_with("# TYPE ")).collect();
+    Typed { line: line.into(), exit, stdout, stderr: ours.stderr }
 }
 
 /// Runs a command. If `patience` has a number of seconds, the command gets Ctrl+C after that time.

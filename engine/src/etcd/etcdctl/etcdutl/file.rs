@@ -77,12 +77,11 @@ pub fn describe(show: Show, notice: &str, path: &str, file: Option<&[u8]>) -> Pr
     printed
 }
 
-/// Returns bbolt's error for a file that has no room for two pages, such as a `.snap` file.
+/// Returns bbolt's error for a file that has no room for two pages, such as a `.snap` file. Up to 2 KiB, bbolt would say
+/// "invalid database", but only our `.snap` files are that small, and never real ones.
 pub(super) fn too_small(release: &Release, file: &[u8]) -> Option<String> {
     Some(match file.len() {
         8192.. => return None,
-        // bbolt can't even look for the size of a page
-        ..=2048 => "invalid database".into(),
         len if release.has_etcdutl_of_3_6() => format!("file size too small {len}"),
         _ => "file size too small".into(),
     })

@@ -5,7 +5,7 @@ use crate::etcd::{
     mvcc,
     server::{
         Trace,
-        trace::{Leader, Read, Watch},
+        trace::{Apply, Leader, Read, Watch},
     },
 };
 use std::collections::BTreeSet;
@@ -55,6 +55,7 @@ impl Tally {
                 // the lessor deletes each key separately, and their tombstones count once
                 self.deletes += keys.saturating_sub(1);
             }
+            Trace::Apply(Apply::TxnDecided { compares, .. }) => self.ranges += compares,
             Trace::Watch(Watch::EventsSent { events, .. }) => self.events += events,
             Trace::Leader(Leader::HeartbeatLate { .. }) => self.late_heartbeats += 1,
             Trace::Read(Read::ReadFailedLeaderChanged { .. }) => self.failed_read_indexes += 1,

@@ -27,7 +27,7 @@ pub fn monitored(
         return Err(text!("{} is down, so nothing answers at its /metrics", member));
     };
     let gauges = Gauges::read(server);
-    let gauge_lines = [store(&gauges), raft(server, &gauges), sizes(server)].concat();
+    let gauge_lines = [store(server, &gauges), raft(server, &gauges), sizes(server)].concat();
     let mut blocks = gauge_lines.clone();
     let mut counters = monitor.counters(member).cloned().unwrap_or_default();
     for series in WITHOUT_LABELS {
@@ -197,11 +197,13 @@ fn line(name: &str, value: impl std::fmt::Display) -> String {
 }
 
 /// Returns the metrics of the store and its watchers.
-fn store(of: &Gauges) -> Vec<String> {
+fn store(server: &EtcdServer, of: &Gauges) -> Vec<String> {
+    // a deleted key stays in the index until a compaction, but etcd stops counting it at once
+    let keys = server.store().tree().iter().filter(|(_, key)| key.is_live()).count();
     vec![
         line("debugging_mvcc_compact_revision", of.compact_revision),
         line("debugging_mvcc_current_revision", of.revision),
-        line("debugging_mvcc_keys_total", of.keys),
+        line("debugging_mvcc_keys_total", keys),
         line("debugging_mvcc_pending_events_total", of.pending_events),
         line("debugging_mvcc_slow_watcher_total", of.slow_watchers),
         line("debugging_mvcc_watch_stream_total", of.watch_streams),

@@ -161,7 +161,10 @@ impl Host<'_> {
             }
             Ok(Some(command)) => run::start(self.timeline, &command),
             Ok(None) => Started::Done(Output::default()),
-            Err(mistake) => Started::Done(with_stream(Output::mistake(&mistake))),
+            Err(mistake) if line.trim_start().starts_with("curl ") => {
+                Started::Done(with_stream(Output::mistake(&mistake)))
+            }
+            Err(mistake) => Started::Done(Output::mistake(&mistake)),
         };
         match started {
             Started::Done(output) => self.answer(&output, captured),

@@ -72,6 +72,8 @@ impl Kind {
             "vague" => (Warning, Vague),
             "" => (Warning, Foreign),
             "warning" => (Warning, Logged),
+            // the error in the line says why, so its wording has to win
+            "failed" => (Fatal, Logged),
             "routine" => (Other, Logged),
             "started" => (Started, Logged),
             "unpublished" => (Unpublished, Logged),

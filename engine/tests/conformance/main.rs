@@ -68,6 +68,9 @@ const SUITES: &[Suite] = &[
     ("trouble/logs/expected.json", |_, text| {
         trouble::run(&folder("trouble/logs"), text, trouble::log)
     }),
+    ("trouble/second/logs/expected.json", |_, text| {
+        trouble::run(&folder("trouble/second/logs"), text, trouble::log)
+    }),
     ("trouble/files/expected.json", |_, text| {
         trouble::run(&folder("trouble/files"), text, trouble::files)
     }),

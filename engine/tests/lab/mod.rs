@@ -7,6 +7,7 @@ mod course;
 mod followed;
 mod incident;
 mod incident_damage;
+mod incident_lines;
 mod insight;
 mod journal;
 mod lessons;

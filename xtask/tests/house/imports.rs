@@ -91,7 +91,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
             BELOW_SERVER,
         ],
     ),
-    ("lab::incident", &["base", "lab::insight"]),
+    ("lab::incident", &["base", "lab::insight", "etcd::etcdctl"]),
     (
         "lab::lesson",
         &["lab::script", "lab::insight", "sim::timeline", "sim", "etcd::etcdctl", BELOW_SERVER],

@@ -1,6 +1,6 @@
 //! Something that went wrong, its cause, and the sentence for each cause.
 
-use super::Line;
+use super::{Kind, Line, slow::microseconds};
 use crate::base::{Text, Time};
 
 /// Something that went wrong.
@@ -131,10 +131,20 @@ impl Cause {
             ),
             Cause::PeerDown => text!("{} can't be reached: {}.", member, line.quoted()),
             Cause::Unknown => text!("These lines don't show why."),
+            Cause::Warned if line.kind == Kind::Unpublished => text!(
+                "{} couldn't finish its start, for which it needs a majority: {}.",
+                member,
+                line.quoted()
+            ),
             Cause::Warned => text!("{} reports trouble: {}.", member, line.quoted()),
             Cause::Overloaded => text!(
-                "{} was too slow to apply requests or send heartbeats. Check its disk and its CPU.",
+                "{} was too slow to apply requests or send heartbeats, and these lines don't show why. Check its disk and its CPU, then the leader and the network.",
                 member
+            ),
+            Cause::ClockDrift if is_probe_slow(line) => text!(
+                "{} reports a clock drift, but its probes took {}. A slow network or a slow peer looks the same.",
+                member,
+                line.field("rtt").to_string()
             ),
             Cause::ClockDrift => text!(
                 "The clocks of {} and a peer differ by {}, so the order of the lines may be wrong.",
@@ -146,4 +156,10 @@ impl Cause {
             Cause::HandedOver => text!("{} handed over its leadership on request.", member),
         }
     }
+}
+
+/// Returns true if the round trip to a peer is long enough to explain the difference between the clocks.
+fn is_probe_slow(line: &Line) -> bool {
+    let times = microseconds(line.field("rtt")).zip(microseconds(line.field("clock-drift")));
+    times.is_some_and(|(rtt, drift)| rtt >= drift)
 }

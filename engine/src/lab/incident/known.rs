@@ -12,6 +12,7 @@ use super::{
     form::{Record, records},
     kind::{Kind, Weight},
     line::error_fields,
+    slow::Request,
 };
 use std::cmp::Reverse;
 
@@ -71,10 +72,8 @@ impl<'a> Known<'a> {
     pub fn entries(&self, text: &str) -> Vec<usize> {
         let line = records(text).into_iter().find_map(|it| pick!(it, Record::Line(parts) => parts));
         let found = match line {
-            Some(parts) => {
-                self.find(&parts.message, &format!("{} {text}", error_fields(&parts.fields)))
-            }
-            None => self.find(text, ""),
+            Some(parts) => self.find_line(&parts.message, &parts.fields, text),
+            None => self.find_line(text, "", ""),
         };
         let mut entries = Vec::new();
         for wording in found {
@@ -83,6 +82,17 @@ impl<'a> Known<'a> {
             }
         }
         entries
+    }
+
+    /// Returns the wordings in a line and in `more` text. For a slow request, its numbers decide which comes first.
+    pub(super) fn find_line(&self, message: &str, fields: &str, more: &str) -> Vec<&Wording<'a>> {
+        let found = self.find(message, &format!("{} {more}", error_fields(fields)));
+        if found.first().is_some_and(|it| it.kind == Kind::SlowApply)
+            && let Some(reason) = Request::read(message, fields).reason
+        {
+            return [self.find(reason.message(), ""), found].concat();
+        }
+        found
     }
 
     /// Returns the wordings in a message and its error. One that names a cause comes first, and then the longest.

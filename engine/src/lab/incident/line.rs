@@ -35,19 +35,26 @@ pub struct Line {
 impl Line {
     /// Looks a line up. Also returns true if it has a message of etcd's server.
     pub(super) fn new(parts: Parts, known: &Known<'static>) -> (Line, bool) {
-        let found = known.find(&parts.message, &error_fields(&parts.fields));
+        let found = known.find_line(&parts.message, &parts.fields, "");
         let best = found.first();
         let level = parts.level.unwrap_or(match best.map(|it| it.kind) {
             Some(Kind::Fatal) => Level::Fatal,
             Some(kind) if super::trouble::cause(kind).is_some() => Level::Warn,
             Some(_) | None => Level::Info,
         });
+        // at the level info, only etcd's own message counts, because an error beside it has been dealt with
+        let is_trouble = || {
+            let own = known.find(&parts.message, "");
+            own.first().is_some_and(|it| it.weight >= Weight::Logged && it.kind != Kind::Other)
+        };
         #[expect(clippy::wildcard_enum_match_arm, reason = "other kinds hold at any level")]
         let kind = match best.map_or(Kind::Other, |it| it.kind) {
             Kind::Removed => Kind::Removed,
             _ if level >= Level::Panic => Kind::Fatal,
-            // the process has survived this error
-            Kind::Fatal | Kind::Warning if level < Level::Warn => Kind::Other,
+            // etcd uses the same words at this level for quick requests and for clients that leave
+            Kind::Fatal | Kind::Warning | Kind::SlowApply if level < Level::Info => Kind::Other,
+            Kind::Fatal | Kind::Warning if level == Level::Info && !is_trouble() => Kind::Other,
+            // the process may have survived this error
             Kind::Fatal => Kind::Warning,
             // the term may have lost a digit
             Kind::Became(_) | Kind::Elected if parts.is_message_cut => Kind::Other,
@@ -75,6 +82,12 @@ impl Line {
     /// Returns the value of a field, or an empty text.
     pub fn field(&self, name: &str) -> &str {
         field(&self.fields, name).map_or("", Value::inner)
+    }
+
+    /// Returns true for a warning or an error, and for known trouble that etcd logs at the level info.
+    pub(super) fn is_worrying(&self) -> bool {
+        self.level >= Level::Warn
+            || (self.level == Level::Info && super::trouble::cause(self.kind).is_some())
     }
 
     /// Returns the value of a field unless it's cut.

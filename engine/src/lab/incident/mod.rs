@@ -1,8 +1,11 @@
 //! Reads the logs of a real cluster's members, merges them into one timeline, and says what happened.
 //!
 //! `mend` joins broken lines, `form` takes them apart, [`known`] looks them up, and `gather` gives them to their members. `election`
-//! finds out why each leader was lost, `trouble` finds other events, and `ongoing` the warnings that are left. A log has only what
-//! its process saw, so each [`Finding`] comes with the lines that show it, and no cause is concluded from a line that's missing.
+//! finds out why each leader was lost, `trouble` finds other events, `slow` the reason for slow requests, `ongoing` the warnings
+//! that are left, and `unfinished` what never came to its end.
+//!
+//! A log has only what its process saw, so each [`Finding`] comes with the lines that show it, and no cause
+//! is concluded from a line that's missing.
 //!
 //! Lines are ordered by the times in them. Nothing corrects for clocks that differ.
 
@@ -16,8 +19,10 @@ pub mod line;
 mod mend;
 mod object;
 mod ongoing;
+mod slow;
 mod time;
 mod trouble;
+mod unfinished;
 mod verdict;
 
 pub use finding::{Cause, Finding};
@@ -125,6 +130,7 @@ impl Incident {
         incident.findings.extend(trouble::findings(&incident));
         incident.findings.sort_by_key(|it| Reverse(it.at));
         incident.findings.extend(ongoing::findings(&incident));
+        incident.findings.extend(unfinished::findings(&incident));
         incident.findings.sort_by_key(Finding::rank);
         incident.find_roles();
         Ok(incident)

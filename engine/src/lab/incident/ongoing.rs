@@ -1,8 +1,7 @@
 //! Finds the trouble that no event explains: peers that stay out of reach, warnings that repeat, and lines that only show that
 //! something happened. People often copy a log long after the fault began.
 
-use super::{Cause, Finding, Incident, Kind, Line};
-use crate::lab::insight::journal::Level;
+use super::{Cause, Finding, Incident, Kind, Line, shifted};
 use std::{cmp::Reverse, collections::BTreeMap};
 
 /// Returns the findings that the others leave out, the most frequent ones first.
@@ -25,10 +24,40 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
     groups.sort_by_key(|lines| Reverse(lines.len()));
     let found = groups.iter().filter_map(|lines| finding(incident, lines)).take(FINDINGS_MAX);
     let has_no_cause = incident.findings.iter().all(|it| it.cause == Cause::Stopped);
-    found.chain(unexplained(incident).filter(|_| has_no_cause)).collect()
+    found.chain(unexplained(incident).filter(|_| has_no_cause)).chain(loops(incident)).collect()
 }
 
-/// Returns the warnings and errors, without those that every start and every shutdown has.
+/// Returns a finding for each line that's routine once, but shows a loop if it keeps coming.
+fn loops(incident: &Incident) -> impl Iterator<Item = Finding> {
+    let lines = &incident.lines;
+    let mut groups: BTreeMap<(usize, &str, &str), Vec<usize>> = BTreeMap::new();
+    for (at, line) in lines.iter().enumerate() {
+        let (what, peer) = match line.rule {
+            Some(rule @ "VoteIgnored") => (rule, line.word_after(" from ").unwrap_or_default()),
+            Some("SnapshotSending" | "SnapshotReceiving") => (line.message.as_str(), line.peer()),
+            _ => continue,
+        };
+        // a snapshot without a peer is a backup
+        if !peer.is_empty() || line.rule == Some("SnapshotReceiving") {
+            groups.entry((line.member, what, peer)).or_default().push(at);
+        }
+    }
+    let found = groups.into_iter().filter_map(|((member, _, peer), group)| {
+        let is_close = |it: &&[usize]| lines[it[2]].at < shifted(lines[it[0]].at, LOOP_SECONDS);
+        let evidence = group.windows(3).rfind(is_close)?.to_vec();
+        let name = incident.members[member].name.as_str();
+        let subject = if peer.is_empty() { name.into() } else { incident.name_of(peer) };
+        let sentence = if lines[evidence[0]].rule == Some("VoteIgnored") {
+            text!("{} kept asking for votes while {} had a leader, so it didn't hear from that leader.", subject, name)
+        } else {
+            text!("{} needed one snapshot after another to catch up.", subject)
+        };
+        Some(Finding::new(Cause::Warned, Some(member), sentence, lines, evidence))
+    });
+    found.take(FINDINGS_MAX)
+}
+
+/// Returns the lines that report trouble, without those that every start and every shutdown has.
 pub(super) fn worrying(incident: &Incident) -> Vec<usize> {
     let count = incident.members.len();
     // each member's lines about peers that it hasn't met since its start, and about its own registration
@@ -52,7 +81,7 @@ pub(super) fn worrying(incident: &Incident) -> Vec<usize> {
             }
         }
         is_stopping[line.member] |= matches!(line.kind, Kind::Signal | Kind::Removed);
-        if line.level >= Level::Warn && !is_stopping[line.member] {
+        if line.is_worrying() && !is_stopping[line.member] {
             found.push(at);
         }
     }
@@ -106,5 +135,7 @@ fn unexplained(incident: &Incident) -> Option<Finding> {
     Some(Finding::new(cause, Some(line.member), sentence, &incident.lines, vec![at]))
 }
 
+/// Three such lines within this time are a loop.
+const LOOP_SECONDS: i64 = 900;
 const GROUPS_MAX: usize = 500;
 const FINDINGS_MAX: usize = 12;

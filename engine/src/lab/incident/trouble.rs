@@ -42,6 +42,9 @@ pub(super) fn findings(incident: &Incident) -> Vec<Finding> {
         subjects.push(subject);
     }
     found.iter_mut().for_each(|finding| add_disarming(incident, finding));
+    for finding in found.iter_mut().filter(|it| it.cause == Cause::Overloaded) {
+        super::slow::explain(incident, finding);
+    }
     found.extend(without_quorum(incident));
     found
 }

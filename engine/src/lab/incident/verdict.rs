@@ -1,6 +1,6 @@
 //! The verdict on a cluster's logs. Without a finding, it's only "nothing found" if every line that may be etcd's was understood.
 
-use super::{Finding, Incident, Kind, ongoing::worrying};
+use super::{Finding, Incident, ongoing::worrying};
 use crate::{
     base::{Outcome, Text, Verdict},
     lab::insight::journal::Level,
@@ -23,6 +23,7 @@ impl Incident {
         let checked = texts![
             "lost leaders",
             "crashes",
+            "starts that don't finish",
             "signs of an alarm",
             "slow disks",
             "peers out of reach",
@@ -35,7 +36,7 @@ impl Incident {
     /// Returns the entry in the table of known messages that says what to do about a finding.
     pub fn entry_of(&self, finding: &Finding) -> Option<usize> {
         let lines = finding.evidence.iter().map(|at| &self.lines[*at]);
-        let signs = lines.filter(|it| it.level >= Level::Warn || it.kind == Kind::Signal);
+        let signs = lines.filter(|it| it.is_worrying());
         signs.max_by_key(|it| super::trouble::cause(it.kind) == Some(finding.cause))?.entry
     }
 

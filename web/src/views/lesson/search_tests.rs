@@ -146,17 +146,19 @@ fn first(index: &Index, question: &str) -> String {
     found.unwrap_or_default()
 }
 
-/// Returns the rows of a table with tabs, without its heading.
+/// Returns the rows of a table with tabs, without its heading. A table in `CONFORMANCE_DIR` replaces ours.
 fn rows(path: &str) -> Vec<Vec<String>> {
+    let chosen = std::env::var_os("CONFORMANCE_DIR").map(|it| PathBuf::from(it).join(path));
+    let ours = root().join("engine/tests/recorded").join(path);
     let text =
-        fs::read_to_string(root().join("engine/tests/recorded").join(path)).expect("a table");
+        fs::read_to_string(chosen.filter(|it| it.exists()).unwrap_or(ours)).expect("a table");
     text.lines().skip(1).map(|row| row.split('\t').map(str::to_string).collect()).collect()
 }
 
 #[test]
 fn real_errors_get_the_right_entry_first() {
     let index = index();
-    let questions = rows("trouble/questions.tsv");
+    let questions = ["trouble/questions.tsv", "trouble/second/questions.tsv"].map(rows).concat();
     let is_wrong = |row: &&Vec<String>| {
         !regex_lite::Regex::new(&format!("(?i){}", row[4]))
             .expect("a pattern")

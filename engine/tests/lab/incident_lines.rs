@@ -60,6 +60,8 @@ fn work_that_does_not_finish_gets_no_all_clear() {
     {
         says(&[START, &format!("02|info|{last}")], &format!("as far as: {last}"));
     }
+    let failed = says(&[START, "02|info|closed etcd server", "03|fatal|discovery failed"], "fatal");
+    assert_eq!(failed.findings.len(), 1);
     says(&[START, "30|info|received signal; shutting down"], "finished its start");
     says(&[START, "30|info|starting an etcd server"], "started again");
     says(&[START, READY, "30|info|defragmenting"], "defragmentation of a doesn't finish");

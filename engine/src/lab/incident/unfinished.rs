@@ -38,14 +38,14 @@ impl Process {
             }
         }
         match (line.kind, line.rule.unwrap_or_default()) {
-            _ if self.has_ended => {}
-            (Kind::Signal, _) => {
+            (Kind::Signal, _) if !self.has_ended => {
                 self.signal = Some(at);
                 self.has_ended = true;
             }
             (Kind::Fatal | Kind::Removed, _) => {
                 *self = Process { has_ended: true, ..Process::default() }
             }
+            _ if self.has_ended => {}
             (Kind::Stopped, _) => self.has_ended = true,
             (Kind::Published, _) | (_, "ReadyToServe") => {
                 self.is_ready = true;

@@ -8,6 +8,7 @@ mod files;
 mod followed;
 mod incident;
 mod incident_damage;
+mod incident_lines;
 mod insight;
 mod journal;
 mod lessons;

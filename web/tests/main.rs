@@ -13,6 +13,7 @@ mod links;
 
 mod panels;
 mod promises;
+mod requests;
 mod rows;
 mod rules;
 mod shell;

@@ -147,6 +147,8 @@ impl App {
             runs: state.earlier_runs(),
             full: timeline.is_out_of_room(),
             live: self.live.as_ref().map(|link| lab.is_live().then(|| link.endpoints.clone())),
+            has_new_run: self.live.as_ref().is_some_and(|link| link.has_new_run),
+            requests: self.slots.request_count(state),
             outdated: loaded::is_outdated().then(|| state.is_fleeting()),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
             twin: drawn.twin.clone().map(|twin| (twin, drawn.twin_layout.clone())),

@@ -24,6 +24,41 @@ pub struct Link {
     end: Option<Noticed>,
     timer: Option<Timeout>,
     is_asking: bool,
+    /// The cluster was reset. The page joins its new run as soon as the visitor wants the present.
+    pub has_new_run: bool,
+}
+
+impl Link {
+    /// Takes the answer about the actions after the first `from`.
+    fn receive(&mut self, from: Option<usize>, text: Option<&str>, state: &mut State) {
+        self.is_asking = false;
+        let had_new_run = std::mem::take(&mut self.has_new_run);
+        let head = text.and_then(|text| {
+            let (status, rest) = text.lines().next()?.split_once(' ')?;
+            Some((status, rest.split_once(' ')?))
+        });
+        match (head, text.and_then(|text| share::from_text(text).ok())) {
+            (Some((_, (run, _))), _) if from.is_some() && run != self.run => {
+                self.has_new_run = true
+            }
+            // the visitor has opened another run meanwhile
+            (Some(_), Some(_)) if from.is_some() && from != state.lab.timeline().fed() => {}
+            (Some((status, (run, endpoints))), Some(part)) => {
+                self.run = run.into();
+                self.endpoints = endpoints.into();
+                self.end = (status == "full").then_some(Noticed::LiveFull);
+                if from.is_some() {
+                    return state.lab.feed(part);
+                }
+                state.join_live(part);
+                if had_new_run {
+                    state.look.inform(Noticed::LiveReset);
+                }
+            }
+            _ if state.lab.is_live() => self.end = Some(Noticed::LiveGone),
+            _ => state.look.warn(Noticed::LiveGone),
+        }
+    }
 }
 
 impl App {
@@ -53,30 +88,7 @@ impl App {
                 self.ask_live(Some(state.lab.timeline().fed()?));
             }
             LiveMsg::Ran(number, answer) => state.own_run_mut().ran_live(number, answer),
-            LiveMsg::Fed(from, text) => {
-                link.is_asking = false;
-                let fed = text.as_deref().and_then(|text| {
-                    let (status, rest) = text.lines().next()?.split_once(' ')?;
-                    Some((status, rest.split_once(' ')?, share::from_text(text).ok()?))
-                });
-                match fed.filter(|(_, (run, _), _)| from.is_none() || *run == link.run) {
-                    Some((status, (run, endpoints), part))
-                        if from.is_none() || from == state.lab.timeline().fed() =>
-                    {
-                        (link.run, link.endpoints) = (run.into(), endpoints.into());
-                        link.end = (status == "full").then_some(Noticed::LiveFull);
-                        if from.is_some() {
-                            state.lab.feed(part);
-                        } else {
-                            state.join_live(part);
-                        }
-                    }
-                    // the visitor has opened another run meanwhile
-                    Some(_) => {}
-                    None if state.lab.is_live() => link.end = Some(Noticed::LiveGone),
-                    None => state.look.warn(Noticed::LiveGone),
-                }
-            }
+            LiveMsg::Fed(from, text) => link.receive(from, text.as_deref(), state),
         }
         Some(())
     }
@@ -103,7 +115,11 @@ impl App {
             });
         }
         lab.timeline().fed()?;
-        if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
+        if link.has_new_run {
+            if lab.playback.is_live && !link.is_asking {
+                self.ask_live(None);
+            }
+        } else if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
             lab.leave_live();
             state.look.warn(what);
         } else if link.end.is_none() && !link.is_asking {

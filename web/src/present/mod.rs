@@ -9,6 +9,7 @@ pub mod lanes;
 pub mod member;
 pub mod play;
 pub mod quote;
+pub mod requests;
 pub mod rows;
 pub mod search;
 pub mod suggest;

@@ -51,7 +51,7 @@ pub struct State {
     pub language: &'static str,
     /// The page is reduced for a frame.
     pub is_embedded: bool,
-    /// The page began without an address or beside a live cluster, so it joins one if there is one.
+    /// The page began without a run in its address, or beside a live cluster, so it joins one if there is one.
     pub wants_live: bool,
     device: Rc<dyn Device>,
     visit: Visit,
@@ -75,7 +75,8 @@ impl State {
             runs: Runs::load(device.clone()),
             language,
             is_embedded: address::has(&fragment, address::EMBED),
-            wants_live: fragment.is_empty(),
+            wants_live: fragment.is_empty()
+                || address::Address::parse(&fragment).is_ok_and(|it| it.fits_any_run()),
             visit: visit.unwrap_or_else(|| Visit { id: device.random(), ..Visit::default() }),
             device,
             arrival: None,

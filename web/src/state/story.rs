@@ -8,7 +8,7 @@ use super::{
         ideas::{self, Made, StandIn},
     },
     lab::Lab,
-    look::level::Level,
+    look::{Sight, level::Level},
     msg::StoryMsg,
 };
 use engine::{lab::insight::story::Story, sim::MomentId};
@@ -44,7 +44,21 @@ impl State {
             self.hold().seek(moment);
             return self.show(Level::Member);
         }
-        self.open_story(Plot::Recorded(moment));
+        if self.open_story(Plot::Recorded(moment)).is_none() {
+            self.show_arrival(moment);
+        }
+    }
+
+    /// Opens the member at the moment when a message arrives there. That's for messages on streams, which have no story.
+    fn show_arrival(&mut self, sent: MomentId) {
+        let mut later = (sent..).zip(self.lab.timeline().moments().iter().skip(sent as usize));
+        let arrival = later.find_map(|(id, moment)| {
+            Some((id, moment.event.member().filter(|_| moment.cause == sent)?))
+        });
+        self.hold().seek(arrival.map_or(sent, |(id, _)| id));
+        if let Some((_, member)) = arrival {
+            self.look.choose(Sight { level: Level::Member, member: Some(member) });
+        }
     }
 
     /// Opens a story at its first step, if there is such a story.

@@ -161,6 +161,24 @@ pub fn span(time: Time) -> String {
     Span(time).to_string()
 }
 
+/// Returns how long a request or a step took. Short times have decimals, because a local network needs less than a millisecond.
+pub fn latency(time: Time) -> String {
+    match time.us() {
+        us @ 1..1_000 => format!("0.{:02} ms", us / 10),
+        us @ 1_000..10_000 => format!("{}.{} ms", us / 1000, us % 1000 / 100),
+        us @ (0 | 10_000..1_000_000) => format!("{} ms", us / 1000),
+        _ => span(time),
+    }
+}
+
+/// Returns a number with commas between its thousands.
+pub fn grouped(number: usize) -> String {
+    if number < 1000 {
+        return number.to_string();
+    }
+    format!("{},{:03}", grouped(number / 1000), number % 1000)
+}
+
 /// A point of virtual time to the microsecond: `12.345 ms`, `1.574922 s`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Exact(pub Time);

@@ -18,12 +18,12 @@ use crate::{
         look::level::Level,
         msg::{Msg, StoryMsg},
     },
-    text::{Span, Words},
+    text::{Words, latency},
     ui::{icon, prose, send},
     views::tools,
 };
 use engine::{
-    base::{MachineId, Time},
+    base::MachineId,
     etcd::etcdctl::Call,
     lab::{
         insight::{
@@ -204,11 +204,7 @@ fn row(words: Words, lab: &Lab, open: &Following, at: usize, on: &Callback<Msg>)
     let begun = lab.timeline().moment(open.story.id).filter(|_| steps[0].kind == Kind::GaveUp);
     let after = step.at.since(begun.map_or(steps[0].at, |moment| moment.at));
     // steps that share a moment share one time
-    let time =
-        (at == 0 || steps[at - 1].at != step.at).then(|| match after < Time::from_ms(1000) {
-            true => format!("{} ms", after.us() / 1000),
-            false => Span(after).to_string(),
-        });
+    let time = (at == 0 || steps[at - 1].at != step.at).then(|| latency(after));
     html! {
         <li class={(at < open.done).then_some("done")}>
             <button aria-current={is_now.then_some("step")} onclick={send(on, Msg::Story(StoryMsg::Go(at)))}>

@@ -5,6 +5,7 @@ use e2e::{
     browser::Answer,
     lab::READY,
     level::{last_step, tap},
+    scratch::Scratch,
     story::{choose, click, type_line},
 };
 use serde_json::Value;
@@ -34,8 +35,12 @@ fn program(variable: &str) -> Command {
 impl Live {
     fn start(flags: &[&str]) -> Live {
         let mut cluster = program("CLUSTER");
-        cluster.args(flags).args(["--port=0", "--page"]).arg(e2e::dist()).stdout(Stdio::piped());
-        let process = cluster.spawn().expect("it starts");
+        cluster.args(flags).args(["--port=0", "--page"]).arg(e2e::dist());
+        Live::spawn(&mut cluster)
+    }
+
+    fn spawn(cluster: &mut Command) -> Live {
+        let process = cluster.stdout(Stdio::piped()).spawn().expect("it starts");
         let mut live = Live { process, endpoints: String::new(), page: String::new() };
         let lines = BufReader::new(live.process.stdout.as_mut().expect("it is piped")).lines();
         let mut addresses =
@@ -66,6 +71,77 @@ async fn says(browser: &Browser, selector: &str, words: &str) -> Answer {
     browser.until(&format!("[...document.querySelectorAll({selector})].some(it => it.textContent.includes({words}))")).await
 }
 
+async fn show_requests(browser: &Browser, label: &str) -> Answer {
+    says(browser, ".show-requests", label).await?;
+    tap(browser, ".show-requests").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_program_alone_lists_ten_quick_requests_also_after_a_reload() -> Answer {
+    let folder = Scratch::create();
+    let copy = folder.join("etcdscope-cluster");
+    // with `fs::copy`, another test's child could inherit the open file, and Linux wouldn't run it
+    assert!(
+        Command::new("cp").arg(program("CLUSTER").get_program()).arg(&copy).status()?.success()
+    );
+    let live = Live::spawn(Command::new(copy).current_dir(&*folder).arg("--port=0"));
+    let browser = live.open().await?;
+    type_line(&browser, "put mine 1").await?;
+    says(&browser, ".terminal .output", "OK").await?;
+    let mut expected = Vec::new();
+    for n in 3..8 {
+        assert_eq!(live.etcdctl(&format!("put k{n} v{n}")), "OK\n");
+        assert_eq!(live.etcdctl(&format!("get k{n}")), format!("k{n}\nv{n}\n"));
+        expected.push(format!("put k{n} v{n},OK · revision {n},get k{n},v{n}"));
+    }
+    says(&browser, ".show-requests", "Show 10 requests").await?;
+    assert_eq!(
+        browser.eval("document.querySelector('.terminal .output').checkVisibility()").await?,
+        true
+    );
+    tap(&browser, ".show-requests").await?;
+    let cells =
+        "[...document.querySelectorAll('.request-row :is(.sent, .got)')].map(it => it.textContent)";
+    let has_all = format!("{cells}.join() === '{}'", expected.join(","));
+    browser.until(&has_all).await?;
+    browser.reload().await?;
+    browser.until(&has_all).await?;
+    browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn after_a_reset_the_page_joins_the_new_run_unless_it_shows_the_past() -> Answer {
+    let live = Live::start(&["1"]);
+    let browser = Browser::start().await?;
+    // an address with only a setting stays live
+    browser.open(&format!("{}#lang=en", live.page)).await?;
+    says(&browser, ".notice.live", "Your programs can connect").await?;
+    let reset = "fetch('run', { method: 'POST', body: 'reset' }).then(answer => answer.ok)";
+    let has_put = "window.lab.text().includes('put a 1')";
+    for is_in_past in [false, true] {
+        assert_eq!(
+            browser.eval("window.lab.run('put a 1').text.includes('only sent')").await?,
+            true
+        );
+        browser.until(has_put).await?;
+        if is_in_past {
+            browser.eval("void window.lab.seek(1)").await?;
+        }
+        assert_eq!(browser.eval(reset).await?, true);
+        if is_in_past {
+            says(&browser, ".notice.live", "the old one").await?;
+            assert_eq!(browser.eval(has_put).await?, true);
+            click(&browser, "Show the new run").await?;
+        }
+        browser
+            .until(&format!("!{has_put} && !!document.querySelector('.notice.live.present')"))
+            .await?;
+    }
+    Ok(())
+}
+
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_static_page() -> Answer
@@ -77,7 +153,8 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
         browser.eval("navigator.serviceWorker.getRegistrations().then(all => all.length)").await?,
         0
     );
-    says(&browser, "#terminal", "c2: put color blue").await?;
+    show_requests(&browser, "Show 1 request").await?;
+    says(&browser, ".request-row", "put color blue").await?;
     assert_eq!(browser.faults(e2e::sight::LEAST).await?, [""; 0]);
     browser.assert_no_barriers("beside a live cluster").await?;
     browser.shots("live").await?;
@@ -105,6 +182,10 @@ async fn a_real_put_is_followed_into_a_member_and_its_recording_opens_in_the_sta
         digest
     );
     assert_eq!(browser.eval("!!document.querySelector('.notice.live')").await?, false);
+    if browser.eval("!!document.querySelector('.show-requests')").await? == true {
+        show_requests(&browser, "Show 1 request").await?;
+    }
+    says(&browser, ".request-row", "put color blue").await?;
     tap(&browser, "[title='Copy a link to this moment']").await?;
     says(&browser, ".notice", "passwords and tokens").await?;
     // no file lands on this machine
@@ -174,5 +255,5 @@ async fn keys_of_kubernetes_are_grouped_by_kind_and_namespace() -> Answer {
     Ok(())
 }
 
-/// The link behind a request in the terminal.
-const FOLLOW: &str = "#terminal .line-moment[translate=yes]";
+/// The link behind a request in the list.
+const FOLLOW: &str = ".request-row button";

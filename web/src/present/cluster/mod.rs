@@ -189,7 +189,7 @@ fn request_line(client: &Client, waiting: &Outstanding) -> String {
 }
 
 /// Returns a short form of a response.
-fn answer(world: &World, outcome: &Outcome) -> Answer {
+pub(super) fn answer(world: &World, outcome: &Outcome) -> Answer {
     let text = |bytes: &[u8]| String::from_utf8_lossy(&kubernetes::shown(bytes)).into_owned();
     match outcome {
         Ok(Response::Put(put)) => Answer::Written { revision: put.header.revision },

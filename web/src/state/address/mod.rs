@@ -38,6 +38,11 @@ pub struct Address {
 }
 
 impl Address {
+    /// Returns true if it only says how to look at a run, as `#hall` does.
+    pub fn fits_any_run(&self) -> bool {
+        self.run.is_none() && self.place.venue == Venue::FreePlay && self.place.story.is_none()
+    }
+
     /// Reads a fragment that [`repair::clean`] has cleaned.
     ///
     /// # Errors

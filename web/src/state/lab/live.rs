@@ -26,7 +26,8 @@ pub struct Live {
     sent: Vec<Sent>,
     /// The lines that the page has to post, each with its number.
     pub outbox: Vec<(u32, String)>,
-    count: u32,
+    /// How many commands were sent.
+    pub(super) count: u32,
     /// The last moment whose action was looked at.
     seen: MomentId,
 }
@@ -104,15 +105,14 @@ impl Lab {
         self.run_typed(sent.next.then);
     }
 
-    /// Looks at the actions that were recorded since the last time. The visitor's own ones end their commands, and the newest of
-    /// the others appear in the terminal, from where they can be followed.
+    /// Looks at the actions that were recorded since the last time. The visitor's own ones end their commands, and those of
+    /// scripts appear in the terminal. Real programs have a list of their own.
     pub(super) fn read_new_actions(&mut self) {
         let (acts, cursor) = (self.timeline.acts(), self.timeline.cursor());
         let first = acts.partition_point(|act| act.moment <= self.live.seen);
         let new = acts.iter().enumerate().skip(first).take_while(|(_, act)| act.moment <= cursor);
         let (mut own, mut others) = (Vec::new(), Vec::new());
-        for (at, act) in new {
-            let is_real = act.action.relayed().is_some();
+        for (at, act) in new.filter(|(_, act)| act.action.relayed().is_none()) {
             let line = (!self.live.sent.is_empty()).then(|| print::action(&act.action));
             let is_next = |sent: &Sent| line.is_some() && sent.actions.first() == line.as_ref();
             match self.live.sent.iter().position(is_next) {
@@ -120,13 +120,12 @@ impl Lab {
                     _ = self.live.sent[at].actions.remove(0)
                 }
                 Some(at) => own.push((self.live.sent.remove(at), act.moment)),
-                None if is_real && begun_at(&self.timeline, act.moment).is_none() => {}
                 None if matches!(act.action, Action::Cancel { .. }) => {}
                 None => others.push(at),
             }
         }
         self.live.seen = self.live.seen.max(cursor);
-        for at in others.into_iter().rev().take(LISTED_MAX).rev() {
+        for at in others {
             self.printer().list_action(at);
         }
         for (sent, moment) in own {
@@ -151,9 +150,6 @@ impl Lab {
         self.print_or_wait(started, next, block)
     }
 }
-
-/// How many of the others' actions appear in the terminal at a time. A busy program would otherwise bury everything.
-const LISTED_MAX: usize = 3;
 
 #[cfg(test)]
 mod tests {
@@ -219,13 +215,25 @@ mod tests {
     }
 
     #[test]
-    fn a_real_request_appears_in_the_terminal_and_has_a_story() {
+    fn a_real_request_stays_out_of_the_terminal_and_has_a_story() {
         let mut pair = Pair::new();
         assert!(run_line(&mut pair.cluster, "grpc c2 n1 Put CgFhEgEx").ok);
         pair.exchange();
-        assert_eq!(pair.terminal(), ["c2: put a 1"]);
+        assert_eq!(pair.terminal(), [""; 0]);
         let story = pair.lab.run_story(pair.cluster.acts()[0].moment);
         assert!(story.is_some_and(|story| story.over));
+    }
+
+    #[test]
+    fn every_fault_of_a_script_is_listed_also_in_the_opened_recording() {
+        let mut pair = Pair::new();
+        let faults = ["crash n1", "crash n2", "restart n1", "restart n2", "pause n3"];
+        let script = faults.join("; ") + "; grpc c2 n3 Put CgFhEgEx; cancel c2 1";
+        assert!(run_line(&mut pair.cluster, &script).ok);
+        pair.exchange();
+        assert_eq!(pair.terminal(), faults);
+        pair.lab.recall();
+        assert_eq!(pair.terminal(), faults);
     }
 
     #[test]

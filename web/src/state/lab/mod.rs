@@ -350,6 +350,7 @@ impl Lab {
     /// scripts.
     pub fn run_to_end(&mut self, text: &str) -> Output {
         let commands = Typed::split(FIRST, text, &self.shells, &mut self.scrollback);
+        let sent_before = self.live.count;
         let outputs = commands.lines.into_iter().map(|line| match line {
             Ok(line) if self.shells.is_needed(self.timeline.world(), FIRST, &line) => {
                 self.run_shell_to_end(line)
@@ -357,7 +358,13 @@ impl Lab {
             Ok(line) => self.run_line_to_end(&line),
             Err(mistake) => self.refuse(&mistake),
         });
-        outputs.reduce(Output::and).unwrap_or(Output { ok: true, ..Output::default() })
+        let output =
+            outputs.reduce(Output::and).unwrap_or(Output { ok: true, ..Output::default() });
+        if self.live.count <= sent_before {
+            return output;
+        }
+        let text = "# only sent to the live cluster: the answer will appear in the terminal".into();
+        output.and(Output { text, ok: true, ..Output::default() })
     }
 
     fn refuse(&mut self, mistake: &script::ParseError) -> Output {

@@ -26,6 +26,7 @@ use engine::{
     sim::{Action, MomentId, Peer, timeline::Timeline},
     text,
 };
+use std::collections::BTreeSet;
 
 /// Writes into the terminals. It reads the run, and can't change it.
 pub(super) struct Printer<'a> {
@@ -78,11 +79,19 @@ impl Printer<'_> {
         }
     }
 
-    /// Lists the actions after a moment, but only the last ones if there are more than `most`.
+    /// Lists the actions after a moment, but only the last ones if there are more than `most`. Real programs have a list of their own.
     pub fn list_actions(&mut self, after: MomentId, most: usize) {
         let acts = self.timeline.acts();
         let first = acts.partition_point(|act| act.moment <= after);
-        for at in first.max(acts.len().saturating_sub(most))..acts.len() {
+        let programs: BTreeSet<_> =
+            acts.iter().filter_map(|act| Some(act.action.relayed()?.0)).collect();
+        let is_real = |action: &Action| {
+            action.relayed().is_some()
+                || matches!(action, Action::Cancel { client, .. } if programs.contains(client))
+        };
+        let listed: Vec<usize> =
+            (first..acts.len()).filter(|at| !is_real(&acts[*at].action)).collect();
+        for &at in &listed[listed.len().saturating_sub(most)..] {
             self.list_action(at);
         }
     }

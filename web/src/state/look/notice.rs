@@ -19,6 +19,7 @@ impl Notice {
                 | Noticed::SharedFrame
                 | Noticed::Copied
                 | Noticed::Began
+                | Noticed::LiveReset
                 | Noticed::WorkIsBack
                 | Noticed::Loaded(_)
         );
@@ -76,6 +77,8 @@ pub enum Noticed {
     /// The live cluster's recording has reached its limit, or its program no longer answers.
     LiveFull,
     LiveGone,
+    /// The page has joined the live cluster's new run.
+    LiveReset,
     /// A link can't be opened.
     Torn(Torn),
     /// The lesson in a link has a mistake. The text is the engine's reason.

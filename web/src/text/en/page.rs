@@ -129,7 +129,12 @@ words! {
         live_leave: "Try things on a copy";
         live_leave_hint: "Makes a copy of the recording, so you can go back and change what happens.";
         live_full: "The recording has reached its limit and ends here. The cluster keeps serving your programs.";
-        live_gone: "The live cluster no longer answers. Start it again with cargo xtask cluster.";
+        live_gone: "The live cluster no longer answers. Start its program again.";
+        live_reset: "The live cluster has started a new run.";
+        live_old_run: "The live cluster has started a new run. You’re looking at the recording of the old one.";
+        live_new_run: "Show the new run";
+        live_recorded: "This run was recorded with real programs.";
+        live_requests(n: usize, count: &str): { 1 => "Show {n} request", _ => "Show {count} requests" };
         stop_opening: "Stop here";
         /// A run that the visitor pasted.
         the_run: "the run";

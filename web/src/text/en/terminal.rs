@@ -76,5 +76,22 @@ words! {
         no_alarm: "There are no alarms.";
         see_jobs: "It’s running in the background. Type jobs to see how it’s doing.";
         play: "let time pass";
+        /// The list of real programs' requests.
+        programs: "Your programs";
+        requests(n: usize, count: &str): { 1 => "{n} request", _ => "{count} requests" };
+        no_requests: "Connect a program, and its requests appear here.";
+        request_path: "path";
+        /// The outcome of a request.
+        unsent: "not sent yet";
+        unanswered: "waiting";
+        canceled: "cancelled";
+        keys(n: i64): { 1 => "{n} key", _ => "{n} keys" };
+        watching(n: usize): { 1 => "{n} event so far", _ => "{n} events so far" };
+        watched(n: usize): { 1 => "{n} event · ended", _ => "{n} events · ended" };
+        /// These unfold a flood, and turn its pages.
+        more_requests(count: &str): "{count} more";
+        failed_requests(count: &str): "{count} failed";
+        earlier_requests: "Earlier requests";
+        later_requests: "Later requests";
     }
 }

@@ -105,7 +105,7 @@ fn state(words: Words, view: &ClientView) -> String {
 }
 
 /// Describes an answer in a few words.
-fn answer_text(words: Words, answer: &Answer) -> String {
+pub fn answer_text(words: Words, answer: &Answer) -> String {
     let stage = &words.stage;
     match answer {
         Answer::Written { revision } => stage.written(*revision),

@@ -73,6 +73,11 @@ impl LinkLine {
         LinkLine { from, to, points: vec![from, to] }
     }
 
+    fn reversed(mut self) -> LinkLine {
+        self.points.reverse();
+        LinkLine { from: self.to, to: self.from, points: self.points }
+    }
+
     /// The point `part` of the way along the line.
     pub fn at(&self, part: f64) -> Point {
         let along = part * (self.points.len() - 1) as f64;
@@ -177,7 +182,11 @@ impl Layout {
         let (a, b) = (self.place(from)?, self.place(to)?);
         let is_prompt = |peer| peer == Peer::Client(TERMINAL) && self.room.prompt.is_some();
         if !is_prompt(from) && !is_prompt(to) {
-            return Some(LinkLine::straight(self.rim(from, a, b), self.rim(to, b, a)));
+            return Some(match (from, to) {
+                (Peer::Client(_), _) => self.wire((from, a), (to, b)),
+                (_, Peer::Client(_)) => self.wire((to, b), (from, a)).reversed(),
+                _ => LinkLine::straight(self.rim(from, a, b), self.rim(to, b, a)),
+            });
         }
         let seat = self.members.iter().position(|(id, _)| [from, to].contains(&Peer::Member(*id)));
         let mut points = self.threads[seat?].clone();
@@ -185,6 +194,33 @@ impl Layout {
             points.reverse();
         }
         Some(LinkLine { from: points[0], to: points[points.len() - 1], points })
+    }
+
+    /// The line from a client's card to a member. It bends around other members, or it would seem to end at one of them.
+    fn wire(&self, (client, card): (Peer, Point), (member, seat): (Peer, Point)) -> LinkLine {
+        let bent = |pixels: f64| {
+            let pull = card.towards(seat, 0.5).beside(seat, pixels);
+            let from = self.rim(client, card, card.towards(pull, 2.0));
+            let to = self.rim(member, seat, seat.towards(pull, 2.0));
+            let parts = (0..=WIRE_PIECES).map(|piece| f64::from(piece) / f64::from(WIRE_PIECES));
+            let points =
+                parts.map(|part| from.towards(pull, part).towards(pull.towards(to, part), part));
+            LinkLine { from, to, points: points.collect() }
+        };
+        let is_clear = |at: &Point| {
+            let mut others = self.members.iter().filter(|(_, other)| *other != seat);
+            (0.0..self.width).contains(&at.x)
+                && (0.0..self.height).contains(&at.y)
+                && others.all(|(_, other)| at.distance(*other) > self.disc + 2.0 * OFF)
+        };
+        let straight =
+            LinkLine::straight(self.rim(client, card, seat), self.rim(member, seat, card));
+        if bent(0.0).points.iter().all(is_clear) {
+            return straight;
+        }
+        let bends =
+            (1..=12).flat_map(|step| [step, -step]).map(|step| f64::from(step) * self.disc / 2.0);
+        bends.map(bent).find(|line| line.points.iter().all(is_clear)).unwrap_or(straight)
     }
 
     /// The way of a snapshot: beside the other messages, because it has its own connection.
@@ -213,6 +249,8 @@ impl Layout {
 const OFF: f64 = 6.0;
 /// The distance between the two connections of a pair of members.
 const APART: f64 = 16.0;
+/// How many straight pieces a bent wire has.
+const WIRE_PIECES: u32 = 24;
 
 fn prompt(room: Room) -> Option<Point> {
     room.prompt.map(|(x, y)| Point { x: f64::from(x), y: f64::from(y) })
@@ -235,6 +273,23 @@ mod tests {
         let way = layout.way(Peer::Client(1), Peer::Member(MachineId(1))).unwrap();
         assert!((way.from.x - layout.clients[0].x).abs() <= layout.card.0 + 1e-9);
         assert_eq!(layout.way(Peer::Client(1), Peer::Member(MachineId(99))), None);
+    }
+
+    #[test]
+    fn a_clients_wire_passes_behind_no_member() {
+        for (width, height, members) in [(900, 700, 3), (900, 700, 5), (680, 640, 3)] {
+            let room = Room { prompt: Some((-16, 300)), ..Room::new(width, height) };
+            let layout = Layout::new(room, &ring(members), 4);
+            for (client, (id, _)) in
+                (2..=4).flat_map(|it| std::iter::repeat(it).zip(&layout.members))
+            {
+                let way = layout.way(Peer::Client(client), Peer::Member(*id)).unwrap();
+                for at in (0..=100).map(|step| way.at(f64::from(step) / 100.0)) {
+                    let is_clear = layout.members.iter().all(|it| at.distance(it.1) > layout.disc);
+                    assert!(is_clear, "c{client} to {id} of {members}, {width} wide");
+                }
+            }
+        }
     }
 
     #[test]

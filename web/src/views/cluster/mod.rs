@@ -24,6 +24,7 @@ use crate::{
     text::Words,
     ui::send,
 };
+pub(super) use client::answer_text;
 use geometry::Layout;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -66,7 +66,7 @@ pub fn draw(
     html! {
         <div class={classes!("page", open(view), in_lesson.then_some("in-lesson"),
             quotes.as_ref().map(|_| "quoting"), is_walking.then_some("walking"),
-            has_prompt.then_some("has-prompt"), view.live.as_ref().map(|_| "beside-live"),
+            has_prompt.then_some("has-prompt"),
             tour.map(|_| "in-tour"), rehearsed.map(|_| "in-rehearsal"), twin.map(|_| "comparing"))}>
             { header(view, tools, on) }
             <div class="notices" aria-live="polite">
@@ -75,7 +75,7 @@ pub fn draw(
                 if let Some(run) = view.offered {
                     { notices::before(view, run, on) }
                 }
-                if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } }
+                if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
                 if view.full { { notices::full(view, on) } }
             </div>
             { rules::line(view, on) }

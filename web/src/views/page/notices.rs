@@ -6,10 +6,11 @@ use crate::{
         look::{
             Dialog,
             notice::{Notice, Noticed, Source, Torn},
+            panes::Pane,
         },
         msg::{LiveMsg, Msg},
     },
-    text::Words,
+    text::{Words, grouped},
     ui::{self, icon, send},
     views::page::view::View,
 };
@@ -89,18 +90,39 @@ pub(super) fn live(view: &View, endpoints: Option<&str>, on: &Callback<Msg>) -> 
     let (page, is_present) = (&view.words.page, view.playback.is_live);
     let (sentence, back) = match endpoints {
         Some(endpoints) if is_present => (page.live(&endpoints.replace(',', ", ")), None),
+        Some(_) if view.has_new_run => (page.live_old_run.to_string(), Some(page.live_new_run)),
         Some(_) => (page.live_behind.to_string(), Some(page.live_now)),
         None => (page.live_left.to_string(), Some(page.live_join)),
     };
     html! {
         <div class={classes!("notice", "live", is_present.then_some("present"))}>
             <span>{ sentence }</span>
+            { show_requests(view, on) }
             if let Some(back) = back { <button onclick={send(on, Msg::Live(LiveMsg::Join))}>{ back }</button> }
             if endpoints.is_some() {
                 <button title={page.live_leave_hint} onclick={send(on, Msg::Live(LiveMsg::Leave))}>{ page.live_leave }</button>
             }
         </div>
     }
+}
+
+/// Leads to the requests in a live cluster's recording.
+pub(super) fn recorded(view: &View, on: &Callback<Msg>) -> Html {
+    html! {
+        if let Some(button) = show_requests(view, on).filter(|_| !view.state.is_embedded) {
+            <div class="notice recorded"><span>{ view.words.page.live_recorded }</span>{ button }</div>
+        }
+    }
+}
+
+/// Returns a button that opens the list of real programs' requests, unless that's empty or open.
+fn show_requests(view: &View, on: &Callback<Msg>) -> Option<Html> {
+    let is_open = view.look.panes.is_visible(Pane::Terminal, view.look.width);
+    (view.requests > 0 && !is_open).then(|| {
+        let label = view.words.page.live_requests(view.requests, &grouped(view.requests));
+        // the count changes too often to be read aloud
+        html! { <button class="show-requests" aria-live="off" onclick={send(on, Msg::Pane(Pane::Terminal))}>{ label }</button> }
+    })
 }
 
 fn noticed(words: Words, what: &Noticed) -> String {
@@ -123,6 +145,7 @@ fn noticed(words: Words, what: &Noticed) -> String {
         Noticed::Untrue(wrong) => page.untrue(&words.engine(wrong)),
         Noticed::LiveFull => page.live_full.to_string(),
         Noticed::LiveGone => page.live_gone.to_string(),
+        Noticed::LiveReset => page.live_reset.to_string(),
         Noticed::NoWords => page.no_words.to_string(),
         Noticed::Copied | Noticed::SharedFrame => page.copied.to_string(),
         Noticed::SavedSecrets => page.saved_secrets.to_string(),

@@ -5,6 +5,7 @@ use crate::{
     present::{
         cluster::path::path,
         member::Disks,
+        requests::{List, Page, Requests},
         tools::{
             inspect::{Header, Read},
             programs::ProgramsView,
@@ -19,6 +20,7 @@ use crate::{
         look::{
             level::{Level, Part, Tab, Tool},
             options::Options,
+            panes::Pane,
         },
         msg::Msg,
     },
@@ -30,7 +32,7 @@ use crate::{
         pace::{Pacer, Playing},
         player::Player,
         rows, story,
-        terminal::{Completion, Terminals},
+        terminal::{Completion, RequestList, Terminals},
         tools::{Inspector, Panel, Seen, Subject, beliefs},
     },
 };
@@ -59,6 +61,8 @@ pub struct LevelParts {
 /// redraw.
 pub struct Slots {
     complete: Callback<String, Completion>,
+    requests: Rc<RefCell<ReadRequests>>,
+    list_requests: Callback<Option<Page>, List>,
     /// Changes the options of the panels.
     go: Callback<Options>,
     on: Callback<Msg>,
@@ -71,10 +75,33 @@ pub struct Slots {
     pacer: RefCell<Pacer>,
 }
 
+/// The requests of real programs in the recording with this ID.
+#[derive(Default)]
+struct ReadRequests {
+    record_id: u32,
+    requests: Requests,
+}
+
+impl ReadRequests {
+    fn of_lab(&mut self, lab: &Lab) -> &mut Requests {
+        if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {
+            self.requests = Requests::default();
+        }
+        &mut self.requests
+    }
+}
+
 impl Slots {
     pub fn new(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Slots {
         let state = state.clone();
+        let requests = Rc::<RefCell<ReadRequests>>::default();
+        let listed = state.clone();
         Slots {
+            requests: requests.clone(),
+            list_requests: Callback::from(move |page| {
+                let lab = &listed.borrow().lab;
+                requests.borrow_mut().of_lab(lab).list(lab.timeline(), page)
+            }),
             complete: Callback::from(move |line: String| completion(&state.borrow().lab, &line)),
             go: on.reform(Msg::InspectAt),
             on: on.clone(),
@@ -100,16 +127,33 @@ impl Slots {
         is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
     }
 
+    /// Returns how many requests of real programs there are to list. A lesson shows its own in the terminal.
+    pub fn request_count(&self, State { guide, lab, .. }: &State) -> usize {
+        if guide.below_story().has_text() {
+            return 0;
+        }
+        self.requests.borrow_mut().of_lab(lab).count(lab.timeline())
+    }
+
     /// The terminals. An `advised` command replaces the usual suggestion.
     pub fn terminal(&self, words: Words, state: &State, advised: Option<String>) -> Html {
         let State { lab, look, .. } = state;
         let is_composing = super::composer::is_shown(state);
         let suggestion = advised.filter(|_| !is_composing).unwrap_or_else(|| state.composed());
+        let count = self.request_count(state);
+        let has_list =
+            (count > 0 || lab.is_live()) && look.panes.is_visible(Pane::Terminal, look.width);
         html! {
+            <>
             <Terminals {words} {suggestion} open={lab.terminals.clone()} back={lab.scrollback.clone()} paused={!lab.playback.playing}
                 playhead={lab.timeline().in_the_past().then(|| lab.timeline().cursor())}
                 draft={look.draft.clone()} fills={look.fills} pending={lab.owed()} complete={self.complete.clone()}
                 on={self.on.clone()} />
+            if has_list {
+                <RequestList {words} {count} cursor={lab.timeline().cursor()} record_id={lab.record_id}
+                    read={self.list_requests.clone()} on={self.on.clone()} />
+            }
+            </>
         }
     }
 

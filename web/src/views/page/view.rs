@@ -48,6 +48,10 @@ pub struct View<'a> {
     pub full: bool,
     /// There's a live cluster. While the page follows it, these are its endpoints.
     pub live: Option<Option<String>>,
+    /// The live cluster has started a new run, and the page still shows the old one.
+    pub has_new_run: bool,
+    /// How many requests real programs have sent.
+    pub requests: usize,
     /// The site has a newer build than this page. True if a reload would lose a run.
     pub outdated: Option<bool>,
     /// The branches, once there are two runs.

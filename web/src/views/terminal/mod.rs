@@ -7,8 +7,10 @@
 pub mod edit;
 mod line;
 mod prompt;
+mod requests;
 mod view;
 mod width;
 
 pub use edit::Completion;
+pub use requests::RequestList;
 pub use view::{Terminals, TerminalsProps};

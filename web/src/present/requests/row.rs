@@ -1,0 +1,165 @@
+//! One request, with its outcome at the playhead.
+
+use super::{Call, Requests, between, message};
+use crate::present::{
+    cluster::{self, frame::Answer},
+    entry,
+};
+use engine::{
+    base::{MachineId, Time},
+    etcd::server::{Request, Response, WatchSay},
+    lab::{insight::path::begun_at, script::syntax::print},
+    sim::{ClientError, ClientId, MomentId, World, timeline::Timeline},
+};
+use std::{fmt::Display, rc::Rc};
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Row {
+    pub began: MomentId,
+    pub client: ClientId,
+    pub command: Rc<str>,
+    pub member: MachineId,
+    pub outcome: Outcome,
+    /// The time until its first answer, or until it ended without one.
+    pub took: Option<Time>,
+    /// The moment to follow. For a watch, that's when its newest events were sent.
+    pub path: MomentId,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum Outcome {
+    /// It's sent after the playhead.
+    Later,
+    Waiting,
+    /// See [`super::List::is_complete`].
+    Unread,
+    Canceled,
+    Failed(String),
+    /// It has succeeded, and there's no short way to say more.
+    Done,
+    Value(String),
+    Keys(i64),
+    Events {
+        count: usize,
+        is_over: bool,
+    },
+    Other(Answer),
+}
+
+impl Outcome {
+    pub(super) fn of_response(world: &World, response: &Response) -> Outcome {
+        if let Response::Range(range) = response {
+            return match &range.kvs[..] {
+                [one] if range.count == 1 && !one.value.is_empty() => {
+                    Outcome::Value(entry::text(&one.value, TEXT_MAX))
+                }
+                _ => Outcome::Keys(range.count),
+            };
+        }
+        let answer = cluster::answer(world, &Ok(response.clone()));
+        // a client's card has a count of zero for responses that it doesn't look into
+        if matches!(response, Response::LeaseRevoke(_))
+            || matches!(answer, Answer::Counted(_) | Answer::Plain(_) | Answer::Events { .. })
+        {
+            return Outcome::Done;
+        }
+        Outcome::Other(answer)
+    }
+}
+
+impl Requests {
+    pub(super) fn row(
+        &mut self,
+        timeline: &Timeline,
+        client: ClientId,
+        index: usize,
+    ) -> Option<Row> {
+        let cursor = timeline.cursor();
+        let call = self.programs.get_mut(&client)?.calls.get_mut(index)?;
+        if call.command.is_none() {
+            call.command = Some(command(message(timeline, call.began)?.0).into());
+        }
+        if let Some((ended, None)) = call.end
+            && ended <= cursor
+            && call.answer.is_none()
+        {
+            let read = |world: &World| {
+                let response = world.client(client)?.outcome(call.id)?.as_ref().ok()?;
+                Some((ended, Outcome::of_response(world, response)))
+            };
+            call.answer = read(timeline.world()).or_else(|| {
+                read(self.answer_replay.world_at(timeline, ended)?).or(Some((ended, Outcome::Done)))
+            });
+        }
+        let unread_from = self.pushes.front().map_or(MomentId::MAX, |(moment, _)| *moment);
+        let is_unread = call.is_stream && call.answer.is_none() && unread_from <= cursor;
+        let answered = call.answer.as_ref().map(|it| it.0).or(call.end.as_ref().map(|it| it.0));
+        let answered = answered.filter(|moment| *moment <= cursor && !is_unread);
+        let sent =
+            call.events(cursor).and_then(|(arrived, _)| Some(timeline.moment(arrived)?.cause));
+        Some(Row {
+            began: call.began,
+            client,
+            command: call.command.clone()?,
+            member: call.member,
+            outcome: if is_unread { Outcome::Unread } else { call.outcome(cursor) },
+            took: answered.map(|moment| between(timeline, call.began, moment)),
+            path: sent.filter(|sent| begun_at(timeline, *sent).is_some()).unwrap_or(call.began),
+        })
+    }
+}
+
+impl Call {
+    fn outcome(&self, cursor: MomentId) -> Outcome {
+        if self.began > cursor {
+            return Outcome::Later;
+        }
+        if let Some(error) = self.error(cursor) {
+            return Outcome::Failed(error.to_string());
+        }
+        let end = by(&self.end, cursor);
+        match (by(&self.answer, cursor), &self.watch, end) {
+            (Some(_), Some(watch), _) => Outcome::Events {
+                count: self.events(cursor).map_or(0, |(_, count)| count),
+                is_over: end.is_some() || by(&watch.canceled, cursor).is_some(),
+            },
+            (Some(answer), None, _) => answer.clone(),
+            (None, _, Some(Some(_))) => Outcome::Canceled,
+            (None, _, Some(None)) => Outcome::Unread,
+            (None, _, None) => Outcome::Waiting,
+        }
+    }
+
+    /// Returns why it has failed. A stream that breaks only takes its running watches and its unanswered calls with it.
+    pub(super) fn error(&self, cursor: MomentId) -> Option<&dyn Display> {
+        if let Some(reason) = self.watch.as_ref().and_then(|watch| by(&watch.canceled, cursor)) {
+            return Some(reason.as_ref()?);
+        }
+        let error = by(&self.end, cursor)?.as_ref()?;
+        let was_open = self.answer.is_none() || self.watch.is_some();
+        (was_open && *error != ClientError::Canceled).then_some(error)
+    }
+
+    /// Returns when a watch last got events, and how many it has got in all.
+    fn events(&self, cursor: MomentId) -> Option<(MomentId, usize)> {
+        let events = &self.watch.as_ref()?.events;
+        events[..events.partition_point(|(moment, _)| *moment <= cursor)].last().copied()
+    }
+}
+
+/// Returns a value if its moment has come.
+fn by<T>(dated: &Option<(MomentId, T)>, cursor: MomentId) -> Option<&T> {
+    dated.as_ref().filter(|(moment, _)| *moment <= cursor).map(|(_, value)| value)
+}
+
+fn command(request: &Request) -> String {
+    let say = if let Request::Watch(watch) = request { watch.says.first() } else { None };
+    match say {
+        Some(WatchSay::Cancel { watch_id }) => format!("cancel watch {watch_id}"),
+        Some(WatchSay::Progress) => "progress".into(),
+        Some(WatchSay::Create(_)) | None => entry::short(&print::request(request), TEXT_MAX),
+    }
+}
+
+/// The most characters of a command or a value.
+const TEXT_MAX: usize = 300;

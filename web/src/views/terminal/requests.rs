@@ -1,0 +1,148 @@
+//! The requests of real programs, next to the terminals: a row for each, and a fold for a flood.
+
+use crate::{
+    present::requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row},
+    state::msg::Msg,
+    text::{Words, grouped, latency},
+    ui::{
+        pager::{PagerButton, pager},
+        send, set, use_element,
+    },
+    views::cluster::answer_text,
+};
+use engine::sim::{MomentId, Peer};
+use gloo_timers::callback::Timeout;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct RequestsProps {
+    pub words: Words,
+    /// The list is read again when one of these three changes.
+    pub cursor: MomentId,
+    pub count: usize,
+    pub record_id: u32,
+    pub read: Callback<Option<Page>, List>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub fn RequestList(props: &RequestsProps) -> Html {
+    let text = &props.words.terminal;
+    let page = use_state(|| None);
+    let List { items, is_complete } = props.read.emit(*page);
+    let redraw = use_force_update();
+    use_effect(move || {
+        let timer = (!is_complete).then(|| Timeout::new(REST_MS, move || redraw.force_update()));
+        move || drop(timer)
+    });
+    let is_unfolded = items.iter().any(|it| matches!(it, Item::Fold(it) if !it.rows.is_empty()));
+    let scroller = use_end_in_sight(items.clone(), !is_unfolded);
+    let items = items.into_iter().map(|item| match item {
+        Item::Row(it) => row(props, it),
+        Item::Fold(it) => fold(props, it, &page),
+    });
+    html! {
+        <section class="requests" aria-label={text.programs}>
+            <header><b>{ text.programs }</b>{ text.requests(props.count, &grouped(props.count)) }</header>
+            <div class="request-list" ref={scroller}>
+                if props.count == 0 { <p>{ text.no_requests }</p> }
+                <ol>{ for items }</ol>
+            </div>
+        </section>
+    }
+}
+
+/// Returns a reference for an element that scrolls to its end when the items change, unless the visitor has scrolled up.
+#[hook]
+fn use_end_in_sight(items: Vec<Item>, is_wanted: bool) -> NodeRef {
+    let last_end = use_mut_ref(|| 0);
+    use_element(items, move |list: Element, _| {
+        let end = list.scroll_height() - list.client_height();
+        if list.scroll_top() + NEAR_END >= last_end.replace(end) && is_wanted {
+            list.set_scroll_top(end);
+        }
+    })
+}
+
+fn row(props: &RequestsProps, row: Row) -> Html {
+    let key = row.began;
+    html! { <RequestRow {key} {row} words={props.words} on={props.on.clone()} /> }
+}
+
+fn fold(props: &RequestsProps, fold: Fold, page: &UseStateHandle<Option<Page>>) -> Html {
+    let text = &props.words.terminal;
+    let open = page.filter(|_| !fold.rows.is_empty());
+    let toggle = |is_failed_only: bool, label: String| {
+        let is_open = open.is_some_and(|it| it.is_failed_only == is_failed_only);
+        let next = (!is_open).then_some(Page { fold: fold.began, is_failed_only, skipped: 0 });
+        html! {
+            <button class={classes!("unfold", is_failed_only.then_some("failed"))} aria-expanded={is_open.to_string()}
+                onclick={set(page, next)}>{ label }</button>
+        }
+    };
+    let turner = open.map(|open| {
+        let all = if open.is_failed_only { fold.failed } else { fold.count };
+        let end = open.skipped + fold.rows.len();
+        let turn = |skipped| set(page, Some(Page { skipped, ..open }));
+        pager(
+            format!("{}–{}", grouped(open.skipped + 1), grouped(end)),
+            PagerButton {
+                name: text.earlier_requests,
+                on: open.skipped.checked_sub(PAGE_ROWS).map(turn),
+            },
+            PagerButton { name: text.later_requests, on: (end < all).then(|| turn(end)) },
+        )
+    });
+    html! {
+        <li key={fold.began} class="request-fold">
+            <div>
+                <span class="sender" translate="no">{ Peer::Client(fold.client).to_string() }</span>
+                { toggle(false, text.more_requests(&grouped(fold.count))) }
+                if fold.failed > 0 { { toggle(true, text.failed_requests(&grouped(fold.failed))) } }
+                { turner }
+            </div>
+            <ol>{ for fold.rows.iter().map(|it| row(props, it.clone())) }</ol>
+        </li>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    row: Row,
+    words: Words,
+    on: Callback<Msg>,
+}
+
+#[component]
+fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
+    let text = &words.terminal;
+    let (class, outcome) = match &row.outcome {
+        Outcome::Later => ("unsent", text.unsent.into()),
+        Outcome::Waiting => ("unanswered", text.unanswered.into()),
+        Outcome::Unread => ("unanswered", "…".into()),
+        Outcome::Canceled => ("unanswered", text.canceled.into()),
+        Outcome::Failed(error) => ("failed", error.clone()),
+        Outcome::Done => ("", "OK".into()),
+        Outcome::Value(value) => ("", value.clone()),
+        Outcome::Keys(count) => ("", text.keys(*count)),
+        Outcome::Events { count, is_over: false } => ("", text.watching(*count)),
+        Outcome::Events { count, is_over: true } => ("", text.watched(*count)),
+        Outcome::Other(answer) => ("", answer_text(*words, answer)),
+    };
+    html! {
+        <li class={classes!("request-row", class)}>
+            <span class="sender" translate="no">{ Peer::Client(row.client).to_string() }</span>
+            <span class="sent" translate="no" title={row.command.clone()}>{ &*row.command }</span>
+            <span class="receiver" translate="no">{ row.member.to_string() }</span>
+            <span class="got" translate="no" title={outcome.clone()}>{ outcome }</span>
+            <span class="took">{ row.took.map(latency) }</span>
+            <button title={text.path_hint} onclick={send(on, Msg::Follow(row.path))}>{ text.request_path }</button>
+        </li>
+    }
+}
+
+/// The pause before more outcomes are read.
+const REST_MS: u32 = 10;
+/// A list that is this many pixels from its end counts as being there.
+const NEAR_END: i32 = 12;

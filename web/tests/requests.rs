@@ -35,7 +35,7 @@ impl Recording {
     }
 
     fn send(&mut self, times: usize, client: u32, message: &str) {
-        (0..times).for_each(|_| self.run(&format!("grpc c{client} {message}; run 200ms")));
+        (0..times).for_each(|_| self.run(&format!("grpc c{client} {message}; run 120ms")));
     }
 
     fn list(&mut self, page: Option<Page>) -> (Vec<Row>, Vec<Fold>) {
@@ -152,6 +152,7 @@ fn a_watch_of_compacted_revisions_fails() {
     it.run("put a 1; put a 2; compact 3; run 1s; grpc c2 n1 Watch CgUKAWEYAQ==; run 1s");
     let error = "etcdserver: mvcc: required revision has been compacted";
     assert_eq!(it.outcomes(), [Outcome::Failed(error.into())]);
+    assert_eq!(&*it.list(None).0[0].command, "watch a --rev=1");
 }
 
 #[test]

@@ -104,7 +104,7 @@ impl Requests {
 
 /// The most rows of one program. A burst with more requests is a flood.
 const PROGRAM_ROWS: usize = 100;
-/// How many of a flood's last requests get a row. A client still has the answers to these.
+/// How many of a flood's last requests get a row.
 const FLOOD_ROWS: usize = 5;
 /// With more rows than this, the programs with the most rows get fewer.
 const LIST_ROWS: usize = 600;

@@ -7,8 +7,14 @@ use crate::present::{
 };
 use engine::{
     base::{MachineId, Time},
-    etcd::server::{Request, Response, WatchSay},
-    lab::{insight::path::begun_at, script::syntax::print},
+    etcd::{
+        etcdctl,
+        server::{RangeRequest, Request, Response, WatchSay},
+    },
+    lab::{
+        insight::{kubernetes, path::begun_at},
+        script::syntax::print,
+    },
     sim::{ClientError, ClientId, MomentId, World, timeline::Timeline},
 };
 use std::{fmt::Display, rc::Rc};
@@ -77,7 +83,8 @@ impl Requests {
         let cursor = timeline.cursor();
         let call = self.programs.get_mut(&client)?.calls.get_mut(index)?;
         if call.command.is_none() {
-            call.command = Some(command(message(timeline, call.began)?.0).into());
+            call.command =
+                Some(entry::short(&command(message(timeline, call.began)?.0), TEXT_MAX).into());
         }
         if let Some((ended, None)) = call.end
             && ended <= cursor
@@ -92,7 +99,8 @@ impl Requests {
             });
         }
         let unread_from = self.pushes.front().map_or(MomentId::MAX, |(moment, _)| *moment);
-        let is_unread = call.is_stream && call.answer.is_none() && unread_from <= cursor;
+        let is_unread =
+            call.is_stream && call.answer.is_none() && unread_from.max(call.began) <= cursor;
         let answered = call.answer.as_ref().map(|it| it.0).or(call.end.as_ref().map(|it| it.0));
         let answered = answered.filter(|moment| *moment <= cursor && !is_unread);
         let sent =
@@ -152,12 +160,46 @@ fn by<T>(dated: &Option<(MomentId, T)>, cursor: MomentId) -> Option<&T> {
     dated.as_ref().filter(|(moment, _)| *moment <= cursor).map(|(_, value)| value)
 }
 
+/// Returns a request as one line, in etcdctl's words where it has them.
 fn command(request: &Request) -> String {
-    let say = if let Request::Watch(watch) = request { watch.says.first() } else { None };
+    if let Request::Watch(watch) = request
+        && let Some(say) = watch.says.first()
+    {
+        return watch_command(say);
+    }
+    let line = print::request(request);
+    if let Request::LeaseKeepAlive(renewal) = request {
+        return format!("{line} {:x}", renewal.id);
+    }
+    if let Request::Txn(_) = request {
+        let input = etcdctl::Call::new(kubernetes::readable(request)).input();
+        return txn_command(&String::from_utf8_lossy(&input));
+    }
+    line
+}
+
+/// Joins the three paragraphs that `etcdctl txn` reads.
+fn txn_command(input: &str) -> String {
+    let lines: Vec<&str> = input.lines().collect();
+    let paragraphs = lines.split(|line| line.is_empty()).zip(["if", "then", "else"]);
+    let filled = paragraphs.filter(|(lines, _)| !lines.is_empty());
+    filled.fold("txn".into(), |text, (lines, word)| format!("{text} {word} {}", lines.join("; ")))
+}
+
+fn watch_command(say: &WatchSay) -> String {
     match say {
-        Some(WatchSay::Cancel { watch_id }) => format!("cancel watch {watch_id}"),
-        Some(WatchSay::Progress) => "progress".into(),
-        Some(WatchSay::Create(_)) | None => entry::short(&print::request(request), TEXT_MAX),
+        WatchSay::Cancel { watch_id } => format!("cancel watch {watch_id}"),
+        WatchSay::Progress => "progress".into(),
+        WatchSay::Create(create) => {
+            // a watch names its keys and its revision as a get does
+            let get = RangeRequest {
+                key: create.key.clone(),
+                range_end: create.range_end.clone(),
+                revision: create.start_revision,
+                ..RangeRequest::default()
+            };
+            print::request(&Request::Range(get)).replacen("get", "watch", 1)
+        }
     }
 }
 

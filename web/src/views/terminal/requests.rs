@@ -1,18 +1,18 @@
 //! The requests of real programs, next to the terminals: a row for each, and a fold for a flood.
 
 use crate::{
+    browser::dom,
     present::requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row},
     state::msg::Msg,
     text::{Words, grouped, latency},
     ui::{
         pager::{PagerButton, pager},
-        send, set, use_element,
+        send, set,
     },
     views::cluster::answer_text,
 };
 use engine::sim::{MomentId, Peer};
 use gloo_timers::callback::Timeout;
-use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -36,8 +36,11 @@ pub fn RequestList(props: &RequestsProps) -> Html {
         let timer = (!is_complete).then(|| Timeout::new(REST_MS, move || redraw.force_update()));
         move || drop(timer)
     });
-    let is_unfolded = items.iter().any(|it| matches!(it, Item::Fold(it) if !it.rows.is_empty()));
-    let scroller = use_end_in_sight(items.clone(), !is_unfolded);
+    // the styles keep the end in sight, but in the past, the playhead's row matters more
+    let first_unsent =
+        items.iter().position(|it| matches!(it, Item::Row(it) if it.outcome == Outcome::Later));
+    use_scroll_to(first_unsent, ".request-list > ol > :has(+ .unsent)");
+    use_scroll_to(*page, ".request-fold:has(.request-row)");
     let items = items.into_iter().map(|item| match item {
         Item::Row(it) => row(props, it),
         Item::Fold(it) => fold(props, it, &page),
@@ -45,24 +48,35 @@ pub fn RequestList(props: &RequestsProps) -> Html {
     html! {
         <section class="requests" aria-label={text.programs}>
             <header><b>{ text.programs }</b>{ text.requests(props.count, &grouped(props.count)) }</header>
-            <div class="request-list" ref={scroller}>
-                if props.count == 0 { <p>{ text.no_requests }</p> }
+            if props.count == 0 { <p>{ text.no_requests }</p> }
+            <div class="request-list">
                 <ol>{ for items }</ol>
             </div>
         </section>
     }
 }
 
-/// Returns a reference for an element that scrolls to its end when the items change, unless the visitor has scrolled up.
+/// Brings an item to the top of the list whenever `reason` gets another value. Without one, the list returns to its end.
 #[hook]
-fn use_end_in_sight(items: Vec<Item>, is_wanted: bool) -> NodeRef {
-    let last_end = use_mut_ref(|| 0);
-    use_element(items, move |list: Element, _| {
-        let end = list.scroll_height() - list.client_height();
-        if list.scroll_top() + NEAR_END >= last_end.replace(end) && is_wanted {
-            list.set_scroll_top(end);
+fn use_scroll_to<T>(reason: Option<T>, selector: &'static str)
+where
+    T: PartialEq + 'static,
+{
+    let scroll = move || {
+        let Some((list, item)) = dom::find(".request-list").zip(dom::find(selector)) else {
+            return;
+        };
+        let below = item.get_bounding_client_rect().top() - list.get_bounding_client_rect().top();
+        list.set_scroll_top(list.scroll_top() + (below / dom::scale(&list)) as i32);
+    };
+    use_effect_with(reason, move |reason| {
+        if let Some(list) = dom::find(".request-list").filter(|_| reason.is_none()) {
+            list.set_scroll_top(0); // the column is reversed
         }
-    })
+        // the rows are components, which may not be drawn yet
+        let timer = reason.as_ref().map(|_| Timeout::new(0, scroll));
+        move || drop(timer)
+    });
 }
 
 fn row(props: &RequestsProps, row: Row) -> Html {
@@ -144,5 +158,3 @@ fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
 
 /// The pause before more outcomes are read.
 const REST_MS: u32 = 10;
-/// A list that is this many pixels from its end counts as being there.
-const NEAR_END: i32 = 12;

@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clients_wire_passes_behind_no_member() {
+    fn a_clients_wire_passes_behind_no_other_member() {
         for (width, height, members) in [(900, 700, 3), (900, 700, 5), (680, 640, 3)] {
             let room = Room { prompt: Some((-16, 300)), ..Room::new(width, height) };
             let layout = Layout::new(room, &ring(members), 4);
@@ -285,7 +285,8 @@ mod tests {
             {
                 let way = layout.way(Peer::Client(client), Peer::Member(*id)).unwrap();
                 for at in (0..=100).map(|step| way.at(f64::from(step) / 100.0)) {
-                    let is_clear = layout.members.iter().all(|it| at.distance(it.1) > layout.disc);
+                    let mut others = layout.members.iter().filter(|it| it.0 != *id);
+                    let is_clear = others.all(|it| at.distance(it.1) > layout.disc);
                     assert!(is_clear, "c{client} to {id} of {members}, {width} wide");
                 }
             }

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        task: [releases, programs, drills, soak, monkey]
+        task: [releases, programs, drills, soak, monkey, clients robustness]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     container:

@@ -41,11 +41,11 @@ impl Cells {
     }
 }
 
-/// Checks the format of all Go, and vets the programs. Vetting the recorder would compile a whole etcd.
+/// Checks the format of all Go, and vets the programs. Vetting the recorder or the robustness tests would compile a whole etcd.
 pub fn lint() -> Result<()> {
     setup::go()?;
     let mut gofmt = Command::new("gofmt");
-    gofmt.args(["-l", FOLDER, "engine/recorder"]).current_dir(root());
+    gofmt.args(["-l", FOLDER, "engine/recorder", "xtask/robustness"]).current_dir(root());
     let mut files = Vec::new();
     run_lines("gofmt", &mut gofmt, |file| files.push(file.to_string()))?;
     ensure!(files.is_empty(), "some Go isn't formatted: run `gofmt -w {}`", files.join(" "));

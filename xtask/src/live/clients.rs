@@ -4,7 +4,7 @@
 //! Some of them only know port 2379, so they run in a network of their own if the system allows that.
 
 use super::{
-    kubernetes,
+    kubernetes, robustness,
     servers::{self, Servers, Side, VERSION},
 };
 use crate::{
@@ -40,11 +40,20 @@ const SUITES: [Suite; 4] = [
     Suite { name: "programs", install: install_programs, score: programs },
 ];
 
-/// Checks that aren't a comparison of tests. `memory` takes twelve minutes, so it only runs if it's named.
-const OTHERS: [(&str, Step); 3] = [("examples", examples), ("speed", speed), ("memory", memory)];
+/// A check that isn't a comparison of tests.
+struct Check {
+    name: &'static str,
+    install: Step,
+    run: Step,
+}
 
-/// The tests of etcd's services `Lock` and `Election`, which the live cluster leaves out.
-const LEFT_OUT: [&str; 2] = ["test_lock", "test_election"];
+/// `memory` takes twelve minutes, so it only runs if it's named.
+const CHECKS: [Check; 4] = [
+    Check { name: "robustness", install: robustness::install, run: robustness::check },
+    Check { name: "examples", install: install_examples, run: examples },
+    Check { name: "speed", install: install_programs, run: speed },
+    Check { name: "memory", install: install_programs, run: memory },
+];
 
 const AETCD: &str = "aetcd-1.0.0";
 const ETCD_CLIENT: &str = "etcd-client-0.21.1";
@@ -53,13 +62,14 @@ const KUBERNETES: &str = "1.34.3";
 const INSTALLED: &str = "XTASK_CLIENTS_INSTALLED";
 
 pub fn check(names: &[String]) -> Result<()> {
-    let all: Vec<&str> = SUITES.iter().map(|it| it.name).chain(OTHERS.map(|it| it.0)).collect();
+    let all: Vec<&str> = SUITES.iter().map(|it| it.name).chain(CHECKS.map(|it| it.name)).collect();
     if let Some(unknown) = names.iter().find(|name| !all.contains(&name.as_str())) {
         bail!("there's nothing called '{unknown}'; choose among {}", all.join(", "));
     }
     let is_chosen =
         |name: &str| names.iter().any(|it| it == name) || names.is_empty() && name != "memory";
     let suites = || SUITES.iter().filter(|suite| is_chosen(suite.name));
+    let checks = || CHECKS.iter().filter(|check| is_chosen(check.name));
     if env::var_os(INSTALLED).is_none() {
         for folder in [tools(), servers::folder()] {
             fs::create_dir_all(&folder)?;
@@ -67,8 +77,7 @@ pub fn check(names: &[String]) -> Result<()> {
         etcd::three_five()?;
         super::program()?;
         suites().try_for_each(|suite| (suite.install)())?;
-        is_chosen("examples").then(install_aetcd).transpose()?;
-        OTHERS.iter().any(|(name, _)| is_chosen(name)).then(install_programs).transpose()?;
+        checks().try_for_each(|check| (check.install)())?;
         return run(
             "the clients",
             in_own_network()?.arg("clients").args(names).env(INSTALLED, "1"),
@@ -89,19 +98,14 @@ pub fn check(names: &[String]) -> Result<()> {
         for (test, _) in
             real.iter().filter(|(test, passed)| **passed && ours.get(*test) != Some(&true))
         {
-            match LEFT_OUT.contains(&test.as_str()) {
-                true => lines.push(format!("  {test} needs a service that is left out")),
-                false => failures.push(format!("{name}: {test} only passes against etcd")),
-            }
+            failures.push(format!("{name}: {test} only passes against etcd"));
         }
     }
-    failures.extend(
-        OTHERS
-            .iter()
-            .filter(|(name, _)| is_chosen(name))
-            .filter_map(|(_, check)| check().err())
-            .map(|error| format!("{error:#}")),
-    );
+    for Check { name, run, .. } in checks() {
+        if let Err(error) = run() {
+            failures.push(format!("{name}: {error:#}"));
+        }
+    }
     println!("\n{}", lines.join("\n"));
     if failures.is_empty() { Ok(()) } else { bail!(failures.join("\n")) }
 }
@@ -281,6 +285,11 @@ fn programs(side: Side) -> Result<Score> {
         let (verdict, rest) = line.trim().strip_prefix("--- ")?.split_once(": ")?;
         Some((rest.split(' ').next().filter(|test| test.contains('/'))?, verdict == "PASS"))
     }))
+}
+
+fn install_examples() -> Result<()> {
+    install_aetcd()?;
+    install_programs()
 }
 
 /// Runs the tests that docs/live.md shows.

@@ -2,6 +2,7 @@
 
 pub mod clients;
 mod kubernetes;
+mod robustness;
 mod servers;
 
 use crate::{

@@ -19,10 +19,16 @@ import (
 	"golang.org/x/time/rate"
 )
 
+func init() {
+	// With the checker's 200 ms, nearly every request would time out on a busy machine.
+	traffic.RequestTimeout = time.Second
+}
+
 // scenario is a cluster, what its clients do, and what goes wrong meanwhile.
 type scenario struct {
 	flags    []string
 	traffic  traffic.Traffic
+	profile  traffic.KeyValue
 	faults   []string
 	compacts bool
 }
@@ -96,7 +102,7 @@ func watchMembers(t *testing.T, c *cluster, clients *client.ClientSet) (watchUnt
 func startTraffic(t *testing.T, c *cluster, clients *client.ClientSet, s scenario) (stop func()) {
 	var group sync.WaitGroup
 	finish := make(chan struct{})
-	profile := traffic.KeyValueMedium
+	profile := s.profile
 	requests := traffic.RunTrafficLoopParam{
 		QPSLimiter:                         rate.NewLimiter(rate.Limit(profile.MaximalQPS), profile.BurstableQPS),
 		IDs:                                clients.IdentityProvider(),
@@ -114,7 +120,8 @@ func startTraffic(t *testing.T, c *cluster, clients *client.ClientSet, s scenari
 		Finish:     finish,
 		Logger:     zap.NewNop(),
 	}
-	ctx := t.Context()
+	ctx, cancel := context.WithCancel(t.Context())
+	t.Cleanup(cancel)
 	require.NoError(t, traffic.SimulateKeyValueTraffic(ctx, &group, &profile, c.endpoints, clients, s.traffic, requests))
 	require.NoError(t, traffic.SimulateWatchTraffic(ctx, &group, &watches.Config, c.endpoints, clients, s.traffic, watches))
 	if s.compacts {
@@ -124,7 +131,10 @@ func startTraffic(t *testing.T, c *cluster, clients *client.ClientSet, s scenari
 	}
 	return func() {
 		close(finish)
+		// A compaction has no deadline, so its client would wait forever for an answer that the cluster has lost.
+		giveUp := time.AfterFunc(timeout, cancel)
 		group.Wait()
+		require.True(t, giveUp.Stop(), "a request got neither an answer nor an error")
 	}
 }
 

@@ -42,15 +42,21 @@ func TestLeasesSurviveFaults(t *testing.T)      { survivesFaults(t, traffic.Etcd
 func TestKubernetesSurvivesFaults(t *testing.T) { survivesFaults(t, traffic.Kubernetes) }
 
 func survivesFaults(t *testing.T, kind traffic.Traffic) {
-	requireValid(t, record(t, scenario{traffic: kind, faults: faults, compacts: true}))
+	requireValid(t, record(t, scenario{traffic: kind, profile: traffic.KeyValueMedium, faults: faults, compacts: true}))
 }
 
 // This is the control. If the checker accepted a broken cluster, the other tests would prove nothing.
 func TestStaleReadsAreRejected(t *testing.T) {
+	// To reject a history, the checker has to try every order of concurrent requests. One client for each
+	// member keeps that search short.
+	profile := traffic.KeyValueVeryLow
+	profile.MemberClientCount = 3
+	profile.ClusterClientCount = 0
 	// A compaction has no revision of its own, so removeStaleReads couldn't tell that a read has missed one.
 	h := record(t, scenario{
 		flags:    []string{"--read-index=false", "--check-quorum=false"},
 		traffic:  traffic.EtcdPut,
+		profile:  profile,
 		faults:   []string{isolateLeader},
 		compacts: false,
 	})

@@ -28,7 +28,6 @@ func init() {
 type scenario struct {
 	flags    []string
 	traffic  traffic.Traffic
-	profile  traffic.KeyValue
 	faults   []string
 	compacts bool
 }
@@ -102,7 +101,13 @@ func watchMembers(t *testing.T, c *cluster, clients *client.ClientSet) (watchUnt
 func startTraffic(t *testing.T, c *cluster, clients *client.ClientSet, s scenario) (stop func()) {
 	var group sync.WaitGroup
 	finish := make(chan struct{})
-	profile := s.profile
+	// The checker tries the orders of concurrent requests, so each further client multiplies its work.
+	profile := traffic.KeyValueVeryLow
+	profile.MemberClientCount = 3
+	profile.ClusterClientCount = 1
+	watchers := traffic.WatchDefault
+	watchers.MemberClientCount = 3
+	watchers.ClusterClientCount = 1
 	requests := traffic.RunTrafficLoopParam{
 		QPSLimiter:                         rate.NewLimiter(rate.Limit(profile.MaximalQPS), profile.BurstableQPS),
 		IDs:                                clients.IdentityProvider(),
@@ -113,7 +118,7 @@ func startTraffic(t *testing.T, c *cluster, clients *client.ClientSet, s scenari
 		Finish:                             finish,
 	}
 	watches := traffic.RunWatchLoopParam{
-		Config:     traffic.WatchDefault,
+		Config:     watchers,
 		QPSLimiter: requests.QPSLimiter,
 		KeyStore:   requests.KeyStore,
 		Storage:    requests.Storage,
@@ -123,7 +128,7 @@ func startTraffic(t *testing.T, c *cluster, clients *client.ClientSet, s scenari
 	ctx, cancel := context.WithCancel(t.Context())
 	t.Cleanup(cancel)
 	require.NoError(t, traffic.SimulateKeyValueTraffic(ctx, &group, &profile, c.endpoints, clients, s.traffic, requests))
-	require.NoError(t, traffic.SimulateWatchTraffic(ctx, &group, &watches.Config, c.endpoints, clients, s.traffic, watches))
+	require.NoError(t, traffic.SimulateWatchTraffic(ctx, &group, &watchers, c.endpoints, clients, s.traffic, watches))
 	if s.compacts {
 		profile := traffic.Compaction{Period: time.Second}
 		loop := traffic.RunCompactLoopParam{Period: profile.Period, Finish: finish}

@@ -17,21 +17,32 @@ import (
 )
 
 // Each fault is a script that breaks something and repairs it. c2 is this program.
-var faults = []string{
-	// one of the three is the leader
-	"crash n1; run 2s; restart n1",
-	"crash n2; run 2s; restart n2",
-	"crash n3; run 2s; restart n3",
-	"failpoint n3 walBeforeSync; run 3s; restart n3",
-	"pause n2; run 3s; resume n2",
-	"crash n1; crash n2; crash n3; run 1s; restart n1; restart n2; restart n3",
-	isolateLeader,
-	"cut n1 -> n3; cut n2 -> n3; run 3s; heal",
-	"cut n1 -> n2; cut n1 -> n3; run 3s; heal",
-	"cut c2 n1; run 2s; heal",
-	"cut n2 -> c2; run 2s; heal",
-	"loss 10%; duplicate 10%; reorder 10%; latency 1ms 10ms; run 4s; loss 0%; duplicate 0%; reorder 0%; latency 0.1ms",
-	"fsync n1 100ms; fsync n2 100ms; run 3s; fsync n1 1ms; fsync n2 1ms",
+//
+// Each group gets a new cluster. A write that has failed may take effect at any later time, and with too many
+// of them in one history, the checker's search doesn't end.
+var faults = map[string][]string{
+	"crashes": {
+		// one of the three is the leader
+		"crash n1; run 2s; restart n1",
+		"crash n2; run 2s; restart n2",
+		"crash n3; run 2s; restart n3",
+	},
+	"outages": {
+		"failpoint n3 walBeforeSync; run 3s; restart n3",
+		"pause n2; run 3s; resume n2",
+		"crash n1; crash n2; crash n3; run 1s; restart n1; restart n2; restart n3",
+	},
+	"partitions": {
+		isolateLeader,
+		"cut n1 -> n3; cut n2 -> n3; run 3s; heal",
+		"cut n1 -> n2; cut n1 -> n3; run 3s; heal",
+	},
+	"bad links and disks": {
+		"cut c2 n1; run 2s; heal",
+		"cut n2 -> c2; run 2s; heal",
+		"loss 10%; duplicate 10%; reorder 10%; latency 1ms 10ms; run 4s; loss 0%; duplicate 0%; reorder 0%; latency 0.1ms",
+		"fsync n1 100ms; fsync n2 100ms; run 3s; fsync n1 1ms; fsync n2 1ms",
+	},
 }
 
 // Clients still reach the old leader while the new one commits writes.
@@ -42,21 +53,19 @@ func TestLeasesSurviveFaults(t *testing.T)      { survivesFaults(t, traffic.Etcd
 func TestKubernetesSurvivesFaults(t *testing.T) { survivesFaults(t, traffic.Kubernetes) }
 
 func survivesFaults(t *testing.T, kind traffic.Traffic) {
-	requireValid(t, record(t, scenario{traffic: kind, profile: traffic.KeyValueMedium, faults: faults, compacts: true}))
+	for name, group := range faults {
+		t.Run(name, func(t *testing.T) {
+			requireValid(t, record(t, scenario{traffic: kind, faults: group, compacts: true}))
+		})
+	}
 }
 
 // This is the control. If the checker accepted a broken cluster, the other tests would prove nothing.
 func TestStaleReadsAreRejected(t *testing.T) {
-	// To reject a history, the checker has to try every order of concurrent requests. One client for each
-	// member keeps that search short.
-	profile := traffic.KeyValueVeryLow
-	profile.MemberClientCount = 3
-	profile.ClusterClientCount = 0
 	// A compaction has no revision of its own, so removeStaleReads couldn't tell that a read has missed one.
 	h := record(t, scenario{
 		flags:    []string{"--read-index=false", "--check-quorum=false"},
 		traffic:  traffic.EtcdPut,
-		profile:  profile,
 		faults:   []string{isolateLeader},
 		compacts: false,
 	})
@@ -69,6 +78,8 @@ func TestStaleReadsAreRejected(t *testing.T) {
 }
 
 func judge(t *testing.T, h *history) validate.RobustnessResult {
+	began := time.Now()
+	defer func() { t.Logf("judged in %.1f s", time.Since(began).Seconds()) }()
 	return validate.ValidateAndReturnVisualize(logger(t), h.config, h.clients, h.persisted, 3*time.Minute)
 }
 

@@ -36,8 +36,8 @@ type cluster struct {
 func startCluster(t *testing.T, flags []string) *cluster {
 	program := os.Getenv("ETCDSCOPE")
 	require.NotEmpty(t, program, "set ETCDSCOPE to the path of etcdscope-cluster")
-	// The checker replays the WAL from its first entry. With segments as large as etcd's, none is purged.
-	process := exec.Command(program, append(flags, "--port=0", "--segment-size-bytes=64000000")...)
+	// The checker replays the WAL from its first entry. A run fits into one such segment, so nothing is purged.
+	process := exec.Command(program, append(flags, "--port=0", "--segment-size-bytes=4000000")...)
 	process.Stderr = os.Stderr
 	printed, err := process.StdoutPipe()
 	require.NoError(t, err)

@@ -66,7 +66,7 @@ impl Cursor {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stream {
     pub client: ClientId,
-    pub is_paused: bool,
+    pub is_unread: bool,
     /// The responses that wait in the member.
     pub buffered: usize,
     pub events: Vec<Event>,
@@ -123,7 +123,8 @@ impl Reader<'_> {
         let buffer =
             self.member.at(Facet::Buffer).server()?.watches().watchable().stream(watcher.stream);
         let buffered = buffer.map_or(0, |stream| stream.queue.len());
-        Some(Stream { client, is_paused: state.is_paused(), buffered, events: events.collect() })
+        let is_unread = state.is_paused() || state.requests.values().any(|it| it.is_stalled());
+        Some(Stream { client, is_unread, buffered, events: events.collect() })
     }
 }
 

@@ -169,7 +169,7 @@ impl Map<'_> {
         let mut facts = Vec::new();
         if let Some(stream) = &watchers.stream {
             facts.extend((stream.buffered > 0).then(|| text.buffer(stream.buffered, QUEUE_MAX)));
-            if stream.is_paused {
+            if stream.is_unread {
                 facts.push(text.not_reading(stream.client));
             } else if self.is_at(Kind::Resumes) {
                 facts.insert(0, text.reading(stream.client));

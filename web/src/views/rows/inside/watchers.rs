@@ -139,7 +139,7 @@ impl Map<'_> {
                     .beat(Beat::Notify),
             );
         }
-        if stream.buffered > 0 || stream.is_paused {
+        if stream.buffered > 0 || stream.is_unread {
             self.buffer(scene, stream, line);
         }
     }
@@ -152,7 +152,7 @@ impl Map<'_> {
             .iter()
             .filter(|it| matches!(it.id.what, What::Inner(Inner::Event(_) | Inner::Recipient)));
         let left = events.map(|event| event.rect.right).fold(line.x() - 30, i32::max) + 6;
-        let words = if stream.is_paused {
+        let words = if stream.is_unread {
             text.not_reading(stream.client)
         } else {
             text.reading(stream.client)
@@ -166,10 +166,10 @@ impl Map<'_> {
             Rect { left: left + 40, ..line },
             end,
         );
-        let bar = match reader.filter(|_| stream.is_paused || self.has_passed(Kind::Resumes)) {
+        let bar = match reader.filter(|_| stream.is_unread || self.has_passed(Kind::Resumes)) {
             Some(reader) => {
                 let bar = Rect::between(left, reader.rect.left - 4, line.y(), 14);
-                scene.add(reader.hue(if stream.is_paused { Hue::Alarm } else { Hue::You }));
+                scene.add(reader.hue(if stream.is_unread { Hue::Alarm } else { Hue::You }));
                 Some(bar)
             }
             None => self.all.geometry.value.map(|column| column.inset(6).rect(line.y(), 10)),

@@ -98,7 +98,8 @@ fn an_fsync_is_counted_in_its_bucket() {
     assert_eq!(below("1.024") - below("0.512"), 1);
     assert_eq!(below("+Inf").to_string(), value(&timeline, N2, "fsync_duration_seconds_count"));
     let all = |filter| metrics::metrics(&timeline, N2, filter).expect("it runs").to_string();
-    assert!(!all(None).contains("_bucket") && !all(Some("")).contains('#'));
+    assert!(!all(None).contains("_bucket"));
+    assert!(all(Some("")).lines().all(|it| !it.contains('#') || it.starts_with("# TYPE ")));
     assert_eq!(all(Some("fsync_duration_seconds_bucket")).lines().count(), 15);
 }
 

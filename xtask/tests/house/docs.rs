@@ -23,6 +23,8 @@ const ELSEWHERE: &[&str] = &[
     "licenses.txt",
     "lessons/en/07-taken-back.html",
     "lessons/zh/07-taken-back.html",
+    // what etcd writes
+    "member/snap/db",
     // what a teacher saves
     "exam.md",
     "lesson.md",

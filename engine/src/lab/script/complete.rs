@@ -253,14 +253,18 @@ fn positional(verb: &str, before: &[String], names: &Names) -> Vec<String> {
 mod tests {
     use super::*;
 
-    #[test]
-    fn completion_offers_what_may_follow() {
-        let names = Names {
+    fn names() -> Names {
+        Names {
             members: [1, 2, 3].map(MachineId).to_vec(),
             ids: vec![0xa1, 0xb2],
             clients: vec![1],
             etcdctl: &crate::base::V3_5_16,
-        };
+        }
+    }
+
+    #[test]
+    fn completion_offers_what_may_follow() {
+        let names = names();
         let cases = [
             ("pa", vec!["pause", "partition", "path"]),
             ("ls -l ", vec!["n1.etcd/", "n2.etcd/", "n3.etcd/"]),

@@ -121,11 +121,9 @@ mod tests {
 
     #[test]
     fn a_stopping_member_waits_seven_seconds_for_a_stream_over_tcp() {
-        for (span, running) in [("6900ms", [3, 2]), ("7500ms", [2, 2])] {
-            let lines = format!("grpc c2 n1 Watch CgMKAWE= TCP; run 1s; shutdown n1; run {span}");
-            let count = |it: &Timeline| it.world().machines().filter(|it| it.is_up()).count();
-            assert_eq!(with_and_without_tcp(&lines, count), running, "{span}");
-        }
+        let lines = "grpc c2 n1 Watch CgMKAWE= TCP; run 1s; shutdown n1";
+        let seconds = |it: &Timeline| it.now().since(it.acts()[1].at).us() / 1_000_000;
+        assert_eq!(with_and_without_tcp(lines, seconds), [7, 0]);
     }
 
     #[test]

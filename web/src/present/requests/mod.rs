@@ -1,7 +1,7 @@
 //! The requests of real programs, as a list. It only depends on the timeline, so it's the same after a reload and in a saved run.
 //!
 //! The moments say when each request began and ended, and with which error. They don't have the answers, and a client only keeps its
-//! last few. So [`replay`] repeats the moments in which answers arrived: for the rows that are shown, and for streams.
+//! last few. So `replay` repeats the moments in which answers arrived: for the rows that are shown, and for streams.
 
 mod fold;
 mod replay;

@@ -24,6 +24,8 @@ pub struct Link {
     end: Option<Noticed>,
     timer: Option<Timeout>,
     is_asking: bool,
+    /// How many questions in a row have got no answer.
+    misses: u32,
     /// The cluster was reset. The page joins its new run as soon as the visitor wants the present.
     pub has_new_run: bool,
 }
@@ -32,6 +34,7 @@ impl Link {
     /// Takes the answer about the actions after the first `from`.
     fn receive(&mut self, from: Option<usize>, text: Option<&str>, state: &mut State) {
         self.is_asking = false;
+        self.misses = if text.is_some() { 0 } else { self.misses + 1 };
         let had_new_run = std::mem::take(&mut self.has_new_run);
         let head = text.and_then(|text| {
             let (status, rest) = text.lines().next()?.split_once(' ')?;
@@ -55,6 +58,8 @@ impl Link {
                     state.look.inform(Noticed::LiveReset);
                 }
             }
+            // a reload aborts the question that is on its way, and the page must be saved as live
+            _ if state.lab.is_live() && (1..MISSES_MAX).contains(&self.misses) => {}
             _ if state.lab.is_live() => self.end = Some(Noticed::LiveGone),
             _ => state.look.warn(Noticed::LiveGone),
         }
@@ -134,3 +139,5 @@ impl App {
 
 /// The pause between two questions to the live cluster.
 const ASK_MS: u32 = 100;
+/// After this many questions without an answer, the live cluster is gone.
+const MISSES_MAX: u32 = 5;

@@ -107,7 +107,23 @@ async fn the_program_alone_lists_ten_quick_requests_also_after_a_reload() -> Ans
     browser.until(&has_all).await?;
     browser.reload().await?;
     browser.until(&has_all).await?;
+    says(&browser, ".notice.live", "Your programs can connect").await?;
     browser.assert_quiet().await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn the_page_stays_live_after_an_aborted_question_and_notices_a_real_end() -> Answer {
+    let live = Live::start(&["1"]);
+    let browser = live.open().await?;
+    let abort_once = "void (usual => window.fetch = async () => { \
+        window.fetch = usual; window.aborted = true; throw new TypeError('aborted') })(window.fetch)";
+    browser.eval(abort_once).await?;
+    browser.until("window.aborted === true").await?;
+    assert_eq!(live.etcdctl("put a 1"), "OK\n");
+    says(&browser, ".show-requests", "Show 1 request").await?;
+    drop(live);
+    says(&browser, "body", "no longer answers").await
 }
 
 #[tokio::test]

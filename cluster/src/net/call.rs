@@ -38,7 +38,7 @@ pub struct Answers {
     unread: Arc<AtomicUsize>,
 }
 
-/// The answers of a call, whoever makes them.
+/// The answers of a call, from the engine or from a service.
 pub type AnyAnswers = Pin<Box<dyn Stream<Item = Result<Answer, Status>> + Send>>;
 
 impl Caller {
